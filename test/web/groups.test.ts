@@ -25,7 +25,7 @@ describe("a group", () => {
     await page.getByLabel("Private group").check()
     assert.isTrue(await page.getByLabel("By invitation only").isChecked())
     await press(page, "Create group")
-    await sees(page, "Username has already been taken.")
+    await sees(page, "This username is already taken.")
     await isAccessible(page)
     teacher.problems.length = 0
     await page.getByLabel("Username").fill("class5b")

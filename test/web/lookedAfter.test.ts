@@ -44,6 +44,22 @@ it("a list becomes links, and an unconfirmed person is let in", async () => {
   await look(page, "invited")
   await press(page, "Check list")
   await page.getByRole("heading", { name: "To invite: 0" }).waitFor()
+  assert.strictEqual(await page.getByText(/no heading row|groups stay as they were/).count(), 0)
+
+  // What a server with mail says after its mail server has refused the address.
+  await page.route("**/personal_invitations/preview", async (route) => {
+    const json = await (await route.fetch()).json()
+    json.people[0].invitation.undelivered = true
+    await route.fulfill({ json })
+  })
+  await page.getByLabel("People, one on each line").fill("formula@school.example, Fay, Class 5b")
+  await press(page, "Check list")
+  await page.getByText("This list has no heading row").waitFor()
+  const fay = page.getByRole("row", { name: "Fay" })
+  await fay.getByText("The groups stay as they were").waitFor()
+  await fay.getByText("Email not delivered").waitFor()
+  await page.getByRole("button", { name: "Download links (CSV)" }).waitFor()
+  await look(page, "again")
 
   const { page: pupil } = await visit(site(), new URL(first.split(",")[2]!).pathname)
   await pupil.getByText("Your profile will show the name Jürgen Müller.").waitFor()
@@ -60,7 +76,7 @@ it("a list becomes links, and an unconfirmed person is let in", async () => {
   await page.goto("/admin/people")
   await page.getByLabel("Only unconfirmed").check()
   await look(page, "people")
-  await page.getByRole("row", { name: "Not confirmed yet" }).getByRole("link").click()
+  await page.getByRole("row", { name: "Email not confirmed" }).getByRole("link").click()
   await page.getByText("can’t log in yet").waitFor()
   await look(page, "person")
   await press(page, "Confirm address")
@@ -73,3 +89,16 @@ it("a list becomes links, and an unconfirmed person is let in", async () => {
   await page.getByText("This server can’t send email.").waitFor()
   await finish()
 }, 240_000)
+
+it("a log-in whose last step is refused says how long to wait, and goes on without the password", async () => {
+  const { page } = await visit(site(), "/log-in")
+  const refusal = { status: 429, headers: { "retry-after": "130" }, json: { error: "Too many requests" } }
+  await page.route("**/log-in/token", (route) => route.fulfill(refusal), { times: 1 })
+  await page.getByLabel("Username").fill("ada")
+  await page.getByLabel("Password").fill(password)
+  await press(page, "Log in")
+  await page.getByText("You can try again in 3 minutes.").waitFor()
+  await press(page, "Try again")
+  await page.waitForURL(({ pathname }) => pathname !== "/signed-in")
+  assert.strictEqual(new URL(page.url()).pathname, "/")
+}, 60_000)

@@ -146,7 +146,11 @@ export const make = (
   relations: Rules.Relations,
   threads: Threads.Threads = Threads.none
 ): Reader => {
-  const withQuotes = QuoteStates.addTo(ReplyStates.addTo(viewerStates, threads, relations), hydration, relations)
+  const withQuotes = QuoteStates.addTo(
+    ReplyStates.addTo(viewerStates, threads, relations, hydration),
+    hydration,
+    relations
+  )
 
   /** Steps one to three. */
   const readOnce = Effect.fnUntraced(function*<E>(timeline: Timeline<E>, query: PageQuery, refills: number) {

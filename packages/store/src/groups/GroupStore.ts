@@ -63,6 +63,8 @@ export interface Unread {
   readonly posts: ReadonlyArray<PostId>
   readonly lastReadId: bigint | null
   readonly newestId: PostId | null
+  /** The group's important posts, acknowledged or not. */
+  readonly important?: ReadonlyArray<PostId>
 }
 
 export interface DirectoryQuery {
@@ -111,7 +113,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     const posts = sql.literal(`posts p WHERE ${groupOf("p")} = f.followee AND p.deleted_at IS NULL`)
     return sql<Unread>`
       SELECT f.followee AS "group", m.last_read_id AS "lastReadId", (SELECT max(p.id) FROM ${posts}) AS "newestId",
-        newer.posts, least(cardinality(newer.posts), ${Groups.unreadMax}::int) AS count
+        newer.posts, least(cardinality(newer.posts), ${Groups.unreadMax}::int) AS count,
+        ARRAY(SELECT post_id FROM important_posts WHERE group_id = f.followee AND NOT ended ORDER BY id DESC) AS important
       FROM follows f LEFT JOIN group_markers m ON m.account = f.follower AND m.group_id = f.followee
       CROSS JOIN LATERAL (SELECT ARRAY(
         SELECT p.id FROM ${posts} AND p.id > greatest(m.last_read_id, ${sql.literal(idAt("f.created_at"))})

@@ -1,7 +1,7 @@
 /** The pinned posts of a person or a group. */
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import type { Account } from "../api/Api.ts"
+import type { Account, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { pinnedQuery } from "../api/Queries.ts"
 import { PostView } from "../posts/PostView.tsx"
@@ -11,9 +11,11 @@ interface PinnedProps {
   readonly account: Account
   /** The ids of posts that the page shows elsewhere. */
   readonly except?: ReadonlyArray<string>
+  /** Shows a post in another way. */
+  readonly render?: (post: Post) => ReactNode
 }
 
-export const Pinned = ({ account, except = [] }: PinnedProps): ReactNode => {
+export const Pinned = ({ account, except = [], render }: PinnedProps): ReactNode => {
   const words = useWords()
   const { data = [] } = useQuery(pinnedQuery(useApi(), account.id))
   const posts = data.filter(({ id }) => !except.includes(id))
@@ -21,7 +23,7 @@ export const Pinned = ({ account, except = [] }: PinnedProps): ReactNode => {
   return (
     <section className="pinned">
       <h2 className="section-title">{words.pinned}</h2>
-      {posts.map((post) => <PostView key={post.id} post={post} />)}
+      {posts.map((post) => render?.(post) ?? <PostView key={post.id} post={post} />)}
     </section>
   )
 }

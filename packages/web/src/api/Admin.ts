@@ -85,7 +85,10 @@ const makeCall = (token: string): CallAdmin => async (method, path, params = {},
   })
   const data = serializer.deserialize<unknown>("json", await answer.text())
   if (!answer.ok) {
-    throw new MastoHttpError({ statusCode: answer.status, message: (data as { readonly error: string }).error })
+    throw new MastoHttpError(
+      { statusCode: answer.status, message: (data as { readonly error: string }).error },
+      { cause: answer }
+    )
   }
   return { data, headers: answer.headers }
 }

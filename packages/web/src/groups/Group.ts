@@ -11,6 +11,7 @@ export interface Membership {
   readonly lastReadId: string | null
   /** The newest post or reply. */
   readonly lastStatusId?: string | null
+  readonly importantStatusIds?: ReadonlyArray<string>
 }
 
 export interface Group extends mastodon.v1.Account {

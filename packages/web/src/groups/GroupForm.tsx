@@ -20,19 +20,24 @@ import type { Group } from "./Group.ts"
 import { useGroupTexts } from "./Texts.ts"
 import { groupsRoute, refusalOf } from "./useChange.ts"
 
+/** The server's refusal. */
+const usernameTaken = "Username has already been taken."
+
 interface FieldProps {
   readonly label: string
   readonly hint?: string
+  readonly problem?: string | undefined
   readonly children: (props: { id: string; className: string; "aria-describedby": string | undefined }) => ReactNode
 }
 
-const Field = ({ children, hint, label }: FieldProps): ReactNode => {
+const Field = ({ children, hint, label, problem }: FieldProps): ReactNode => {
   const id = useId()
   return (
     <div className="field">
       <label htmlFor={id}>{label}</label>
       {children({ id, className: "input", "aria-describedby": hint && `${id}-hint` })}
       {hint !== undefined && <p id={`${id}-hint`} className="field-hint">{hint}</p>}
+      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
     </div>
   )
 }
@@ -51,7 +56,9 @@ const Choice = ({ children, isOn, name, onChoose }: ChoiceProps): ReactNode => (
   </label>
 )
 
-const TextFields = ({ group }: { readonly group: Group | undefined }): ReactNode => {
+const TextFields = (
+  { group, isTaken }: { readonly group: Group | undefined; readonly isTaken: boolean }
+): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
   const { seenByAll } = useIsMembersOnly() ? texts.membersOnly : texts
@@ -64,13 +71,15 @@ const TextFields = ({ group }: { readonly group: Group | undefined }): ReactNode
         {(field) => <input {...field} {...name} required pattern=".*\S.*" dir="auto" autoComplete="off" />}
       </Field>
       {group === undefined && (
-        <Field label={texts.username} hint={texts.usernameHint}>
+        <Field label={texts.username} hint={texts.usernameHint} problem={isTaken ? texts.usernameTaken : undefined}>
           {(field) => (
             <input
               {...field}
               name="username"
               required
               pattern="\w+"
+              title={texts.usernameHint}
+              aria-invalid={isTaken}
               dir="ltr"
               autoComplete="off"
               autoCapitalize="none"
@@ -107,10 +116,12 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
   const replyTexts = useReplyTexts()
   const [isSaving, setSaving] = useState(false)
   const [problem, setProblem] = useState<string>()
+  const isTaken = problem === usernameTaken
   const save = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
+    const form = event.currentTarget
     const fields = {
-      ...Object.fromEntries(new FormData(event.currentTarget)),
+      ...Object.fromEntries(new FormData(form)),
       visibility,
       joining,
       discoverable,
@@ -122,11 +133,18 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
     sent.then(({ data }) => {
       for (const key of ["groups", "account"]) void queries.invalidateQueries({ queryKey: [key] })
       onSaved(data as Group)
-    }, (error: unknown) => setProblem(refusalOf(error) ?? words.notDone)).finally(() => setSaving(false))
+    }, (error: unknown) => {
+      const reason = refusalOf(error)
+      setProblem(reason ?? words.notDone)
+      if (reason !== usernameTaken) return
+      const field = form.elements.namedItem("username") as HTMLInputElement
+      field.focus({ preventScroll: true })
+      field.scrollIntoView({ block: "nearest" })
+    }).finally(() => setSaving(false))
   }
   return (
     <form className="form" onSubmit={save}>
-      <TextFields group={group} />
+      <TextFields group={group} isTaken={isTaken} />
       {group === undefined && (
         <fieldset className="field">
           <legend>{texts.whoReads}</legend>
@@ -153,7 +171,7 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
         isOn={posting === "moderators"}
         onChange={(isOn) => setPosting(isOn ? "moderators" : "members")}
       />
-      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
+      {problem !== undefined && !isTaken && <p className="field-error" role="alert">{problem}</p>}
       <p className="form-actions">
         <button className="button button-main" disabled={isSaving}>{group ? words.save : texts.createNow}</button>
       </p>

@@ -8,16 +8,28 @@ import type { PageProps } from "../navigation/Page.ts"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import { logInPath } from "../posts/Addresses.ts"
-import { useWords } from "../words/Words.ts"
+import { useTexts } from "../words/Areas.ts"
+import { secondFactor } from "../words/en/secondFactor.ts"
+import { useLocale } from "../words/Words.ts"
 import { nextIn } from "./Return.ts"
 
 /** The status for a suspended or frozen person. */
 const locked = 423
 
+class TooManyLogIns extends Error {
+  /** Rounded up, since whoever comes back early is refused again. */
+  readonly minutes: number
+  constructor({ headers }: Response) {
+    super("too many log-ins")
+    this.minutes = Math.ceil(Number(headers.get("retry-after")) / 60) || 1
+  }
+}
+
 /** Exchanges the cookie of the log-in page for a token, and then opens the page that the person wanted. */
 const finish = async (next: string): Promise<void> => {
   const answer = await fetch("/log-in/token", { method: "POST" })
   if (answer.status === locked) return location.replace(statusPath)
+  if (answer.status === 429) throw new TooManyLogIns(answer)
   if (!answer.ok) throw new Error(`the server answered ${answer.status}`)
   const { access_token: token } = await answer.json() as { readonly access_token: string }
   const account = await makeApi(token).v1.accounts.verifyCredentials()
@@ -29,19 +41,29 @@ const finish = async (next: string): Promise<void> => {
 }
 
 export default function SignedInPage({ query }: PageProps): ReactNode {
-  const words = useWords()
-  const [hasFailed, setFailed] = useState(false)
+  const { code, words } = useLocale()
+  const { tooManyLogIns } = useTexts("secondFactor", secondFactor)
+  const [failure, setFailure] = useState<{ readonly error: unknown }>()
   const next = nextIn(query)
   useEffect(() => {
-    finish(next).catch(() => setFailed(true))
+    finish(next).catch((error: unknown) => setFailure({ error }))
   }, [next])
-  if (!hasFailed) return <PageHeader title={words.signingIn} />
+  if (failure === undefined) return <PageHeader title={words.signingIn} />
+  const { error } = failure
   return (
     <>
       <PageHeader title={words.notSignedIn} />
-      <Empty title={words.notSignedInHint}>
-        <a className="button" href={logInPath(next)}>{words.logIn}</a>
-      </Empty>
+      {error instanceof TooManyLogIns
+        ? (
+          <Empty title={tooManyLogIns(new Intl.RelativeTimeFormat(code).format(error.minutes, "minute"))}>
+            <button type="button" className="button" onClick={() => location.reload()}>{words.tryAgain}</button>
+          </Empty>
+        )
+        : (
+          <Empty title={words.notSignedInHint}>
+            <a className="button" href={logInPath(next)}>{words.logIn}</a>
+          </Empty>
+        )}
     </>
   )
 }

@@ -1,7 +1,9 @@
 /** What a page shows while it has nothing else: loading, empty, or failed. And what it says while it has only a part. */
+import { type QueryClient, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useState } from "react"
 import type { MayBePartial } from "../api/Pages.ts"
-import { useWords } from "../words/Words.ts"
+import * as Times from "../words/Times.ts"
+import { useLocale, useWords } from "../words/Words.ts"
 
 /** Nothing appears for fast answers, since a flash distracts more than a short wait. */
 const quietMillis = 200
@@ -32,14 +34,28 @@ export const Loading = (): ReactNode => {
   )
 }
 
+/** How long the server asks to wait, if it has refused a read on the screen as one too many. 0 otherwise. */
+const waitSeconds = (queries: QueryClient): number =>
+  Math.max(
+    0,
+    ...queries.getQueryCache().findAll({ type: "active" }).map(({ state }) => {
+      const answer = state.error?.cause
+      if (!(answer instanceof Response) || answer.status !== 429) return 0
+      // A proxy may not say it.
+      const seconds = Number(answer.headers.get("retry-after")) || 60
+      return Math.ceil(seconds - (Date.now() - state.errorUpdatedAt) / 1_000)
+    })
+  )
+
 /** Says that something could not be loaded, and offers another attempt. */
 export const Failed = (
-  { message, onRetry }: { readonly message?: string; readonly onRetry: () => void }
+  { message, onRetry }: { readonly message?: string | undefined; readonly onRetry: () => void }
 ): ReactNode => {
-  const words = useWords()
+  const { code, words } = useLocale()
+  const seconds = waitSeconds(useQueryClient())
   return (
     <div className="state" role="alert">
-      <p>{message ?? words.notLoaded}</p>
+      <p>{message ?? (seconds > 0 ? words.tooManyRequests(Times.after(seconds, code)) : words.notLoaded)}</p>
       <button type="button" className="button" onClick={onRetry}>{words.tryAgain}</button>
     </div>
   )

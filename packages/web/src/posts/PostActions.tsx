@@ -3,7 +3,7 @@ import { lazy, type ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { EmojiChooser } from "../emoji/EmojiButton.tsx"
-import { isInPrivateGroup } from "../groups/Group.ts"
+import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
 import { Icon, type IconName } from "../parts/Icon.tsx"
 import { MenuButton } from "../parts/MenuButton.tsx"
 import { say } from "../parts/Messages.tsx"
@@ -92,14 +92,18 @@ interface PostActionsProps {
   readonly post: Post
   /** The entry of the timeline: the post itself, or a repost of it. */
   readonly entry: Post
+  /** The replies of its whole thread, if that is known. */
+  readonly threadCount?: number | undefined
 }
 
-export const PostActions = ({ entry, post }: PostActionsProps): ReactNode => {
+export const PostActions = ({ entry, post, threadCount }: PostActionsProps): ReactNode => {
   const me = useMe()
   const { words } = useLocale()
   const toggle = useToggle(post)
   const setLike = useLike(post)
-  const { bookmarked, favourited, favouritesCount, reblogsCount, repliesCount, visibility } = post
+  const { bookmarked, favourited, favouritesCount, reblogsCount, visibility } = post
+  // A group counts whole threads. The post's own counter has hidden replies, and lacks the replies to replies.
+  const repliesCount = groupOf(post) && !post.inReplyToId ? threadCount ?? 0 : post.repliesCount
   const path = pathOfPost(post)
   if (me === undefined) {
     const href = logInPath(path)

@@ -4,6 +4,7 @@ import type { Post } from "../api/Api.ts"
 import { Name, WithEmoji } from "../community/CustomEmoji.tsx"
 import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
 import { GroupNote } from "../groups/GroupNote.tsx"
+import { IfImportant } from "../groups/important/IfImportant.tsx"
 import { CardView } from "../links/CardView.tsx"
 import { Pictures } from "../media/Pictures.tsx"
 import { StaffBadge } from "../moderation/sanctions/StaffBadge.tsx"
@@ -75,6 +76,8 @@ interface PostViewProps {
   readonly isAnswer?: boolean
   /** Whether a line leads to the reply below it. */
   readonly isJoined?: boolean
+  /** For a first post in a group: the replies of its whole thread. Without it, such a post shows no number. */
+  readonly threadCount?: number | undefined
 }
 
 export const Byline = ({ post }: { readonly post: Post }): ReactNode => {
@@ -146,13 +149,13 @@ const ReactionLinks = ({ post }: { readonly post: Post }): ReactNode => {
 
 /** Shows a post. For a repost, it shows the original post and who reposted it. */
 export const PostView = memo((
-  { isAnswer = false, isJoined = false, isMain = false, post: entry }: PostViewProps
+  { isAnswer = false, isJoined = false, isMain = false, post: entry, threadCount }: PostViewProps
 ): ReactNode => {
   const words = useWords()
   const post = entry.reblog ?? entry
   const { account } = post
   const group = groupOf(post)
-  const isOnGroupPage = useContext(KindContext) === "group"
+  const kind = useContext(KindContext)
   const trackPost = useCallback((element: HTMLElement) => track(element, post.id), [post.id])
   return (
     <article
@@ -168,7 +171,7 @@ export const PostView = memo((
           <a href={pathOfAccount(entry.account)}>{words.reposted(nameOf(entry.account))}</a>
         </p>
       )}
-      {group && !isOnGroupPage && (!isAnswer || isMain) && <GroupNote group={group} />}
+      {group && kind !== "group" && (!isAnswer || isMain) && <GroupNote group={group} />}
       {!isAnswer && <ReplyNote post={post} />}
       <RulesNote post={post} isMain={isMain} />
       <a className="post-avatar" href={pathOfAccount(account)} tabIndex={-1} aria-hidden="true">
@@ -183,9 +186,10 @@ export const PostView = memo((
           </p>
         )}
         <ReactionChips post={post} />
-        <PostActions post={post} entry={entry} />
+        <PostActions post={post} entry={entry} threadCount={threadCount} />
         {isMain && <ReactionLinks post={post} />}
       </div>
+      {group && (isMain || kind === "home") && <IfImportant group={group.id} post={post.id} />}
     </article>
   )
 })

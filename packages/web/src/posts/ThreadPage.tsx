@@ -8,6 +8,7 @@ import { findPost } from "../api/Cache.ts"
 import { itemsOf } from "../api/Pages.ts"
 import { laterRepliesQuery, postQuery, threadQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { groupOf } from "../groups/Group.ts"
 import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { Broken, Guard } from "../parts/Late.tsx"
@@ -47,8 +48,14 @@ const Branches = ({ above, column }: { readonly column: Column; readonly above: 
     </ol>
   )
 
+interface MainPostProps {
+  readonly post: Post
+  readonly isJoined: boolean
+  readonly threadCount: number | undefined
+}
+
 /** The post that the page is about. If earlier posts push it off the screen, the page opens at it. */
-const MainPost = ({ isJoined, post }: { readonly post: Post; readonly isJoined: boolean }): ReactNode => {
+const MainPost = ({ isJoined, post, threadCount }: MainPostProps): ReactNode => {
   const me = useMe()
   const frame = useRef<HTMLDivElement>(null)
   const hasOpened = useRef(false)
@@ -59,7 +66,7 @@ const MainPost = ({ isJoined, post }: { readonly post: Post; readonly isJoined: 
   }, [post.inReplyToId])
   return (
     <div ref={frame}>
-      <PostView post={post} isMain isAnswer isJoined={isJoined} />
+      <PostView post={post} isMain isAnswer isJoined={isJoined} threadCount={threadCount} />
       {me !== undefined && (
         <div className="reply-box">
           <Guard failed={<Broken />}>
@@ -99,7 +106,11 @@ const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
       <PartialNote of={pages} />
       {lacksEarlier && <p className="thread-gap">{earlierNote}</p>}
       <div className="ancestors">{ancestors.map((one) => <PostView key={one.id} post={one} isAnswer isJoined />)}</div>
-      <MainPost post={post} isJoined={column.posts.length > 1} />
+      <MainPost
+        post={post}
+        isJoined={column.posts.length > 1}
+        threadCount={later.hasNextPage || lacksReplies ? undefined : replies.filter(groupOf).length}
+      />
       <div className="replies">
         <Joined posts={column.posts.slice(1)} above={post.id} />
         <Branches column={column} above={post.id} />

@@ -10,10 +10,12 @@ export interface Rules {
   readonly threadLocked?: true | undefined
   readonly replyHidden?: true | undefined
   readonly hiddenReplyIds?: ReadonlyArray<string> | undefined
+  /** The hidden replies, as others than the author get them. */
+  readonly foldedReplyIds?: ReadonlyArray<string> | undefined
 }
 
 /** Has every key, so that it replaces all rules of an earlier copy. */
 export const rulesOf = (post: mastodon.v1.Status): Rules => {
-  const { hiddenReplyIds, replyHidden, replyPolicy, replyRefusal, threadLocked } = post as Rules
-  return { hiddenReplyIds, replyHidden, replyPolicy, replyRefusal, threadLocked }
+  const { foldedReplyIds, hiddenReplyIds, replyHidden, replyPolicy, replyRefusal, threadLocked } = post as Rules
+  return { foldedReplyIds, hiddenReplyIds, replyHidden, replyPolicy, replyRefusal, threadLocked }
 }

@@ -67,7 +67,9 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     // The event for the conversation comes by another way, on which it can be lost.
     if (payload.type === "mention" && payload.status.visibility === "direct") void reloadMessages(queries)
     if (payload.type === "admin.report") void queries.invalidateQueries({ queryKey: ["admin"] })
-    if (payload.type.startsWith("group.")) paceGroups(() => void queries.invalidateQueries({ queryKey: ["groups"] }))
+    if (payload.type.startsWith("group.") || "important" in payload) {
+      paceGroups(() => void queries.invalidateQueries({ queryKey: ["groups"] }))
+    }
     if ("important" in payload) void queries.invalidateQueries({ queryKey: ["posts", "important"] })
     paceNotifications(() => reloadNotifications(queries))
   } else if (event.event?.startsWith("announcement")) {

@@ -1,6 +1,7 @@
 /** Folds the replies of long conversations in home, so that one of them does not bury all other posts. */
 import type { Post } from "../api/Api.ts"
 import { isNewer } from "../api/Ids.ts"
+import { rulesOf } from "../replies/Rules.ts"
 import type { Row } from "./Rows.ts"
 
 /** A conversation with more replies than this shows only the latest two. */
@@ -19,6 +20,24 @@ interface Conversation {
 }
 
 const shownOf = ({ post }: Row): Post => post.reblog ?? post
+
+/**
+ * Leaves out hidden replies and those below them, except one's own. Conversations keep their places, so that the
+ * reader's place passes a hidden reply, which would otherwise wait as a new post.
+ */
+export const withoutHidden = (rows: ReadonlyArray<Row>, me: string | undefined): ReadonlyArray<Row> => {
+  const hidden = new Set(rows.flatMap((row) => {
+    const rules = rulesOf(shownOf(row))
+    return rules.hiddenReplyIds ?? rules.foldedReplyIds ?? []
+  }))
+  const replies = Map.groupBy(rows, ({ post }) => post.inReplyToId)
+  // The loop also visits the ids that it adds.
+  for (const id of hidden) for (const { post } of replies.get(id) ?? []) hidden.add(post.id)
+  return rows.filter(({ post }) => post.account.id === me || !hidden.has(post.id)).map((row, i, all) => ({
+    ...row,
+    isAnswer: all[i - 1]?.place === row.place && shownOf(all[i - 1]!).id === shownOf(row).inReplyToId
+  }))
+}
 
 const begin = (rows: ReadonlyArray<Row>, isOthers: (row: Row) => boolean): Conversation => {
   const author = shownOf(rows[0]!).account.id

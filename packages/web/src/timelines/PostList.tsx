@@ -74,7 +74,9 @@ export const PostList = ({ newestRead, onTopPost, onUnfold, render, rows }: Post
     >
       {({ folded, isAnswer, place, post }, index) => (
         <div key={post.id}>
-          {index === firstRead && index > 0 && <CaughtUp post={rows.find((row) => row.post.id === place)!.post} />}
+          {index === firstRead && index > 0 && (
+            <CaughtUp post={rows.find((row) => row.post.id === place)?.post ?? post} />
+          )}
           {render?.(post) ?? (
             <PostView
               post={post}

@@ -9,7 +9,7 @@ import { VisitContext } from "../navigation/Visit.ts"
 import { isOnline } from "../offline/Network.ts"
 import { ListEnd } from "../parts/LongList.tsx"
 import { Failed, Loading, PartialNote } from "../parts/States.tsx"
-import { fold } from "./Folds.ts"
+import { fold, withoutHidden } from "./Folds.ts"
 import { KindContext } from "./Kind.ts"
 import { NewPosts } from "./NewPosts.tsx"
 import { loadParents, useParents } from "./Parents.ts"
@@ -96,7 +96,7 @@ export const Timeline = (
       filter === undefined ? some : some.filter(filter)
     if (!withConversations.has(name.kind)) return rowsAsTheyAre(passing(posts))
     if (name.kind !== "home") return rowsOf(pages.map(passing), [])
-    return fold(rowsOf(pages.map(passing), parents), me, opened)
+    return fold(withoutHidden(rowsOf(pages.map(passing), parents), me), me, opened)
   }, [filter, me, name.kind, opened, pages, parents, posts])
   const isFew = query.data !== undefined && posts.length <= shortMax
   const isShort = isFew && !query.hasNextPage

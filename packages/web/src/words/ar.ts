@@ -78,6 +78,7 @@ export const ar: Required<Words> = {
 
   // States
   loading: "جارٍ التحميل",
+  tooManyRequests: (when: string) => `طلبات كثيرة جدًا. يُرجى إعادة المحاولة ${when}.`,
   notLoaded: "تعذّر التحميل.",
   mayBeUpdated: "ربما جرى تحديث التطبيق.",
   reload: "إعادة التحميل",

@@ -59,6 +59,7 @@ export const de: Required<Words> = {
 
   // States
   loading: "Wird geladen",
+  tooManyRequests: (when: string) => `Zu viele Anfragen. Versuch es ${when} noch einmal.`,
   notLoaded: "Das konnte nicht geladen werden.",
   mayBeUpdated: "Vielleicht wurde die App aktualisiert.",
   reload: "Neu laden",

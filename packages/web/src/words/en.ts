@@ -55,6 +55,7 @@ export const en = {
 
   // States
   loading: "Loading",
+  tooManyRequests: (when: string) => `Too many requests. Try again ${when}.`,
   notLoaded: "This couldn’t be loaded.",
   mayBeUpdated: "The app may have been updated.",
   reload: "Reload",

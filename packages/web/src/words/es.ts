@@ -60,6 +60,7 @@ export const es: Required<Words> = {
 
   // States
   loading: "Cargando",
+  tooManyRequests: (when: string) => `Demasiadas solicitudes. Inténtalo de nuevo ${when}.`,
   notLoaded: "No se pudo cargar.",
   mayBeUpdated: "Puede que la aplicación se haya actualizado.",
   reload: "Recargar",

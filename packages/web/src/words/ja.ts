@@ -56,6 +56,7 @@ export const ja: Required<Words> = {
 
   // States
   loading: "読み込み中",
+  tooManyRequests: (when: string) => `リクエストが多すぎます。${when}にもう一度お試しください。`,
   notLoaded: "読み込めませんでした。",
   mayBeUpdated: "アプリが更新された可能性があります。",
   reload: "再読み込み",

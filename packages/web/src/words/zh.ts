@@ -56,6 +56,7 @@ export const zh: Required<Words> = {
 
   // States
   loading: "加载中",
+  tooManyRequests: (when: string) => `请求过多，请在${when}重试。`,
   notLoaded: "加载失败。",
   mayBeUpdated: "应用可能已更新。",
   reload: "重新加载",

@@ -14,7 +14,6 @@ import { leave } from "../navigation/History.ts"
 import { isMissing } from "../navigation/MissingPage.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
-import { isServer } from "../Platform.ts"
 import { logInPath } from "../posts/Addresses.ts"
 import { useQuoted } from "../quotes/DraftQuote.tsx"
 import { useWords } from "../words/Words.ts"
@@ -95,7 +94,7 @@ const Start = ({ me, query }: StartProps): ReactNode => {
   if (failed !== undefined) {
     return (
       <Failed
-        message={isMissing(failed.error) ? words.write.parentMissing : words.notLoaded}
+        message={isMissing(failed.error) ? words.write.parentMissing : undefined}
         onRetry={() => void failed.refetch()}
       />
     )
@@ -140,7 +139,7 @@ const StartFrom = ({ from, me, query }: StartProps & { readonly from: string }):
   return <Start me={me} query={new URLSearchParams([...query, ...Object.entries(data)])} />
 }
 
-const Page = ({ query }: { readonly query: URLSearchParams }): ReactNode => {
+export default function WritePage({ query }: PageProps): ReactNode {
   const words = useWords().write
   const me = useMe()
   const from = query.get("from")
@@ -157,8 +156,4 @@ const Page = ({ query }: { readonly query: URLSearchParams }): ReactNode => {
         : <StartFrom me={me} query={query} from={from} />}
     </WriteDialog>
   )
-}
-
-export default function WritePage({ query }: PageProps): ReactNode {
-  return isServer ? null : <Page query={query} />
 }

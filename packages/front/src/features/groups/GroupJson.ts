@@ -17,7 +17,8 @@ const membershipOf = ({ inHome, notifies, role, state }: Membership, unread: Unr
   notify: notifies,
   unread_count: unread?.count ?? 0,
   last_read_id: unread?.lastReadId?.toString() ?? null,
-  last_status_id: unread?.newestId?.toString() ?? null
+  last_status_id: unread?.newestId?.toString() ?? null,
+  important_status_ids: unread?.important?.length ? unread.important.map(String) : undefined
 })
 
 /** Returns the groups in order, without those whose account is missing. */

@@ -1,7 +1,7 @@
 /** Describes groups, their members and their reports. */
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { categories } from "@rookery/domain/internal/moderation/Moderation"
-import { about, Count, entity, Flag, Id, list, object, oneOf, orNull, Text, Time } from "../../http/Output.ts"
+import { about, Count, entity, Flag, Id, list, object, oneOf, optional, orNull, Text, Time } from "../../http/Output.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 
@@ -23,7 +23,8 @@ export const Group = entity("Group", "The account of a group. Its followers are 
         `Posts of others after \`last_read_id\` or since joining, at most ${Groups.unreadMax}`
       ),
       last_read_id: orNull(Id),
-      last_status_id: about(orNull(Id), "The newest post. Only for members")
+      last_status_id: about(orNull(Id), "The newest post. Only for members"),
+      important_status_ids: about(optional(list(Id)), "The important posts, if there are any. Only for members")
     })),
     "What the caller is to the group. Null without a token"
   )

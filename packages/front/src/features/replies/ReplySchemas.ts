@@ -9,5 +9,9 @@ export const ofStatus = (): Fields => ({
   ),
   thread_locked: about(optional(Flag), "Only the group's moderators can reply"),
   reply_hidden: about(optional(Flag), "The author of the thread has hidden this reply"),
-  hidden_reply_ids: about(optional(list(Id)), "The replies that the caller has hidden from this thread of theirs")
+  hidden_reply_ids: about(optional(list(Id)), "The replies that the caller has hidden from this thread of theirs"),
+  folded_reply_ids: about(
+    optional(list(Id)),
+    "For all but the thread's author: its hidden replies. Outside groups, only the last hidden public and unlisted ones"
+  )
 })

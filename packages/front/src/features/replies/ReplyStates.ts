@@ -2,11 +2,11 @@
  * Adds to the viewer states what the rules of a thread mean for the viewer. A first post has its rules with it. A reply
  * tells them only where a route has looked its thread up, so that timelines never do.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
 import { Effect } from "effect"
-import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
+import { audienceOf, type Hydrated, type Hydration } from "../../read/Hydration.ts"
 import type { Relations } from "../../read/Relationships.ts"
 import { extend } from "../../read/ViewerState.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
@@ -45,18 +45,50 @@ const replierOf = Effect.fnUntraced(
   }
 )
 
-/** Only the author gets the ids of the hidden replies, since some of them are not public. */
-const keysOf = ({ rendered }: Hydrated, thread: Thread, replier: ReplyRules.Replier) => {
-  const own = rendered.replyChoices?.author === replier.id ? rendered.replyChoices?.hidden ?? [] : []
+type Posts = Pick<Hydration, "posts">
+
+/** Most hidden replies outside groups that one answer looks up, mostly in the cache. */
+const lookedUpMax = 40
+
+/** Those of the last hidden replies to others' posts that anybody may read. */
+const openAmongHidden = Effect.fnUntraced(
+  function*(hydration: Posts | undefined, posts: ReadonlyArray<Hydrated>, viewer: AccountId | undefined) {
+    const ids = posts.flatMap(({ group, rendered: { replyChoices } }) =>
+      group === undefined && replyChoices?.author !== viewer ? replyChoices?.hidden.toReversed() ?? [] : []
+    ).slice(0, lookedUpMax)
+    const found = hydration === undefined || ids.length === 0
+      ? []
+      : yield* WithoutDatabase.orElse(hydration.posts(ids), [])
+    return new Set(found.flatMap((one) => one !== undefined && Audience.isOpen(audienceOf(one)) ? one.rendered.id : []))
+  }
+)
+
+/** Only the author gets all ids of hidden replies, since some are not public. Those in a group have its readers. */
+const keysOf = (
+  { group, rendered }: Hydrated,
+  thread: Thread,
+  replier: ReplyRules.Replier,
+  open: ReadonlySet<PostId>
+) => {
+  const hidden = rendered.replyChoices?.hidden ?? []
+  const isOwn = rendered.replyChoices?.author === replier.id
+  const own = isOwn ? hidden : []
+  const folded = isOwn ? [] : hidden.filter((id) => group !== undefined || open.has(id))
   return {
     reply_refusal: ReplyRules.refusalOf(thread, replier),
     thread_locked: thread.lockedBy !== undefined || undefined,
     reply_hidden: thread.choices?.hidden.includes(rendered.id) === true || undefined,
-    hidden_reply_ids: own.length === 0 ? undefined : own.map(String)
+    hidden_reply_ids: own.length === 0 ? undefined : own.map(String),
+    folded_reply_ids: folded.length === 0 ? undefined : folded.map(String)
   }
 }
 
-export const addTo = (others: ViewerStates, threads: Threads, relations: Relations): ViewerStates => {
+export const addTo = (
+  others: ViewerStates,
+  threads: Threads,
+  relations: Relations,
+  hydration?: Posts
+): ViewerStates => {
   const isRuled = (item: Hydrated): boolean => hasRules(threads, item.inner ?? item)
   return {
     of: (viewer, items, committed) =>
@@ -73,8 +105,9 @@ export const addTo = (others: ViewerStates, threads: Threads, relations: Relatio
           thread ?? { choices: rendered.replyChoices, lockedBy: locks.get(rendered.id) }
         )
         const replier = yield* replierOf(relations, viewer, found)
+        const open = yield* openAmongHidden(hydration, posts, viewer?.id)
         posts.forEach((post, i) => {
-          const keys = JSON.stringify(keysOf(post, found[i]!, replier)).slice(1, -1)
+          const keys = JSON.stringify(keysOf(post, found[i]!, replier, open)).slice(1, -1)
           if (keys !== "") extend(states, post.rendered.id, { fills: { keys: () => `,${keys}` } })
         })
         return states

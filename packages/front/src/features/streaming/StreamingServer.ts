@@ -190,7 +190,12 @@ export const make = (
 ): Effect.Effect<StreamingServer, never, Scope.Scope> =>
   Effect.gen(function*() {
     const withCards = yield* CardStates.addTo(yield* ViewerStates.make(deps, deps.blocksAndMutes), deps)
-    const withRules = ReplyStates.addTo(GroupMedia.addTo(withCards, deps.settings), deps.reader.threads, deps)
+    const withRules = ReplyStates.addTo(
+      GroupMedia.addTo(withCards, deps.settings),
+      deps.reader.threads,
+      deps,
+      deps.hydration
+    )
     const viewerStates = QuoteStates.addTo(withRules, deps.hydration, deps)
     const { check, clients, reactions } = yield* makeClients(deps, viewerStates)
     const run = Effect.runCallbackWith(yield* Effect.context<never>())

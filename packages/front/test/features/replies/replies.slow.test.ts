@@ -161,6 +161,11 @@ it.live("the author of a thread hides replies, which stay with their authors and
       [own.hidden_reply_ids, others.hidden_reply_ids, own.replies_count, own.edited_at],
       [[rude.id], undefined, 2, null]
     )
+    const quiet = yield* client.post(ben, "@ann For my followers", { in_reply_to_id: root.id, visibility: "private" })
+    yield* hide(ann, quiet)
+    assert.deepStrictEqual([own.folded_reply_ids, (yield* cat.read(root)).folded_reply_ids], [undefined, [rude.id]])
+    yield* hide(ann, quiet, "DELETE")
+    yield* ben.ok("DELETE", `v1/statuses/${quiet.id}`)
 
     yield* ann.limit(root, { reply_policy: "followers" })
     const { pathname } = new URL((yield* ann.ok("POST", "x/account/archive")).url)

@@ -6,12 +6,12 @@ import { Guard } from "../../parts/Late.tsx"
 import { pathOfPost } from "../../posts/Addresses.ts"
 import { directionOf } from "../../posts/Direction.ts"
 import { excerpt } from "../../posts/PlainText.ts"
-import { PostView } from "../../posts/PostView.tsx"
 import { textlessLabel } from "../../posts/Textless.ts"
 import { KindContext } from "../../timelines/Kind.ts"
 import { useWords } from "../../words/Words.ts"
 import { type Group, isMember, moderates } from "../Group.ts"
 import { useGroupTexts } from "../Texts.ts"
+import { CountedPost } from "../threads/ThreadView.tsx"
 import { GotIt } from "./GotIt.tsx"
 import { useImportant } from "./Queries.ts"
 
@@ -51,7 +51,7 @@ export const ImportantPosts = ({ group }: { readonly group: Group }): ReactNode 
             {texts.title}
           </h2>
           <KindContext value="group">
-            <PostView post={post} />
+            <CountedPost group={group.id} post={post} />
           </KindContext>
           <div className="important-actions">
             <GotIt group={group.id} post={post.id} onDone={() => section.current?.focus({ preventScroll: true })} />

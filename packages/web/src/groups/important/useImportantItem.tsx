@@ -32,7 +32,12 @@ export const useImportantItem = (group: string, post: Post, isModerator: boolean
   }
   const send = async (method: "DELETE" | "PUT", done: string): Promise<void> => {
     const result = await call(method, `${groupsRoute}/${group}/important/${post.id}`).then(() => done, explain)
-    const keys = [importantKey(group), pinnedQuery(api, group).queryKey, ["groups", "waiting", group]]
+    const keys = [
+      importantKey(group),
+      pinnedQuery(api, group).queryKey,
+      ["groups", "waiting", group],
+      ["groups", "mine"]
+    ]
     await Promise.all(keys.map((queryKey) => queries.invalidateQueries({ queryKey })))
     say(result)
   }

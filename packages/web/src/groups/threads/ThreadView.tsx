@@ -1,27 +1,42 @@
 /** A thread on a group's page: its first post, the number of its replies, and the latest of them. */
 import { skipToken, useQuery } from "@tanstack/react-query"
-import { type ReactNode, useMemo } from "react"
+import { type ReactNode, useContext } from "react"
 import type { Post } from "../../api/Api.ts"
+import { useApi } from "../../api/ApiContext.ts"
 import type { TimelineName } from "../../api/Queries.ts"
+import { VisitContext } from "../../navigation/Visit.ts"
 import { pathOfPost } from "../../posts/Addresses.ts"
 import { PostView } from "../../posts/PostView.tsx"
 import { useWords } from "../../words/Words.ts"
 import { useGroupTexts } from "../Texts.ts"
-import { noReplies, noThreads, type Threads, threadsKey } from "./Threads.ts"
+import { loadThread, noReplies, noThreads, type Threads, threadsKey } from "./Threads.ts"
 
 export const useThreads = (name: TimelineName): Threads =>
   useQuery<Threads>({ queryKey: threadsKey(name), queryFn: skipToken, structuralSharing: false }).data ?? noThreads
+
+/** A post above the group's threads, with the number of replies that it has among them. */
+export const CountedPost = ({ group, post }: { readonly group: string; readonly post: Post }): ReactNode => {
+  const api = useApi()
+  const name = { kind: "group", id: group, asThreads: true, visit: useContext(VisitContext) } as const
+  const threads = useThreads(name)
+  const summary = threads.summaries[post.id]
+  // The loaded pages may end above it.
+  useQuery({
+    queryKey: ["thread-summary", name, post.id],
+    queryFn: ({ client }) => loadThread(api, client, name, post.id),
+    enabled: threads !== noThreads && summary === undefined && !post.inReplyToId
+  })
+  return <PostView post={post} threadCount={summary?.ids.length} />
+}
 
 export const ThreadView = ({ post, threads }: { readonly post: Post; readonly threads: Threads }): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
   const { ids, isCut } = threads.summaries[post.id] ?? noReplies
   const latest = threads.items.filter(({ id }) => ids.includes(id))
-  // The post's own counter has hidden replies, and lacks the replies to replies.
-  const first = useMemo(() => ({ ...post, repliesCount: ids.length }), [post, ids.length])
   return (
     <>
-      <PostView post={first} isJoined={latest.length > 0} />
+      <PostView post={post} threadCount={ids.length} isJoined={latest.length > 0} />
       {latest.length > 0 && (
         <div className="latest-replies">
           <a className="more-replies" href={pathOfPost(post)}>

@@ -89,12 +89,15 @@ export const loadThreads = async (
   return { ...page, items: page.items.map(({ status }) => status) }
 }
 
+/** The same for the thread that begins with this post. */
+export const loadThread = (api: Api, queries: QueryClient, name: GroupTimeline, id: string): Promise<Page<Post>> =>
+  loadThreads(api, queries, name, { max_id: String(BigInt(id) + 1n), limit: "1" }, true)
+
 /** Reads a thread again after a change of its first post. Its author may have hidden a reply. */
 export const reloadThread = (api: Api, queries: QueryClient, { id }: Post): void => {
-  const cursor = { max_id: String(BigInt(id) + 1n), limit: "1" }
   for (const name of pagesWithThreads(queries)) {
     // After a failure, the page catches up when its stream begins again.
-    if (id in threadsOf(queries, name).summaries) loadThreads(api, queries, name, cursor, true).catch(() => {})
+    if (id in threadsOf(queries, name).summaries) loadThread(api, queries, name, id).catch(() => {})
   }
 }
 

@@ -2,6 +2,8 @@
 export const secondFactor = {
   title: "Zwei Faktoren und Passkeys",
   hint: "Schütze dein Konto mit mehr als einem Passwort",
+  tooManyLogIns: (when: string) =>
+    `Aus deinem Netz kamen zu viele Anmeldungen. Du kannst es ${when} noch einmal versuchen.`,
   isOn: "Die Zwei-Faktor-Anmeldung ist an. Ein Passwort allein öffnet dein Konto nicht.",
   isOff:
     "Mit einem Passkey oder einer Authenticator-App öffnet ein Passwort allein dein Konto nicht mehr. Deine anderen Apps und Browser müssen sich dann neu anmelden.",

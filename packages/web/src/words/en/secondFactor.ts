@@ -2,6 +2,8 @@
 export const secondFactor = {
   title: "Two-factor and passkeys",
   hint: "Protect your account with more than a password",
+  /** `when` is like "in 5 minutes". */
+  tooManyLogIns: (when: string) => `There have been too many logins from your network. You can try again ${when}.`,
   isOn: "Two-factor authentication is on. A password alone can’t open your account.",
   isOff:
     "Add a passkey or an authenticator app, and a password alone can no longer open your account. Your other apps and browsers will have to log in again.",

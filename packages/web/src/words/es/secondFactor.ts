@@ -2,6 +2,8 @@
 export const secondFactor = {
   title: "Dos factores y llaves de acceso",
   hint: "Protege tu cuenta con algo más que una contraseña",
+  tooManyLogIns: (when: string) =>
+    `Ha habido demasiados inicios de sesión desde tu red. Puedes volver a intentarlo ${when}.`,
   isOn: "La verificación en dos pasos está activada. Una contraseña sola no abre tu cuenta.",
   isOff:
     "Añade una llave de acceso o una aplicación de autenticación, y una contraseña sola ya no abrirá tu cuenta. Tus otras aplicaciones y navegadores tendrán que volver a entrar.",

@@ -2,6 +2,7 @@
 export const secondFactor = {
   title: "两步验证与通行密钥",
   hint: "用密码之外的方式保护账号",
+  tooManyLogIns: (when: string) => `来自你所在网络的登录过多。你可以在${when}重试。`,
   isOn: "两步验证已开启。仅凭密码无法登录你的账号。",
   isOff: "添加通行密钥或身份验证器应用后，仅凭密码将无法登录。你的其他应用和浏览器需要重新登录。",
   required: "本服务器的管理团队需要两步验证",

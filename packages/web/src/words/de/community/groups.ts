@@ -18,6 +18,7 @@ export const groups: AreaTexts["groups"] = {
 
   name: "Name",
   username: "Benutzername",
+  usernameTaken: "Dieser Benutzername ist schon vergeben.",
   usernameHint: "Buchstaben, Ziffern und Unterstriche. Er lässt sich später nicht ändern.",
   description: "Beschreibung",
   seenByAll: "Name, Beschreibung und Regeln sehen alle, auch bei einer privaten Gruppe.",
@@ -163,7 +164,7 @@ export const groups: AreaTexts["groups"] = {
     confirmed: "Bestätigt",
     mark: "Als wichtig markieren",
     question:
-      "Alle Mitglieder werden benachrichtigt, je nach ihren Einstellungen auch per Push und E-Mail. Der Beitrag wird angeheftet und bleibt für jedes Mitglied oben, bis es „Verstanden“ drückt. Du siehst, wer das noch nicht getan hat.",
+      "Alle Mitglieder werden hier benachrichtigt. Push und E-Mail erhalten sie nur, soweit ihre Einstellungen es erlauben; E-Mail ist meist ausgeschaltet. Der Beitrag wird angeheftet und bleibt für jedes Mitglied oben, bis es „Verstanden“ drückt. Du siehst, wer das noch nicht getan hat.",
     notify: "Alle benachrichtigen",
     marked: "Als wichtig markiert",
     unmark: "Nicht mehr als wichtig markieren",

@@ -17,6 +17,7 @@ export const groups = {
 
   name: "Name",
   username: "Username",
+  usernameTaken: "This username is already taken.",
   usernameHint: "Letters, digits and underscores. It can’t be changed later.",
   description: "Description",
   seenByAll: "Anyone can see the name, description and rules, even of a private group.",
@@ -161,7 +162,7 @@ export const groups = {
     confirmed: "Confirmed",
     mark: "Mark as important",
     question:
-      "All members are notified, also by push and email if their settings allow. The post is pinned, and stays at the top for each member until they press “Got it”. You see who hasn’t.",
+      "All members are notified here. They get push and email only as their settings allow, and email is usually off. The post is pinned, and stays at the top for each member until they press “Got it”. You see who hasn’t.",
     notify: "Notify all members",
     marked: "Marked as important",
     unmark: "Unmark as important",

@@ -18,6 +18,7 @@ export const groups: AreaTexts["groups"] = {
 
   name: "Nombre",
   username: "Nombre de usuario",
+  usernameTaken: "Este nombre de usuario ya está en uso.",
   usernameHint: "Letras, cifras y guiones bajos. No se puede cambiar después.",
   description: "Descripción",
   seenByAll: "Cualquiera puede ver el nombre, la descripción y las reglas, incluso de un grupo privado.",
@@ -166,7 +167,7 @@ export const groups: AreaTexts["groups"] = {
     confirmed: "Confirmado",
     mark: "Marcar como importante",
     question:
-      "Se avisa a todos los miembros, también por push y correo si sus ajustes lo permiten. La publicación se fija y queda arriba para cada miembro hasta que pulse «Entendido». Verás quién no lo ha hecho.",
+      "Se avisa aquí a todos los miembros. Solo reciben push y correo si sus ajustes lo permiten, y el correo suele estar desactivado. La publicación se fija y queda arriba para cada miembro hasta que pulse «Entendido». Verás quién no lo ha hecho.",
     notify: "Avisar a todos",
     marked: "Marcada como importante",
     unmark: "Desmarcar como importante",

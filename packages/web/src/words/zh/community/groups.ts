@@ -18,6 +18,7 @@ export const groups: AreaTexts["groups"] = {
 
   name: "名称",
   username: "用户名",
+  usernameTaken: "该用户名已被使用。",
   usernameHint: "可用字母、数字和下划线，之后无法更改。",
   description: "简介",
   seenByAll: "即使是私密群组，名称、简介和规则也对所有人可见。",
@@ -161,7 +162,7 @@ export const groups: AreaTexts["groups"] = {
     confirmed: "已确认",
     mark: "标为重要",
     question:
-      "所有成员都会收到通知，并按各自的设置收到推送和邮件。帖子会被置顶，在每位成员点“知道了”之前一直显示在顶部。你可以看到谁还没有确认。",
+      "所有成员都会收到站内通知。推送和邮件仅在各自的设置允许时发送，邮件通常是关闭的。帖子会被置顶，在每位成员点“知道了”之前一直显示在顶部。你可以看到谁还没有确认。",
     notify: "通知所有成员",
     marked: "已标为重要",
     unmark: "取消重要标记",
