@@ -232,11 +232,15 @@ export const postCounts = (oracle: Oracle, id: bigint): PostCounts => ({
 export const quoteCount = (oracle: Oracle, id: bigint): number =>
   countPosts(oracle, (post) => post.quoteOf === id && post.revoked !== true)
 
-/** Whether the visibility of a post that is no repost includes the reader. Enough to report it, whoever blocks whom. */
+/**
+ * Whether the visibility of a post includes the reader. Enough to report it, whoever blocks whom. A repost is not written
+ * for those whom its original mentions.
+ */
 export const isWrittenFor = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
   isInPrivateGroup(post) ?
     followsSource(oracle, reader, post) :
-    post.author === reader || isVisibleToAnyone(post.visibility) || mentionedIn(oracle, post).includes(reader) ||
+    post.author === reader || isVisibleToAnyone(post.visibility) ||
+    (post.repostOf === null && mentionedIn(oracle, post).includes(reader)) ||
     (post.visibility === "private" && oracle.follows.get(reader)!.has(post.author))
 
 /** Whether the reader may open a post that is no repost. */
