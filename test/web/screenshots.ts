@@ -2,7 +2,7 @@
  * `npm run screenshots [-- FOLDER [admin]]`: takes pictures of the main pages with the people of `People.ts`. By default it
  * makes those of the documentation, in `docs/screenshots/`. With a folder, it takes every page at three widths, in both
  * themes, to judge a change. With `admin`, it takes the pages of the administration area instead, at two widths, and
- * puts them on contact sheets. The README's picture shows the demo, and `--readme` takes only that.
+ * puts them on contact sheets. The README's two pictures show the demo, and `--readme` takes only those.
  *
  * For all scripts, install fonts first: `apt-get install fonts-noto-core fonts-noto-cjk fonts-noto-color-emoji`.
  */
@@ -148,14 +148,18 @@ const writeOrphan = async (url: string, { people }: Seeded): Promise<string> => 
   return reply["id"]!
 }
 
+const store = async (picture: Buffer, file: string): Promise<void> => {
+  await sharp(picture).webp({ quality: 82 }).toFile(file)
+  console.log(file)
+}
+
 const save = async (page: Page, [width, colorScheme]: View, file: string): Promise<void> => {
   await page.setViewportSize({ width, height: 860 })
   await page.emulateMedia({ colorScheme })
   await page.evaluate(
     "Promise.all([...document.images].filter((image) => image.checkVisibility() && image.y < innerHeight && image.y > 0).map((image) => image.decode()))"
   )
-  await sharp(await page.screenshot({ scale: width < 700 ? "device" : "css" })).webp({ quality: 82 }).toFile(file)
-  console.log(file)
+  await store(await page.screenshot({ scale: width < 700 ? "device" : "css" }), file)
 }
 
 const fileOf = (folder: string, name: string, view: View): string => join(folder, `${name}-${view.join("-")}.webp`)
@@ -181,7 +185,7 @@ const newPage = (browser: Browser, baseURL: string): Promise<Page> =>
     serviceWorkers: "block"
   })
 
-const takeReadme = Effect.scoped(Effect.gen(function*() {
+const takeHome = Effect.scoped(Effect.gen(function*() {
   const browser = yield* startBrowser
   const demo = yield* Program.start("rookery", ["demo"], { PORT: "0" })
   const [, url = ""] = yield* demo.says(/is running at (http:\S+)/, 300_000)
@@ -194,6 +198,47 @@ const takeReadme = Effect.scoped(Effect.gen(function*() {
     await page.locator("article").first().waitFor()
     await page.reload({ waitUntil: "networkidle" })
     await save(page, [1_440, "light"], join(docs, "home.webp"))
+  })
+}))
+
+/** Shows the page for the cluster down to its actors, just after shards have moved to a third runner. */
+const takeCluster = Effect.scoped(Effect.gen(function*() {
+  const browser = yield* startBrowser
+  const demo = yield* Program.start("rookery", ["demo", "--cells", "3"], { PORT: "0" })
+  const [, url = ""] = yield* demo.says(/cluster at (http:\S+)\/admin\/cluster/, 480_000)
+  const page = yield* Effect.promise(async () => {
+    const opened = await newPage(browser, url)
+    await opened.setViewportSize({ width: 1_280, height: 1_600 })
+    await opened.goto("/log-in?next=/admin/cluster")
+    await opened.getByRole("button", { name: "Try it as the owner" }).click()
+    await opened.locator(".cluster-map").waitFor()
+    return opened
+  })
+  for (const runner of [2, 3]) {
+    demo.tell("east add runner")
+    yield* demo.says(new RegExp(`runner ${runner} +pid`), 90_000)
+  }
+  yield* Effect.promise(async () => {
+    const owners =
+      `new Set([...document.querySelectorAll(".cluster-map [data-runner]")].map((one) => one.dataset.runner))`
+    const says = (selector: string, text: string) =>
+      `document.querySelector("${selector}").innerText.includes("${text}")`
+    const isReady = [
+      `${owners}.size === 3`,
+      says(".cluster-map", "Just moved"),
+      says(".cluster-verdict", "Everything works")
+    ]
+    for (let polls = 0; await page.evaluate(isReady.join(" && ")) !== true; polls++) {
+      if (polls === 240) throw new Error("the page did not show three healthy runners within a minute")
+      await page.waitForTimeout(250)
+    }
+    const main = (await page.locator("main").boundingBox())!
+    const actors = (await page.locator(".cluster-table").first().boundingBox())!
+    const picture = await page.screenshot({
+      clip: { ...main, height: actors.y + actors.height - main.y },
+      scale: "css"
+    })
+    await store(picture, join(docs, "cluster.webp"))
   })
 }))
 
@@ -228,7 +273,7 @@ const takeOthers = Effect.fnUntraced(function*(folder: string | undefined) {
 
 const main = Effect.gen(function*() {
   const given = process.argv[2]
-  if (given === undefined || given === "--readme") yield* takeReadme
+  if (given === undefined || given === "--readme") yield* Effect.andThen(takeHome, takeCluster)
   if (given !== "--readme") yield* takeOthers(given)
 })
 

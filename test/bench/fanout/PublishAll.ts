@@ -37,6 +37,9 @@ export interface PublishFigure {
 
 /** Limit for deliveries that are still running after the last publish. */
 const drainSecondsMax = 120
+/** With few readers, each gets so many posts a second that a slow one is too old for their timeline. */
+const uncounted = "a post that is older than all of a full timeline does not count, so try more readers"
+
 export const textOf = (i: number): string => `post ${i} `.padEnd(140, "the quick brown fox jumps over the lazy dog ")
 
 const publish = (options: PublishOptions, seconds: number, run: string) =>
@@ -76,7 +79,8 @@ export const publishAll =
       const cpuBefore = yield* processCpu(options.watched)
       const { expected, latency, posts, publishSeconds, started } = yield* publish(options, seconds, run)
       const isDelivered = Effect.map(deliveries, (now) => now - deliveredBefore >= expected)
-      yield* Metrics.until(`${expected} deliveries`, drainSecondsMax, pollMillis, isDelivered)
+      const what = `${expected} deliveries (${uncounted})`
+      yield* Metrics.until(what, drainSecondsMax, pollMillis, isDelivered)
       const totalSeconds = (performance.now() - started) / 1000
       const cpuAfter = yield* processCpu(options.watched)
       yield* Metrics.until(

@@ -43,7 +43,7 @@ const benchmarks = (published: Published): string => `<!-- ${generated} -->
 # Benchmarks
 
 ${originIn(published)}
-Each figure is from one run. Speed varies by a third between runs, so trust the ratio to a baseline more than a rate.
+Each figure is from one run. Speed can vary by half between runs, so trust the ratio to a baseline more than a rate.
 [One command](../development/measuring.md#published-figures) measures all of them, and [Capacity planning](capacity.md) extrapolates from them.
 
 ${
