@@ -5,10 +5,13 @@ import { Effect } from "effect"
 import * as Program from "./Program.ts"
 import { preparePostgres } from "./Templates.ts"
 
-/** Starts it on a folder with its own database, and returns its address. */
+/**
+ * Starts it on a folder with its own database, and returns its address. It sheds no load unless `env` says so: other
+ * tests share the cores, and a front that waits for them would refuse requests.
+ */
 export const startOne = Effect.fnUntraced(function*(dataDir: string, env: Readonly<Record<string, string>> = {}) {
   if (env["DATABASE_URL"] === undefined) yield* preparePostgres(embeddedFolder(dataDir))
-  const one = yield* Program.start("one", [], { DATA_DIR: dataDir, PORT: "0", ...env })
+  const one = yield* Program.start("one", [], { DATA_DIR: dataDir, PORT: "0", REQUEST_WAIT_MILLIS_MAX: "0", ...env })
   const [, url] = yield* one.says(/is running at (http:\S+)/, 120_000)
   const [, opsUrl] = yield* one.says(/Metrics, for operators: (http:\S+)\/metrics/)
   return { one, url: url!, opsUrl: opsUrl! }

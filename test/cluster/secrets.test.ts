@@ -40,7 +40,7 @@ it.live("a backup shows no secret once there is a key, and needs that key", () =
     const [folder, database] = [yield* Program.folder, yield* newDatabase()]
     const [backup, keyFile] = [join(folder, "backup"), join(folder, "keys")]
     const [first, second] = [randomBytes(32).toString("base64"), randomBytes(32).toString("base64")]
-    const base = { DATABASE_URL: database, WEB_APP: "false", RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0" }
+    const base = { DATABASE_URL: database, WEB_APP: "false", RATE_LIMITS: "off" }
     const rookery = (args: string, code: number, says: RegExp, env = {}) =>
       commandOn(folder)(args.split(" "), code, says, { ...base, ...env })
     const serving = <A, E, R>(env: object, use: (url: string) => Effect.Effect<A, E, R>) =>

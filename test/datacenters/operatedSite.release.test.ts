@@ -21,7 +21,7 @@ import { at, type Person, setAvatar, signUp, soon, until } from "./People.ts"
 
 const { queryAt, withDatabase } = PostgresGroup
 
-const common = { RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false", TRUSTED_PROXIES: "127.0.0.1" }
+const common = { RATE_LIMITS: "off", WEB_APP: "false", TRUSTED_PROXIES: "127.0.0.1" }
 
 const connectedTo = (url: string) => Client.operatorLayer({ url: Redacted.make(url), applicationName: "test" })
 

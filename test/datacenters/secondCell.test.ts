@@ -12,7 +12,7 @@ import { startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
 import { at, createAccount, program, signUp, soon, until } from "./People.ts"
 
-const common = { RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false", TRUSTED_PROXIES: "127.0.0.1" }
+const common = { RATE_LIMITS: "off", WEB_APP: "false", TRUSTED_PROXIES: "127.0.0.1" }
 
 it.live(
   "a server with no unused machine number grows, and its members, posts and tokens stay",

@@ -18,7 +18,7 @@ export const copyTo = Effect.fnUntraced(function*(dataDir: string) {
   const fill = Effect.fnUntraced(function*(DATABASE_URL: string) {
     rmSync(folder, { recursive: true, force: true })
     mkdirSync(folder)
-    const env = { DATABASE_URL, RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false" }
+    const env = { DATABASE_URL, RATE_LIMITS: "off", WEB_APP: "false" }
     const { one, url } = yield* startOne(join(folder, "data"), env)
     writeFileSync(join(folder, "seeded"), serialize(yield* Effect.promise(() => seed(url))))
     one.kill("SIGTERM")

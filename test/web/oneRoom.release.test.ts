@@ -181,8 +181,6 @@ it.live(
       const { mails, url: smtpUrl } = yield* smtpSink
       const env = {
         DATABASE_URL: yield* TestCluster.database(inject("postgresUrl")),
-        // Load shedding depends on the speed of the machine, and not on the address.
-        REQUEST_WAIT_MILLIS_MAX: "0",
         SMTP_URL: smtpUrl,
         SMTP_FROM: "office@school.example"
       }

@@ -6,6 +6,7 @@
  */
 import { vi } from "@effect/vitest"
 import { filledIn, type Page } from "@rookery/testkit/internal/Browser"
+import { inspect } from "node:util"
 import * as EventStream from "../EventStream.ts"
 import { type Answer, type Json, makeMapping } from "./Answers.ts"
 import { patience } from "./Background.ts"
@@ -253,7 +254,7 @@ export const make = (servers: Servers, { routeOf, wantsAgain }: Direction) => {
   /** A chapter that throws does not keep the later ones from showing their differences. */
   const play = async (name: string, run: () => Promise<unknown>) => {
     chapter = name
-    await run().then(settle).catch((error) => faults.push(`the chapter ${name} ended early: ${error.stack}`))
+    await run().then(settle).catch((error) => faults.push(`the chapter ${name} ended early: ${inspect(error)}`))
   }
 
   return { actor, settle, play, steps, faults }

@@ -17,11 +17,20 @@ const env = {
   LINK_PREVIEWS: "false"
 }
 
+/**
+ * `fetch` gives up an idle connection two seconds before the server does, or after ten minutes. If this process stalls
+ * for longer than the difference, the front resets a connection that has just been reused.
+ */
+const keepAliveMillis = 3_600_000
+
 /** The settings of a front on a free port, with `more` variables. */
 export const settingsOf = (more: Record<string, string> = {}) =>
   Effect.map(
     Effect.provide(Load.load, ConfigProvider.layer(ConfigProvider.fromUnknown({ ...env, ...more }))),
-    (configuration) => ({ ...Derive.front(configuration, "test"), port: 0 })
+    (configuration) => {
+      const derived = Derive.front(configuration, "test")
+      return { ...derived, port: 0, limits: { ...derived.limits, keepAliveMillis } }
+    }
   )
 
 /** Returns the URL of a new front. It forwards no requests, and ends with the scope. */

@@ -4,7 +4,7 @@ import { makeBrowser } from "@rookery/testkit/internal/Browser"
 import { Effect } from "effect"
 import * as Cells from "../../src/features/signUp/Cells.ts"
 import { makeVisitor, signOn } from "../features/logIn/LogIns.ts"
-import { cutOff, type DatacentersFixture, withDatacenters } from "../fixtures/DatacentersFixture.ts"
+import { cutOff, type DatacentersFixture, heal, withDatacenters } from "../fixtures/DatacentersFixture.ts"
 import { eventually } from "../fixtures/FrontFixture.ts"
 import { startProvider } from "../fixtures/OpenIdProvider.ts"
 import { mailTo, makeApply, makeOwner, password, verify } from "../fixtures/SignUps.ts"
@@ -66,7 +66,7 @@ const members = Effect.fnUntraced(function*(fixture: DatacentersFixture, mails: 
   const away = yield* cellOf(fixture, "cat")
   cutOff(fixture, away)
   assert.strictEqual((yield* applies[(away + 1) % 3]!("copycat", { email: "cat@rookery.example" })).status, 503)
-  cutOff(fixture, away, false)
+  yield* heal(fixture, away)
 
   yield* onlyOpen(fixture, 0)
   const owner = yield* makeOwner(east!, fixture.all[0]!.sql)

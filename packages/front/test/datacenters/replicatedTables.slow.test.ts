@@ -5,7 +5,7 @@ import * as Rotation from "@rookery/store/internal/secrets/Rotation"
 import * as Secrets from "@rookery/store/internal/secrets/Secrets"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
-import { cutOff, type Datacenter, withDatacenters } from "../fixtures/DatacentersFixture.ts"
+import { cutOff, type Datacenter, heal, withDatacenters } from "../fixtures/DatacentersFixture.ts"
 import { eventually } from "../fixtures/FrontFixture.ts"
 
 const notesIn = ({ sql }: Datacenter) =>
@@ -46,7 +46,7 @@ it.live("all datacenters agree on the rows and the options, also after a partiti
       const save = (json: object) => west.client.call("PATCH", "/api/x/admin/settings", { token: owner.token, json })
       assert.strictEqual((yield* save({ members_only: "perhaps" })).status, 422)
       assert.isTrue((yield* save({ members_only: "True" })).body.members_only)
-      cutOff(fixture, 0, false)
+      yield* heal(fixture, 0)
 
       yield* agreeOn(all, ["1 later \\xff", ...many, big])
       assert.deepStrictEqual(yield* east.sql`SELECT later FROM notes WHERE id = 1`, [{ later: 7 }])

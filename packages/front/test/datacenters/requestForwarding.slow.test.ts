@@ -6,7 +6,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { makeBrowser, pkce } from "@rookery/testkit/internal/Browser"
 import { Effect } from "effect"
 import { request } from "node:http"
-import { cutOff, type Datacenter, withDatacenters } from "../fixtures/DatacentersFixture.ts"
+import { cutOff, type Datacenter, heal, withDatacenters } from "../fixtures/DatacentersFixture.ts"
 import { type Client, eventually } from "../fixtures/FrontFixture.ts"
 import * as Streams from "../fixtures/Streams.ts"
 
@@ -280,7 +280,7 @@ describe("an account at the fronts of other datacenters", () => {
           east.relay.set("hang")
           const silent = yield* west.client.call("GET", "/api/v1/timelines/home", mine)
           assert.strictEqual(silent.status, 503)
-          cutOff(fixture, 0, false)
+          yield* heal(fixture, 0)
           yield* eventually(
             west.client.call("GET", "/api/v1/timelines/home", mine),
             ({ status }) => status === 200,

@@ -2,7 +2,13 @@
 import { assert, it } from "@effect/vitest"
 import { makeBrowser } from "@rookery/testkit/internal/Browser"
 import { Effect } from "effect"
-import { cutOff, type Datacenter, type DatacentersFixture, withDatacenters } from "../fixtures/DatacentersFixture.ts"
+import {
+  cutOff,
+  type Datacenter,
+  type DatacentersFixture,
+  heal,
+  withDatacenters
+} from "../fixtures/DatacentersFixture.ts"
 import { eventually } from "../fixtures/FrontFixture.ts"
 import { mailTo, makeApply, makeOwner, verify } from "../fixtures/SignUps.ts"
 import { pathIn, type ReceivedMail, smtpSink } from "../fixtures/SmtpSink.ts"
@@ -23,7 +29,7 @@ const scenario = (fixture: DatacentersFixture, mails: Array<ReceivedMail>) =>
 
     cutOff(fixture, 0)
     assert.include((yield* inWest("early", { invite_code: code })).body.error, "which made this invitation")
-    cutOff(fixture, 0, false)
+    yield* heal(fixture, 0)
     const replies = yield* Effect.all(
       Array.from({ length: 9 }, (_, n) => applies[n % 3]!(`guest${n}`, { invite_code: code })),
       { concurrency: "unbounded" }
@@ -55,7 +61,7 @@ const scenario = (fixture: DatacentersFixture, mails: Array<ReceivedMail>) =>
     assert.strictEqual((yield* owner.as("POST", `/api/v1/admin/accounts/${ann.id}/approve`)).status, 200)
     assert.deepStrictEqual((yield* queue).body, [])
     assert.strictEqual((yield* verify(west.client, token)).status, 403)
-    cutOff(fixture, 0, false)
+    yield* heal(fixture, 0)
     yield* eventually(verify(west.client, token), ({ status }) => status === 200)
     yield* eventually(
       east.sql`SELECT 1 FROM sign_ups WHERE username = 'ann' AND email IS NULL`,

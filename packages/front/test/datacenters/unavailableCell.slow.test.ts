@@ -5,7 +5,7 @@ import { wordsIn } from "@rookery/domain/internal/words/Words"
 import { makeBrowser } from "@rookery/testkit/internal/Browser"
 import { Effect } from "effect"
 import { addApp, makeVisitor, signOn } from "../features/logIn/LogIns.ts"
-import { cutOff, type DatacentersFixture, withDatacenters } from "../fixtures/DatacentersFixture.ts"
+import { cutOff, type DatacentersFixture, heal, withDatacenters } from "../fixtures/DatacentersFixture.ts"
 import { eventually } from "../fixtures/FrontFixture.ts"
 import { startProvider } from "../fixtures/OpenIdProvider.ts"
 import { mailTo, makeApply, makeOwner, password, verify } from "../fixtures/SignUps.ts"
@@ -59,7 +59,7 @@ const story = Effect.fnUntraced(function*(fixture: DatacentersFixture, mails: Ar
   assert.include(early.body.error, "No account was created")
 
   // The account's cell gets the app from the one that signs it up.
-  cutOff(fixture, 0, false)
+  yield* heal(fixture, 0)
   const app = yield* west!.ok("POST", "/oauth/token", {
     json: { ...oldApp, grant_type: "client_credentials", scope: "read write" }
   })
@@ -68,7 +68,7 @@ const story = Effect.fnUntraced(function*(fixture: DatacentersFixture, mails: Ar
   const json = { username: ann, email: `${ann}@rookery.example`, password, agreement: true }
   cutOff(fixture, 0)
   const annToken = (yield* west!.ok("POST", "/api/v1/accounts", { token: app.access_token, json })).access_token
-  cutOff(fixture, 0, false)
+  yield* heal(fixture, 0)
 
   yield* Effect.forEach(all, ({ startPeer }) => startPeer)
   const newApp = yield* east!.register()
@@ -158,7 +158,7 @@ const story = Effect.fnUntraced(function*(fixture: DatacentersFixture, mails: Ar
   assert.include((yield* verify(west!, owner.token)).body.error, "cannot be reached")
 
   // The east respects what the peers have decided, and its own failed attempts have left nothing.
-  cutOff(fixture, 0, false)
+  yield* heal(fixture, 0)
   yield* onlyOpen(0)
   assert.include((yield* inEast!(twin, { email: "third@else.example" })).body.error, "Username has already been")
   assert.strictEqual((yield* inEast!(lonely)).status, 200)

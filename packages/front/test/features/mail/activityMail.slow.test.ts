@@ -77,6 +77,7 @@ const scenario = (
   run: (
     tools: ReturnType<typeof toolsFor> & Effect.Success<typeof mailServer> & {
       client: Client
+      clients: ReadonlyArray<Client>
       sql: SqlClient.SqlClient
       setLevel: (level: "normal" | "saving") => Effect.Effect<unknown>
     }
@@ -89,11 +90,10 @@ const scenario = (
       const setLevel = (level) => SubscriptionRef.set(levels, level)
       yield* withFronts(
         2,
-        ([client]) =>
-          Effect.flatMap(
-            SqlClient.SqlClient,
-            (sql) => run({ ...server, ...toolsFor(client!, sql, server.mails), client: client!, sql, setLevel })
-          ),
+        Effect.fnUntraced(function*(clients) {
+          const [client, sql] = [clients[0]!, yield* SqlClient.SqlClient]
+          yield* run({ ...server, ...toolsFor(client, sql, server.mails), client, clients, sql, setLevel })
+        }),
         { settings: { mail: server.mail, title: "Riverside" }, levelsByHand: SubscriptionRef.changes(levels) }
       )
     })), 90_000)
@@ -240,14 +240,17 @@ scenario(
 
 scenario(
   "the owner's defaults reach members in good standing, and one click ends them, also in members-only mode",
-  Effect.fnUntraced(function*({ as, client, during, notified, sql }) {
+  Effect.fnUntraced(function*({ as, client, clients, during, notified, sql }) {
     const names = ["ann", "off", "frozen", "pending", "bob"]
     const [ann, off, frozen, pending, bob] = yield* Effect.forEach(names, client.signUp)
     yield* sql`INSERT INTO restrictions (account, frozen) VALUES (${BigInt(frozen!.id)}, true)`
     yield* as(off!, "PATCH", preferences, { mentions: false })
     yield* sql`
       INSERT INTO server_options VALUES ('mail_notifications', 'true'), ('mail_post_texts', 'false'), ('members_only', 'true')`
-    yield* eventually(as(ann!, "GET", preferences), ({ mentions }) => mentions)
+    // Each front loads the options by itself, and either may take the mail.
+    for (const { ok } of clients) {
+      yield* eventually(ok("GET", preferences, { token: ann!.token }), ({ mentions }) => mentions)
+    }
     assert.include(yield* as(off!, "GET", preferences), { mentions: false, messages: true })
     yield* client.post(bob!, "@ann @off @frozen @pending the minutes", { spoiler_text: "Internal" })
     yield* notified(pending!, 1)
@@ -356,9 +359,10 @@ scenario(
   "an important post is mailed to the members who want mail of groups and have not acknowledged it",
   Effect.fnUntraced(function*({ as, client, during, sql }) {
     const [teacher, ann, ben, cat] = yield* Effect.forEach(["teacher", "ann", "ben", "cat"], client.signUp)
+    const withDefaults = yield* client.signUp("dan")
     yield* sql`UPDATE accounts SET email = username || '@school.example'`
     const group = yield* Groups.make(client, teacher, "class", { display_name: "7b" })
-    yield* group.add(ann, ben, cat)
+    yield* group.add(ann, ben, cat, withDefaults)
     for (const one of [ann, ben, cat]) yield* as(one, "PATCH", preferences, { ...all, groups: one !== cat })
     yield* group.ok(ann, "PATCH", "/membership", { notify: true })
     const post = yield* client.post(teacher, "@class The trip is on Monday")

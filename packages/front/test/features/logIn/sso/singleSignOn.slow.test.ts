@@ -4,7 +4,7 @@ import * as Logs from "@rookery/observe/internal/Logs"
 import { makeBrowser } from "@rookery/testkit/internal/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { cutOff, withDatacenters } from "../../../fixtures/DatacentersFixture.ts"
+import { cutOff, heal, withDatacenters } from "../../../fixtures/DatacentersFixture.ts"
 import { type Client, eventually, withFront } from "../../../fixtures/FrontFixture.ts"
 import { clientSecret, startProvider } from "../../../fixtures/OpenIdProvider.ts"
 import { withLog } from "../../../fixtures/WithLog.ts"
@@ -187,7 +187,7 @@ it.live("logs in and resets factors from any datacenter", () =>
       const back = yield* provider.logIn((yield* cut.visit("/log-in/sso")).location!, "twin")
       const during = yield* Effect.all([cut.visit(back), reset], { concurrency: 2 })
       assert.deepStrictEqual(during.map(({ status }) => status), [503, 503])
-      cutOff(fixture, 1, false)
+      yield* heal(fixture, 1)
 
       // The role in the account's own datacenter counts.
       yield* west.sql`UPDATE accounts SET admin = true, role = 'owner' WHERE id = ${BigInt(ann.id)}`
