@@ -237,6 +237,8 @@ export const readPage = (scenario: Scenario, reader: TestPerson, query: PageQuer
     const gone = new Set([...scenario.oracle.posts.values()].filter((post) => post.deleted).map((post) => post.id))
     const changing = [...scenario.changing]
     const changed = scenario.changed.length
+    // A read that overlaps this one may see a post that did not exist when this page was made.
+    const seenBefore = new Set(reader.seen.keys())
     const page = yield* scenario.client.home(reader, query)
     const uncertain = new Set([...changing, ...scenario.changing, ...scenario.changed.slice(changed)])
     const ids = page.map((post) => post.id as bigint)
@@ -246,7 +248,7 @@ export const readPage = (scenario: Scenario, reader: TestPerson, query: PageQuer
     }
     for (const id of reader.seen.keys()) {
       if (
-        covers(query, page, id) && !ids.includes(id) && !isBeingDeleted(scenario, id) &&
+        seenBefore.has(id) && covers(query, page, id) && !ids.includes(id) && !isBeingDeleted(scenario, id) &&
         isDue(scenario, reader, id, uncertain)
       ) {
         return yield* violated("a post that was read once stays readable (I6)", {
