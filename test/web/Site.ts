@@ -1,9 +1,10 @@
 /** A server with the people of `People.ts`, and a real browser, for all tests of one file. */
 import { PgClient } from "@effect/sql-pg"
-import { afterAll, assert, beforeAll, inject, vi } from "@effect/vitest"
+import { afterAll, assert, beforeAll, inject, onTestFailed, TestRunner, vi } from "@effect/vitest"
 import * as TestCluster from "@rookery/testkit/internal/TestCluster"
 import { accountsKey } from "@rookery/web/internal/StorageKeys"
 import { Effect, Exit, Redacted, Scope } from "effect"
+import { setTimeout } from "node:timers/promises"
 import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from "playwright-core"
 import { startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
@@ -37,7 +38,7 @@ const forFeatures = {
 const nobody: Seeded = { people: new Map(), posts: [] }
 
 interface Options {
-  /** A story about people has the default settings, and they log in at each visit. */
+  /** A story about people has the default limits, and they log in at each visit. */
   readonly isStory?: boolean
   readonly isEmpty?: boolean
   /** Default: Chromium. */
@@ -98,11 +99,38 @@ const watch = (page: Page, problems: Array<string>): void => {
   })
 }
 
+/** A step that timed out says only what it missed. This adds where each page was, and what it showed if it is open. */
+const describeOnFailure = (page: Page, problems: ReadonlyArray<string>): void => {
+  if (TestRunner.getCurrentTest() === undefined) return
+  onTestFailed(async () => {
+    const shown = page.isClosed() ? "" : await page.locator("main").ariaSnapshot({ timeout: 2_000 }).catch(String)
+    console.log([`The page was at ${page.url()}`, ...problems, shown.slice(0, 2_000)].join("\n"))
+  })
+}
+
 /**
  * The service worker copies every response, which costs the browser CPU time. So only the journeys and its own tests
  * run with it.
  */
 export const withWorker = { serviceWorkers: "allow" } as const
+
+/**
+ * Until the app starts, a member sees the page that the server made for visitors, which ignores keys and buttons. This
+ * removes it while it is parsed, so that locators wait for the app. Hiding is not enough, since `innerText` and `focus`
+ * accept hidden elements. The start page hides it by itself, which `FirstVisit.ts` tests.
+ */
+const removeServersPage = `{
+  const remove = () => document.querySelector('[data-member]:not([data-member="/"]) #app')?.replaceChildren()
+  const observer = new MutationObserver(remove)
+  observer.observe(document, { childList: true, subtree: true })
+  document.addEventListener("readystatechange", () => {
+    observer.disconnect()
+    remove()
+  }, { once: true })
+}`
+
+/** Makes scripts and the API late, so that a step that does not wait for them fails on a fast machine too. */
+const delayMillis = Number(process.env["ROOKERY_BROWSER_DELAY_MILLIS"] ?? 0)
 
 /** Opens a page in a new browser profile. */
 export const visit = async (
@@ -118,9 +146,14 @@ export const visit = async (
     serviceWorkers: "block",
     ...options
   })
+  await context.addInitScript(removeServersPage)
+  if (delayMillis > 0) {
+    await context.route(/\/api\/|\.js$/, (route) => setTimeout(delayMillis).then(() => route.continue()))
+  }
   const page = await context.newPage()
   const problems: Array<string> = []
   watch(page, problems)
+  describeOnFailure(page, problems)
   await page.goto(path)
   return { page, problems, close: () => context.close() }
 }
@@ -165,9 +198,14 @@ export const runSql = (
 /** Finds posts on the open page. Earlier pages stay in the document, hidden. */
 export const postWith = (page: Page, text: string): Locator => page.locator("main .post:visible", { hasText: text })
 
-/** Repeats a check until it passes, for as long as Playwright waits. */
-export const soon = (check: () => Promise<void> | void): Promise<void> =>
-  vi.waitFor(check, { timeout: 30_000, interval: 50 })
+/** Repeats a check until it passes, for as long as Playwright waits. A failure names the step that waited. */
+export const soon = (check: () => Promise<void> | void): Promise<void> => {
+  const callers = new Error().stack!.replace(/^.*/, "")
+  return vi.waitFor(check, { timeout: 30_000, interval: 50 }).catch((error) => {
+    error.stack += callers
+    throw error
+  })
+}
 
 /** Waits until the first page of a person's home has all these posts. Those of different authors arrive in any order. */
 export const arriveInHome = (site: Site, name: string, ids: ReadonlyArray<string>): Promise<void> =>
