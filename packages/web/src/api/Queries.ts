@@ -3,8 +3,8 @@
  * browser starts with their results. Keys of timelines begin with `posts`, so that `Cache.ts` finds the posts in them.
  */
 import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
-import { MastoHttpError } from "masto"
 import type { Api, Post, Thread } from "./Api.ts"
+import { isMissing } from "./Errors.ts"
 import { type Cursor, type MayBePartial, nextOf, type Page, readObject, readPage } from "./Pages.ts"
 import { readRelationship } from "./Relationships.ts"
 import type { TimelineName } from "./TimelineName.ts"
@@ -18,7 +18,7 @@ export const pageSizeOf = ({ kind }: Pick<TimelineName, "kind">): number =>
   kind === "home" || kind === "bookmarks" || kind === "favourites" ? 40 : 20
 
 const emptyIfMissing = (error: unknown): Page<Post> => {
-  if (error instanceof MastoHttpError && error.statusCode === 404) return { items: [], next: undefined }
+  if (isMissing(error)) return { items: [], next: undefined }
   throw error
 }
 

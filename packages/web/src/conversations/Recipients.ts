@@ -7,6 +7,7 @@ import * as Tails from "@rookery/domain/internal/formatting/Tails"
 import * as PostParts from "@rookery/domain/internal/text/TextTokens"
 import { MastoHttpError } from "masto"
 import type { Account, Api } from "../api/Api.ts"
+import { unlessMissing } from "../api/Errors.ts"
 
 /** Returns the people for whom the server has refused a post. Undefined for any other error. */
 export const unexpectedOf = (error: unknown): ReadonlyArray<Account> | undefined =>
@@ -37,12 +38,7 @@ export const recipientsIn = async (
   host: string
 ): Promise<ReadonlyArray<Account>> => {
   const found = await Promise.all(
-    PostParts.namesOf(text, host).map((acct) =>
-      api.v1.accounts.lookup({ acct }).catch((error: unknown) => {
-        if (error instanceof MastoHttpError && error.statusCode === 404) return undefined
-        throw error
-      })
-    )
+    PostParts.namesOf(text, host).map((acct) => api.v1.accounts.lookup({ acct }).catch(unlessMissing))
   )
   return found.filter((account): account is Account =>
     account !== undefined && account.id !== me && account.suspended !== true

@@ -1,14 +1,10 @@
 /** The page for an address that leads nowhere. */
-import { MastoHttpError } from "masto"
 import type { ReactNode } from "react"
 import { useMe } from "../auth/Accounts.ts"
 import { LogInFirst } from "../logIn/LogInFirst.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import { useWords } from "../words/Words.ts"
-
-/** Whether the API says that something does not exist, or that this viewer may not see it. */
-export const isMissing = (error: unknown): boolean => error instanceof MastoHttpError && error.statusCode === 404
 
 /** For a path that the app does not have. */
 export const NoSuchPage = (): ReactNode => {

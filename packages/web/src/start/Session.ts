@@ -1,8 +1,8 @@
 /** The API and the cache of the account in use. Each account has its own, and so has a visitor. */
 import { type DehydratedState, hydrate, QueryClient } from "@tanstack/react-query"
-import { MastoHttpError } from "masto"
 import type { Api } from "../api/Api.ts"
 import { makeApi } from "../api/ApiContext.ts"
+import { isMissing } from "../api/Errors.ts"
 import { isOnline } from "../offline/Network.ts"
 
 export interface Session {
@@ -16,7 +16,7 @@ export interface Session {
 const unusedMillis = 3_600_000
 
 /** Whether another attempt would get the same answer. */
-const isFinal = (error: Error): boolean => !isOnline() || (error instanceof MastoHttpError && error.statusCode === 404)
+const isFinal = (error: Error): boolean => !isOnline() || isMissing(error)
 
 const makeQueries = (): QueryClient =>
   new QueryClient({

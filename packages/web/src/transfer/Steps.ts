@@ -1,8 +1,8 @@
 /**
  * Imports one entry. Each step leaves alone what is there already, so people can continue an import with the same file.
  */
-import { MastoHttpError } from "masto"
 import type { Api, Relationship } from "../api/Api.ts"
+import { unlessMissing } from "../api/Errors.ts"
 import type { Action, Entry } from "./Plan.ts"
 
 /** Resolves to `refused` if the entry would replace something that the person wrote. */
@@ -67,10 +67,8 @@ export const makeSteps = (api: Api): Readonly<Record<Action, Step>> => {
         (await api.v2.filters.list()).find(({ keywords, title }) => title === name && wordsOf(keywords) === wanted) ??
           await api.v2.filters.create(filter!)
       for (const statusId of posts.filter((one) => !statuses.some((known) => known.statusId === one))) {
-        await api.v2.filters.$select(id).statuses.create({ statusId }).catch((error: unknown) => {
-          // A post that is gone needs no filter.
-          if (!(error instanceof MastoHttpError && error.statusCode === 404)) throw error
-        })
+        // A post that is gone needs no filter.
+        await api.v2.filters.$select(id).statuses.create({ statusId }).catch(unlessMissing)
       }
     }
   }

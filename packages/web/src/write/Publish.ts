@@ -3,11 +3,12 @@
  * Each post has its key until the server has answered, so another attempt doubles none.
  */
 import type { Api, Post } from "../api/Api.ts"
+import { isMissing, unlessMissing } from "../api/Errors.ts"
 import { randomKey } from "../RandomKey.ts"
 import { type Draft, draftOf, writtenOptions, writtenText } from "./drafts/Draft.ts"
 import type { Attempt } from "./drafts/StoredDrafts.ts"
 import { isBlank, partsOf, withParts } from "./drafts/ThreadParts.ts"
-import { create, isMissing, type Target, unlessMissing } from "./Send.ts"
+import { create, type Target } from "./Send.ts"
 
 export interface Progress {
   /** What is not published yet. */

@@ -10,6 +10,7 @@ import type { QueryClient } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
 import type { Api, Post } from "../api/Api.ts"
 import { addNewest, addReply, changePost } from "../api/Cache.ts"
+import { unlessMissing } from "../api/Errors.ts"
 import { showQuoted } from "../api/Freshness.ts"
 import { isInPrivateGroup } from "../groups/Group.ts"
 import { addToThreads, removeFromThreads } from "../groups/threads/Threads.ts"
@@ -19,6 +20,9 @@ import { addOwnPost } from "../timelines/CatchUp.ts"
 import type { Words } from "../words/Words.ts"
 import { type Draft, type DraftPicture, fieldsOf, focusText, formatSent } from "./drafts/Draft.ts"
 import type { Attempt } from "./drafts/StoredDrafts.ts"
+
+// Released under this module's name.
+export { isMissing, unlessMissing } from "../api/Errors.ts"
 
 /** What somebody writes: a new post, an answer, a new version of a post, or of a scheduled one. */
 export interface Target {
@@ -31,12 +35,6 @@ export interface Target {
 export const attemptFor = (draft: Draft, before: Attempt | undefined): Attempt => {
   const content = JSON.stringify(draft)
   return before?.content === content ? before : { key: randomKey(), content }
-}
-
-export const isMissing = (error: unknown): boolean => error instanceof MastoHttpError && error.statusCode === 404
-
-export const unlessMissing = (error: unknown): undefined => {
-  if (!isMissing(error)) throw error
 }
 
 /** Sends descriptions and focal points of uploaded pictures. */

@@ -2,11 +2,11 @@
 import { type QueryClient, queryOptions } from "@tanstack/react-query"
 import type { Api } from "../api/Api.ts"
 import { findPost } from "../api/Cache.ts"
+import { unlessMissing } from "../api/Errors.ts"
 import { isId } from "../api/Ids.ts"
 import { accountQuery, postQuery } from "../api/Queries.ts"
 import { groupOf, isMember } from "../groups/Group.ts"
 import { groupQuery } from "../groups/Queries.ts"
-import { unlessMissing } from "./Send.ts"
 
 /** Fields for the address of the page for writing. */
 type Suggestion = Readonly<{ group?: string; visibility?: "direct" | "private" }>
