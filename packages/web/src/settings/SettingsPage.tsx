@@ -3,13 +3,11 @@ import { type ReactNode, Suspense } from "react"
 import "../styles/forms.css"
 import "../styles/settings.css"
 import { addressOfSetting } from "../admin/MovedPage.tsx"
-import { useMe } from "../auth/Accounts.ts"
 import { Moved } from "../navigation/Moved.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
-import { Empty, Loading } from "../parts/States.tsx"
-import { logInPath } from "../posts/Addresses.ts"
+import { Loading } from "../parts/States.tsx"
 import { useWords } from "../words/Words.ts"
 import { sections } from "./Sections.ts"
 
@@ -41,27 +39,13 @@ const List = (): ReactNode => {
 
 export default function SettingsPage({ params }: PageProps): ReactNode {
   const words = useWords()
-  const me = useMe()
   const name = params["section"]
   const section = sections.find((one) => one.name === name)
   if (name !== undefined && section === undefined) return <Moved to={addressOfSetting(name)} />
-  const title = section?.title(words) ?? words.settings
-  if (me === undefined) {
-    return (
-      <>
-        <PageHeader title={title} />
-        <Empty title={words.notSignedIn}>
-          <a className="button" href={logInPath(name === undefined ? "/settings" : `/settings/${name}`)}>
-            {words.logIn}
-          </a>
-        </Empty>
-      </>
-    )
-  }
   if (section === undefined) return <List />
   return (
     <>
-      <PageHeader title={title} hasBack />
+      <PageHeader title={section.title(words)} hasBack />
       <Suspense fallback={<Loading />}>
         <section.Content />
       </Suspense>
