@@ -339,7 +339,7 @@ describe("a group", () => {
     }
     const { close, page, problems } = await visitAs(site(), "omar", `/write?edit=${own["id"]}`)
     await textBox(page).fill("Rowing at noon")
-    await textBox(page).press("Control+Enter")
+    await press(page, "Save")
     await sees(page, "You are banned from this group")
 
     // The second reply does not stand under its post, and mentions nobody.
