@@ -49,16 +49,29 @@ describe("a message", () => {
     await ada.page.getByRole("button", { name: "Send", exact: true }).click()
     await shows(page, ["Between us, lena is annoying", "Be kind"])
 
-    // Another app starts a new thread, and deletes it again.
+    // Another app starts a new thread, and deletes it again before the request that marks it as read arrives.
+    const deleted = Promise.withResolvers()
+    const marked = []
+    await page.route("**/conversations/*/read", (route) => {
+      marked.push(route.request().url())
+      return deleted.promise.then(() => route.continue())
+    })
     const { id } = await callAs(site(), "ada", "POST", "statuses", {
       status: "@marta from elsewhere",
       visibility: "direct"
     })
     for (const one of [page, ada.page]) await shows(one, ["Between us, lena is annoying", "Be kind", "from elsewhere"])
+    const [newest] = await callAs(site(), "marta", "GET", "conversations")
+    const tooLate = `${site().url}/api/v1/conversations/${newest.id}/read`
+    await soon(() => assert.include(marked, tooLate))
     await callAs(site(), "ada", "DELETE", `statuses/${id}`)
     for (const one of [page, ada.page]) await shows(one, ["Between us, lena is annoying", "Be kind"])
+    const refusal = page.waitForResponse(tooLate)
+    deleted.resolve()
+    assert.strictEqual((await refusal).status(), 404)
     assert.strictEqual(await receivedBy("lena"), 0)
     assert.deepStrictEqual(await seriousProblems(ada.page), [])
+    assert.strictEqual(await page.getByText("That didn’t work").count(), 0)
 
     await line(page).fill("Coffee with @lena?")
     await line(page).press("Enter")
@@ -66,8 +79,9 @@ describe("a message", () => {
     await page.waitForURL("**/conversations/@ada,lena")
     await shows(page, ["Coffee with @lena?"])
     assert.strictEqual(await receivedBy("lena"), 1)
-    // The browser logs each refusal that led to the question.
-    assert.deepStrictEqual([...problems, ...ada.problems].filter((problem) => !problem.includes("422")), [])
+    // The browser logs each refusal that led to the question, and that of the late request.
+    const isUnexpected = (problem) => !problem.includes("422") && !problem.endsWith(`(Not Found) ${tooLate}`)
+    assert.deepStrictEqual([...problems, ...ada.problems].filter(isUnexpected), [])
     await Promise.all([close(), ada.close()])
   }, 120_000)
 

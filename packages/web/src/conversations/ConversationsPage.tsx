@@ -1,4 +1,5 @@
 /** The list of the viewer's chats, newest first. */
+import { unlessMissing } from "../api/Errors.ts"
 import "../styles/notifications.css"
 import "../styles/chat.css"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
@@ -37,7 +38,7 @@ const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
     void (chat.isUnread ? markRead(api, queries, chat) : targets[0]!.unread().then(() => reloadMessages(queries)))
       .catch(fail)
   const remove = (): void =>
-    void Promise.all(targets.map((target) => target.remove()))
+    void Promise.all(targets.map((target) => target.remove().catch(unlessMissing)))
       .then(() => say(texts.removed), fail)
       .then(() => reloadMessages(queries))
   return [

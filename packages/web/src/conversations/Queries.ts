@@ -2,6 +2,7 @@
 import { infiniteQueryOptions, type QueryClient, useInfiniteQuery } from "@tanstack/react-query"
 import type { Account, Api, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { unlessMissing } from "../api/Errors.ts"
 import { conversationsQuery } from "../api/ListQueries.ts"
 import { type Cursor, itemsOf, readPage } from "../api/Pages.ts"
 import { type Chat, chatsOf, keyOf } from "./Chats.ts"
@@ -38,8 +39,9 @@ export const useChats = (): ReadonlyArray<Chat> => {
   return data === undefined ? [] : chatsOf(itemsOf(data))
 }
 
+/** A conversation is gone if its only message has been deleted meanwhile. */
 export const markRead = async (api: Api, queries: QueryClient, { conversations }: Chat): Promise<void> => {
   const open = conversations.filter(({ unread }) => unread)
-  await Promise.all(open.map(({ id }) => api.v1.conversations.$select(id).read()))
+  await Promise.all(open.map(({ id }) => api.v1.conversations.$select(id).read().catch(unlessMissing)))
   await queries.invalidateQueries({ queryKey: conversationsQuery(api).queryKey })
 }
