@@ -145,10 +145,14 @@ describe("a report", () => {
   it("reaches moderators, who delete the post and close it", async () => {
     const noor = await visitAs(site(), "noor", "/@sam")
     const dialog = noor.page.getByRole("dialog", { name: "Report sam" })
+    // The posts to choose from arrive only after the first step.
+    const held = Promise.withResolvers()
+    await noor.page.route("**/accounts/*/statuses?*", (route) => held.promise.then(() => route.continue()))
     await noor.page.getByRole("button", { name: "Options for sam" }).click()
     await noor.page.getByRole("menuitem", { name: "Report sam" }).click()
     await dialog.getByLabel("It’s spam").check()
     await dialog.getByRole("button", { name: "Next" }).click()
+    held.resolve()
     await dialog.getByLabel("Yes.").check()
     await dialog.getByRole("button", { name: "Next" }).click()
     await dialog.getByLabel("What should moderators know?").fill("Again and again")

@@ -87,15 +87,17 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
   const words = useWords()
   const texts = words.relations
   const api = useApi()
-  const [step, setStep] = useState<"why" | "posts" | "comment" | "sent">("why")
+  const [wantedStep, setStep] = useState<"why" | "posts" | "comment" | "sent">("why")
   const [category, setCategory] = useState<Reason>()
   const more = useTexts("reports", reports)
   const rules = useQuery(instanceQuery(api)).data?.rules ?? []
   const [ruleIds, setRuleIds] = useState<ReadonlyArray<string>>([])
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set(first === undefined ? [] : [first.id]))
   const [isSending, setSending] = useState(false)
-  const { data: recent = [] } = useQuery(recentPostsQuery(api, account.id))
+  const { data: recent = [], isPending } = useQuery(recentPostsQuery(api, account.id))
   const posts = first === undefined ? recent : [first, ...recent.filter(({ id }) => id !== first.id)]
+  const mayHavePosts = isPending || posts.length > 0
+  const step = wantedStep === "posts" && !mayHavePosts ? "comment" : wantedStep
   if (step === "sent") return <Sent account={account} onClose={onClose} />
   // The moderators of a group get a report whose posts are all in their group.
   const places = new Set(posts.filter(({ id }) => chosen.has(id)).map((post) => groupOf(post)?.id))
@@ -116,7 +118,7 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
   }
   const next = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    if (step === "why") setStep(posts.length > 0 ? "posts" : "comment")
+    if (step === "why") setStep(mayHavePosts ? "posts" : "comment")
     else if (step === "posts") setStep("comment")
     else send(String(new FormData(event.currentTarget).get("comment")))
   }
@@ -154,6 +156,7 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
           {posts.map((post) => (
             <PostChoice key={post.id} post={post} isChosen={chosen.has(post.id)} onChange={toggle(post.id)} />
           ))}
+          {isPending && <output className="quiet">{words.loading}</output>}
         </fieldset>
       )}
       {step === "comment" && (
@@ -181,7 +184,7 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
             <button
               type="button"
               className="button"
-              onClick={() => setStep(step === "comment" && posts.length > 0 ? "posts" : "why")}
+              onClick={() => setStep(step === "comment" && mayHavePosts ? "posts" : "why")}
             >
               {words.back}
             </button>
