@@ -49,6 +49,8 @@ export const asMember = async (site: Site): Promise<ReadonlyArray<string>> => {
     document.body.offsetHeight
     Promise.all([...document.fonts].map((font) => font.status === "loading" && font.loaded)).then(() => {})`)
   assert.deepStrictEqual(asked.filter((address) => address.includes("/media/") || address.endsWith(".woff2")), [])
+  await page.getByRole("link", { name: "About" }).first().waitFor()
+  assert.strictEqual(await page.getByRole("link", { name: "Log in" }).count(), 0)
   const badges = ["notifications/unread_count", "conversations"].map((path) => page.waitForResponse(new RegExp(path)))
   held.resolve()
   await Promise.all([page.getByRole("button", { name: "1 new post" }).waitFor(), ...badges])
