@@ -27,23 +27,24 @@ const costOf = Effect.fnUntraced(function*<A, E>(client: Client, work: Effect.Ef
 })
 
 /** A browser with the log-in page open. */
-const makeDevice = Effect.fnUntraced(function*(client: Client) {
-  const browser = makeBrowser(client.base, { origin: publicUrl })
-  const open = browser.visit("/log-in")
-  let form = yield* open
-  const logIn = Effect.fnUntraced(function*(username: string, typed = password) {
-    const sent = yield* browser.submit(form, { username, password: typed })
-    if (sent.status !== 303) return sent
-    form = yield* open
-    return yield* browser.visit("/log-in/token", new URLSearchParams())
-  })
-  const guesses = (count: number, nameOf: (n: number) => string) =>
-    Effect.forEach(
-      Array.from({ length: count }, (_, n) => nameOf(n)),
-      (name) => Effect.map(logIn(name, "mistyped"), ({ status }) => status)
-    )
-  return { logIn, guesses }
-})
+const makeDevice = Effect.fnUntraced(
+  function*(client: Client, browser = makeBrowser(client.base, { origin: publicUrl })) {
+    const open = browser.visit("/log-in")
+    let form = yield* open
+    const logIn = Effect.fnUntraced(function*(username: string, typed = password) {
+      const sent = yield* browser.submit(form, { username, password: typed })
+      if (sent.status !== 303) return sent
+      form = yield* open
+      return yield* browser.visit("/log-in/token", new URLSearchParams())
+    })
+    const guesses = (count: number, nameOf: (n: number) => string) =>
+      Effect.forEach(
+        Array.from({ length: count }, (_, n) => nameOf(n)),
+        (name) => Effect.map(logIn(name, "mistyped"), ({ status }) => status)
+      )
+    return { logIn, guesses }
+  }
+)
 
 const repeated = (count: number, status: number): Array<number> => Array(count).fill(status)
 
@@ -72,6 +73,33 @@ it.live(
         assert.strictEqual(yield* costOf(client, atHerOwn), 0)
       }), optionsWith(RequestLimits.defaults)),
   120_000
+)
+
+it.live(
+  "a browser is also known after a sign-up, and after a log-in without a password",
+  () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const [anns, bobs] = [0, 1].map(() => makeBrowser(client.base, { origin: publicUrl }))
+        const form = { username: "ann", email: "ann@school.example", password, agreement: "1" }
+        assert.strictEqual((yield* anns.submit(yield* anns.visit("/sign-up"), form)).status, 303)
+        const passkey = yield* addPasskey(client, yield* client.signUp("bob"), publicUrl)
+        const page = yield* bobs.visit("/log-in/passkey")
+        assert.strictEqual(
+          (yield* bobs.submit(page, { credential: passkey.get(page, { from: publicUrl }) })).status,
+          303
+        )
+
+        const stranger = yield* makeDevice(client)
+        for (const name of ["ann", "bob"]) assert.strictEqual((yield* stranger.guesses(11, () => name)).at(-1), 429)
+        const statuses = []
+        for (const [browser, name] of [[anns, "bob"], [anns, "ann"], [bobs, "bob"]]) {
+          const device = yield* makeDevice(client, browser)
+          statuses.push((yield* device.logIn(name)).status)
+        }
+        assert.deepStrictEqual(statuses, [429, 200, 200])
+      }), optionsWith(RequestLimits.defaults)),
+  60_000
 )
 
 it.live(

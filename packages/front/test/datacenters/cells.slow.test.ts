@@ -89,6 +89,11 @@ const members = Effect.fnUntraced(function*(fixture: DatacentersFixture, mails: 
     yield* fixture.all[2]!.sql`SELECT FROM oauth_logins l JOIN accounts a ON a.id = l.account WHERE username = 'dan'`,
     1
   )
+  assert.lengthOf(
+    yield* fixture.all[2]!.sql`SELECT FROM known_places p JOIN accounts a ON a.id = p.account WHERE username = 'dan'`,
+    2,
+    "his cell knows his network and his browser"
+  )
 
   yield* browser.submit(yield* browser.visit("/forgot-password"), { username: "dan@rookery.example" })
   const inWest = makeBrowser(west!.base)

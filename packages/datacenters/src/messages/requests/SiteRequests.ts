@@ -62,6 +62,7 @@ export const welcome = kind(
   {
     account: Account,
     address: Schema.String,
+    place: Schema.optionalKey(Schema.String),
     access: Schema.Union([
       Schema.Struct({
         kind: Schema.Literal("token"),

@@ -31,6 +31,8 @@ export interface Welcome {
   readonly account: AccountId
   /** The client's. */
   readonly address: string
+  /** The hash of the browser that gets the log-in. Cells before 0.6 ignore it. */
+  readonly place?: string
   readonly access:
     | {
       readonly kind: "token"

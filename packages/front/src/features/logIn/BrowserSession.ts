@@ -13,6 +13,7 @@ import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
 import * as Clients from "../auth/Clients.ts"
 import * as Secrets from "../auth/Secrets.ts"
+import * as Places from "./Places.ts"
 
 interface Needs extends Pick<Deps, "settings"> {
   readonly oauth: OAuthStore["Service"]
@@ -109,12 +110,16 @@ export const readToken = Input.tokens(csrfField)
 export const hasCsrfToken = (browser: BrowserSession, request: Request): boolean =>
   Clients.sameHash(readToken(request.fields)[csrfField], csrfToken(browser))
 
-/** Stores a log-in for an account of this datacenter, and returns its secret. */
-export const createLogin = (deps: Needs, account: AccountId): Effect.Effect<string, StoreError> =>
+/**
+ * Stores a log-in for an account of this datacenter, and returns its secret. With `place` (`Places.ofDevice`), other
+ * people's wrong passwords cannot lock the account out of that browser later.
+ */
+export const createLogin = (deps: Needs, account: AccountId, place?: string): Effect.Effect<string, StoreError> =>
   Effect.gen(function*() {
     const secret = Secrets.mint(deps.settings.secretPrefix)
     const now = yield* Clock.currentTimeMillis
     yield* deps.oauth.createLogin(Secrets.digest(secret), account, now + deps.settings.limits.browserLoginMillis)
+    if (place !== undefined) yield* deps.oauth.rememberPlaces(account, [place])
     return secret
   })
 
@@ -135,7 +140,10 @@ export const logIn = (
   before: BrowserSession,
   account: AccountId
 ): Effect.Effect<ReadonlyArray<string>, StoreError> =>
-  Effect.flatMap(createLogin(deps, account), (secret) => replaceLogin(deps, before, secret))
+  Effect.flatMap(
+    createLogin(deps, account, Places.ofDevice(account, before.device)),
+    (secret) => replaceLogin(deps, before, secret)
+  )
 
 /** Also ends the log-in of somebody who is locked out. It would work again when their sanction ends. */
 export const logOut = (deps: Needs, browser: BrowserSession): Effect.Effect<void, StoreError> =>

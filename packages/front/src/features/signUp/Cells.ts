@@ -90,7 +90,7 @@ export const settleIn = (deps: Needs, account: AccountId, address: string): Call
     return rememberNetwork(deps, account, address)
   })
 
-const secretFor = (deps: Needs, { access, account }: Welcome): Call<string> => {
+const secretFor = (deps: Needs, { access, account, place }: Welcome): Call<string> => {
   if (access.kind === "token") {
     return Effect.gen(function*() {
       if (access.app !== undefined) yield* deps.oauth.saveRemoteApp(access.app)
@@ -100,7 +100,7 @@ const secretFor = (deps: Needs, { access, account }: Welcome): Call<string> => {
     })
   }
   return access.kind === "log-in"
-    ? BrowserSession.createLogin(deps, account)
+    ? BrowserSession.createLogin(deps, account, place)
     : StatusLink.make({ joining: deps.joining!, settings: deps.settings }, account)
 }
 

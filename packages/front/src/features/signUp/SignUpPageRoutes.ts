@@ -27,6 +27,7 @@ import { goTo, headersOf } from "../auth/AuthorizeRoutes.ts"
 import * as Rules from "../community/Rules.ts"
 import * as AccountPages from "../logIn/AccountPages.ts"
 import * as BrowserSession from "../logIn/BrowserSession.ts"
+import * as Places from "../logIn/Places.ts"
 import { html, inSentence, type Markup } from "../pages/Html.ts"
 import { explain } from "../pages/Refusals.ts"
 import * as Cells from "./Cells.ts"
@@ -182,7 +183,8 @@ export const routes = (deps: Needs, onward: Onward): ReadonlyArray<Route> => {
       if (!BrowserSession.hasCsrfToken(browser, request)) return form({ status: 403, problem: words.outdated })
       const { id, waitsFor } = yield* join(request, inputOf(request))
       const kind = waitsFor !== undefined && deps.joining ? "status" : "log-in"
-      const secret = yield* Cells.welcome(deps, { account: id, address: request.address(), access: { kind } })
+      const place = Places.ofDevice(id, browser.device)
+      const secret = yield* Cells.welcome(deps, { account: id, address: request.address(), place, access: { kind } })
       if (kind === "status") return goTo(secret, BrowserSession.rememberSignUp(deps, StatusLink.keyIn(secret)))
       const next = InvitationLink.groupPage(groups) ?? onward.nextOf(request)
       return onward.welcome(next, yield* BrowserSession.replaceLogin(deps, browser, secret))

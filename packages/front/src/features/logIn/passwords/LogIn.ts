@@ -16,6 +16,7 @@ import * as Secrets from "../../auth/Secrets.ts"
 import type { Joining } from "../../signUp/Joining.ts"
 import * as StatusLink from "../../signUp/StatusLink.ts"
 import * as SecondFactor from "../factors/SecondFactor.ts"
+import * as Places from "../Places.ts"
 import type { LoginThrottle } from "./LoginThrottle.ts"
 import * as Passwords from "./Passwords.ts"
 
@@ -52,15 +53,9 @@ export interface Login extends Proofs.Provable {
 /** Stands for an account that does not exist. No account has this id. */
 const nobody = 0n as AccountId
 
-/** Hash of a network or device. It includes the account, so the table does not show which accounts share one. */
-const placeOf = (account: AccountId, place: string): string => Secrets.digest(`${account} ${place}`)
-
-const networkPlaceOf = (account: AccountId, address: string): string =>
-  placeOf(account, `network ${networkOf(address)}`)
-
 const placesOf = (account: AccountId, { address, device }: Pick<Login, "address" | "device">) => ({
-  device: placeOf(account, `device ${device}`),
-  network: networkPlaceOf(account, address)
+  device: Places.ofDevice(account, device),
+  network: Places.ofNetwork(account, address)
 })
 
 /** Remembers the network of a sign-up, so that guesses from other networks cannot lock the person out there. */
@@ -68,7 +63,7 @@ export const rememberNetwork = (
   { oauth }: Pick<Needs, "oauth">,
   account: AccountId,
   address: string
-): Effect.Effect<void, StoreError> => oauth.rememberPlaces(account, [networkPlaceOf(account, address)])
+): Effect.Effect<void, StoreError> => oauth.rememberPlaces(account, [Places.ofNetwork(account, address)])
 
 /** Logs an attempt. Unknown names are left out, since they may be passwords that were typed into the wrong field. */
 const record = ({ address, way }: Login, account: AccountId | undefined, reason?: string): Effect.Effect<void> =>
