@@ -6,6 +6,7 @@ import { Publisher } from "@rookery/protocol/internal/Publisher"
 import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
 import { importPosts } from "@rookery/store/internal/graph/BulkImport"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
+import * as PostChanges from "@rookery/store/internal/posts/PostChanges"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { FollowStore } from "@rookery/store/internal/relations/FollowStore"
 import * as SnapshotStoreMemory from "@rookery/store/internal/timelines/SnapshotStoreMemory"
@@ -14,6 +15,7 @@ import * as Client from "@rookery/testkit/internal/Client"
 import { draft } from "@rookery/testkit/internal/Drafts"
 import * as TestCluster from "@rookery/testkit/internal/TestCluster"
 import { Effect, Layer } from "effect"
+import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
 import { newest } from "./Perform.ts"
 import * as Scenario from "./Scenario.ts"
@@ -53,6 +55,20 @@ const snapshots = SnapshotStoreMemory.layer({ entriesMax: 10_000, ttlSeconds: 60
 
 const homeOf = (scenario: Scenario.Scenario, reader: Scenario.TestPerson) =>
   Effect.map(scenario.client.home(reader, newest(10)), (page) => page.map((post) => post.id))
+
+it.live("after a crash between the deletion of a post and that of its reposts, the outbox deletes them", () =>
+  withPeople(({ client, people: [author, fan] }) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const [deleted, kept] = yield* Effect.forEach(["a", "b"], (key) => client.publish(author.id, key, draft(key)))
+      for (const { id } of [deleted, kept]) yield* client.publish(fan.id, String(id), draft("", { repostOf: id }))
+      const { outboxId } = yield* PostChanges.remove(sql, deleted.id)
+      yield* sql`UPDATE outbox SET claimed_until = now() WHERE id = ${outboxId}`
+      yield* quiesce(10_000)
+      assert.deepStrictEqual(yield* sql`SELECT statuses::int FROM authors WHERE account = ${fan.id}`, [{ statuses: 1 }])
+      assert.deepStrictEqual(yield* sql`SELECT post_id AS id FROM reposts`, [{ id: kept.id }])
+    })
+  ))
 
 describe("after a crash between a post's commit and its fan-out", () => {
   it.live("followers and the author find the post in their windows", () =>

@@ -6,11 +6,13 @@
  * of the previous runner. Other claims expire.
  */
 import { Bus } from "@rookery/bus/internal/Bus"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { outboxOldestSeconds, outboxRows, outboxSwept } from "@rookery/observe/internal/Metrics"
 import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import { type OutboxRow, OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
 import * as PendingWork from "@rookery/store/internal/PendingWork"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import { ShardId, Sharding } from "effect/cluster"
 import * as Invalidations from "../Invalidations.ts"
@@ -25,6 +27,13 @@ const dispatchedMax = 512
 /** Tasks for the UserTimeline actor. The Author actor gets the others. */
 const readerTasks: ReadonlySet<OutboxRow["task"]["_tag"]> = new Set(["Edge", "Relation", "Unlocked"])
 
+const leaveForLater = (error: unknown): Effect.Effect<void> =>
+  Effect.logDebug("an outbox row is left for another try", error)
+
+/** The post that the row deletes, if it can have reposts. */
+const deletedBy = ({ task }: OutboxRow): PostId | undefined =>
+  task._tag === "Removed" && task.repostOf === null ? task.postId : undefined
+
 const dispatch = (runner: Needs, bus: Bus["Service"], row: OutboxRow) => {
   if (row.task._tag === "Notify") return NotificationDelivery.deliver(runner, [row])
   if (row.task._tag === "NotifyMany") {
@@ -36,7 +45,7 @@ const dispatch = (runner: Needs, bus: Bus["Service"], row: OutboxRow) => {
     : runner.actors.author(String(row.owner)).Resume({ outboxId: row.id })
   return resumed.pipe(
     Effect.timeout(runner.settings.claimMillis),
-    Effect.catch((error) => Effect.logDebug("an outbox row is left for another try", error))
+    Effect.catch(leaveForLater)
   )
 }
 
@@ -52,7 +61,7 @@ const invalidateAccount = (
   Invalidations.accountsChanged(bus, [owner, ...accounts]).pipe(
     Effect.andThen(posts === undefined ? Effect.void : Invalidations.postsChanged(bus, posts)),
     Effect.andThen(runner.finishOutboxRow(id)),
-    Effect.catch((error) => Effect.logDebug("an outbox row is left for another try", error))
+    Effect.catch(leaveForLater)
   )
 
 /**
@@ -62,7 +71,7 @@ const invalidateAccount = (
 const makeSweep = (runner: Needs, bus: Bus["Service"]) => {
   let dispatched = 0
   let isFull = false
-  const dispatchLater = (row: OutboxRow) => {
+  const dispatchLater = (row: OutboxRow, first: Effect.Effect<void, StoreError>) => {
     dispatched++
     const release = Effect.sync(() => {
       dispatched--
@@ -72,14 +81,19 @@ const makeSweep = (runner: Needs, bus: Bus["Service"]) => {
         wake(runner)
       }
     })
-    runner.runFork(Effect.ensuring(dispatch(runner, bus, row), release))
+    runner.runFork(
+      first.pipe(Effect.andThen(dispatch(runner, bus, row)), Effect.catch(leaveForLater), Effect.ensuring(release))
+    )
   }
   const claimOnce = Effect.gen(function*() {
     const free = dispatchedMax - dispatched
     if (free === 0) return false
-    const rows = yield* (yield* OutboxStore).claim(free, runner.settings.claimMillis)
+    const outbox = yield* OutboxStore
+    const rows = yield* outbox.claim(free, runner.settings.claimMillis)
     outboxSwept.value += rows.length
-    for (const row of rows) dispatchLater(row)
+    // It runs once for all deletions, and only they wait for it.
+    const deletions = yield* Effect.cached(outbox.finishDeletions(rows.flatMap((row) => deletedBy(row) ?? [])))
+    for (const row of rows) dispatchLater(row, deletedBy(row) === undefined ? Effect.void : deletions)
     isFull = rows.length === free
     return isFull
   })

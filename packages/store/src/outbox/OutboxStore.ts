@@ -7,6 +7,7 @@ import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { byteas, int2s, int8s, operation, operations, type Sql } from "../db/Statement.ts"
+import { removeRemainingReposts } from "../posts/PostChanges.ts"
 import { lastTaskKind, type OutboxRow, outboxRowOf, type StoredTask, taskKinds } from "./OutboxTask.ts"
 
 /** @public */
@@ -148,6 +149,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       claimByIds,
       releaseClaims,
       splitForRetry,
+      /** For the posts of `Removed` rows, whose writer may have died before it deleted their reposts. */
+      finishDeletions: (posts: ReadonlyArray<PostId>) => removeRemainingReposts(sql, posts),
       /** Saves progress and renews the claims. At most 512 rows. */
       saveProgress: (rows: ReadonlyArray<Progress>, claimMillis: number) => write(rows, until(claimMillis)),
       /**

@@ -7,7 +7,7 @@ import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
-import { int8s, storable, texts } from "../db/Statement.ts"
+import { int8s, type Sql, storable, texts } from "../db/Statement.ts"
 import { mentionedMembers, unlessSilenced } from "../groups/GroupWrites.ts"
 import { unusedHours } from "../media/AttachmentStore.ts"
 import { changeText, states } from "../media/MediaRows.ts"
@@ -220,6 +220,9 @@ export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo) 
     return queued && { post: yield* postById(sql, id), outboxId: queued.outboxId }
   })
 
+/** Maximum number of reposts that a delete removes at once. Sweep.ts removes the rest, which stay hidden meanwhile. */
+export const repostsPerStep = 1_000
+
 /**
  * Deletes up to `limit` local reposts of a deleted post, as if their authors had done it: their followers get live
  * events too. Returns how many.
@@ -245,3 +248,15 @@ export const removeReposts = (sql: SqlClient.SqlClient, id: PostId, limit: numbe
       ${insertOutboxRow(sql, taskKinds.Removed, changeKinds.delete, removalPayload, 0)}`,
     (rows) => rows.length
   )
+
+/**
+ * Deletes the reposts that the deleted ones among these posts still have. `remove` cannot do that in its transaction:
+ * it would lock authors after a post.
+ */
+export const removeRemainingReposts = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>): Sql<void> =>
+  Effect.gen(function*() {
+    const posts = yield* sql<{ id: PostId }>`
+      SELECT p.id FROM posts p WHERE p.id = ANY(${int8s(ids)}) AND p.deleted_at IS NOT NULL
+        AND EXISTS (SELECT FROM reposts r WHERE r.post_id = p.id AND NOT is_remote(r.account))`
+    for (const { id } of posts) yield* removeReposts(sql, id, repostsPerStep)
+  })

@@ -44,9 +44,6 @@ export * from "./PostTypes.ts"
 /** Maximum depth when reading the posts above or below a post. */
 const conversationDepthMax = 1_000
 
-/** Maximum number of reposts that a delete removes at once. Sweep.ts removes the rest, which stay hidden meanwhile. */
-const repostsPerStep = 1_000
-
 /** The likes of this datacenter's people, and those that its posts got from other datacenters. */
 const allLikes = `SELECT post_id, account AS id, id AS cursor, emoji FROM likes
   UNION ALL SELECT post_id, account, place, emoji FROM remote_likes WHERE active AND place IS NOT NULL`
@@ -141,7 +138,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const remove = (id: PostId, audit?: AuditInfo): Sql<{ readonly post: Post; readonly outboxId: bigint } | undefined> =>
     Effect.tap(
       PostChanges.remove(sql, id, audit),
-      (removed) => removed === undefined ? Effect.void : PostChanges.removeReposts(sql, id, repostsPerStep)
+      (removed) => removed === undefined ? Effect.void : PostChanges.removeReposts(sql, id, PostChanges.repostsPerStep)
     )
 
   return {
