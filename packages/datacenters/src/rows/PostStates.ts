@@ -25,6 +25,8 @@ export interface State {
   readonly localThen: Counts
   /** By `performance.now()`. */
   readonly askedAt: number
+  /** The latest change of those counters since, and when this front saw it. */
+  change?: { readonly to: Counts; readonly at: number }
   /** Whether the post had a row when this front last looked. */
   hasRow: boolean
 }
@@ -39,6 +41,8 @@ export interface PostStates {
   /** Returns current states, or else the last ones. `gone`: the owner has no such post for this datacenter. */
   readonly of: (wanted: ReadonlyArray<Wanted>) => Effect.Effect<ReadonlyMap<PostId, State | "gone">>
   readonly last: (id: PostId) => State | undefined
+  /** Adds the last totals to a post that an actor here has just changed. */
+  readonly afterWrite: (post: Post) => Post
 }
 
 /** States that are remembered, with about 600 bytes each. */
@@ -49,6 +53,10 @@ export const freshMillis = 2_000
 
 /** The same for a post whose counters have changed here. Its reader has probably seen it within this time. */
 const changedMillis = 10_000
+
+/** The time that a change gets to reach the owner, unless the state would become older than `heldMillisMax`. */
+const arrivalMillis = 2_000
+const heldMillisMax = 15_000
 
 /** A state that is older is not used. Deletions are remembered for at least a week. */
 const usableMillis = 86_400_000
@@ -80,6 +88,23 @@ export const withTotals = (post: Post, { localThen, totals }: State): Post => {
   }
 }
 
+const noteChange = (state: State, post: Pick<Post, keyof Counts>): void => {
+  const { likes, reactions, replies, reposts } = state.change?.to ?? state.localThen
+  const isSame = likes === post.likes && reposts === post.reposts && replies === post.replies &&
+    String(reactions) === String(post.reactions)
+  if (!isSame) state.change = { to: countsOf(post), at: performance.now() }
+}
+
+/**
+ * A change of a moment ago may not have reached the owner, whose totals would then take back what somebody has seen. So
+ * the earlier state serves a little longer, also if one change has undone another.
+ */
+const isHeld = ({ askedAt, change }: State): boolean => {
+  if (change === undefined) return false
+  const now = performance.now()
+  return now - askedAt < (now - change.at < arrivalMillis ? heldMillisMax : changedMillis)
+}
+
 export const make = (topology: Linked, patiently: Patience, accounts: Pick<AccountTotals, "learn">): PostStates => {
   const known = new Map<PostId, State>()
   const last: PostStates["last"] = (id) => {
@@ -87,17 +112,17 @@ export const make = (topology: Linked, patiently: Patience, accounts: Pick<Accou
     return state !== undefined && state.askedAt > performance.now() - usableMillis ? state : undefined
   }
 
-  /**
-   * A like of a moment ago may not have reached the owner. Its totals would then take back what the liker has seen. So
-   * after a change here, the earlier state serves a little longer.
-   */
   const isFresh = (post: Wanted): boolean => {
     const state = known.get(post.id)
     if (state === undefined || state.announced.version < post.version) return false
-    const { likes, reactions, replies, reposts } = state.localThen
-    const hasChanged = likes !== post.likes || reposts !== post.reposts || replies !== post.replies ||
-      String(reactions) !== String(post.reactions)
-    return performance.now() - state.askedAt < (hasChanged ? changedMillis : freshMillis)
+    noteChange(state, post)
+    return performance.now() - state.askedAt < freshMillis || isHeld(state)
+  }
+
+  /** Somebody here may have changed the counters during the request, and its answer may or may not include that. */
+  const isOvertaken = ({ id, version }: ReplicatedPost): boolean => {
+    const state = known.get(id)
+    return state?.announced.version === version && isHeld(state)
   }
 
   const ask = (owner: number, wanted: ReadonlyArray<Wanted>, gone: Set<PostId>) =>
@@ -114,7 +139,7 @@ export const make = (topology: Linked, patiently: Patience, accounts: Pick<Accou
         if (totals === undefined) {
           known.delete(post.id)
           gone.add(post.id)
-        } else if (announced !== undefined) {
+        } else if (announced !== undefined && !isOvertaken(announced)) {
           const state = { announced, totals, poll: polls.get(post.id), localThen: countsOf(post), hasRow: false }
           RecentKeys.put(known, post.id, { ...state, askedAt: performance.now() }, knownMax)
         }
@@ -137,5 +162,12 @@ export const make = (topology: Linked, patiently: Patience, accounts: Pick<Accou
     return found
   })
 
-  return { of, last }
+  const afterWrite: PostStates["afterWrite"] = (post) => {
+    const state = last(post.id)
+    if (state === undefined) return post
+    noteChange(state, post)
+    return withTotals(post, state)
+  }
+
+  return { of, last, afterWrite }
 }

@@ -180,11 +180,7 @@ export const make = Effect.fnUntraced(function*(
   const sparse: SparsePosts = {
     byIds,
     keep,
-    fill: (post) =>
-      Effect.map(contents.fill(post), (filled) => {
-        const state = states.last(post.id)
-        return state === undefined ? filled : PostStates.withTotals(filled, state)
-      })
+    fill: (post) => Effect.map(contents.fill(post), states.afterWrite)
   }
   return sparse
 })

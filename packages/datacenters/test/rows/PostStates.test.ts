@@ -1,0 +1,73 @@
+/** The likes that a front shows of a remote post, while those of its own people are on their way to the owner. */
+import { afterEach, assert, beforeEach, it, vi } from "@effect/vitest"
+import { Effect } from "effect"
+import * as JsonMessage from "../../src/messages/JsonMessage.ts"
+import * as ReadRequests from "../../src/messages/requests/ReadRequests.ts"
+import { encodeChanges } from "../../src/messages/requests/ReplicationRequests.ts"
+import * as PostStates from "../../src/rows/PostStates.ts"
+import * as Fixture from "../gossip/GossipFixture.ts"
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ["performance"] }))
+afterEach(() => void vi.useRealTimers())
+
+/** The front has read the post at second 0, with five likes from elsewhere. */
+const start = () => {
+  const announced = Fixture.post(1)
+  const postWith = (likes) => ({ id: announced.id, version: 1, likes, reposts: 0, replies: 0, quotes: 0 })
+  const owner = { likes: 5, asked: 0, beforeAnswer: () => {} }
+  const ask = () =>
+    Effect.sync(() => {
+      owner.asked++
+      owner.beforeAnswer()
+      return JsonMessage.encode(ReadRequests.states.answer, {
+        changes: encodeChanges("west", [announced]),
+        totals: [{ ...postWith(owner.likes), isQuoteRevoked: false }],
+        authors: []
+      })
+    })
+  const topology = { datacenters: Fixture.topology(0), links: { ask } }
+  const states = PostStates.make(topology, (_, request) => request, { learn: () => {} })
+  const read = (second, likesHere) => {
+    vi.advanceTimersByTime(second * 1_000 - performance.now())
+    const post = postWith(likesHere)
+    return PostStates.withTotals(post, Effect.runSync(states.of([post])).get(post.id)).likes
+  }
+  assert.strictEqual(read(0, 0), 5)
+  return { owner, read, write: (likesHere) => states.afterWrite(postWith(likesHere)).likes }
+}
+
+it("a like that is taken back is gone at once", () => {
+  const { owner, read } = start()
+  assert.strictEqual(read(1, 1), 6)
+  owner.likes = 6
+  assert.strictEqual(read(3, 0), 5)
+})
+
+it("so is one that nobody has read", () => {
+  const { owner, read, write } = start()
+  assert.deepStrictEqual([write(1), write(0)], [6, 5])
+  owner.likes = 6
+  assert.strictEqual(read(3, 0), 5)
+})
+
+it("a like stays that comes just before the owner would be asked again", () => {
+  const { owner, read } = start()
+  assert.deepStrictEqual([read(9.5, 1), read(10.5, 1)], [6, 6])
+  owner.likes = 9
+  assert.strictEqual(read(12, 1), 9)
+})
+
+it("a like counts once that reaches the owner before an earlier request", () => {
+  const { owner, read, write } = start()
+  owner.beforeAnswer = () => owner.likes = write(1)
+  read(7, 0)
+  assert.strictEqual(read(7, 1), 6)
+})
+
+it("the owner is asked every 2 s about a quiet post, and every 15 s about one that is liked here all the time", () => {
+  const { owner, read } = start()
+  for (let second = 1; second <= 10; second++) read(second, 0)
+  assert.strictEqual(owner.asked, 1 + 5)
+  for (let second = 11; second <= 40; second++) read(second, second)
+  assert.strictEqual(owner.asked, 1 + 5 + 2)
+})
