@@ -255,5 +255,6 @@ it.live(
       const site = byName({ url, browser: yield* startTestBrowser }) as Site
       yield* Effect.promise(() => firstDay(site, link))
     })),
-  240_000
+  // Alone, it keeps a slow core busy for two minutes. Each step has its own limit of 30 s.
+  600_000
 )

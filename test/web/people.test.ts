@@ -338,7 +338,7 @@ describe("axe finds nothing serious in either theme", () => {
       assert.deepStrictEqual(await problemsOf(person.page, own), [])
       assert.deepStrictEqual(await finish(person), [])
     }
-  }, 360_000)
+  }, 600_000)
 
   it("on the pages for visitors, with a tablet", async () => {
     const { close, page } = await visit(site(), "about:blank", { viewport: { width: 820, height: 900 } })

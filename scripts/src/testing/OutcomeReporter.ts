@@ -49,10 +49,19 @@ const outcomeOf = (file: TestModule): FileOutcome => {
   }
 }
 
+/** A test that needs more than half of its time limit will fail on a slower machine. */
+const warnIfNearLimit = (test: TestCase): void => {
+  const [millis, limit] = [test.diagnostic()?.duration ?? 0, test.options.timeout ?? 0]
+  if (limit === 0 || millis <= limit / 2) return
+  const used = `${Math.round(millis / 1_000)} of ${limit / 1_000} s`
+  console.log(`Near its time limit (${used}): ${test.module.relativeModuleId} > ${test.fullName}`)
+}
+
 /** @public vitest loads it by its path. */
 export default class OutcomeReporter implements Reporter {
   onTestCaseResult(test: TestCase): void {
     const { errors, state } = test.result()
+    if (state === "passed") warnIfNearLimit(test)
     if (state !== "failed" || errors[0] === undefined) return
     const { message, stack = "" } = errors[0]
     const details = stack.includes(message) ? stack : `${message}\n${stack}`
