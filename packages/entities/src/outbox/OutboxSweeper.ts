@@ -34,7 +34,7 @@ const leaveForLater = (error: unknown): Effect.Effect<void> =>
 const deletedBy = ({ task }: OutboxRow): PostId | undefined =>
   task._tag === "Removed" && task.repostOf === null ? task.postId : undefined
 
-const dispatch = (runner: Needs, bus: Bus["Service"], row: OutboxRow) => {
+const dispatch = (runner: Needs, bus: Bus["Service"], row: OutboxRow): Effect.Effect<unknown, unknown> => {
   if (row.task._tag === "Notify") return NotificationDelivery.deliver(runner, [row])
   if (row.task._tag === "NotifyMany") {
     return NotificationDelivery.deliverMany(runner, row.id, row.task.notifications, row.progress)
@@ -43,10 +43,7 @@ const dispatch = (runner: Needs, bus: Bus["Service"], row: OutboxRow) => {
   const resumed = readerTasks.has(row.task._tag)
     ? runner.actors.userTimeline(String(row.owner)).ResumeEdge({ outboxId: row.id })
     : runner.actors.author(String(row.owner)).Resume({ outboxId: row.id })
-  return resumed.pipe(
-    Effect.timeout(runner.settings.claimMillis),
-    Effect.catch(leaveForLater)
-  )
+  return Effect.timeout(resumed, runner.settings.claimMillis)
 }
 
 type AccountTask = Extract<OutboxRow["task"], { readonly _tag: "Account" }>
@@ -60,8 +57,7 @@ const invalidateAccount = (
 ) =>
   Invalidations.accountsChanged(bus, [owner, ...accounts]).pipe(
     Effect.andThen(posts === undefined ? Effect.void : Invalidations.postsChanged(bus, posts)),
-    Effect.andThen(runner.finishOutboxRow(id)),
-    Effect.catch(leaveForLater)
+    Effect.andThen(runner.finishOutboxRow(id))
   )
 
 /**
