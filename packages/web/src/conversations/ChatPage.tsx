@@ -1,11 +1,11 @@
 /** The messages with one person or a group, and a line to write the next one. The path names the people. */
-import { isMissing } from "../api/Errors.ts"
 import "../styles/chat.css"
 import { mentionsMax } from "@rookery/domain/internal/text/TextTokens"
 import { useInfiniteQuery, useQueries, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useEffectEvent, useRef } from "react"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { isMissing } from "../api/Errors.ts"
 import { itemsOf } from "../api/Pages.ts"
 import { accountQuery, relationshipQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"

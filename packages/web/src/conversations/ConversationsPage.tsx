@@ -1,10 +1,10 @@
 /** The list of the viewer's chats, newest first. */
-import { unlessMissing } from "../api/Errors.ts"
 import "../styles/notifications.css"
 import "../styles/chat.css"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
+import { unlessMissing } from "../api/Errors.ts"
 import { conversationsQuery } from "../api/ListQueries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { kindOf } from "../media/Kind.ts"

@@ -1,10 +1,10 @@
 /** The people in a list, and its settings. */
-import { isMissing } from "../api/Errors.ts"
 import "../styles/forms.css"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { List } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { isMissing } from "../api/Errors.ts"
 import { listQuery } from "../api/ListQueries.ts"
 import { navigate } from "../navigation/History.ts"
 import { Missing } from "../navigation/MissingPage.tsx"
