@@ -7,7 +7,7 @@ import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
 import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
 import { Schema } from "effect"
 import type { AuthorRow } from "../author/AuthorStore.ts"
-import type { Announced } from "../outbox/OutboxStore.ts"
+import type { Announced } from "../outbox/OutboxTask.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 
 /** A post that its Author actor wants to commit. */
