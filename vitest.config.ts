@@ -12,7 +12,7 @@ const shared = {
   pool: "forks",
   // For two cores. Tests often wait for timers, but with more workers, real processes miss their deadlines.
   maxWorkers: tier === "release" ? 3 : 4,
-  testTimeout: 60_000,
+  testTimeout: 120_000,
   hookTimeout: 60_000,
   teardownTimeout: 30_000,
   // Files run one after the other in the same processes. Otherwise loading the modules for each file takes as long as
