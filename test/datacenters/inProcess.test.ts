@@ -20,6 +20,12 @@ const roundMillis = Math.min(8_000, millis)
 const rounds = millis === 0 ? 1 : Math.ceil(millis / (2 * roundMillis))
 const quietly = Effect.provideService(References.MinimumLogLevel, "Error")
 const tenMinutes = 600_000
+/**
+ * If a stream is deleted while its link stays up, only the slow full scan finds the follows, blocks and likes that were
+ * in it. One turn has 64 steps, each of at least half a second, and of up to 2.5 s on a busy machine.
+ */
+const agreeMillis = 64 * 2_500 + 60_000
+const limitMillis = millis * 3 + 2 * agreeMillis + 120_000
 
 const round = (rowMillis: number, site?: string) => (seed: number) =>
   Effect.gen(function*() {
@@ -42,7 +48,7 @@ const round = (rowMillis: number, site?: string) => (seed: number) =>
       replay: Replay.fromSeed(seed),
       millis: roundMillis,
       disturb: Faults.injectRandom,
-      agreeMillis: 60_000,
+      agreeMillis,
       newcomers
     })
     if (site !== undefined) {
@@ -58,12 +64,12 @@ describe("datacenters compared with the oracle", () => {
   it.live(
     "agree after cut links, stops, deleted streams and clocks ten minutes apart",
     () => Effect.forEach(seeds, round(0), { discard: true }),
-    millis * 3 + 240_000
+    limitMillis
   )
 
   it.live(
     "agree through the same faults if rows of remote posts expire after a second, and a cell is added",
     () => Effect.forEach(seeds, round(1_000, "main"), { discard: true }),
-    millis * 3 + 240_000
+    limitMillis
   )
 })
