@@ -25,6 +25,22 @@ test.each([
     '"Birk, Ada" <ada@x.org>; Lund, Bob <bob@x.org>, cem@x.org,mailto:dan@x.org',
     ["ada@x.org|Birk, Ada|", "bob@x.org|Lund, Bob|", "cem@x.org||", "dan@x.org||"]
   ],
+  ["lines from several sources", "a@x.org, Ada Birk, 5b\nBob <b@x.org>\nc@x.org\tLund, Cem\t6a\nd@x.org;Dan;7", [
+    "a@x.org|Ada Birk|5b",
+    "b@x.org|Bob|",
+    "c@x.org|Lund, Cem|6a",
+    "d@x.org|Dan|7"
+  ]],
+  ["a space in an address, which stays invalid", "a@x.org, Ada, 5b\nbob lund@x.org, Bob, 5b", [
+    "a@x.org|Ada|5b",
+    "bob lund@x.org|Bob|5b"
+  ]],
+  ["spaces beside a mail's recipients", "a@x.org Ada Birk\nb@x.org; c@x.org\nd@x.org", [
+    "a@x.org|Ada Birk|",
+    "b@x.org||",
+    "c@x.org||",
+    "d@x.org||"
+  ]],
   ["formulas, which stay text", "Name,Email\n'=1+1,a@x.org\n#1 fan,b@x.org", ["a@x.org|=1+1|", "b@x.org|#1 fan|"]]
 ])("reads %s", (_, text, expected) => expect(shown(text)).toEqual(expected))
 

@@ -1,6 +1,6 @@
 /** Reads a list of people to invite: a table with or without a header, or addresses as mail programs copy them. */
 import { isValid } from "../accounts/EmailAddress.ts"
-import { isSpreadsheetError, type Row } from "../tables/Records.ts"
+import { isSpreadsheetError, type Row, rowsOfLines, type Separator } from "../tables/Records.ts"
 import * as Table from "../tables/Table.ts"
 import type { Person } from "./PersonalInvitations.ts"
 
@@ -159,6 +159,29 @@ const withoutHeader = (rows: ReadonlyArray<Row>, isSpaced: boolean): PeopleList 
   return { people, unread, ignored: [], isByPosition }
 }
 
+const cellsOf = (text: string, separator: Separator): ReadonlyArray<string> =>
+  rowsOfLines([text], separator)[0]?.cells ?? []
+
+/** The first separator that sets a line's address apart, except for spaces, which may be a typo in an address. */
+const separatorOf = (row: Row): Separator | undefined =>
+  row.text.includes("\n") || mailboxesIn(row) !== undefined ?
+    undefined :
+    Table.SEPARATORS.find((separator) => separator !== " " && hasAddress(cellsOf(row.text, separator)))
+
+/**
+ * A pasted list may join lines from several sources, so a line may have its own separator. Spaces win for such a table
+ * as a whole, since they find an address in every line. They stay only if no line has another separator.
+ */
+const withOwnSeparators = (rows: ReadonlyArray<Row>, ofTable: Separator): PeopleList => {
+  const own = rows.map((row) => ofTable !== " " && hasAddress(row.cells) ? ofTable : separatorOf(row))
+  const usual = ofTable === " " ? own.find((one) => one !== undefined) ?? ofTable : ofTable
+  const split = rows.map((row, at) => {
+    const separator = own[at] ?? usual
+    return separator === ofTable ? row : { ...row, cells: cellsOf(row.text, separator) }
+  })
+  return withoutHeader(split, usual === " ")
+}
+
 /** Throws `TableError` and {@link SeveralAddressColumns}. It does not judge addresses, names or groups. */
 export const read = (text: string): PeopleList => {
   const table = Table.read(text.replace(/^\uFEFF/, ""), { isHeader, isRow: hasAddress })
@@ -172,5 +195,5 @@ export const read = (text: string): PeopleList => {
   const headers = rows.filter(({ cells }) => isHeader(cells))
   const header = headers.findLast(({ line }) => line < (rows[first]?.line ?? 0)) ?? headers[0] ??
     (isLikely ? above : undefined)
-  return header === undefined ? withoutHeader(rows, table.separator === " ") : withHeader(header, rows)
+  return header === undefined ? withOwnSeparators(rows, table.separator) : withHeader(header, rows)
 }

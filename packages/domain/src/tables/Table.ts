@@ -27,7 +27,7 @@ export interface Shape {
 }
 
 /** In order of preference. */
-const SEPARATORS: ReadonlyArray<Separator> = [",", ";", "\t", "|", " "]
+export const SEPARATORS: ReadonlyArray<Separator> = [",", ";", "\t", "|", " "]
 /** Lines with content in the first part that a reader returns. Callers find the header in them. */
 const HEAD_LINES = 1_000
 /** Lines that decide about the separator. */
