@@ -105,6 +105,14 @@ describe("a timeline", () => {
     assert.strictEqual(folded([page], "4 7"), "1 2 3 4 9 6 7 8")
   })
 
+  it("keeps a few replies to one post in one column, like many", () => {
+    const loose = (page: string) =>
+      fold(rowsOf([posts(page)], []), "me", new Set()).filter((row) => !row.isAnswer).map((row) => row.post.id)
+    assert.deepStrictEqual(loose("cy4>1 bob3>1 di2 ada1"), ["1", "2"])
+    assert.deepStrictEqual(loose("me5>1 me4>1 me3>1 me2>1 ada1"), ["1"])
+    assert.deepStrictEqual(loose("di4>2 cy3>2 bob2>1 ada1"), ["1", "4"])
+  })
+
   it("folds the replies of a later page into their conversation", () => {
     const pages = ["bob9>1 cy8>1 di7>1 bob6>1", "cy5>1 di4 di3>1"]
     assert.strictEqual(folded(pages), "1(4) 8 9 4")

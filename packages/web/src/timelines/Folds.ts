@@ -53,9 +53,8 @@ const begin = (rows: ReadonlyArray<Row>, isOthers: (row: Row) => boolean): Conve
   }
 }
 
-/** A folded conversation is one column, so all replies to its head count as answers to the row above. */
+/** A conversation is one column, so all replies to its head count as answers to the row above. */
 const rowsOf = ({ folded, head, place, replies }: Conversation, opened: ReadonlySet<string>): ReadonlyArray<Row> => {
-  if (folded.size === 0) return [...head, ...replies]
   const closed = new Set([...folded].filter((id) => !opened.has(id)))
   return [...head, ...replies.filter(({ post }) => !closed.has(post.id))].map((row, i, all) => ({
     post: row.post,
