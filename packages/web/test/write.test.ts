@@ -1,11 +1,14 @@
 /** Tests what the composer decides without a server: lengths, drafts, names to complete, and what it sends. */
 import { assert, describe, it } from "@effect/vitest"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import { MastoHttpError } from "masto"
+import { onTestFinished, vi } from "vitest"
+import { en } from "../src/words/en.ts"
 import { complete, typedAt } from "../src/write/Completion.ts"
 import { type Draft, empty, fieldsOf, isChanged, newPoll, visibilityOfReply } from "../src/write/drafts/Draft.ts"
 import * as Drafts from "../src/write/drafts/StoredDrafts.ts"
 import { charactersLeft, isReady, limitsOf } from "../src/write/Limits.ts"
-import { attemptFor } from "../src/write/Send.ts"
+import { attemptFor, problemOf } from "../src/write/Send.ts"
 
 const limits = limitsOf(undefined)
 const now = Date.parse("2026-12-18T12:00:00Z")
@@ -152,4 +155,20 @@ describe("completion", () => {
     assert.deepStrictEqual(complete(text, typedAt(text, 6)!, "ada"), { text: "hi @ada and #x", cursor: 8 })
     assert.deepStrictEqual(complete("#bi", typedAt("#bi", 3)!, "birds"), { text: "#birds ", cursor: 7 })
   })
+})
+
+it.each([
+  [{ "retry-after": "10342" }, "Try again in 3 hours."],
+  [{ "retry-after": "3700" }, "Try again in 62 minutes."],
+  [{ "retry-after": "20" }, "Try again in 20 seconds."],
+  [{}, "Try again in a few minutes."]
+])("a post that is refused with %j says: %s", (headers, wait) => {
+  vi.stubGlobal("navigator", { onLine: true })
+  onTestFinished(() => void vi.unstubAllGlobals())
+  const cause = new Response(null, { status: 429, headers })
+  const error = new MastoHttpError({ statusCode: 429, message: "Too many requests" }, { cause })
+  assert.strictEqual(
+    problemOf(error, en.write, "en"),
+    `You’ve posted a lot in a short time. Your text is saved. ${wait}`
+  )
 })

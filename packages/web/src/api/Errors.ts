@@ -8,3 +8,10 @@ export const isMissing = (error: unknown): boolean => error instanceof MastoHttp
 export const unlessMissing = (error: unknown): undefined => {
   if (!isMissing(error)) throw error
 }
+
+/** The seconds to wait after a request that was one too many: 0 if a proxy does not say. Undefined for other errors. */
+export const waitAfter = (error: unknown): number | undefined => {
+  const answer = error instanceof Error ? error.cause : undefined
+  if (!(answer instanceof Response) || answer.status !== 429) return undefined
+  return Number(answer.headers.get("retry-after")) || 0
+}

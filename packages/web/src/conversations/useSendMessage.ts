@@ -5,7 +5,7 @@ import type { Account, Api, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isMissing } from "../api/Errors.ts"
 import { say } from "../parts/Messages.tsx"
-import { useWords } from "../words/Words.ts"
+import { useLocale } from "../words/Words.ts"
 import type { Draft } from "../write/drafts/Draft.ts"
 import * as Drafts from "../write/drafts/StoredDrafts.ts"
 import { attemptFor, create, problemOf } from "../write/Send.ts"
@@ -43,7 +43,7 @@ const deliver = async (api: Api, draftKey: string, { draft, people, replyTo, tex
 
 /** `unexpected` are the people whom the last attempt would have reached too. Nothing was sent then. */
 export const useSendMessage = (draftKey: string, onSent: (outgoing: Outgoing) => void) => {
-  const words = useWords().write
+  const { code, words: { write: words } } = useLocale()
   const api = useApi()
   const queries = useQueryClient()
   const [state, setState] = useState<{
@@ -65,9 +65,9 @@ export const useSendMessage = (draftKey: string, onSent: (outgoing: Outgoing) =>
       onSent(outgoing)
     }, (error: unknown) => {
       const unexpected = unexpectedOf(error)
-      setState(unexpected === undefined ? { problem: problemOf(error, words) } : { unexpected })
+      setState(unexpected === undefined ? { problem: problemOf(error, words, code) } : { unexpected })
       // The writer has left the chat, and must not believe that the message went out.
-      if (form.current === null) say(problemOf(error, words))
+      if (form.current === null) say(problemOf(error, words, code))
     })
   }
   return { ...state, form, send, dismiss: (): void => setState((current) => current.isSending ? current : {}) }

@@ -1,6 +1,7 @@
 /** What a page shows while it has nothing else: loading, empty, or failed. And what it says while it has only a part. */
 import { type QueryClient, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useState } from "react"
+import { waitAfter } from "../api/Errors.ts"
 import type { MayBePartial } from "../api/Pages.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
@@ -39,11 +40,8 @@ const waitSeconds = (queries: QueryClient): number =>
   Math.max(
     0,
     ...queries.getQueryCache().findAll({ type: "active" }).map(({ state }) => {
-      const answer = state.error?.cause
-      if (!(answer instanceof Response) || answer.status !== 429) return 0
-      // A proxy may not say it.
-      const seconds = Number(answer.headers.get("retry-after")) || 60
-      return Math.ceil(seconds - (Date.now() - state.errorUpdatedAt) / 1_000)
+      const seconds = waitAfter(state.error)
+      return seconds === undefined ? 0 : Math.ceil((seconds || 60) - (Date.now() - state.errorUpdatedAt) / 1_000)
     })
   )
 

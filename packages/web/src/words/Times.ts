@@ -40,9 +40,12 @@ export const relative = (time: number, now: number, language: string): string =>
   return formats.shortAgo(language).format(Math.trunc(seconds / size), unit)
 }
 
-/** The end of a wait, rounded up: `in 20 seconds`, `in 2 minutes`. */
-export const after = (seconds: number, language: string): string =>
-  formats.ago(language).format(seconds < 60 ? seconds : Math.ceil(seconds / 60), seconds < 60 ? "second" : "minute")
+/** The end of a wait, rounded up: `in 20 seconds`, `in 90 minutes`, `in 3 hours`. */
+export const after = (seconds: number, language: string): string => {
+  const ago = formats.ago(language)
+  if (seconds >= 7_200) return ago.format(Math.ceil(seconds / 3_600), "hour")
+  return seconds < 60 ? ago.format(seconds, "second") : ago.format(Math.ceil(seconds / 60), "minute")
+}
 
 /** The day of a time, in UTC: `today`, `yesterday`, or a date after a week. */
 export const dayOf = (time: number, now: number, language: string): string => {

@@ -246,6 +246,7 @@ export const en = {
     notSent: "The server didn’t respond. Your text is saved. Try again.",
     offline: "You’re offline. Your text is saved, so you can send it once you’re back online.",
     tooMany: "You’ve posted a lot in a short time. Your text is saved. Try again in a few minutes.",
+    tooManyUntil: (when: string) => `You’ve posted a lot in a short time. Your text is saved. Try again ${when}.`,
     loggedOut: "Your session has expired. Your text is saved. Log in again to send it.",
     refused: (reason: string) => `This couldn’t be sent: ${reason}`,
     noRoom: "Your draft can’t be saved because browser storage is full. Keep this page open.",

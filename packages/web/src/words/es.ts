@@ -259,6 +259,8 @@ export const es: Required<Words> = {
     notSent: "El servidor no respondió. Tu texto está guardado. Inténtalo de nuevo.",
     offline: "No tienes conexión. Tu texto está guardado. Publícalo cuando vuelvas a tenerla.",
     tooMany: "Has publicado mucho en poco tiempo. Tu texto está guardado. Inténtalo de nuevo en unos minutos.",
+    tooManyUntil: (when: string) =>
+      `Has publicado mucho en poco tiempo. Tu texto está guardado. Inténtalo de nuevo ${when}.`,
     loggedOut: "Tu sesión ha caducado. Tu texto está guardado. Inicia sesión y vuelve.",
     refused: (reason: string) => `El servidor no lo aceptó: ${reason}`,
     noRoom: "Este navegador no tiene espacio para tu borrador. No cierres esta página.",

@@ -10,13 +10,14 @@ import type { QueryClient } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
 import type { Api, Post } from "../api/Api.ts"
 import { addNewest, addReply, changePost } from "../api/Cache.ts"
-import { unlessMissing } from "../api/Errors.ts"
+import { unlessMissing, waitAfter } from "../api/Errors.ts"
 import { showQuoted } from "../api/Freshness.ts"
 import { isInPrivateGroup } from "../groups/Group.ts"
 import { addToThreads, removeFromThreads } from "../groups/threads/Threads.ts"
 import { isOnline } from "../offline/Network.ts"
 import { randomKey } from "../RandomKey.ts"
 import { addOwnPost } from "../timelines/CatchUp.ts"
+import * as Times from "../words/Times.ts"
 import type { Words } from "../words/Words.ts"
 import { type Draft, type DraftPicture, fieldsOf, focusText, formatSent } from "./drafts/Draft.ts"
 import type { Attempt } from "./drafts/StoredDrafts.ts"
@@ -142,14 +143,17 @@ export const brokenRule = (error: unknown): keyof typeof ruleTexts | undefined =
     ? (Object.keys(ruleTexts) as Array<keyof typeof ruleTexts>).find((name) => ruleTexts[name] === error.message)
     : undefined
 
-/** Says what went wrong, and what to do. */
-export const problemOf = (error: unknown, words: Words["write"]): string => {
+/** Says what went wrong, and what to do. With the `language` of the words, it also says how long to wait. */
+export const problemOf = (error: unknown, words: Words["write"], language?: string): string => {
   if (!isOnline()) return words.offline
   if (!(error instanceof MastoHttpError)) return words.notSent
   if (isRefusal(error.message) || brokenRule(error) !== undefined) return words.refused(error.message)
   if (error.statusCode === 401 || error.statusCode === 403) return words.loggedOut
   if (error.message === diskFull) return words.diskFull
-  if (error.statusCode === 429) return words.tooMany
+  if (error.statusCode === 429) {
+    const seconds = waitAfter(error)
+    return seconds && language ? words.tooManyUntil(Times.after(seconds, language)) : words.tooMany
+  }
   if (error.statusCode === 404) return words.parentMissing
   return error.statusCode >= 500 ? words.notSent : words.refused(error.message.replace(/^Validation failed: /, ""))
 }

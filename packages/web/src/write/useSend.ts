@@ -10,7 +10,7 @@ import { unexpectedOf } from "../conversations/Recipients.ts"
 import { leave, navigate } from "../navigation/History.ts"
 import { say } from "../parts/Messages.tsx"
 import * as Times from "../words/Times.ts"
-import { type Locale, useLocale, type Words } from "../words/Words.ts"
+import { type Locale, useLocale } from "../words/Words.ts"
 import { checkRecipients, including, leavingOut, type Question } from "./DirectPosts.ts"
 import type { Draft } from "./drafts/Draft.ts"
 import { isSending, keep, setSending, watchSending } from "./drafts/OpenDrafts.ts"
@@ -89,11 +89,11 @@ const deliver = (sending: Sending, draft: Draft): Promise<void> => {
   return draft.scheduledAt === undefined ? publish(sending, draft) : schedule(sending, draft, draft.scheduledAt)
 }
 
-const explain = (error: unknown, words: Words): string => {
+const explain = (error: unknown, { code, words }: Locale): string => {
   if (error instanceof PublishedEarlier) return words.threads.postedEarlier
   const rule = brokenRule(error)
   if (rule !== undefined) return words.replyRules[rule]
-  return error instanceof ThreadGone ? words.write.targetGone : problemOf(error, words.write)
+  return error instanceof ThreadGone ? words.write.targetGone : problemOf(error, words.write, code)
 }
 
 /**
@@ -135,7 +135,7 @@ export const useSend = (target: Target, key: string, address: string, onSent: ()
     checkAndDeliver(draft).catch((error: unknown) => {
       // The server has the last word on whom a text mentions. Some posts of the thread may be published by now.
       const accounts = unexpectedOf(error)
-      if (accounts === undefined) return report(explain(error, locale.words))
+      if (accounts === undefined) return report(explain(error, locale))
       const left = target.edit === undefined ? Drafts.load(localStorage, key)?.draft : undefined
       ask({ accounts, mayLeaveOut: false }, left ?? draft)
     }).finally(() => setSending(key, false))
