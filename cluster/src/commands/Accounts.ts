@@ -104,16 +104,15 @@ const printResetLink = Effect.fnUntraced(function*(name: string) {
 const password = Command.make(
   "password",
   { name, password: Flag.optional(newPassword), endOtherWays },
-  (input) =>
-    Option.match(input.password, {
-      onNone: () =>
-        input.endOtherWays
-          ? Effect.fail(
-            new AdminError({ message: "--end-other-ways needs --password; the link's page offers the same" })
-          )
-          : printResetLink(input.name),
-      onSome: (secret) => setPassword(input.name, Redacted.value(secret), input.endOtherWays)
-    }).pipe(AdminLayer.withStores)
+  Effect.fnUntraced(function*(input) {
+    if (Option.isSome(input.password)) {
+      return yield* setPassword(input.name, Redacted.value(input.password.value), input.endOtherWays)
+    }
+    if (input.endOtherWays) {
+      return yield* new AdminError({ message: "--end-other-ways needs --password; the link's page offers the same" })
+    }
+    yield* printResetLink(input.name)
+  }, (effect) => AdminLayer.withStores(effect))
 ).pipe(
   Command.withDescription(
     "Print a link with which a person can choose a new password; or, with --password, set it and end all log-ins"

@@ -65,7 +65,7 @@ const lostWith = (cause: Cause.Cause<unknown>): SqlError.SqlError | undefined =>
  * Turns a lost connection in a transaction into an ordinary failure. The rollback fails too in that case, and Effect
  * would die with a defect. The server has already rolled back by itself.
  */
-const failLostTransactions = (client: PgClient.PgClient): PgClient.PgClient => {
+const failLostTransactions = (client: PooledClient.PooledClient): PooledClient.PooledClient => {
   const { withTransaction } = client
   return Object.assign(client, {
     withTransaction: <A, E, R>(effect: Effect.Effect<A, E, R>) =>
@@ -115,7 +115,7 @@ const heldMillisMax = 1_500
 const overdueMillis = 750
 
 export interface WatchedPool {
-  readonly sql: PgClient.PgClient
+  readonly sql: PooledClient.PooledClient
   /** Succeeds if the pool has a server that takes writes. */
   readonly probe: Effect.Effect<unknown, SqlError.SqlError>
 }
@@ -140,7 +140,9 @@ export const makeWatched = (settings: Settings): Outcome<WatchedPool> =>
   })
 
 /** A pool for reads, on any server that the URL allows. With `hasLimits: false`, statements may take any time. */
-export const makeStandby = (settings: Settings & { readonly hasLimits?: boolean }): Outcome<PgClient.PgClient> =>
+export const makeStandby = (
+  settings: Settings & { readonly hasLimits?: boolean }
+): Outcome<PooledClient.PooledClient> =>
   Effect.flatMap(optionsOf(settings, settings.hasLimits ?? true), (options) =>
     makePool({
       open: Hosts.open(options, options.url.target ?? "any"),

@@ -1,3 +1,4 @@
+import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import { Cause, Effect, Exit, Fiber } from "effect"
@@ -58,3 +59,11 @@ describe("the metrics of the pool", () => {
       assert.strictEqual(postgresActive.value, active)
     }))
 })
+
+it.live("reads values as text on the connection of the caller's transaction", () =>
+  Effect.gen(function*() {
+    const sql = yield* PgClient.PgClient
+    const read = sql.queryTextValues("SELECT current_setting('work_mem') = $1", ["77kB"])
+    const inside = yield* sql.withTransaction(Effect.andThen(sql`SET LOCAL work_mem = 77`, read))
+    assert.deepStrictEqual([inside.values, (yield* read).values], [[["t"]], [["f"]]])
+  }).pipe(Effect.provide(layer)))

@@ -1,12 +1,14 @@
 /** A `PgClient` on a pool of our own sessions. The driver's pool can only connect to one fixed address. */
-import { PgClient } from "@effect/sql-pg"
-import { Effect, Exit, type Latch, Pool, Scope } from "effect"
+import { PgClient, type PgConnection } from "@effect/sql-pg"
+import { Effect, Exit, type Latch, Option, Pool, Scope } from "effect"
 import { Reactivity } from "effect/reactivity"
 import { SqlClient, type SqlConnection, type SqlError, Statement } from "effect/sql"
 import * as Durability from "./Durability.ts"
 import type { Session } from "./Session.ts"
 
 type Outcome<A, R = never> = Effect.Effect<A, SqlError.SqlError, R>
+
+export type PooledClient = PgClient.PgClient & SqlClient.SqlClient
 
 export interface Options {
   readonly open: Outcome<Session, Scope.Scope>
@@ -23,6 +25,7 @@ export interface Options {
 
 interface Connection extends SqlConnection.Connection {
   readonly session: Session
+  readonly executeTextValues: (text: string, values?: ReadonlyArray<unknown>) => Outcome<PgConnection.TextResult>
 }
 
 interface Item {
@@ -50,6 +53,7 @@ const connectionOf = (session: Session, wrap: <A>(text: string, statement: Outco
     executeRaw: (text, values) => checked(text, driver.query(text, values)),
     executeValues: (text, values) => checked(text, driver.queryValues(text, values)),
     executeValuesUnprepared: (text, values) => checked(text, driver.queryValues(text, values, false)),
+    executeTextValues: (text, values) => checked(text, driver.queryTextValues(text, values)),
     executeStream: (text, values) => driver.stream(text, values)
   }
 }
@@ -119,9 +123,22 @@ export const make = Effect.fnUntraced(function*(options: Options) {
     spanAttributes: [["db.system.name", "postgresql"]]
   }).pipe(Effect.provide(Reactivity.layer))
 
-  const client: PgClient.PgClient = Object.assign(sql, {
+  const queryTextValues: PooledClient["queryTextValues"] = (text, values) => {
+    const query = (connection: SqlConnection.Connection) => (connection as Connection).executeTextValues(text, values)
+    return Effect.flatMap(
+      Effect.serviceOption(sql.transactionService),
+      Option.match({
+        onNone: () => borrower(query),
+        onSome: (transaction) => Effect.flatMap(SqlClient.activeTransactionConnection(transaction), query)
+      })
+    )
+  }
+
+  const client: PooledClient = Object.assign(sql, {
     [PgClient.TypeId]: PgClient.TypeId,
     config: {},
+    poolStats: Pool.stats(pool),
+    queryTextValues,
     reserve: Effect.map(reserve, ({ reserved }) => reserved),
     json: (value: unknown) => Statement.fragment([Statement.custom<PgClient.PgCustom>("PgJson")(value)]),
     listen: (channel: string) => Effect.flatMap(reserve, ({ session }) => session.driver.listen(channel)),
