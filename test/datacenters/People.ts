@@ -1,4 +1,5 @@
 /** People who use the API of their datacenter's fronts, as client apps do. */
+import { WaitExpired } from "@rookery/testkit/internal/runner/Waiting"
 import { Effect, Schedule } from "effect"
 
 export interface Person {
@@ -71,7 +72,7 @@ const done = <A>(url: string, request: Request = {}): Effect.Effect<A, Error> =>
 export const soon = <A, E>(what: string, effect: Effect.Effect<A, E>, seconds = 40): Effect.Effect<A, Error> =>
   effect.pipe(
     Effect.retry({ schedule: Schedule.spaced("100 millis").pipe(Schedule.upTo({ duration: `${seconds} seconds` })) }),
-    Effect.mapError((error) => new Error(`not within ${seconds} s: ${what}: ${String(error)}`))
+    Effect.mapError((error) => new WaitExpired(`not within ${seconds} s: ${what}: ${String(error)}`))
   )
 
 /** Like `soon`, for a condition. */

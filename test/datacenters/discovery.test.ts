@@ -14,7 +14,7 @@ import * as People from "./People.ts"
 type Items = ReadonlyArray<{ readonly id: string }>
 type Tag = { readonly name: string; readonly history: ReadonlyArray<{ uses: string; accounts: string }> }
 
-const seed = Number(process.env["ROOKERY_SEED"] ?? Date.now() % 1_000_000)
+const seed = inject("oracleSeed")
 const limits = { searchCacheMillis: 0, tagDaysMillis: 0, trendsCacheMillis: 0 }
 const words = ["rook", "crow", "raven", "jay", "nest", "#elm", "#oak"]
 

@@ -4,6 +4,7 @@ import { facts } from "@rookery/domain/internal/graph/FollowVisibility"
 import { GraphStore } from "@rookery/store/internal/graph/GraphStore"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Effect, Fiber, Latch } from "effect"
+import { inject } from "vitest"
 import * as FollowGraph from "../src/FollowGraph.ts"
 import { bounds } from "../src/Suggestions.ts"
 import * as Model from "./Model.ts"
@@ -11,7 +12,7 @@ import { samples } from "./SampleGraphs.ts"
 
 const bytesMax = 4 * 1024 * 1024
 
-const seedOf = (): number => Number(process.env["ROOKERY_SEED"] ?? 1)
+const seedOf = (): number => inject("oracleSeed")
 
 /** Walks some steps from an account, so that it is related to where the walk ends. */
 const walk = (model: Model.Model, random: Seeded.Seeded, from: number): number => {

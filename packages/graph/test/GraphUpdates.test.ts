@@ -1,10 +1,12 @@
 /** Tests that runners learn of follows that other processes write. */
-import { assert, it } from "@effect/vitest"
+import { it } from "@effect/vitest"
 import { Bus } from "@rookery/bus/internal/Bus"
 import * as BusMemory from "@rookery/bus/internal/memory/BusMemory"
 import { invalidationSubject } from "@rookery/protocol/internal/BusMessages"
 import { GraphStore } from "@rookery/store/internal/graph/GraphStore"
-import { Effect, Schedule } from "effect"
+import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import { Effect } from "effect"
+import { isDeepStrictEqual } from "node:util"
 import * as FollowGraph from "../src/FollowGraph.ts"
 import * as GraphUpdates from "../src/GraphUpdates.ts"
 import * as Model from "./Model.ts"
@@ -25,12 +27,7 @@ const announce = (tag: string, ids: ReadonlyArray<string>) =>
   )
 
 const soon = <E, R>(read: Effect.Effect<unknown, E, R>, expected: unknown) =>
-  read.pipe(
-    Effect.flatMap((value) =>
-      Effect.try({ try: () => assert.deepStrictEqual(value, expected), catch: (error) => error })
-    ),
-    Effect.retry({ schedule: Schedule.spaced("10 millis"), times: 500 })
-  )
+  eventually(read, (value) => isDeepStrictEqual(value, expected), 5_000)
 
 it.live("a list is read again after its account, or a deleted one, was announced", () =>
   Effect.gen(function*() {

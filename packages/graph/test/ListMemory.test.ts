@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { inject } from "vitest"
 import * as ListMemory from "../src/ListMemory.ts"
 
 const mebibyte = 1024 * 1024
@@ -12,7 +13,7 @@ const isEqual = (one: Uint32Array, other: Uint32Array): boolean =>
 
 describe("ListMemory", () => {
   it("returns what was put last, and stays within its limit", () => {
-    const random = Seeded.make(Number(process.env["ROOKERY_SEED"] ?? 1))
+    const random = Seeded.make(inject("oracleSeed"))
     const memory = ListMemory.make(4 * mebibyte)
     const newest = new Map<number, Uint32Array>()
     let found = 0

@@ -1,4 +1,5 @@
-import { assert, describe, expect, it, vi } from "@effect/vitest"
+import { assert, describe, expect, it } from "@effect/vitest"
+import { soon } from "@rookery/testkit/internal/runner/Waiting"
 import * as RenderThread from "../src/server/RenderThread.ts"
 
 const assets = { boot: "", script: "", styles: [], preloads: [], fonts: [] }
@@ -27,6 +28,6 @@ describe("pages", () => {
   it("work again after one has failed, or has ended the thread", async () => {
     await expect(pageAt("/throw")).rejects.toThrow("broken page")
     await expect(pageAt("/exit")).rejects.toThrow("has ended")
-    await vi.waitFor(() => pageAt("/a"), { timeout: 30_000 })
+    await soon(() => pageAt("/a"))
   })
 })

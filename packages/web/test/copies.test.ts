@@ -1,6 +1,7 @@
 /**
  * Tests that the app shows the same, whatever the order of answers, and that no copy of a post or an account stays old.
  */
+import { soon } from "@rookery/testkit/internal/runner/Waiting"
 import { InfiniteQueryObserver, QueryClient } from "@tanstack/react-query"
 import { expect, test, vi } from "vitest"
 import type { Post } from "../src/api/Api.ts"
@@ -39,7 +40,7 @@ test("changes reach the server one by one, and an early answer does not undo a l
   const [first, second] = [true, false].map((following, i) =>
     saveQuery(queries, ["relation"], { following }, sends[i]!)
   )
-  await vi.waitFor(() => expect(sends[0]).toHaveBeenCalled())
+  await soon(() => expect(sends[0]).toHaveBeenCalled())
   expect(sends[1]).not.toHaveBeenCalled()
   answers[0]!.resolve({ following: true })
   await first
@@ -97,7 +98,7 @@ test("a post that was opened renews its copies, and keeps the like that its answ
   void queries.prefetchQuery({ queryKey: ["posts", "one", "5"], queryFn: () => answer.promise })
   changePost(queries, "5", like, true)
   answer.resolve(post("5", { content: "edited", pinned: false }))
-  await vi.waitFor(() =>
+  await soon(() =>
     expect(queries.getQueryData(["posts", "pinned", "7"]))
       .toEqual([post("5", { content: "edited", favourited: true, pinned: true })])
   )
@@ -111,7 +112,7 @@ test("a profile that was read renews name and picture in all lists, and nothing 
   const renamed = { ...ada, displayName: "Ada Birk", avatar: "new.png" }
   await queries.prefetchQuery({ queryKey: ["account", "ada"], queryFn: () => renamed })
   const state = () => queries.getQueryState<Array<Post>>(["posts", "pinned", "8"])!
-  await vi.waitFor(() => expect(state().data![1]!.reblog!.account).toEqual(renamed))
+  await soon(() => expect(state().data![1]!.reblog!.account).toEqual(renamed))
   expect(state().data![0]).toBe(other)
   expect(state().dataUpdatedAt).toBe(5)
 })

@@ -3,7 +3,8 @@ import type { LocalNo, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { type Media, stemOf } from "@rookery/domain/internal/media/Media"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
-import { Deferred, Effect, Fiber, Schedule } from "effect"
+import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import { Deferred, Effect, Fiber } from "effect"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"
 import * as PostHistoryCodec from "../../src/messages/PostHistoryCodec.ts"
@@ -91,11 +92,7 @@ describe("contents of remote posts", () => {
         Array.from({ length: 50 }),
         () => Effect.forkChild(fetcher.fetch(0, changes.map(want)))
       )
-      yield* Effect.repeat(Effect.sync(() => questions.length), {
-        until: (n) => n > 0,
-        schedule: Schedule.spaced("10 millis"),
-        times: 2_000
-      })
+      yield* eventually(Effect.sync(() => questions.length), (n) => n > 0)
       const late = yield* Effect.forkChild(fetcher.fetch(0, [want(changes[1]!)]))
       yield* Deferred.succeed(gate, undefined)
       for (const fiber of waiting) {
@@ -128,15 +125,9 @@ describe("contents of remote posts", () => {
       const change = GossipFixture.post(0)
       const { fetcher, links, west } = yield* setup([change])
       links.cut("east", "west")
-      const started = performance.now()
-      assert.deepStrictEqual(yield* fetcher.fetch(0, [want(change)]), ["later"])
-      assert.isBelow(performance.now() - started, 2_900)
+      assert.deepStrictEqual(yield* Effect.timeout(fetcher.fetch(0, [want(change)]), 2_900), ["later"])
       links.heal("east", "west")
-      const fetched = yield* Effect.repeat(fetcher.fetch(0, [want(change)]), {
-        until: ([copy]) => typeof copy === "object",
-        schedule: Schedule.spaced("50 millis"),
-        times: 400
-      })
+      const fetched = yield* eventually(fetcher.fetch(0, [want(change)]), ([copy]) => typeof copy === "object", 20_000)
       assert.deepInclude(fetched[0], { text: "text 1" })
       assert.strictEqual(yield* west.copies.size, 1)
     })))

@@ -1,7 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
-import { Effect, Schedule } from "effect"
+import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import { Effect } from "effect"
 import { TestClock } from "effect/testing"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as ContentPrefetch from "../../src/posts/ContentPrefetch.ts"
@@ -34,11 +35,7 @@ describe("changes of remote posts", () => {
       yield* context.copies.putMissing([unread.id])
       yield* posted([unread, read, { _tag: "Tombstone", id: deleted, author: read.author, deletedAt: 1 }])
       assert.strictEqual((yield* context.copies.get([deleted, unread.id])).size, 0)
-      yield* Effect.repeat(Effect.sync(() => fetched.length), {
-        until: (n) => n > 0,
-        schedule: Schedule.spaced("10 millis"),
-        times: 2_000
-      })
+      yield* eventually(Effect.sync(() => fetched.length), (n) => n > 0)
       assert.deepStrictEqual(fetched, [`0 ${read.id} 1`])
     })))
 

@@ -1,6 +1,7 @@
 /** Three datacenters for tests of the links: in memory, and on real NATS servers that are linked through proxies. */
 import * as LinkedNats from "@rookery/cluster/internal/local/LinkedNats"
 import * as LinkNetwork from "@rookery/cluster/internal/local/LinkNetwork"
+import { WaitExpired } from "@rookery/testkit/internal/runner/Waiting"
 import { Context, Effect, Exit, Layer, Schedule, Scope } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
@@ -98,5 +99,5 @@ export const overNats: Effect.Effect<NatsLinksSetup, unknown, Scope.Scope> = Eff
 export const until = (what: string | (() => string), holds: () => boolean): Effect.Effect<void> =>
   Effect.suspend(() => holds() ? Effect.void : Effect.fail("not yet")).pipe(
     Effect.retry({ schedule: Schedule.spaced("50 millis"), times: 600 }),
-    Effect.catch(() => Effect.die(new Error(`${typeof what === "string" ? what : what()}: not within 30 s`)))
+    Effect.catch(() => Effect.die(new WaitExpired(`${typeof what === "string" ? what : what()}: not within 30 s`)))
   )

@@ -5,8 +5,9 @@ import * as SearchQuery from "@rookery/domain/internal/search/SearchQuery"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { SearchStore } from "@rookery/store/internal/search/SearchStore"
+import { WaitExpired } from "@rookery/testkit/internal/runner/Waiting"
 import { Effect } from "effect"
-import { isDeepStrictEqual } from "node:util"
+import { inspect, isDeepStrictEqual } from "node:util"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
 import * as PostContent from "../../src/posts/PostContent.ts"
 import * as GossipFixture from "./GossipFixture.ts"
@@ -53,11 +54,11 @@ const eventuallyAnswers = <A, E, R>(ask: Effect.Effect<A, E, R>, expected: A) =>
     const until = Date.now() + 20_000
     while (true) {
       while ((yield* (yield* SearchStore).index)?.more !== false) {
-        if (Date.now() > until) throw new Error("the index did not catch up in 20 s")
+        if (Date.now() > until) throw new WaitExpired("the index did not catch up in 20 s")
       }
       const answer = yield* ask
       if (isDeepStrictEqual(answer, expected)) return
-      if (Date.now() > until) assert.deepStrictEqual(answer, expected)
+      if (Date.now() > until) throw new WaitExpired(`expected ${inspect(expected)}; last: ${inspect(answer)}`)
     }
   })
 

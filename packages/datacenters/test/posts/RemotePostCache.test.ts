@@ -3,7 +3,8 @@ import * as Placeholder from "@rookery/domain/internal/files/Placeholder"
 import type { AccountId, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import { acquire } from "@rookery/store/internal/redis/Connection"
-import { Effect, type Layer, Redacted, Schedule } from "effect"
+import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import { Effect, type Layer, Redacted } from "effect"
 import { randomBytes } from "node:crypto"
 import { inject } from "vitest"
 import * as RemotePostCacheMemory from "../../src/memory/RemotePostCacheMemory.ts"
@@ -129,11 +130,7 @@ describe.each(kinds)("copies %s", (_, layerOf) => {
         )
         yield* copies.drop([idOf(2)])
         assert.deepStrictEqual([...(yield* copies.get([idOf(1), idOf(2)])).keys()], [idOf(1)])
-        yield* copies.get([idOf(1)]).pipe(Effect.repeat({
-          until: (found) => found.size === 0,
-          schedule: Schedule.spaced("50 millis"),
-          times: 400
-        }))
+        yield* eventually(copies.get([idOf(1)]), (found) => found.size === 0, 20_000)
         assert.strictEqual((yield* copies.get([idOf(1)])).size, 0)
       }), { missingMillis: 1_500 }))
 
@@ -142,9 +139,7 @@ describe.each(kinds)("copies %s", (_, layerOf) => {
       Effect.gen(function*() {
         yield* copies.put([content(1), content(2)])
         yield* copies.get([idOf(2)])
-        yield* Effect.andThen(copies.put([content(3)]), copies.size).pipe(
-          Effect.repeat({ until: (size) => size === 2, schedule: Schedule.spaced("50 millis"), times: 400 })
-        )
+        yield* eventually(Effect.andThen(copies.put([content(3)]), copies.size), (size) => size === 2, 20_000)
         assert.isDefined((yield* copies.get([idOf(2)])).get(idOf(2)))
       }), { idleMillis: 300, readMillis: 60_000 }))
 })

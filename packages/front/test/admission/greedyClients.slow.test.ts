@@ -1,5 +1,6 @@
-/** Tests that one client cannot use up the front's request slots, connections and memory. */
+/** Tests that one client cannot use up the front's request slots, connections and memory (I12, I14). */
 import { assert, describe, it } from "@effect/vitest"
+import { WaitExpired } from "@rookery/testkit/internal/runner/Waiting"
 import { Effect } from "effect"
 import { once } from "node:events"
 import { connect } from "node:net"
@@ -240,7 +241,7 @@ describe("one address", () => {
         silent.resume()
         return performance.now()
       }))
-      assert.isBelow(performance.now() - started, 5_000)
+      if (performance.now() - started >= 5_000) throw new WaitExpired("the front did not stop within 5 s")
     }))
 
   it.live("runs few reads at a time, which delays neither its more important reads nor others", () =>

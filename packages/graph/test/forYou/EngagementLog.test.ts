@@ -1,13 +1,14 @@
 import { assert, describe, it } from "@effect/vitest"
 import { engagementsKept, fade, type Kind } from "@rookery/domain/internal/forYou/Score"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { inject } from "vitest"
 import * as EngagementLog from "../../src/forYou/EngagementLog.ts"
 
 const hour = 3_600_000
 const start = 29_000_000
 
 describe("the log of engagements", () => {
-  const seed = Number(process.env["ROOKERY_SEED"] ?? 1)
+  const seed = inject("oracleSeed")
 
   it(`equals a list of the last 14 days, from both sides (seed ${seed})`, () => {
     const random = Seeded.make(seed)

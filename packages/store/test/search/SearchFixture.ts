@@ -1,11 +1,11 @@
 /** Posts with realistic ids, which search and trends need. */
-import { assert } from "@effect/vitest"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import * as SearchQuery from "@rookery/domain/internal/search/SearchQuery"
+import { WaitExpired } from "@rookery/testkit/internal/runner/Waiting"
 import { Effect } from "effect"
-import { isDeepStrictEqual } from "node:util"
+import { inspect, isDeepStrictEqual } from "node:util"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import { type PostSearch, SearchStore } from "../../src/search/SearchStore.ts"
@@ -29,7 +29,9 @@ export const postAt = (author: AccountRow, millis: number, text: string, draft: 
 export const catchUp = Effect.gen(function*() {
   const { index } = yield* SearchStore
   const until = Date.now() + 20_000
-  while ((yield* index)?.more !== false) if (Date.now() > until) throw new Error("the search did not catch up in 20 s")
+  while ((yield* index)?.more !== false) {
+    if (Date.now() > until) throw new WaitExpired("the search did not catch up in 20 s")
+  }
 })
 
 /** Updates the index until `ask` returns `expected`. Changes wait for all earlier transactions of the server. */
@@ -40,7 +42,7 @@ export const eventuallyAnswers = <A, E, R>(ask: Effect.Effect<A, E, R>, expected
       yield* catchUp
       const answer = yield* ask
       if (isDeepStrictEqual(answer, expected)) return
-      if (Date.now() > until) assert.deepStrictEqual(answer, expected)
+      if (Date.now() > until) throw new WaitExpired(`expected ${inspect(expected)}; last: ${inspect(answer)}`)
     }
   })
 

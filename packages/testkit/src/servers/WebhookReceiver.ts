@@ -5,6 +5,7 @@ import { createServer, type ServerResponse } from "node:http"
 import type { AddressInfo } from "node:net"
 import { text } from "node:stream/consumers"
 import { Webhook } from "standardwebhooks"
+import { WaitExpired } from "../runner/Waiting.ts"
 
 interface Event {
   /** The header `webhook-id`. */
@@ -47,7 +48,10 @@ export const start: Effect.Effect<Receiver, never, Scope.Scope> = Effect.gen(fun
       })),
     until: (holds) =>
       Effect.sync(() => receiver.events()).pipe(
-        Effect.filterOrFail(holds, (events) => new Error(`received only: ${events.map(({ type }) => type).join()}`)),
+        Effect.filterOrFail(
+          holds,
+          (events) => new WaitExpired(`received only: ${events.map(({ type }) => type).join()}`)
+        ),
         Effect.retry(patience)
       )
   }

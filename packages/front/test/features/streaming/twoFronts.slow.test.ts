@@ -12,10 +12,7 @@ import * as Streams from "../../fixtures/Streams.ts"
 const invalidationMillisMax = 8_000
 
 const within = <A, E, R>(millis: number, ask: Effect.Effect<A, E, R>, isThere: (answer: A) => boolean) =>
-  Effect.gen(function*() {
-    const until = Date.now() + millis
-    while (!isThere(yield* ask)) assert.isBelow(Date.now(), until, "in time")
-  })
+  eventually(ask, isThere, millis)
 
 describe("two fronts", () => {
   it.live(

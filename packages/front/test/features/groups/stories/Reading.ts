@@ -14,7 +14,9 @@ type Post = Oracle.OraclePost
 const pageMax = 40
 
 /** A viewer got what is not for them. Other differences may go away while changes are delivered; this one never may. */
-export class Leak extends Error {}
+export class Leak extends Error {
+  override readonly name = "Leak"
+}
 
 /** The words of all versions of the posts that the viewer may open, and of their own scheduled posts. */
 export const wordsFor = ({ model, scheduled, versions }: Story, { id }: Viewer): ReadonlySet<string> => {
