@@ -1,17 +1,19 @@
 import { defineConfig } from "vitest/config"
+import type { ProjectConfig } from "vitest/node"
 import { findTests, TEST_FILES } from "./scripts/src/testing/Needs.ts"
-import { TIER_VARIABLE, tierOf } from "./scripts/src/testing/Tiers.ts"
+import { regressionsOf } from "./scripts/src/testing/Seeds.ts"
+import { TIER_VARIABLE, tierOf, TIERS, WORKERS } from "./scripts/src/testing/Tiers.ts"
 import { LongestFirst } from "./test/setup/LongestFirst.ts"
 
-const tier = process.env[TIER_VARIABLE] ?? ""
-const otherTiers = tier === "" ? [] : findTests(import.meta.dirname).filter((path) => tierOf(path) !== tier)
+const tier = TIERS.find((name) => name === process.env[TIER_VARIABLE])
+const otherTiers = tier === undefined ? [] : findTests(import.meta.dirname).filter((path) => tierOf(path) !== tier)
 
-const shared = {
+const shared: ProjectConfig = {
   exclude: otherTiers,
-  setupFiles: "./test/setup/recordCpu.ts",
+  setupFiles: ["./test/setup/recordCpu.ts", "./test/setup/seedProperties.ts"],
+  execArgv: ["--import", new URL("scripts/src/cacheResolutions.ts", import.meta.url).href],
   pool: "forks",
-  // For two cores. Tests often wait for timers, but with more workers, real processes miss their deadlines.
-  maxWorkers: tier === "release" ? 3 : 4,
+  maxWorkers: tier === "release" ? WORKERS - 1 : WORKERS,
   testTimeout: 120_000,
   hookTimeout: 60_000,
   teardownTimeout: 30_000,
@@ -20,7 +22,7 @@ const shared = {
   isolate: false,
   // Node loads the modules itself, as in production, and uses its cache of compiled code. So there is no `vi.mock`.
   experimental: { viteModuleRunner: false, nodeLoader: false }
-} as const
+}
 
 /**
  * Each of these gets its own process. They read all of its metrics, leave outages in it, expect a warning that it
@@ -34,13 +36,25 @@ const ISOLATED = [
   "test/{monitoring,parsers,releases,replicas,web}/**/*.test.ts"
 ]
 
+const regressions = regressionsOf(tier).map(({ path, seed }, index) => ({
+  test: {
+    ...shared,
+    name: `seed ${index + 1}`,
+    include: [path],
+    exclude: [],
+    isolate: true,
+    provide: { oracleSeed: seed }
+  }
+}))
+
 export default defineConfig({
   test: {
     globalSetup: ["./test/setup/globalSetup.ts"],
     sequence: { sequencer: LongestFirst },
     projects: [
       { test: { ...shared, name: "isolated", include: ISOLATED, isolate: true } },
-      { test: { ...shared, name: "others", include: TEST_FILES, exclude: [...ISOLATED, ...otherTiers] } }
+      { test: { ...shared, name: "others", include: TEST_FILES, exclude: [...ISOLATED, ...otherTiers] } },
+      ...regressions
     ]
   }
 })

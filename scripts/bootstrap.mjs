@@ -17,6 +17,8 @@ const PROGRAMS = {
   dev: "scripts/src/dev.ts",
   build: "cluster/src/build.ts",
   prepare: "scripts/src/buildPackage.ts",
+  check: "scripts/src/check.ts",
+  hunt: "scripts/src/hunt.ts",
   test: "scripts/src/test.ts",
   "test:quick": "scripts/src/testQuick.ts",
   cluster: "scripts/src/localCluster.ts",

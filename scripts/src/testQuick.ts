@@ -20,6 +20,8 @@ const vitest = await startVitest("test", filter, {
   include: TEST_FILES,
   exclude,
   globalSetup: ["test/setup/globalSetup.ts"],
+  setupFiles: ["test/setup/seedProperties.ts"],
+  execArgv: ["--import", import.meta.resolve("./cacheResolutions.ts")],
   watch: false,
   // Loading the modules again for each file would take longer than the tests.
   isolate: false,

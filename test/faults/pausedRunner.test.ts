@@ -1,4 +1,4 @@
-/** Tests that a runner which was paused while its shards moved away does not answer with old data. */
+/** Tests that a runner which was paused while its shards moved away does not answer with old data (I11). */
 import { assert, describe, it } from "@effect/vitest"
 import * as Client from "@rookery/testkit/internal/Client"
 import { draft } from "@rookery/testkit/internal/Drafts"

@@ -71,7 +71,7 @@ const fleet = (seed: number) =>
     tell("fleet", seed, yield* Effect.provideContext(run, runners.client))
   }).pipe(Effect.scoped, quietly)
 
-describe("home timelines compared with the oracle", () => {
+describe("home timelines compared with the oracle (I7, I8)", () => {
   // There are several rounds, since each has other random settings. The error of a failed round contains its seed.
   it.live(
     "one runner: follows, posts, deletes, transitions, evictions, idle actors, bad snapshots",

@@ -14,7 +14,7 @@ export interface TestServers {
 
 /** Settings of the random tests. They come from the environment, so that a failure can be repeated. */
 export interface RandomRun {
-  /** `ROOKERY_SEED`, or a new one for each run. */
+  /** `ROOKERY_SEED`, or a committed one from `Seeds.ts`. */
   readonly oracleSeed: number
   /** `ROOKERY_ORACLE_SECONDS`: each random test of the actors goes on after its count, until this time is over. */
   readonly oracleSeconds: number

@@ -1,5 +1,6 @@
 /** Provides servers for the tests. `npm test` has already started them. If vitest runs directly, this starts them. */
 import { findTests, makeFinder, SHARED_SERVERS } from "@rookery/scripts/internal/testing/Needs"
+import * as Seeds from "@rookery/scripts/internal/testing/Seeds"
 import * as Servers from "@rookery/scripts/internal/testing/Servers"
 import * as OutsideData from "@rookery/testkit/internal/OutsideData"
 import { Effect, Exit, Scope } from "effect"
@@ -37,7 +38,7 @@ const provideAll = (project: TestProject, addresses: Partial<TestServers>): void
 }
 
 const provideRandomRun = (project: TestProject): void => {
-  const seed = wholeNumber("ROOKERY_SEED") ?? Math.floor(Math.random() * 0x1_0000_0000)
+  const seed = Seeds.current()
   // Print the seed before the first test, since a test that hangs prints nothing.
   console.log(`random tests run with ROOKERY_SEED=${seed}`)
   project.provide("oracleSeed", seed)

@@ -19,7 +19,7 @@ interface Check {
   readonly args: ReadonlyArray<string>
 }
 
-/** The checks run beside the tests, so only their CPU time counts. Further checkers would repeat much of the work. */
+/** The checks run beside each other, so only their CPU time counts. Further checkers would repeat much of the work. */
 const TSC_OPTIONS = ["--noEmit", "--checkers", "1"]
 /** The same for the Go programs of the compiler and the linter: one thread, and rare collections. That takes 2 GB. */
 const GO_SETTINGS = { GOMAXPROCS: "1", GOGC: "400" }
@@ -32,9 +32,10 @@ const KNIP_FINDINGS = [
 
 /**
  * Paths of scripts start at the project's root. Types are checked in source only; the linter and editors use
- * `tsconfig.json`, which has the tests too.
+ * `tsconfig.json`, which has the tests too. The longest check comes first.
  */
 const CHECKS: ReadonlyArray<Check> = [
+  { name: "lint", script: "node_modules/oxlint/bin/oxlint", args: ["--type-aware", "--deny-warnings"] },
   { name: "regular expressions", script: "scripts/src/checkRegexes.ts", args: [] },
   {
     name: "type check",
@@ -46,7 +47,6 @@ const CHECKS: ReadonlyArray<Check> = [
     script: "node_modules/typescript/bin/tsc",
     args: [...TSC_OPTIONS, "-p", "packages/web/tsconfig.source.json"]
   },
-  { name: "lint", script: "node_modules/oxlint/bin/oxlint", args: ["--type-aware", "--deny-warnings"] },
   { name: "format", script: "node_modules/dprint/bin.cjs", args: ["check"] },
   { name: "imports", script: "scripts/src/checkImports.ts", args: [] },
   {
@@ -56,9 +56,9 @@ const CHECKS: ReadonlyArray<Check> = [
   }
 ]
 
-/** Runs all checks one after the other, and prints a line for each. */
+/** Runs all checks, two at a time for the sake of memory, and prints a line for each. */
 export const runChecks = (root: string): Effect.Effect<Array<StepResult>> =>
-  Effect.forEach(CHECKS, (check) => runCheck(root, check))
+  Effect.forEach(CHECKS, (check) => runCheck(root, check), { concurrency: 2 })
 
 const runCheck = Effect.fnUntraced(function*(root: string, check: Check) {
   const started = performance.now()

@@ -21,6 +21,11 @@ export interface Needs {
   readonly startsRookery: boolean
 }
 
+export interface Traits extends Needs {
+  /** Whether the seed of the run changes what it tests. */
+  readonly isRandom: boolean
+}
+
 const STARTERS = ["test/cluster/Program.ts", "cluster/src/local/LocalCluster.ts"]
 
 export const TEST_FILES = ["{packages/*,cluster,config,scripts}/test/**/*.test.ts", "test/**/*.test.ts"]
@@ -37,7 +42,7 @@ export const findTests = (root: string, filters: ReadonlyArray<string> = []): Ar
 const withSlashes = (path: string): string => path.split(sep).join("/")
 
 /** Returns a function that tells what some test files need together. It reads each file once. */
-export const makeFinder = (root: string): (tests: ReadonlyArray<string>) => Needs => {
+export const makeFinder = (root: string): (tests: ReadonlyArray<string>) => Traits => {
   const known = new Map<string, FileFacts>()
   return (tests) => {
     const reached = new Set(tests)
@@ -50,7 +55,8 @@ export const makeFinder = (root: string): (tests: ReadonlyArray<string>) => Need
       servers: new Set(all.flatMap(({ servers }) => servers)),
       programs: new Set(all.flatMap(({ programs }) => programs)),
       startsProcesses: all.some(({ startsProcesses }) => startsProcesses),
-      startsRookery: STARTERS.some((path) => reached.has(path))
+      startsRookery: STARTERS.some((path) => reached.has(path)),
+      isRandom: all.some(({ isRandom }) => isRandom)
     }
   }
 }
@@ -60,6 +66,7 @@ interface FileFacts {
   readonly servers: ReadonlyArray<SharedServer>
   readonly programs: ReadonlyArray<ServerName>
   readonly startsProcesses: boolean
+  readonly isRandom: boolean
 }
 
 const readFacts = (root: string, path: string): FileFacts => {
@@ -74,7 +81,8 @@ const readFacts = (root: string, path: string): FileFacts => {
     servers: SHARED_SERVERS.filter((name) => text.includes(`inject("${name}")`)),
     programs: serverNames.filter((name) => text.includes(`requireServer("${name}")`)),
     startsProcesses: path.startsWith("cluster/src/servers/") ||
-      (isTestCode && specifiers.includes("node:child_process"))
+      (isTestCode && specifiers.includes("node:child_process")),
+    isRandom: isTestCode && (text.includes(`inject("oracleSeed")`) || text.includes(".prop("))
   }
 }
 

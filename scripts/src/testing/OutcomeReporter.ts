@@ -3,34 +3,43 @@
  * It also prints each failure at once: the default reporter waits for the end of the run, up to half an hour.
  */
 import { writeFileSync } from "node:fs"
+import { relative } from "node:path"
+import { stripVTControlCharacters } from "node:util"
 import type { Reporter, SerializedError, TestCase, TestModule } from "vitest/node"
+import { type FailureKind, kindOf } from "./Reruns.ts"
+import * as Seeds from "./Seeds.ts"
 
 /** Environment variable with the file to write. */
 export const OUTCOME_VARIABLE = "ROOKERY_TEST_OUTCOME_FILE"
 
 export interface FileOutcome {
   readonly path: string
+  readonly seed: number
   readonly passed: number
   /** A file that cannot run, or whose hook fails, counts as one failed test. */
   readonly failed: number
   readonly skipped: number
-  /** It has errors, and each is a timeout. */
-  readonly hasTimedOut: boolean
-  /** The beginning of its first error, on one line. */
-  readonly reason: string | undefined
+  /** `reason` is the beginning of its first error, on one line. */
+  readonly failure?: { readonly kind: FailureKind; readonly reason: string }
 }
 
 export interface Outcome {
   readonly files: ReadonlyArray<FileOutcome>
   /** Such as an unhandled rejection, or the crash of a worker. */
-  readonly strayErrors: number
+  readonly strayErrors: ReadonlyArray<string>
 }
-
-/** The time limits of vitest, Playwright and Effect. `eventually` and `soon` give up with other errors. */
-const TIMEOUTS: ReadonlySet<unknown> = new Set(["TestTimeoutError", "HookTimeoutError", "TimeoutError"])
 
 const REASON_LENGTH_MAX = 400
 const STACK_LENGTH_MAX = 3_000
+
+const reasonOf = (error: SerializedError | undefined): string =>
+  stripVTControlCharacters(error?.message || error?.name || "no error was reported")
+    .slice(0, REASON_LENGTH_MAX).replaceAll("\n", " ")
+
+const describeStray = (error: SerializedError): string => {
+  const path = error["VITEST_TEST_PATH"]
+  return `${typeof path === "string" ? relative(".", path) : "unknown"} (outside of tests): ${reasonOf(error)}`
+}
 
 const outcomeOf = (file: TestModule): FileOutcome => {
   const results = Array.from(file.children.allTests(), (test) => test.result())
@@ -39,13 +48,15 @@ const outcomeOf = (file: TestModule): FileOutcome => {
     ...[file, ...file.children.allSuites()].flatMap((suite) => suite.errors()),
     ...results.flatMap((result) => result.errors ?? [])
   ]
+  const failed = Math.max(count("failed"), file.state() === "failed" ? 1 : 0)
+  const { oracleSeed }: { oracleSeed?: number } = file.project.getProvidedContext()
   return {
     path: file.relativeModuleId,
+    seed: oracleSeed ?? Seeds.current(),
     passed: count("passed"),
-    failed: Math.max(count("failed"), file.state() === "failed" ? 1 : 0),
+    failed,
     skipped: results.length - count("passed") - count("failed"),
-    hasTimedOut: errors.length > 0 && errors.every(({ name }) => TIMEOUTS.has(name)),
-    reason: errors[0]?.message.slice(0, REASON_LENGTH_MAX).replaceAll("\n", " ")
+    ...failed === 0 ? {} : { failure: { kind: kindOf(errors), reason: reasonOf(errors[0]) } }
   }
 }
 
@@ -71,7 +82,7 @@ export default class OutcomeReporter implements Reporter {
   }
 
   onTestRunEnd(files: ReadonlyArray<TestModule>, strayErrors: ReadonlyArray<SerializedError>): void {
-    const outcome: Outcome = { files: files.map(outcomeOf), strayErrors: strayErrors.length }
+    const outcome: Outcome = { files: files.map(outcomeOf), strayErrors: strayErrors.map(describeStray) }
     writeFileSync(process.env[OUTCOME_VARIABLE]!, JSON.stringify(outcome))
   }
 }

@@ -10,6 +10,9 @@ export type Tier = typeof TIERS[number]
 /** Environment variable that limits vitest to a tier. */
 export const TIER_VARIABLE = "ROOKERY_TEST_TIER"
 
+/** Files that run at once on two cores. Tests often wait for timers, but with more, processes miss their deadlines. */
+export const WORKERS = 4
+
 /** `path` starts at the project's root. */
 export const tierOf = (path: string): Tier =>
   TIERS.find((tier) => path.endsWith(`.${tier}.test.ts`)) ?? (path.startsWith("test/") ? "slow" : "fast")

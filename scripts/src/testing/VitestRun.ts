@@ -1,14 +1,14 @@
-/**
- * Runs all vitest tests and counts the results. A busy machine can cause a timeout, so a run whose only failures are
- * timeouts repeats those files alone, and reports them as flaky. Any other failure is final.
- */
+/** Runs vitest, repeats the files that `Reruns.ts` allows, and counts the results. */
 import { Effect } from "effect"
-import { randomInt } from "node:crypto"
 import { existsSync } from "node:fs"
-import { readFile } from "node:fs/promises"
+import { readFile, rm } from "node:fs/promises"
 import { join } from "node:path"
 import { run } from "./ChildProgram.ts"
-import { type Outcome, OUTCOME_VARIABLE } from "./OutcomeReporter.ts"
+import { makeFinder } from "./Needs.ts"
+import { type FileOutcome, type Outcome, OUTCOME_VARIABLE } from "./OutcomeReporter.ts"
+import * as Reruns from "./Reruns.ts"
+import { SEED_VARIABLE } from "./Seeds.ts"
+import { TIER_VARIABLE } from "./Tiers.ts"
 
 export interface TestCount {
   readonly passed: number
@@ -16,69 +16,90 @@ export interface TestCount {
   readonly failed: number
   /** Skipped tests and `todo` tests. */
   readonly skipped: number
-  /** Files that timed out and ran a second time. */
+  /** Files that ran again. */
   readonly reruns: number
-  /** A line for each file that failed, with its seed and its first error. */
+  /** A line for each file that failed, with its seed and its first error, and one for each error outside of tests. */
   readonly failures: ReadonlyArray<string>
 }
 
+export interface TestResult extends TestCount {
+  readonly isGood: boolean
+  /** A line for each file that ran again, with the error of its first run. */
+  readonly rerunLines: ReadonlyArray<string>
+}
+
+type Environment = Readonly<Record<string, string>>
+
 const REPORTER = join(import.meta.dirname, "OutcomeReporter.ts")
 
-/** Maximum failed files that run again. If more fail, the change is the likely cause, not the busy machine. */
-const REPEATED_MAX = 3
+/** Runs vitest once with further `args`. Its output goes to the terminal, and its report into `folder`. */
+export const runOnce = Effect.fnUntraced(function*(
+  root: string,
+  folder: string,
+  args: ReadonlyArray<string>,
+  env: Environment
+): Effect.fn.Return<Outcome> {
+  const report = join(folder, "outcome.json")
+  yield* Effect.promise(() => rm(report, { force: true }))
+  const { code } = yield* run({
+    script: "node_modules/vitest/vitest.mjs",
+    args: ["run", "--reporter=default", `--reporter=${REPORTER}`, ...args],
+    cwd: root,
+    env: { ...env, [OUTCOME_VARIABLE]: report },
+    isShown: true
+  })
+  if (!existsSync(report)) return { files: [], strayErrors: ["vitest ended without a report"] }
+  const outcome: Outcome = JSON.parse(yield* Effect.promise(() => readFile(report, "utf8")))
+  // Only the exit code tells of an error in the global teardown.
+  const isExplained = code === 0 || outcome.strayErrors.length > 0 || outcome.files.some(hasFailed)
+  return isExplained ? outcome : { ...outcome, strayErrors: [`vitest ended with status ${code}`] }
+})
 
-/** Runs vitest with further `args`. Its output goes to the terminal, and its reports into `folder`. */
+/** Like `runOnce`, with reruns if there are no `args`: a run of chosen tests shows every failure. */
 export const runVitest = Effect.fnUntraced(function*(
   root: string,
   folder: string,
   args: ReadonlyArray<string>,
-  env: Readonly<Record<string, string>>
-) {
-  // Both runs use the same seed. So a bug that random tests have found appears again.
-  const seed = process.env["ROOKERY_SEED"] ?? String(randomInt(2 ** 32))
-  const runOnce = (name: string, more: ReadonlyArray<string>) =>
-    Effect.gen(function*() {
-      const file = join(folder, `${name}.json`)
-      const { code } = yield* run({
-        script: "node_modules/vitest/vitest.mjs",
-        args: ["run", "--reporter=default", `--reporter=${REPORTER}`, ...more],
-        cwd: root,
-        env: { ...env, ROOKERY_SEED: seed, [OUTCOME_VARIABLE]: file },
-        isShown: true
-      })
-      return { code, ...yield* Effect.promise(() => readOutcome(file)) }
-    })
+  env: Environment
+): Effect.fn.Return<TestResult> {
+  const first = yield* runOnce(root, folder, args, env)
+  if (args.length > 0 || first.files.filter(hasFailed).length > Reruns.FILES_MAX) return resultOf(first, [])
 
-  const first = yield* runOnce("vitest", args)
-  const failed = first.files.filter((file) => file.failed > 0)
-  const onlyTimeouts = first.strayErrors === 0 && failed.length > 0 && failed.every((file) => file.hasTimedOut)
-  if (!onlyTimeouts || failed.length > REPEATED_MAX || args.length > 0) return resultOf(first.code, first, seed)
-  const paths = failed.map(({ path }) => path)
-  const again = yield* runOnce("again", [...paths, "--maxWorkers=1", "--isolate"])
-  const files = first.files.map((file) => again.files.find(({ path }) => path === file.path) ?? file)
-  const both = resultOf(again.code, { ...again, files }, seed)
-  if (both.isGood) {
-    console.error(`\nFlaky: these files timed out, and passed alone with the same seed (${seed}). Find out why:`)
-    for (const path of paths) console.error(`  ${path}`)
+  const needsOf = makeFinder(root)
+  const mayRunAgain = ({ failure, path }: FileOutcome): boolean =>
+    failure !== undefined && Reruns.mayRunAgain(failure.kind, needsOf([path]))
+  const [files, strayErrors] = [[...first.files], [...first.strayErrors]]
+  const rerunLines: Array<string> = []
+  for (const [index, file] of first.files.entries()) {
+    let [last, tries] = [file, 0]
+    while (tries < Reruns.TRIES_MAX && mayRunAgain(last)) {
+      console.log(`\nRunning ${file.path} again, alone (${++tries} of ${Reruns.TRIES_MAX})`)
+      const sameSeed = { ...env, [SEED_VARIABLE]: String(file.seed), [TIER_VARIABLE]: "" }
+      const again = yield* runOnce(root, folder, [join(root, file.path)], sameSeed)
+      strayErrors.push(...again.strayErrors)
+      last = again.files.find(({ path }) => path === file.path) ?? last
+    }
+    files[index] = last
+    if (tries > 0) rerunLines.push(`${hasFailed(last) ? "failed" : "passed"} on try ${tries + 1}: ${describe(file)}`)
   }
-  return { ...both, reruns: failed.length }
+  return resultOf({ files, strayErrors }, rerunLines)
 })
 
-/** Only the exit code tells of an error in the global teardown. */
-const resultOf = (
-  code: number,
-  { files, strayErrors }: Outcome,
-  seed: string
-): TestCount & { readonly isGood: boolean } => {
-  const sum = (key: "failed" | "passed" | "skipped"): number => files.reduce((total, file) => total + file[key], 0)
-  const [passed, failed] = [sum("passed"), Math.max(sum("failed") + strayErrors, code === 0 ? 0 : 1)]
-  const failures = files.filter((file) => file.failed > 0)
-    .map(({ path, reason = "no error was reported" }) => `${path} (ROOKERY_SEED=${seed}): ${reason}`)
-  return { passed, failed, skipped: sum("skipped"), reruns: 0, failures, isGood: failed === 0 && passed > 0 }
-}
+const hasFailed = ({ failure }: FileOutcome): boolean => failure !== undefined
 
-const readOutcome = async (file: string): Promise<Outcome> => {
-  if (existsSync(file)) return JSON.parse(await readFile(file, "utf8"))
-  console.error("vitest ended without a report")
-  return { files: [], strayErrors: 1 }
+const describe = ({ failure, path, seed }: FileOutcome): string =>
+  `${path} (${SEED_VARIABLE}=${seed}): ${failure?.reason}`
+
+const resultOf = ({ files, strayErrors }: Outcome, rerunLines: ReadonlyArray<string>): TestResult => {
+  const sum = (key: "failed" | "passed" | "skipped"): number => files.reduce((total, file) => total + file[key], 0)
+  const [passed, failed] = [sum("passed"), sum("failed") + strayErrors.length]
+  return {
+    passed,
+    failed,
+    skipped: sum("skipped"),
+    reruns: rerunLines.length,
+    rerunLines,
+    failures: [...files.filter(hasFailed).map(describe), ...strayErrors],
+    isGood: failed === 0 && passed > 0
+  }
 }

@@ -41,7 +41,7 @@ const turns = Effect.promise(async () => {
 const release = (store: ReturnType<typeof makeStore>, n: number) => Deferred.succeed(store.loads[n]!.go, undefined)
 
 describe.each(kinds)("LoadingCache with keys of kind '$kind'", ({ slots }) => {
-  it.effect("loads a missing key once for all callers, and waiting keys in one batch", () =>
+  it.effect("loads a missing key once for all callers (I13), and waiting keys in one batch", () =>
     Effect.gen(function*() {
       const store = makeStore(new Map([[1, "one"], [2, "two"]]))
       const cache = yield* makeCache(store, { slots, batchMax: 2 })
