@@ -1,15 +1,17 @@
 /** The lines that begin and end code blocks. */
 
+/** These are not shown, so avoid everyday words. No pattern can tell a language from `milk`. */
 const languages: ReadonlySet<string> = new Set(
-  ("bash c c# c++ console cpp cs csharp css dart diff dockerfile elixir erlang go graphql haskell hcl html http ini " +
-    "java javascript js json jsx julia kotlin latex lisp lua makefile markdown matlab md mermaid nginx nix ocaml " +
-    "perl php plaintext powershell py python r rb rs ruby rust scala scss sh shell sql swift terraform text toml " +
-    "ts tsx txt typescript vba xml yaml yml zig zsh").split(" ")
+  ("asm awk bash bicep c c# c++ clojure cmake cmd console cpp cs csharp css csv dart diff dockerfile elixir " +
+    "erlang fortran fsharp glsl go golang gradle graphql haskell hcl html html5 http ini java javascript js json " +
+    "json5 jsonc jsonl jsx julia kotlin kt latex lisp lua makefile markdown matlab md mermaid mysql nginx nix " +
+    "objc objective-c ocaml perl php plaintext postgresql powershell protobuf ps1 psql pwsh py python python3 r " +
+    "rb rs ruby rust scala scss sh shell sql swift terraform text tf toml ts tsx txt typescript vba verilog vhdl " +
+    "wasm xml yaml yml zig zsh").split(" ")
 )
 
 /** Any other words after the first fence of a code block are its first line. */
-export const isLanguage = (info: string): boolean =>
-  languages.has(info.toLowerCase()) || /^[a-z][a-z_+#.-]{0,19}[0-9]{0,2}$/.test(info)
+export const isLanguage = (info: string): boolean => languages.has(info.toLowerCase())
 
 /** Its groups are the signs of quotations and lists before the fence, and the fence. */
 const opening = /^([-+*>0-9.) \t]{0,40})(`{3,5}(?!`)|~~~(?!~))/
@@ -57,7 +59,7 @@ export const separated = (text: string): string => {
   for (const { fence, from, info, prefix, to } of blocksOf(lines).filter(({ isJoined }) => isJoined)) {
     const nextLine = `\n${prefix.replaceAll(/[^>\t]/g, " ")}`
     lines[to!] = lines[to!]!.trimEnd().slice(0, -fence.length) + nextLine + fence
-    if (info !== "" && !languages.has(info.toLowerCase())) lines[from] = prefix + fence + nextLine + info
+    if (info !== "" && !isLanguage(info)) lines[from] = prefix + fence + nextLine + info
   }
   return lines.join("\n")
 }

@@ -13,7 +13,7 @@ export interface Written extends Addressing.Written, PostText.Source {
 
 /** The tags of HTML and of forums, the box of a task, a space as an entity, and a fence with its language. */
 const tags =
-  /<\/?[a-z][^<>]{0,300}>|\[\/?(?:[bisux✓✔]|code|color|quote|size|spoiler)(?:=[^[\]]{0,30})?\]|&nbsp;|(?:```|~~~)[\w+#-]{1,20}\r?\n/gi
+  /<\/?[a-z][^<>]{0,300}>|\[\/?(?:[bisux✓✔]|code|color|quote|size|spoiler)(?:=[^[\]]{0,30})?\]|&nbsp;|(?:```|~~~)[ \t]{0,40}[\w+#.-]{1,22}[ \t]{0,40}\r?\n/gi
 
 /** A dot or a number alone is no mark: `.@class` is the usual way to speak of somebody in public. */
 const plainStart = /^(?:[\s\p{Cf}_<>#+|=•◦▪●・–—☐☑☒-]|[0-9]{1,9}[.)])+/u

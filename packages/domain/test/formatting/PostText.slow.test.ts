@@ -183,6 +183,23 @@ it("no marks around a first name hide it (I20)", () => {
   }
 })
 
+it("words after a fence are shown, unless they name a known language", () => {
+  for (const first of ["milk", "Milk", "to-do", "no.", "room12", "notes.txt", "js milk", "牛奶"]) {
+    for (const form of ["```%\neggs\n```", "``` %\neggs", "~~~%\neggs\n~~~", "> ````%\n> eggs", "- ```%\n  eggs```"]) {
+      const text = form.replace("%", first)
+      for (const shown of [htmlOf(text), flattened(htmlOf(text)), PostText.wordsOf(markdown(text))]) {
+        assert.include(shown.replaceAll("<br />", "\n"), `${first}\neggs`, text)
+      }
+    }
+  }
+})
+
+it("an unknown language does not hide a first name (I20)", () => {
+  for (const start of ["```zed", "```vue.js", "``` zed", "~~~zed "]) {
+    assert.strictEqual(addressed(`${start}\n@class a\n${start.slice(0, 3)}`), "unclear", start)
+  }
+})
+
 const allowedTag =
   /^<(?:\/?(?:p|strong|em|del|code|pre|blockquote|ul|ol|li)|\/a|\/span|br \/|ol start="\d+"|li value="\d+"|code class="language-js"|span class="link-host"|a href="https?:\/\/[^"<> ]*")>$/
 
