@@ -66,6 +66,20 @@ it.live("an import that is killed continues where it was, and writes each post o
     }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "test" })))
   }), 240_000)
 
+it.live("a last row that may be cut off is imported as private, with a warning", () =>
+  Effect.gen(function*() {
+    const url = yield* TestCluster.database(inject("postgresUrl"))
+    const path = join(yield* Program.folder, "people.csv")
+    yield* Effect.promise(() => writeFile(path, "id,username,locked\n1,ann,TRUE\n2,ben,"))
+    yield* Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      yield* (yield* AppStore.make).add("recipes", { by: null, reason: "" })
+      const { output } = yield* Program.run("rookery", ["import", path, "--app", "recipes"], { DATABASE_URL: url })
+      assert.include(output, "warning: line 3: locked may be cut off")
+      assert.deepStrictEqual(yield* sql`SELECT locked FROM accounts`.values, [[true], [true]])
+    }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "test" })))
+  }), 240_000)
+
 it.live("the erased posts of an account do not return when its id is used again", () =>
   Effect.gen(function*() {
     const env = { DATABASE_URL: yield* TestCluster.database(inject("postgresUrl")), DATA_DIR: yield* Program.folder }

@@ -58,16 +58,18 @@ const misread = /[ÂÃÐÑ][\u00a0-\u00bf]|â€|ðŸ/
 
 /** Some programs leave out the empty cells at the end of a row. Returns the cause if more than that may be missing. */
 const problemOfEnd = ({ names }: Header, kind: Kind, { cells, isUnfinished }: Row): string | undefined => {
-  const restricts = (name = ""): boolean => Fields.of(kind).get(name)?.restrictsAudience === true
+  const restricts = (name: string): boolean => Fields.of(kind).get(name)?.restrictsAudience === true
   const missing = names.slice(cells.length)
   const needed = missing.find(restricts)
   if (needed !== undefined) return about(needed, "the row ends before this column, so it may be cut off")
-  return isUnfinished && (missing.length > 0 || (cells.at(-1) === "" && restricts(names[cells.length - 1])))
+  return isUnfinished && missing.length > 0
     ? "the file seems to be cut off in this row; if it is complete, end it with a line break"
     : undefined
 }
 
-const valueOf = (file: TableFile.TableFile, separator: string, header: Header, row: Row): Read<unknown> => {
+type Values = Readonly<Record<string, unknown>> & { readonly type: Kind }
+
+const valueOf = (file: TableFile.TableFile, separator: string, header: Header, row: Row): Read<Values> => {
   const { cells, text } = row
   if (cells.length === 0) return Result.fail(BrokenLines.WRONG_QUOTES)
   if (Table.filledWidth(cells) > header.names.length) return Result.fail(BrokenLines.TOO_MANY_CELLS)
@@ -90,7 +92,25 @@ const valueOf = (file: TableFile.TableFile, separator: string, header: Header, r
     if (Result.isFailure(read)) return Result.fail(about(name, read.failure))
     entries.push([name, read.success])
   }
-  return Result.succeed({ ...Object.fromEntries(entries), type })
+  return Result.succeed({ ...Object.fromEntries(entries), type: kind })
+}
+
+/** Many programs write no last line break. Unless a quote closes the last cell, it might also be cut off (I20). */
+const givenOf = ({ names }: Header, { cells, isUnfinished, line, text }: Row, value: Read<Values>): Given => {
+  if (!isUnfinished || text.endsWith('"') || Result.isFailure(value)) return { line, value }
+  const [name, values] = [names[cells.length - 1] ?? "", value.success]
+  const { mostPrivate, namesReaders } = Fields.of(values.type).get(name) ?? {}
+  const doubt = `${name} may be cut off, since the file ends without a line break`
+  if (namesReaders) return { line, value, warning: `${doubt}; it is imported as it stands` }
+  // A reply has no policy of its own, and only a public post can be in feeds.
+  const isInherited = name === "reply_policy" && "in_reply_to" in values
+  const leavesFeeds = name === "visibility" && "feeds" in values
+  if (mostPrivate === undefined || name in values || isInherited) return { line, value }
+  return {
+    line,
+    value: Result.succeed({ ...values, [name]: mostPrivate, ...(leavesFeeds && { feeds: [] }) }),
+    warning: `${doubt}; it is imported as ${mostPrivate}${leavesFeeds ? ", and in no feed" : ""}`
+  }
 }
 
 /** Rows above the header that count as its title. */
@@ -105,7 +125,7 @@ export async function* batchesOf(file: TableFile.TableFile, size: number): Async
     for (const row of rows) {
       if (isRemark(row)) continue
       if (header === undefined ? isHeader(row.cells) : isNextHeader(row.cells)) header = headerOf(row)
-      else if (header !== undefined) lines.push({ line: row.line, value: valueOf(file, separator, header, row) })
+      else if (header !== undefined) lines.push(givenOf(header, row, valueOf(file, separator, header, row)))
       else if (++titles > TITLE_ROWS_MAX) throw new Error(NO_HEADER)
     }
     for (let from = 0; from < lines.length; from += size) yield lines.slice(from, from + size)

@@ -26,6 +26,10 @@ export interface Field<A = unknown, Stored = never> {
   readonly isRequired?: true
   /** Without it, more people could read something. */
   readonly restrictsAudience?: true
+  /** Stands for an empty cell of CSV whose value may have been cut off. */
+  readonly mostPrivate?: string
+  /** Cut short, it may name another person, who or whose followers could then read private posts. */
+  readonly namesReaders?: true
   /** What all processes must understand before a line may have another value than the default. */
   readonly feature?: Feature
   /** Where Postgres has it while lines are checked and sorted. */
@@ -96,7 +100,12 @@ export const fields = {
     username: { value: username, isRequired: true, of: (person) => person.username },
     display_name: { value: name, of: (person) => person.displayName },
     note: { value: note, of: (person) => person.note },
-    locked: { value: Values.flag, restrictsAudience: true, of: (person) => person.locked || undefined },
+    locked: {
+      value: Values.flag,
+      restrictsAudience: true,
+      mostPrivate: "true",
+      of: (person) => person.locked || undefined
+    },
     custom: {
       value: custom,
       feature: "customFields",
@@ -105,8 +114,8 @@ export const fields = {
     created_at: createdAt
   },
   follow: {
-    follower: { value: personId, column: "person", isRequired: true },
-    followee: { value: personId, column: "other", isRequired: true },
+    follower: { value: personId, column: "person", isRequired: true, namesReaders: true },
+    followee: { value: personId, column: "other", isRequired: true, namesReaders: true },
     created_at: createdAt
   },
   feed_follow: {
@@ -116,14 +125,15 @@ export const fields = {
   },
   post: {
     id: { value: postId, column: "id", isRequired: true },
-    author: { value: personId, column: "person", isRequired: true },
-    text: { value: Values.text, of: (post) => post.text },
+    author: { value: personId, column: "person", isRequired: true, namesReaders: true },
+    text: { value: Values.text, namesReaders: true, of: (post) => post.text },
     created_at: { ...createdAt, isRequired: true },
     in_reply_to: { value: postId, column: "other" },
     in_reply_to_author: { value: personId, column: "otherPerson" },
     visibility: {
       value: Values.oneOf(["public", "unlisted", "private"]),
       restrictsAudience: true,
+      mostPrivate: "private",
       of: (post) => post.visibility
     },
     spoiler_text: { value: Values.text, of: (post) => post.spoiler },
@@ -132,8 +142,8 @@ export const fields = {
     custom: part("custom", custom, CustomFields.valueOf),
     activity_type: part("activityType", activityType),
     content_type: { ...part("format", format, (stored) => contentTypes[stored]), feature: "formatting" },
-    reply_policy: { ...part("replyPolicy", replyPolicy), feature: "replyRules" },
-    quote_approval_policy: part("quotePolicy", quotePolicy),
+    reply_policy: { ...part("replyPolicy", replyPolicy), feature: "replyRules", mostPrivate: "nobody" },
+    quote_approval_policy: { ...part("quotePolicy", quotePolicy), mostPrivate: "nobody" },
     feeds: { ...part("feeds", feeds, Feeds.namesOf), feature: "feeds" }
   },
   like: {

@@ -91,6 +91,8 @@ const read = Effect.fnUntraced(function*(staging: Staging.Staging, file: TableFi
     Formats.formats[format].batchesOf(file, BATCH),
     (cause) => cannotRead(file.path, cause)
   )
+  // Printed after the progress bar. Only the last line can have one.
+  const warnings: Array<string> = []
   yield* ProgressBar.withSteps((onStep) => {
     const check = ({ line, value }: Records.Given) =>
       Result.flatMap(value, (json) => Records.stage(line, json, rules)).pipe(
@@ -98,6 +100,7 @@ const read = Effect.fnUntraced(function*(staging: Staging.Staging, file: TableFi
       )
     const checked = Stream.map(lines, (batch) => {
       if (batch.length > 0) onStep("reading", batch.at(-1)!.line / (file.lines ?? Infinity))
+      for (const { line, warning } of batch) if (warning !== undefined) warnings.push(`line ${line}: ${warning}`)
       return batch.map(check)
     })
     return Stream.runForEach(
@@ -105,6 +108,7 @@ const read = Effect.fnUntraced(function*(staging: Staging.Staging, file: TableFi
       (results) => staging.add(Array.getSuccesses(results), Array.getFailures(results))
     )
   })
+  for (const warning of warnings) yield* Console.error(`warning: ${warning}`)
 })
 
 /** Reads and checks the whole file. Fails unless its good lines may be imported. */

@@ -19,6 +19,8 @@ export interface Given {
   /** From 1. */
   readonly line: number
   readonly value: Read<unknown>
+  /** Says how an ambiguous line was read. */
+  readonly warning?: string
 }
 
 const quoted = kinds.map((kind) => `"${kind}"`)

@@ -20,17 +20,20 @@ const rules = {
   shortcodes: new Set(["party"])
 }
 
-/** Returns the values of each line, or why it is bad. */
-const read = async (content: string | Uint8Array, name = "data") => {
+const linesIn = async (content: string | Uint8Array, name = "data") => {
   const file = await TableFile.open(`${folderWith({ [name]: content })}/${name}`)
   const batches = await Array.fromAsync(Formats.formats[await Formats.byContent(file)].batchesOf(file, 100))
-  return batches.flat().map(({ line, value }) =>
+  return batches.flat()
+}
+
+/** Returns the values of each line, or why it is bad. */
+const read = async (content: string | Uint8Array, name = "data") =>
+  (await linesIn(content, name)).map(({ line, value }) =>
     Result.match(Result.flatMap(value, (given) => Records.stage(line, given, rules)), {
       onFailure: (cause) => `line ${line}: ${String(cause)}`,
       onSuccess: ({ data, kind, other, person }) => data === "" ? [kind, person, other] : JSON.parse(data)
     })
   )
-}
 
 describe("a time", () => {
   const isoOf = (text: string, order?) =>
@@ -179,6 +182,39 @@ describe("CSV", () => {
     }
   })
 
+  const postWith = (names: string, cells = "") => `id,author,created_at,text,${names}\n1,1,2021-05-04,a,${cells}`
+
+  it.each([
+    ["id,username,locked\n1,ann,TRUE\n2,ben,", "locked", true],
+    ["id\tusername\tlocked\r\n2\tben\t", "locked", true],
+    [postWith("visibility"), "visibility", "private"],
+    [postWith("feeds,visibility", "news,"), "visibility", "private"],
+    [postWith("reply_policy"), "reply_policy", "nobody"],
+    [postWith("quote_approval_policy"), "quote_approval_policy", "nobody"]
+  ])("takes the most private reading of %j, which may be cut off (I20)", async (rows, name, value) => {
+    assert.strictEqual((await read(rows)).at(-1)[name], value)
+    assert.include((await linesIn(rows)).at(-1)!.warning, `imported as ${value}`)
+    for (const whole of [`${rows}\n`, `${rows}""`]) {
+      assert.doesNotHaveAnyKeys((await read(whole)).at(-1), [name])
+      assert.isUndefined((await linesIn(whole)).at(-1)!.warning)
+    }
+  })
+
+  it("warns of a last cell only if a cut could change the audience", async () => {
+    for (
+      const [rows, warns] of [
+        ["follower,followee\n1,2", true],
+        ["id,author,created_at,visibility,text\n1,1,2021-05-04,private,for @bob", true],
+        ["id,username,locked\n1,ann,FALSE", false],
+        ["id,username,note\n1,ann,", false],
+        [postWith("in_reply_to,reply_policy", "2,"), false]
+      ] as const
+    ) {
+      assert.deepStrictEqual(await read(rows), await read(`${rows}\n`))
+      assert.strictEqual((await linesIn(rows))[0]!.warning !== undefined, warns, rows)
+    }
+  })
+
   it("names the cause of what it cannot read", async () => {
     for (
       const [rows, cause] of [
@@ -194,7 +230,8 @@ describe("CSV", () => {
           "it is UTF-8, but other lines are not"
         ],
         ["id,author,created_at,text,visibility\n1,1,2021-05-04,a\n", "visibility: the row ends before"],
-        ["id,author,created_at,text,visibility\n1,1,2021-05-04,a,", "cut off"],
+        ["id,author,created_at,text,visibility\n1,1,2021-05-04,a,p", "visibility: expected"],
+        ["id,username,locked\n1,ann,TR", "locked: expected"],
         ["id,username,locked\n1,ann\n", "locked: the row ends before"],
         ["id,username,note\n1,an", "cut off"],
         ["1,ann\n2,bob", "CSV with a header"],
