@@ -49,6 +49,25 @@ describe("a mail", () => {
       }
     })))
 
+  it.live("comes from a sender that is set with stray signs", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { mails, url } = yield* smtpSink
+      const address = "o'hi@rookery.example"
+      for (const [name, ...forms] of [
+        ["", '"%"', '%"', "%", "%,"],
+        ["[Birds]", "[Birds] %"],
+        ["Birds", "Birds %", "%(Birds)", "Birds [%]", "Birds '%'", "Birds %.", '"Birds %"', "Birds <mailto:%>"]
+      ]) {
+        for (const form of forms) {
+          const from = form.replace("%", address)
+          yield* Smtp.make({ smtpUrl: url, from })({ to: "ann@example.org", subject: "s", text: "t" })
+          const { source } = yield* nextMail(mails)
+          const mail = yield* Effect.promise(() => PostalMime.parse(source))
+          assert.deepStrictEqual([mail.from?.name, mail.from?.address], [name, address], from)
+        }
+      }
+    })))
+
   it.live("is not sent to a stored address that names somebody else", () =>
     Effect.scoped(Effect.gen(function*() {
       const { mails, url } = yield* smtpSink
