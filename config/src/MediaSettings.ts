@@ -66,7 +66,8 @@ export const media = {
   }),
   videoWorkFolder: path("VIDEO_WORK_FOLDER", {
     fallback: "",
-    doc: "A local folder for videos that arrive or are being converted. Default: the system's temporary folder",
+    doc:
+      "A local folder for uploads that arrive and videos that are being converted. Default: the system's temporary folder",
     ...anyPath
   }),
   s3Endpoint: url("S3_ENDPOINT", ["http:", "https:"], {

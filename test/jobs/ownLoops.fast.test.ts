@@ -11,7 +11,6 @@ it("no source repeats work by itself, unless it has a reason here", () => {
     "packages/entities/src/PauseGuard.ts": "measures the event loop",
     "packages/front/src/admission/Overload.ts": "measures the event loop",
     "packages/front/src/http/Server.ts": "only while the server closes",
-    "packages/front/src/http/input/Upload.ts": "within one upload",
     "packages/datacenters/src/http/WebSocketForwarding.ts": "a released function that has no scope",
     "packages/store/src/db/connections/PrimaryWatch.ts": "within a round",
     "packages/store/src/replicas/GuardedConnection.ts": "within a read",

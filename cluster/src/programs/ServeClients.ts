@@ -33,7 +33,7 @@ export const serveClients = (...[own, others, endedProcesses, web]: Parameters<t
     // All that a front stores is an upload, and so stops at the reserve.
     const folder = own.disks?.mediaFolder
     const objects = folder === undefined ? yield* MediaStore : MediaStoreFolder.make(folder, own.disks)
-    const serve = Front.serve(yield* withFfmpeg(own), others, endedProcesses, web, levels)
+    const serve = Front.serve({ ...yield* withFfmpeg(own), freesUploads: true }, others, endedProcesses, web, levels)
     return yield* Effect.provideService(serve, MediaStore, objects)
   }).pipe(
     Effect.catchTag(

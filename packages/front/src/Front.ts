@@ -44,7 +44,9 @@ import type { WebApp } from "./features/pages/WebApp.ts"
 import * as PostLength from "./features/posts/formatting/PostLength.ts"
 import * as ThreadsLive from "./features/replies/ThreadsLive.ts"
 import { isStream } from "./features/streaming/EventStreams.ts"
+import * as VideoSettings from "./features/video/VideoSettings.ts"
 import * as ClientAddress from "./http/ClientAddress.ts"
+import * as ArrivingFiles from "./http/input/ArrivingFiles.ts"
 import * as Upload from "./http/input/Upload.ts"
 import * as PublicApi from "./http/PublicApi.ts"
 import * as RequestHandler from "./http/RequestHandler.ts"
@@ -237,7 +239,12 @@ export const serve = (
         fieldBytesMax: limits.bodyBytesMax,
         bufferedBytesMax: limits.uploadsBufferedMax,
         addressBytesMax: limits.bodiesPerAddressBytesMax,
-        waitMillisMax: limits.uploadMillisMax
+        waitMillisMax: limits.uploadMillisMax,
+        freesFiles: settings.freesUploads === true,
+        storage: {
+          folder: yield* ArrivingFiles.chooseFolder(VideoSettings.of(settings).folder, settings.disks?.mediaFolder),
+          reserve: settings.disks
+        }
       })
     }, services)
     const live = yield* features.startStreams(Throttle.forStreams(throttle, peers.of), forwarder)

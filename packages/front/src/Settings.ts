@@ -36,6 +36,8 @@ export interface FrontSettings extends Addresses {
    */
   readonly secretPrefix?: string
   readonly version: string
+  /** Frees an upload's memory with its response. Only for a media store that keeps no reference to what it is given. */
+  readonly freesUploads?: boolean
   /** Settings of the runners and of the cluster's members, which the page for the cluster explains. */
   readonly fanoutThreshold?: Threshold
   readonly heartbeatMillis?: number
@@ -146,7 +148,7 @@ export interface FrontLimits {
   readonly requestMillisMax: number
   /** The same, once Postgres has been down for a moment. */
   readonly requestMillisMaxInOutage: number
-  /** The same, for uploads. Before that, one may wait as long for its turn. */
+  /** The same, for uploads. One that keeps arriving gets up to twice that, and may then wait as long for memory. */
   readonly uploadMillisMax: number
   /** Maximum bytes of one uploaded file, and of all uploads in memory. */
   readonly uploadBytesMax: number

@@ -137,7 +137,7 @@ const answerOf = (from: IncomingMessage, body: Buffer): Answer => {
 export const make = ({ addressOf, limits, run, topology }: RequestForwardingOptions): RequestForwarding => {
   const { own: ownNumber } = topology.datacenters
   const by = Topology.nameOf(topology, ownNumber)
-  // An upload may first wait for its turn there.
+  // The other front gives a slow upload so long to arrive. It may then wait for memory before it is processed.
   const uploadMillis = 2 * limits.uploadMillisMax
   const sender = UpstreamClient.make({
     connectMillis: limits.connectMillis,

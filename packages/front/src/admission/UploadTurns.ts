@@ -1,5 +1,5 @@
 /**
- * Reserves memory for uploads before their bodies are read. Those that do not fit wait, and the account that has
+ * Reserves memory for uploads that have arrived completely. Those that do not fit wait, and the account that has
  * reserved least is next.
  */
 import { Effect } from "effect"
@@ -16,8 +16,6 @@ export interface Reservation {
   readonly granted: Effect.Effect<void>
   /** Also ends the wait. It may be called again. */
   readonly release: () => void
-  /** Whether somebody else waits for what it holds. */
-  readonly isInTheWay: () => boolean
 }
 
 export interface Capacity {
@@ -90,10 +88,7 @@ export const make = (capacity: Capacity): (claim: Claim) => Reservation => {
           if (other.account === place.account && waiting.delete(other)) waiting.add(other)
         }
         advance()
-      },
-      isInTheWay: () =>
-        holding.has(place) &&
-        [...waiting].some((other) => fitsAccount(other) && (fitsAddress(other) || other.address === place.address))
+      }
     }
   }
 }

@@ -33,7 +33,7 @@ export interface Request extends Provable {
   readonly isGone: () => boolean
   /** Fields of the query and the body. If both have a field, the body's value counts. */
   readonly fields: Fields
-  /** Uploaded files by field name. Files that the route does not take are missing. */
+  /** Uploaded files by field name. Files that the route does not take are missing. Read them only until the handler ends. */
   readonly files: ReadonlyMap<string, Buffer>
   /** What the client calls each of `files`. */
   readonly fileNames?: ReadonlyMap<string, string> | undefined

@@ -124,7 +124,7 @@ export const make = (
       keepAliveTimeout: limits.keepAliveMillis,
       maxHeaderSize: limits.headerBytesMax,
       headersTimeout: limits.requestMillisMax,
-      // This is the limit for the largest videos, after a wait for their turn. RequestHandler has shorter ones.
+      // This is the limit for the largest videos, with a slow thumbnail. RequestHandler has shorter ones.
       requestTimeout: 2 * Math.max(limits.requestMillisMax, limits.uploadMillisMax) +
         Math.ceil(limits.videoBytesMax / bytesPerMilli),
       connectionsCheckingInterval: 5_000,

@@ -12,7 +12,7 @@ const upload = (client: Client, { token }: Someone) =>
   )
 
 it.live(
-  "uploads of one address wait for each other, and one that sends nothing loses its place",
+  "uploads of one address wait for each other, and one that sends nothing gets 408",
   () =>
     withFront((client) =>
       Effect.gen(function*() {
@@ -32,6 +32,5 @@ it.live(
         )
         stalled.destroy()
         assert.include(received, "HTTP/1.1 408")
-      }), { limits: { bodiesPerAddressBytesMax: 1_000_000, uploadMillisMax: 12_000 } }),
-  60_000
+      }), { limits: { bodiesPerAddressBytesMax: 1_000_000, uploadMillisMax: 12_000 } })
 )

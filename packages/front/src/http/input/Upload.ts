@@ -1,14 +1,17 @@
 /**
- * Parses multipart bodies with files while they arrive. Keeps only the files that the route takes. Memory is limited
- * for each file and for all uploads together, and an upload waits until there is room for it. A route may have large files written to disk instead (Spool.ts).
+ * Parses multipart bodies with files while they arrive. Keeps only the files that the route takes, at first on disk
+ * (ArrivingFiles.ts). A complete upload waits until there is memory for it, so nobody waits for another's connection.
+ * A route may have large files stay on disk instead (Spool.ts).
  */
 import { Busboy, type BusboyInstance } from "@fastify/busboy"
 import { Effect } from "effect"
 import { rm } from "node:fs/promises"
 import type { IncomingMessage } from "node:http"
+import { tmpdir } from "node:os"
 import type { Readable } from "node:stream"
 import * as UploadTurns from "../../admission/UploadTurns.ts"
-import { ApiError, badRequest, requestTooSlow } from "../Errors.ts"
+import { ApiError, badRequest } from "../Errors.ts"
+import * as ArrivingFiles from "./ArrivingFiles.ts"
 import { costOf, refusalOf, unbounded } from "./Body.ts"
 import type * as Fields from "./Fields.ts"
 import * as Spool from "./Spool.ts"
@@ -33,8 +36,12 @@ export interface UploadLimits {
   readonly bufferedBytesMax: number
   /** Maximum bytes of all bodies of one address, which `Sender.takeBytes` enforces. */
   readonly addressBytesMax?: number
-  /** How long an upload waits for memory, in milliseconds. */
+  /** How long an upload waits for memory, in milliseconds. A slow one can earn as much more time to arrive. */
   readonly waitMillisMax?: number
+  /** Where files are until then. By default, in the system's temporary folder. */
+  readonly storage?: Partial<ArrivingFiles.Storage>
+  /** Empties large files once `use` has succeeded. Nothing may read them then, above all no native code. */
+  readonly freesFiles?: boolean
 }
 
 /** A limit that a route has for some kinds of files, and checks itself. Refusals of much larger files name it. */
@@ -68,16 +75,17 @@ export interface Uploads {
 }
 
 const fieldsMax = 100
-/** Maximum number of simultaneous uploads of one person, so that nobody fills the memory that all share. */
+/** Maximum number of simultaneous uploads of one person, so that nobody fills the disk space that all share. */
 const perSenderMax = 6
 /** Seconds after which the client may try again. */
 const retryAfter = 5
 
-/** The part of a limit that can be reserved. The rest is for other bodies, and for thumbnails of clips. */
+/** The part of a limit that can be reserved. The rest is for other bodies. */
 const reservable = 0.9
-/** An upload that others wait for must send 16 kB a second, measured over this part of the longest wait. */
+/** Each so many bytes give a request one more millisecond, since the uploads of a class share one slow line. */
 const slowestBytesPerMilli = 16
-const checksPerWait = 12
+/** Bytes of arriving files on disk: enough for forty people with four photos of 25 MB each. */
+const arrivingBytesMax = 4 * 1024 ** 3
 
 const megabytes = (bytes: number): string => `${Number((bytes / 1024 / 1024).toFixed(2))} MB`
 export const exceeds = (what: string, bytesMax: number): ApiError =>
@@ -101,7 +109,10 @@ interface Share {
   readonly sender: Sender
   readonly spool: Spool.Spool | undefined
   readonly kindLimit: KindLimit | undefined
-  readonly reservation: UploadTurns.Reservation
+  /** By the name of the field. */
+  readonly arriving: Map<string, ArrivingFiles.ArrivingFile>
+  reservation?: UploadTurns.Reservation
+  earnedMillis: number
   bytes: number
   diskBytes: number
   writing?: Spool.Writing
@@ -110,7 +121,6 @@ interface Share {
 
 interface Parts {
   readonly entries: Array<readonly [string, string]>
-  readonly files: Map<string, Buffer>
   readonly fileNames: Map<string, string>
 }
 
@@ -143,6 +153,17 @@ const parserOf = (request: IncomingMessage, limits: UploadLimits): BusboyInstanc
   }
 }
 
+/**
+ * Returns the memory of large files at once: the garbage collector would let hundreds of MB pile up. It is not for
+ * requests that failed or were interrupted, whose files a thread may still be reading.
+ */
+const free = ({ files }: Uploaded): void => {
+  for (const { buffer, length } of files.values()) {
+    // Smaller ones may share their memory with other buffers.
+    if (length > Buffer.poolSize) (buffer as ArrayBuffer).transfer(0)
+  }
+}
+
 export const make = (limits: UploadLimits): Uploads => {
   const fieldsTooLarge = exceeds("The fields are", limits.fieldBytesMax)
   let buffered = 0
@@ -150,22 +171,26 @@ export const make = (limits: UploadLimits): Uploads => {
   const sending = new Map<bigint, number>()
   const bodyBytesMax = (names: FileNames) => names.length * limits.fileBytesMax + limits.fieldBytesMax
   const { addressBytesMax = Infinity, waitMillisMax = 120_000 } = limits
-  const checkMillis = Math.max(1_000, waitMillisMax / checksPerWait)
+  const newFile = ArrivingFiles.make({ folder: tmpdir(), totalBytesMax: arrivingBytesMax, ...limits.storage })
   const reserve = UploadTurns.make({
     bytes: reservable * limits.bufferedBytesMax,
     bytesPerAddress: reservable * addressBytesMax
   })
 
-  /** Counts a piece of a file in memory. Returns the limit that it exceeds. */
-  const hold = (share: Share, piece: Buffer, size: number, head: Buffer): ApiError | undefined => {
-    if (size > limits.fileBytesMax) return fileTooLarge(share, limits.fileBytesMax, head)
-    const cost = costOf(piece)
-    share.bytes += cost
-    buffered += cost
-    return buffered > limits.bufferedBytesMax || !share.sender.takeBytes(cost) ? full : undefined
+  /** Counts bytes in memory. Returns false if that exceeds a limit. */
+  const hold = (share: Share, bytes: number): boolean => {
+    share.bytes += bytes
+    buffered += bytes
+    return buffered <= limits.bufferedBytesMax && share.sender.takeBytes(bytes)
   }
 
-  /** The same for a file on disk. */
+  const earnTime = (share: Share, bytes: number): void => {
+    const millis = Math.min(bytes / slowestBytesPerMilli, waitMillisMax - share.earnedMillis)
+    share.earnedMillis += millis
+    share.sender.addMillis?.(millis)
+  }
+
+  /** Counts a file that `spool` has taken. Returns the limit that it exceeds. */
   const holdOnDisk = (share: Share, spool: Spool.Spool, size: number): ApiError | undefined => {
     if (size > spool.bytesMax) return exceeds("The file is", spool.bytesMax)
     share.sender.addMillis?.((size - share.diskBytes) / Spool.bytesPerMilli)
@@ -174,33 +199,39 @@ export const make = (limits: UploadLimits): Uploads => {
     return onDisk > spool.totalBytesMax ? full : undefined
   }
 
-  /** Reads a file into memory, until its first bytes show that `spool` takes it. */
-  const readFile = (
-    stream: Readable,
-    spool: Spool.Spool | undefined,
-    share: Share,
-    { done, fail }: { readonly done: (file: Buffer) => void; readonly fail: Fail }
-  ): void => {
-    const pieces: Array<Buffer> = []
+  /** Reads a file into `share.arriving`, unless its first bytes show that the route's spool takes it. */
+  const readFile = (stream: Readable, name: string, share: Share, fail: Fail): void => {
+    const spool = name === share.spool?.name ? share.spool : undefined
+    const file = newFile((bytes) => {
+      if (!hold(share, bytes)) fail(full)
+    })
+    share.arriving.set(name, file)
+    let head = Buffer.alloc(0)
     let size = 0
     let taker: Spool.Spool | undefined
     stream.on("data", (piece: Buffer) => {
       if (share.isOver) return
-      const completesHead = size < Spool.headBytes && size + piece.length >= Spool.headBytes
       size += piece.length
-      if (completesHead && spool?.takes(Buffer.concat([...pieces, piece], Spool.headBytes)) === true) {
-        taker = spool
-        share.reservation.release()
-        share.writing = Spool.write(spool.newPath(), Buffer.concat([...pieces.splice(0), piece]), stream, spool.reserve)
-        void share.writing.ended.then((error) => error && fail(error))
+      if (head.length < Spool.headBytes) {
+        head = Buffer.concat([head, piece])
+        if (size >= Spool.headBytes && spool?.takes(head.subarray(0, Spool.headBytes)) === true) {
+          taker = spool
+          share.arriving.delete(name)
+          share.writing = Spool.write(spool.newPath(), head, stream, spool.reserve)
+          void share.writing.ended.then((error) => error && fail(error))
+        }
       }
-      const refusal = taker === undefined
-        ? hold(share, piece, size, pieces[0] ?? piece)
-        : holdOnDisk(share, taker, size)
-      if (refusal !== undefined) fail(refusal)
-      else if (taker === undefined) pieces.push(piece)
+      if (taker !== undefined) {
+        const refusal = holdOnDisk(share, taker, size)
+        return refusal && fail(refusal)
+      }
+      if (size > limits.fileBytesMax) return fail(fileTooLarge(share, limits.fileBytesMax, head))
+      earnTime(share, piece.length)
+      const written = file.add(piece)
+      if (written === undefined) return
+      stream.pause()
+      void written.then(() => stream.resume())
     })
-    stream.on("end", () => done(Buffer.concat(pieces)))
   }
 
   /** Collects the files that the route takes. A second one of the same name is refused, since it would be lost. */
@@ -208,13 +239,11 @@ export const make = (limits: UploadLimits): Uploads => {
     parser.on("file", (name, stream, fileName: string | undefined) => {
       // When the parser stops, each of its file streams fails too.
       stream.on("error", () => fail(malformed))
-      if (parts.files.has(name)) fail(repeated(name))
-      if (!names.includes(name) || parts.files.has(name)) return void stream.resume()
-      parts.files.set(name, Buffer.alloc(0))
+      if (parts.fileNames.has(name)) fail(repeated(name))
+      if (!names.includes(name) || parts.fileNames.has(name)) return void stream.resume()
       // Browsers send a quotation mark like this, and leave percent signs as they are.
       parts.fileNames.set(name, fileName?.replaceAll("%22", '"') ?? "")
-      const spool = name === share.spool?.name ? share.spool : undefined
-      readFile(stream, spool, share, { done: (file) => parts.files.set(name, file), fail })
+      readFile(stream, name, share, fail)
     })
     let fieldCharacters = 0
     parser.on("field", (name, value, _, truncated) => {
@@ -224,25 +253,15 @@ export const make = (limits: UploadLimits): Uploads => {
     })
   }
 
-  const receive = (request: IncomingMessage, names: FileNames, share: Share): Effect.Effect<Uploaded, ApiError> =>
+  const receive = (request: IncomingMessage, names: FileNames, share: Share): Effect.Effect<Parts, ApiError> =>
     Effect.callback((resume) => {
       const spoolBytesMax = share.spool?.bytesMax ?? 0
       if (request.destroyed) return resume(Effect.fail(cutShort))
       const parser = parserOf(request, limits)
       if (parser === undefined) return resume(Effect.fail(malformed))
-      const parts: Parts = { entries: [], files: new Map(), fileNames: new Map() }
+      const parts: Parts = { entries: [], fileNames: new Map() }
       let size = 0
-      let checkedSize = 0
-      // Announcing a size costs nothing, so a reservation must be used.
-      const check = setInterval(() => {
-        const isSlow = size - checkedSize < checkMillis * slowestBytesPerMilli
-        checkedSize = size
-        if (isSlow && share.reservation.isInTheWay()) fail(requestTooSlow)
-      }, checkMillis)
-      const stop = (): void => {
-        clearInterval(check)
-        request.unpipe(parser)
-      }
+      const stop = (): void => void request.unpipe(parser)
       const fail = (error: Error): void => {
         stop()
         resume(error instanceof ApiError ? Effect.fail(error) : Effect.die(error))
@@ -257,12 +276,9 @@ export const make = (limits: UploadLimits): Uploads => {
       parser.on("fieldsLimit", () => fail(unbounded)).on("partsLimit", () => fail(unbounded))
       parser.on("error", () => fail(malformed))
       parser.on("finish", () => {
-        clearInterval(check)
         const { writing } = share
-        const { entries, fileNames, files } = parts
-        const uploaded = { fields: StructuredParts.fieldsOf(entries), files, fileNames, spooled: writing?.file }
-        if (writing === undefined) resume(Effect.succeed(uploaded))
-        else void writing.ended.then((error) => error ?? resume(Effect.succeed(uploaded)))
+        if (writing === undefined) resume(Effect.succeed(parts))
+        else void writing.ended.then((error) => error ?? resume(Effect.succeed(parts)))
       })
       request.on("data", count)
       request.on("error", () => fail(cutShort))
@@ -270,14 +286,17 @@ export const make = (limits: UploadLimits): Uploads => {
       return Effect.sync(stop)
     })
 
-  /** The body stays unread meanwhile, and the time does not count for the request's deadline. */
-  const awaitTurn = (request: IncomingMessage, { reservation, sender }: Share): Effect.Effect<void, ApiError> =>
+  /** The time does not count for the request's deadline. */
+  const awaitTurn = ({ socket }: IncomingMessage, share: Share, bytes: number): Effect.Effect<void, ApiError> =>
     Effect.suspend(() => {
+      const { sender } = share
+      const reservation = share.reservation = reserve({ account: sender.account, address: sender.address, bytes })
       const since = performance.now()
       const gone = Effect.callback<never, ApiError>((resume) => {
         const onClose = () => resume(Effect.fail(cutShort))
-        request.once("close", onClose)
-        return Effect.sync(() => void request.off("close", onClose))
+        if (socket.destroyed) onClose()
+        else socket.once("close", onClose)
+        return Effect.sync(() => void socket.off("close", onClose))
       })
       sender.addMillis?.(waitMillisMax)
       return Effect.raceFirst(reservation.granted, gone).pipe(
@@ -286,14 +305,36 @@ export const make = (limits: UploadLimits): Uploads => {
       )
     })
 
-  const begin = (sender: Sender, bytes: number, spool: Spool.Spool | undefined, kindLimit: KindLimit | undefined) =>
+  /** Reserves memory for all files of a request at once: two that each held a part could wait for each other. */
+  const load = Effect.fnUntraced(function*(request: IncomingMessage, share: Share, { entries, fileNames }: Parts) {
+    let bytes = 0
+    for (const file of share.arriving.values()) bytes += yield* Effect.promise(file.bytesToLoad)
+    if (bytes > 0) yield* awaitTurn(request, share, bytes)
+    if (!hold(share, bytes)) return yield* Effect.fail(full)
+    const files = new Map<string, Buffer>()
+    for (const name of fileNames.keys()) {
+      const file = share.arriving.get(name)
+      files.set(name, file === undefined ? Buffer.alloc(0) : yield* Effect.promise(file.load))
+    }
+    return { fields: StructuredParts.fieldsOf(entries), files, fileNames, spooled: share.writing?.file }
+  })
+
+  const begin = (sender: Sender, spool: Spool.Spool | undefined, kindLimit: KindLimit | undefined) =>
     Effect.suspend(() => {
       const { account = 0n } = sender
       const others = sending.get(account) ?? 0
       if (others >= perSenderMax) return Effect.fail(full)
       sending.set(account, others + 1)
-      const reservation = reserve({ account: sender.account, address: sender.address, bytes })
-      return Effect.succeed<Share>({ sender, spool, kindLimit, reservation, bytes: 0, diskBytes: 0, isOver: false })
+      return Effect.succeed<Share>({
+        sender,
+        spool,
+        kindLimit,
+        arriving: new Map(),
+        earnedMillis: 0,
+        bytes: 0,
+        diskBytes: 0,
+        isOver: false
+      })
     })
 
   const end = (share: Share) =>
@@ -306,26 +347,30 @@ export const make = (limits: UploadLimits): Uploads => {
       else sending.set(account, others)
       onDisk -= share.diskBytes
       // The address gets its bytes back when the request has ended, which is after this.
-      setImmediate(share.reservation.release)
+      if (share.reservation !== undefined) setImmediate(share.reservation.release)
       writing?.stop()
-      return writing === undefined
-        ? Effect.void
-        : Effect.promise(() => writing.ended.then(() => rm(writing.file.path, { force: true })))
+      const closed = Array.from(share.arriving.values(), (file) => file.close())
+      if (writing !== undefined) closed.push(writing.ended.then(() => rm(writing.file.path, { force: true })))
+      return Effect.asVoid(Effect.promise(() => Promise.all(closed)))
     })
 
   return {
     read: (request, names, sender, use, spool, kindLimit) => {
       const refusal = refusalOf(request)
       if (refusal !== undefined) return Effect.fail(refusal)
-      const length = Number(request.headers["content-length"] ?? limits.fileBytesMax)
+      const length = Number(request.headers["content-length"] ?? 0)
       if (length > bodyBytesMax(names) + (spool?.bytesMax ?? 0)) {
         return Effect.fail(fileTooLarge({ kindLimit }, Math.max(limits.fileBytesMax, spool?.bytesMax ?? 0)))
       }
-      // A longer body is a clip, which goes to disk.
-      const bytes = spool === undefined ? length : Math.min(length, limits.fileBytesMax + limits.fieldBytesMax)
       return Effect.acquireUseRelease(
-        begin(sender, bytes, spool, kindLimit),
-        (share) => awaitTurn(request, share).pipe(Effect.andThen(receive(request, names, share)), Effect.flatMap(use)),
+        begin(sender, spool, kindLimit),
+        (share) =>
+          receive(request, names, share).pipe(
+            Effect.flatMap((parts) => load(request, share, parts)),
+            Effect.flatMap((uploaded) =>
+              limits.freesFiles === true ? Effect.tap(use(uploaded), Effect.sync(() => free(uploaded))) : use(uploaded)
+            )
+          ),
         end
       )
     }

@@ -1,0 +1,114 @@
+/** Where uploads are before they are processed, and that each gives its space back. */
+import { assert, it } from "@effect/vitest"
+import { Effect, Fiber, Latch } from "effect"
+import { randomBytes } from "node:crypto"
+import { mkdtempSync, readdirSync, rmSync } from "node:fs"
+import type { IncomingMessage } from "node:http"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { PassThrough } from "node:stream"
+import * as ArrivingFiles from "../../src/http/input/ArrivingFiles.ts"
+import * as Upload from "../../src/http/input/Upload.ts"
+
+const newFolder = Effect.acquireRelease(
+  Effect.sync(() => mkdtempSync(join(tmpdir(), "arriving-"))),
+  (folder) => Effect.sync(() => rmSync(folder, { recursive: true }))
+)
+
+const reserve = { diskReserveMegabytes: 0 }
+const limits = { fileBytesMax: 600_000, fieldBytesMax: 200_000, bufferedBytesMax: 1_500_000 }
+const [a, b] = [randomBytes(600_000), randomBytes(400_000)]
+const part = (name: string) => `--x\r\ncontent-disposition: form-data; name="${name}"; filename="f"\r\n\r\n`
+const body = Buffer.concat([part("a"), a, "\r\n", part("b"), b, "\r\n--x--\r\n"].map((one) => Buffer.from(one)))
+
+const requestOf = (pieceBytes = 65_536): IncomingMessage => {
+  const stream = new PassThrough({ objectMode: true })
+  for (let at = 0; at < body.length; at += pieceBytes) stream.write(body.subarray(at, at + pieceBytes))
+  const headers = { "content-type": "multipart/form-data; boundary=x" }
+  return Object.assign(stream.end(), { headers, socket: new PassThrough() }) as unknown as IncomingMessage
+}
+
+const isIntact = ({ files }: Upload.Uploaded) => Effect.succeed(a.equals(files.get("a")!) && b.equals(files.get("b")!))
+
+it.live("files arrive intact and are counted, however much of them the disk takes", () =>
+  Effect.gen(function*() {
+    const folder = yield* newFolder
+    for (
+      const [change, isAllOnDisk] of [
+        [{ totalBytesMax: 1_000_000 }, true],
+        [{ totalBytesMax: 300_000 }, false],
+        [{ folder: join(folder, "missing") }, false],
+        [{ reserve: { diskReserveMegabytes: 2 ** 40 } }, false]
+      ] as const
+    ) {
+      const uploads = Upload.make({ ...limits, storage: { folder, reserve, ...change } })
+      for (const pieceBytes of [1_400, 16_384, 65_536, 140_000, body.length]) {
+        const taken: Array<number> = []
+        const sender = { account: 1n, takeBytes: (bytes: number) => taken.push(bytes) > 0 }
+        assert.isTrue(yield* uploads.read(requestOf(pieceBytes), ["a", "b"], sender, isIntact))
+        assert.strictEqual(taken.length === 1, isAllOnDisk)
+        assert.isAtLeast(taken.reduce((sum, bytes) => sum + bytes), 1_000_000)
+      }
+      const refused = uploads.read(requestOf(), ["a", "b"], { account: 1n, takeBytes: () => false }, isIntact)
+      assert.strictEqual((yield* Effect.flip(refused)).status, 503)
+    }
+  }))
+
+it.live("a client that leaves while it waits for memory gives back its place and its disk space", () =>
+  Effect.gen(function*() {
+    const uploads = Upload.make({ ...limits, storage: { folder: yield* newFolder, reserve, totalBytesMax: 1_000_000 } })
+    const sender = { account: 1n, takeBytes: () => true }
+    const holds = Latch.makeUnsafe()
+    const first = yield* Effect.forkChild(
+      uploads.read(requestOf(), ["a", "b"], sender, () => Effect.andThen(holds.open, Effect.never))
+    )
+    yield* holds.await
+    for (let i = 0; i < 7; i++) {
+      const request = requestOf()
+      request.socket.once("newListener", () => request.socket.destroy())
+      assert.strictEqual((yield* Effect.flip(uploads.read(request, ["a", "b"], sender, isIntact))).status, 400)
+    }
+    yield* Fiber.interrupt(first)
+    assert.isTrue(yield* uploads.read(requestOf(), ["a", "b"], sender, isIntact))
+  }))
+
+it.live("files are freed only on request, and never after a failure", () =>
+  Effect.gen(function*() {
+    const read = <A, E>(freesFiles: boolean, use: (uploaded: Upload.Uploaded) => Effect.Effect<A, E>) =>
+      Upload.make({ ...limits, freesFiles }).read(requestOf(), ["a", "b"], { account: 1n, takeBytes: () => true }, use)
+    assert.isTrue(yield* read(true, isIntact))
+    assert.lengthOf((yield* read(true, Effect.succeed)).files.get("a")!, 0)
+    assert.isTrue(yield* isIntact(yield* read(false, Effect.succeed)))
+    assert.isTrue(yield* isIntact((yield* Effect.flip(read(true, Effect.fail))) as Upload.Uploaded))
+  }))
+
+it.live("arriving bytes extend the deadline, up to a limit", () =>
+  Effect.gen(function*() {
+    for (const [waitMillisMax, expected] of [[120_000, 62_500], [30_000, 30_000]] as const) {
+      const added: Array<number> = []
+      const sender = { account: 1n, takeBytes: () => true, addMillis: (millis: number) => void added.push(millis) }
+      yield* Upload.make({ ...limits, waitMillisMax }).read(requestOf(), ["a", "b"], sender, isIntact)
+      // The last two are for the wait for memory.
+      assert.strictEqual(added.slice(0, -2).reduce((sum, millis) => sum + millis, 0), expected)
+    }
+  }))
+
+it.live("a file has no name that a crash could leave, and can be closed during a write", () =>
+  Effect.flatMap(newFolder, (folder) =>
+    Effect.promise(async () => {
+      const newFile = ArrivingFiles.make({ folder, reserve, totalBytesMax: a.length })
+      const [aborted, next] = [newFile(() => {}), newFile(() => assert.fail("kept in memory"))]
+      await Promise.all([aborted.add(a), aborted.close()])
+      await next.add(a)
+      assert.isEmpty(readdirSync(folder))
+      assert.isTrue(a.equals(await next.load()))
+    })))
+
+it.live.runIf(process.platform === "linux")(
+  "a work folder in memory is used only without a media folder",
+  () =>
+    Effect.gen(function*() {
+      assert.strictEqual(yield* ArrivingFiles.chooseFolder("/dev/shm", "media"), "media")
+      assert.strictEqual(yield* ArrivingFiles.chooseFolder("/dev/shm", undefined), "/dev/shm")
+    })
+)
