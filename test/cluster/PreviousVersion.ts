@@ -5,6 +5,7 @@ import { cp, mkdir, readdir, realpath, symlink, writeFile } from "node:fs/promis
 import { basename, dirname, join, relative } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
+import * as ReleasedEffect from "../releases/ReleasedEffect.ts"
 import { isAtLeast, type Release, releases } from "../releases/Releases.ts"
 import { sharedFolder } from "./Templates.ts"
 
@@ -35,9 +36,15 @@ export const unpack = async (commit: string, folder: string, ...more: ReadonlyAr
 export const checkoutOf = (wanted: string) =>
   sharedFolder(`release-${wanted}`, (folder) => Effect.promise(() => unpack(wanted, folder, "scripts")))
 
+/** Programs have processes of their own, so unlike modules they need not share today's Effect. */
+const unpackPrograms = async (commit: string, folder: string, ...more: ReadonlyArray<string>) => {
+  await unpack(commit, folder, "package-lock.json", "tsconfig.base.json", ...more)
+  await ReleasedEffect.install(folder)
+}
+
 /** Bundles a release with its own bundler, and makes its two entry files run the bundle. */
 const bundle = async ({ commit, start, version }: Release, folder: string) => {
-  await unpack(commit, folder, "scripts", "tsconfig.base.json")
+  await unpackPrograms(commit, folder, "scripts")
   const script = `import { bundle } from ${JSON.stringify(join(folder, "scripts/src/package/Bundle.ts"))}
     await bundle(${JSON.stringify(folder)}, { version: "${version}", description: "${version}" })`
   await run(process.execPath, "--input-type=module", "--eval", script)
@@ -50,7 +57,7 @@ const bundle = async ({ commit, start, version }: Release, folder: string) => {
 
 /** Bundles each entry file of a release without a bundler. Its modules still find files from their own places. */
 const bundleEntries = async ({ commit, start }: Release, folder: string) => {
-  await unpack(commit, folder, "tsconfig.base.json")
+  await unpackPrograms(commit, folder)
   const { build } = await import("rolldown")
   const entries = await realpath(join(folder, "cluster/src"))
   const keepPlaces = (code: string, id: string) =>

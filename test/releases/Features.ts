@@ -178,6 +178,39 @@ const features: Record<string, { since: Version; store: (context: Context) => Pr
       await send(seller, "POST v1/statuses", { custom: { kilos: 2 }, activity_type: "offer", feeds: ["shop:1"] })
       return get(seller, "x/followed_feeds", "x/feeds/shop:1/statuses?activity_type=offer")
     }
+  },
+  "important posts, and threads of groups": {
+    since: "0.6",
+    store: async ({ ivy, joe, owner, send }) => {
+      const group = await send(ivy, "POST x/groups", { username: "parents", visibility: "public", joining: "open" })
+      const path = `x/groups/${group.id}`
+      for (const member of [joe, owner]) await send(member, `POST ${path}/join`)
+      const status = "# Monday\n\n| class | room |\n|---|---|\n| 5b | 12 |"
+      const { id } = await send(ivy, "POST v1/statuses", { status, content_type: "text/markdown", group_id: group.id })
+      await send(joe, "POST v1/statuses", { status: "All day?", in_reply_to_id: id })
+      await send(ivy, `PUT ${path}/important/${id}`)
+      await send(joe, `POST ${path}/important/${id}/acknowledge`)
+      return [...get(owner, `${path}/important`, `${path}/threads`), ...get(ivy, `${path}/important/${id}/waiting`)]
+    }
+  },
+  "personal invitations": {
+    since: "0.6",
+    store: async ({ owner, send }) => {
+      await send(owner, "POST x/groups", { username: "choir", visibility: "private" })
+      const people = [{ email: "gus@example.org", name: "Gus Birk", groups: "@choir" }]
+      await send(owner, "POST x/admin/personal_invitations", { people })
+      return get(owner, "x/admin/personal_invitations")
+    }
+  },
+  "the quota, and the sizes of uploads": {
+    since: "0.6",
+    store: async ({ owner, send }) => {
+      await send(owner, "PATCH x/admin/settings", { quota_megabytes: 50 })
+      return [
+        async ({ send }) => (await send(owner, "GET x/admin/settings")).quota_megabytes,
+        async ({ send }) => (await send(owner, "GET x/admin/storage")).accounts
+      ]
+    }
   }
 }
 

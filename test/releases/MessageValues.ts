@@ -1,4 +1,5 @@
 /** Random values for the messages between processes. `north` sends them, and `south` receives them. */
+import { inject } from "@effect/vitest"
 import type { ReplicatedAccount, ReplicatedChange } from "@rookery/datacenters/internal/messages/ReplicatedChange"
 import type { PostContent } from "@rookery/datacenters/internal/posts/PostContent"
 import type { AccountId, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
@@ -14,7 +15,7 @@ export const blocks = [
   { name: "south", machines: { first: 20, last: 29 } }
 ]
 
-export const seed = Number(process.env["ROOKERY_SEED"] ?? Math.floor(Math.random() * 2 ** 32))
+export const seed = inject("oracleSeed")
 
 /** Each test makes its own, so that the seed repeats it alone too. */
 export const makeValues = () => {

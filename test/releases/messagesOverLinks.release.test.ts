@@ -1,5 +1,5 @@
-/** A current datacenter beside one of the releases before the latest. */
+/** A current datacenter beside one of each release. */
 import { runningBeside } from "../cluster/PreviousVersion.ts"
 import { describeMixed } from "./MixedDatacenters.ts"
 
-describeMixed(runningBeside.slice(0, -1))
+describeMixed(runningBeside)

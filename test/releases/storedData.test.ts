@@ -6,6 +6,7 @@ import * as PostErasure from "@rookery/store/internal/erasure/PostErasure"
 import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { mkdirSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { ask, startOne } from "../cluster/One.ts"
 import { hasCommit, programsOf } from "../cluster/PreviousVersion.ts"
@@ -30,9 +31,37 @@ const settingsFor = (port: number) => ({
 
 const succeeds = (ended: Program.Ended) => assert.strictEqual(ended.code, 0, ended.output)
 
+const backupsIn = (folder: string) => ({
+  byHand: join(folder, "backup"),
+  nightly: join(folder, "nightly"),
+  key: join(folder, "key.txt")
+})
+
+type Backups = ReturnType<typeof backupsIn>
+
+/** Runs the command that the release's server runs at night, with a key that the release has made. */
+const backUpNightly = Effect.fnUntraced(
+  function*(checkout: string, env: Readonly<Record<string, string>>, { key, nightly }: Backups) {
+    const backups = (args: ReadonlyArray<string>, more = {}) =>
+      Program.startCommand(process.execPath, [join(checkout, "cluster/src/rookery.ts"), "backups", ...args], {
+        ...env,
+        ...more
+      })
+        .pipe(Effect.flatMap(({ ended }) => ended))
+    const made = yield* backups(["new-key", key])
+    succeeds(made)
+    mkdirSync(nightly)
+    succeeds(
+      yield* backups(["now", "--if-due"], { BACKUP_TO: nightly, BACKUP_PUBLIC_KEY: made.stdout.trim().split("=")[1] })
+    )
+    const file = readdirSync(nightly).find((name) => name.endsWith(".age")) ?? assert.fail("no encrypted backup")
+    assert.strictEqual(readFileSync(join(nightly, file), "latin1").split("\n", 1)[0], "age-encryption.org/v1")
+  }
+)
+
 /** Returns what the release showed of its data. A release without a command for backups is backed up by today's. */
 const runRelease = Effect.fnUntraced(
-  function*(release: Release, dataDir: string, backup: string, receiver: Receiver.Receiver) {
+  function*(release: Release, dataDir: string, backups: Backups, receiver: Receiver.Receiver) {
     const checkout = yield* programsOf(release)
     const port = yield* findFreePort
     const [url, env] = [`http://127.0.0.1:${port}`, { ...settingsFor(port), DATA_DIR: dataDir }]
@@ -50,8 +79,9 @@ const runRelease = Effect.fnUntraced(
     })
     const moderated = yield* moderate(url, filled, rookery)
     const shown = { ...yield* read(url, filled), ...yield* Features.read(url, probes) }
-    if (release.hasBackup) yield* rookery("backup", backup)
-    else succeeds(yield* Program.run("rookery", ["backup", backup], { DATA_DIR: dataDir }))
+    if (release.hasBackup) yield* rookery("backup", backups.byHand)
+    else succeeds(yield* Program.run("rookery", ["backup", backups.byHand], { DATA_DIR: dataDir }))
+    if (isAtLeast(release.version, "0.6")) yield* backUpNightly(checkout, env, backups)
     server.kill("SIGTERM")
     succeeds(yield* server.ended)
     return { stored: { filled, moderated, probes }, shown }
@@ -65,7 +95,7 @@ const dropTriggerOfHook = Effect.flatMap(
   (sql) => sql`DROP TRIGGER IF EXISTS webhook_posted ON posts`
 )
 
-/** The post that the release has deleted keeps its text for a week. The reads afterwards show that nothing else changed. */
+/** A post that was deleted before 0.6 keeps its text for a week. The reads afterwards show that nothing else changed. */
 const eraseEarlier = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const step = Effect.andThen(PostErasure.queueEarlier(sql), PostErasure.step(sql, { deletedContentHours: 0 }))
@@ -78,8 +108,19 @@ const eraseEarlier = Effect.gen(function*() {
   assert.isEmpty(yield* left)
 })
 
+/** Since 0.6, a release queues the post that it deletes, and nothing waits for a week. */
+const eraseQueued = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  const left = sql`SELECT FROM posts WHERE deleted_at IS NOT NULL AND text <> ''`
+  assert.isEmpty(yield* sql`SELECT FROM erasure_backlog`)
+  assert.isNotEmpty(yield* left)
+  yield* PostErasure.step(sql, { deletedContentHours: 0 })
+  assert.isEmpty(yield* left)
+})
+
 /** Starts today's server, and returns what it shows of the data, its schema, and the status of a new post. */
 const open = Effect.fnUntraced(function*(
+  { version }: Release,
   settings: Readonly<Record<string, string>> & { readonly DATA_DIR: string },
   { filled, moderated, probes }: { filled: Filled; moderated: Moderated; probes: Features.Probes }
 ) {
@@ -87,8 +128,9 @@ const open = Effect.fnUntraced(function*(
   const url = `http://127.0.0.1:${port}`
   const { one } = yield* startOne(settings.DATA_DIR, { ...settingsFor(port), ...settings })
   const embedded = yield* Effect.promise(() => SingleProcessFile.read(settings.DATA_DIR))
-  yield* one.says(/deleted before the upgrade will be erased/, 60_000)
-  yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(eraseEarlier)
+  const hasBacklog = !isAtLeast(version, "0.6")
+  if (hasBacklog) yield* one.says(/deleted before the upgrade will be erased/, 60_000)
+  yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(hasBacklog ? eraseEarlier : eraseQueued)
   const shown = { ...yield* read(url, filled), ...yield* Features.read(url, probes) }
   const schema = yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(
     Effect.andThen(dropTriggerOfHook, schemaText)
@@ -102,15 +144,14 @@ const open = Effect.fnUntraced(function*(
 
 describe.each(releases)("what $version stored", (release) => {
   it(
-    "opens whole, from its data folder and from a backup, with the schema of a new database",
+    "opens whole, from its data folder and from its backups, with the schema of a new database",
     ({ skip }) =>
       Effect.runPromise(Effect.scoped(Effect.gen(function*() {
         if (!(yield* hasCommit(release.commit))) {
           skip(`git does not have ${release.commit}: run "git fetch --unshallow"`)
         }
-        const [dataDir, other] = [yield* Program.folder, yield* Program.folder]
-        const backup = join(other, "backup")
-        const { shown, stored } = yield* runRelease(release, dataDir, backup, yield* Receiver.start)
+        const [dataDir, backups] = [yield* Program.folder, backupsIn(yield* Program.folder)]
+        const { shown, stored } = yield* runRelease(release, dataDir, backups, yield* Receiver.start)
         const { filled, moderated } = stored
         const [account, mallory] = [{ id: filled.bob.id }, { id: filled.mallory.id }]
         const moderation = {
@@ -149,12 +190,16 @@ describe.each(releases)("what $version stored", (release) => {
         }
         // Today's answers may have more fields.
         const whole = { shown, schema: writtenSchema(), status: 200, moderation }
-        expect(yield* open({ DATA_DIR: dataDir }, stored)).toMatchObject(whole)
+        expect(yield* open(release, { DATA_DIR: dataDir }, stored)).toMatchObject(whole)
 
         const empty = { serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }
-        const restored = { DATA_DIR: other, DATABASE_URL: yield* TestDatabase.make(empty) }
-        succeeds(yield* Program.run("rookery", ["restore", backup], restored))
-        expect(yield* open(restored, stored)).toMatchObject(whole)
+        const restores = Effect.fnUntraced(function*(...args: ReadonlyArray<string>) {
+          const restored = { DATA_DIR: yield* Program.folder, DATABASE_URL: yield* TestDatabase.make(empty) }
+          succeeds(yield* Program.run("rookery", ["restore", ...args], restored))
+          expect(yield* open(release, restored, stored)).toMatchObject(whole)
+        })
+        yield* restores(backups.byHand)
+        if (isAtLeast(release.version, "0.6")) yield* restores(backups.nightly, "--identity", backups.key)
       }))),
     300_000
   )

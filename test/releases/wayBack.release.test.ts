@@ -2,8 +2,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
 import { Effect } from "effect"
-import { existsSync, utimesSync } from "node:fs"
-import { join } from "node:path"
+import { existsSync, readdirSync, utimesSync } from "node:fs"
+import { dirname, join } from "node:path"
 import { ask, startOne } from "../cluster/One.ts"
 import { hasCommit, programsOf } from "../cluster/PreviousVersion.ts"
 import * as Program from "../cluster/Program.ts"
@@ -11,13 +11,14 @@ import { until } from "../datacenters/People.ts"
 import { fill, read } from "./Community.ts"
 import { publicUrl } from "./Credentials.ts"
 import { releases } from "./Releases.ts"
+import { schemaFile } from "./SchemaText.ts"
 
 const WAY_BACK = /^ {2}(DATA_DIR=\S{1,300}) rookery (restore --replace (\S{1,300}))$/m
 
 const stop = (program) => Effect.andThen(Effect.sync(() => program.kill("SIGTERM")), program.ended)
 
-/** Returns the output of a last start, which has nothing to migrate. */
-const story = Effect.fnUntraced(function*(release) {
+/** Fills a data folder with the release, and stops it. */
+const prepare = Effect.fnUntraced(function*(release) {
   const checkout = yield* programsOf(release)
   const port = yield* findFreePort
   const url = `http://127.0.0.1:${port}`
@@ -38,7 +39,12 @@ const story = Effect.fnUntraced(function*(release) {
   const filled = yield* fill(url)
   const shown = yield* read(url, filled)
   yield* stop(old)
+  return { checkout, env, filled, shown, startOld, url }
+})
 
+/** Returns the output of a last start, which has nothing to migrate. */
+const story = Effect.fnUntraced(function*(release) {
+  const { checkout, env, filled, shown, startOld, url } = yield* prepare(release)
   const { one } = yield* startOne(env.DATA_DIR, env)
   const [, settings, command, file] = yield* one.says(WAY_BACK)
   assert.strictEqual((yield* ask(`${url}/api/v1/statuses`, filled.ada.token, { status: "lost" })).status, 200)
@@ -64,9 +70,29 @@ const story = Effect.fnUntraced(function*(release) {
   return (yield* stop(later.one)).output
 }, Effect.scoped)
 
+/** Returns the output of today's server. The release then opens the same folder, and has what was written meanwhile. */
+const storyWithoutMigration = Effect.fnUntraced(function*(release) {
+  const { env, filled, shown, startOld, url } = yield* prepare(release)
+  const { one } = yield* startOne(env.DATA_DIR, env)
+  const { body } = yield* ask(`${url}/api/v1/statuses`, filled.mallory.token, { status: "kept" })
+  const { output } = yield* stop(one)
+
+  const again = yield* startOld
+  assert.deepStrictEqual(yield* read(url, filled), shown)
+  assert.include((yield* ask(`${url}/api/v1/statuses/${body.id}`, filled.ada.token)).body.content, "kept")
+  yield* stop(again)
+  return output
+}, Effect.scoped)
+
+const newestMigration = readdirSync(join(dirname(schemaFile), "migrations")).filter((name) => /^\d/.test(name)).sort()
+  .at(-1)
+
 describe.each(releases.filter(({ hasBackup }) => hasBackup))("from $version", (release) => {
-  it("the saved rows lead back, until they are a week old", async ({ skip }) => {
+  const [how, run] = newestMigration === `${release.schema}.ts`
+    ? ["needs no saved rows, since the schema is the same", storyWithoutMigration]
+    : ["leads through the saved rows, until they are a week old", story]
+  it(`the way back ${how}`, async ({ skip }) => {
     if (!(await Effect.runPromise(hasCommit(release.commit)))) skip(`git does not have ${release.commit}`)
-    assert.notMatch(await Effect.runPromise(story(release)), WAY_BACK)
+    assert.notMatch(await Effect.runPromise(run(release)), WAY_BACK)
   }, 400_000)
 })

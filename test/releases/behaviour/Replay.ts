@@ -49,6 +49,8 @@ const normalised = (text: string, word: string): unknown =>
   JSON.parse(text.replaceAll(word, "run"), (key, value) => {
     if (isUnsteady(key)) return undefined
     if (key === "created_at" || key === "application_id") return typeof value
+    // Both runs use up one allowance of invitations.
+    if (key === "left_today") return typeof value
     if (typeof value !== "string") return value
     // Default avatars depend on the id.
     if (value.includes("/avatars/")) return "DEFAULT AVATAR"
