@@ -1,5 +1,4 @@
 import { defineConfig } from "vitest/config"
-import type { ProjectConfig } from "vitest/node"
 import { findTests, TEST_FILES } from "./scripts/src/testing/Needs.ts"
 import { regressionsOf } from "./scripts/src/testing/Seeds.ts"
 import { TIER_VARIABLE, tierOf, TIERS, WORKERS } from "./scripts/src/testing/Tiers.ts"
@@ -8,7 +7,7 @@ import { LongestFirst } from "./test/setup/LongestFirst.ts"
 const tier = TIERS.find((name) => name === process.env[TIER_VARIABLE])
 const otherTiers = tier === undefined ? [] : findTests(import.meta.dirname).filter((path) => tierOf(path) !== tier)
 
-const shared: ProjectConfig = {
+const shared = {
   exclude: otherTiers,
   setupFiles: ["./test/setup/recordCpu.ts", "./test/setup/seedProperties.ts"],
   execArgv: ["--import", new URL("scripts/src/cacheResolutions.ts", import.meta.url).href],

@@ -24,7 +24,7 @@ it("names tests that exist", () => {
   )
   const exists = (file: string): boolean => file.includes("/") ? existsSync(new URL(file, root)) : ofPackages.has(file)
   const missing = new Set(
-    names.filter((name) => !["", ".fast", ".slow"].some((tier) => exists(`${name}${tier}.test.ts`)))
+    names.filter((name) => !["", ".fast", ".slow", ".release"].some((tier) => exists(`${name}${tier}.test.ts`)))
   )
   assert.deepStrictEqual([...missing], [])
 })

@@ -1,4 +1,4 @@
-/** Checks the writers of CSV, terminal lines and e-mail addresses with real parsers. */
+/** Checks the writers of CSV, terminal lines and e-mail addresses with real parsers (I16). */
 import { assert, describe, inject, it } from "@effect/vitest"
 import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
 import * as CsvWriter from "@rookery/domain/internal/tables/CsvWriter"

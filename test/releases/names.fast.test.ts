@@ -1,4 +1,4 @@
-/** Every route, command, flag, setting and metric in `names.txt` keeps existing. Other people's programs use them. */
+/** Every route, command, flag, setting and metric in `names.txt` keeps existing, for other people's programs (I18). */
 import { assert, describe, expect, it } from "@effect/vitest"
 import { loadFor } from "@rookery/cluster/internal/commands/All"
 import * as Derive from "@rookery/cluster/internal/programs/Derive"

@@ -3,9 +3,9 @@ import { assert, it } from "@effect/vitest"
 import { findTests, makeFinder } from "@rookery/scripts/internal/testing/Needs"
 import { kindOf, mayRunAgain } from "@rookery/scripts/internal/testing/Reruns"
 import * as Replay from "@rookery/testkit/internal/Replay"
+import { Leak } from "@rookery/testkit/internal/runner/Leak"
 import { eventually, soon } from "@rookery/testkit/internal/runner/Waiting"
 import { Effect } from "effect"
-import { Leak } from "../../packages/front/test/features/groups/stories/Reading.ts"
 import { violated } from "../oracle/Scenario.ts"
 
 const violation = violated("a promise", {})

@@ -43,9 +43,9 @@ export const prepare = Effect.fnUntraced(function*(
   tests: ReadonlyArray<string>
 ): Effect.fn.Return<Record<string, string>, ServerError, Scope.Scope> {
   const needsOf = makeFinder(root)
-  const [, secondStarter] = tests.values().filter((test) => needsOf([test]).startsRookery)
+  const starts = (test: string): boolean => needsOf([test]).startsRookery
   // For a single file, the bundle costs more time than it saves.
-  const bundle = secondStarter !== undefined
+  const bundle = tests.find(starts) !== tests.findLast(starts)
     ? Effect.promise(async () => ({ ROOKERY_PROGRAM: await buildPrograms(root, join(folder, "package")) }))
     : Effect.succeed({})
   // Uninterruptible, since a build that went on after a failure would write into the removed folder.

@@ -1,4 +1,4 @@
-/** Tests how the files of an app's data are read, before the database sees them. */
+/** Tests how the files of an app's data are read, before the database sees them (I17). */
 import { assert, describe, inject, it } from "@effect/vitest"
 import * as PastIds from "@rookery/domain/internal/ids/PastIds"
 import { awkwardText } from "@rookery/testkit/internal/AwkwardText"

@@ -1,4 +1,4 @@
-/** A group's join link, and the way from an invitation into the group. test/web/school.test.ts has it in a browser. */
+/** A group's join link, and the way from an invitation into the group. test/web/school.release.test.ts has it in a browser. */
 import { assert, it } from "@effect/vitest"
 import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
 import { filledIn, makeBrowser, type Page } from "@rookery/testkit/internal/Browser"

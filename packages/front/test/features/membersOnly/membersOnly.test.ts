@@ -1,4 +1,4 @@
-/** Tests that a members-only server shows nothing to visitors. `test/web/owner.test.ts` covers pages and RSS. */
+/** Tests that a members-only server shows nothing to visitors. `test/web/owner.release.test.ts` covers pages and RSS. */
 import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"

@@ -6,17 +6,13 @@ import { assert } from "@effect/vitest"
 import * as Oracle from "@rookery/testkit/internal/Oracle"
 import * as Groups from "@rookery/testkit/internal/oracle/Groups"
 import * as Threads from "@rookery/testkit/internal/oracle/Threads"
+import { Leak } from "@rookery/testkit/internal/runner/Leak"
 import { Effect } from "effect"
 import { count, nameOf, type Story, topic, type Viewer, wordsIn } from "./Story.ts"
 
 type Post = Oracle.OraclePost
 
 const pageMax = 40
-
-/** A viewer got what is not for them. Other differences may go away while changes are delivered; this one never may. */
-export class Leak extends Error {
-  override readonly name = "Leak"
-}
 
 /** The words of all versions of the posts that the viewer may open, and of their own scheduled posts. */
 export const wordsFor = ({ model, scheduled, versions }: Story, { id }: Viewer): ReadonlySet<string> => {

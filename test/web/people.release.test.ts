@@ -287,7 +287,7 @@ const allPaths = async (): Promise<ReadonlyArray<string>> => {
     "reports/:id": `reports/${report["id"]}`,
     "people/:id": `people/${kenji}`
   }
-  // owner.test.ts checks the sections of the administration area.
+  // owner.release.test.ts checks the sections of the administration area.
   const sections = await namesIn("settings/Sections.ts", /name: "([\w-]+)"/g)
   const paths = (await namesIn("Routes.ts", /"(\/[^"]*)",\s+\(\) => import/g))
     .filter((pattern) => pattern !== "/admin/:section")

@@ -230,7 +230,7 @@ const firstDay = async (site: Site, setupLink: string): Promise<void> => {
 
   await lendKey(site, owner)
 
-  // people.test.ts checks the sections of members.
+  // people.release.test.ts checks the sections of members.
   await owner.goto("/admin")
   const staffLinks = owner.locator(".admin-nav li a:visible")
   await staffLinks.last().waitFor()
