@@ -1,6 +1,6 @@
 /** Where uploads are before they are processed, and that each gives its space back. */
 import { assert, it } from "@effect/vitest"
-import { Effect, Fiber, Latch } from "effect"
+import { Effect, Fiber, Latch, Logger } from "effect"
 import { randomBytes } from "node:crypto"
 import { mkdtempSync, readdirSync, rmSync } from "node:fs"
 import type { IncomingMessage } from "node:http"
@@ -112,3 +112,13 @@ it.live.runIf(process.platform === "linux")(
       assert.strictEqual(yield* ArrivingFiles.chooseFolder("/dev/shm", undefined), "/dev/shm")
     })
 )
+
+it.live("a folder that cannot be written is logged, with the cause", () =>
+  Effect.gen(function*() {
+    const lines = []
+    const uploads = Upload.make({ ...limits, storage: { folder: join(yield* newFolder, "missing"), reserve } })
+    yield* uploads.read(requestOf(), ["a", "b"], { account: 1n, takeBytes: () => true }, isIntact).pipe(
+      Effect.provide(Logger.layer([Logger.make(({ message }) => void lines.push(String(message)))]))
+    )
+    assert.match(lines.join(), /VIDEO_WORK_FOLDER.*ENOENT/)
+  }))

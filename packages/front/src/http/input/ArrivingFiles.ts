@@ -23,6 +23,8 @@ export interface ArrivingFile {
   readonly bytesToLoad: () => Promise<number>
   /** Returns the whole file, and closes it. */
   readonly load: () => Promise<Buffer>
+  /** The error of the disk, if that is why a part of the file is in memory. */
+  readonly diskError: () => unknown
   /** It may be called again, and at any time. */
   readonly close: () => Promise<void>
 }
@@ -66,6 +68,7 @@ export const make = (storage: Storage): (onKept: (bytes: number) => void) => Arr
     let [written, claimed, uncounted, measureAt] = [0, 0, 0, 0]
     let handle: FileHandle | undefined
     let usesDisk = true
+    let diskError: unknown
     let isClosed = false
     let writing = Promise.resolve()
 
@@ -90,7 +93,10 @@ export const make = (storage: Storage): (onKept: (bytes: number) => void) => Arr
     }
 
     const flush = async (): Promise<void> => {
-      usesDisk &&= await write().catch(() => false)
+      usesDisk &&= await write().catch((error: unknown) => {
+        diskError = error
+        return false
+      })
       if (!usesDisk && !isClosed) onKept(uncounted)
       uncounted = 0
     }
@@ -120,6 +126,7 @@ export const make = (storage: Storage): (onKept: (bytes: number) => void) => Arr
         await close()
         return whole
       },
+      diskError: () => diskError,
       close
     }
   }

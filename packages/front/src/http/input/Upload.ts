@@ -308,7 +308,11 @@ export const make = (limits: UploadLimits): Uploads => {
   /** Reserves memory for all files of a request at once: two that each held a part could wait for each other. */
   const load = Effect.fnUntraced(function*(request: IncomingMessage, share: Share, { entries, fileNames }: Parts) {
     let bytes = 0
-    for (const file of share.arriving.values()) bytes += yield* Effect.promise(file.bytesToLoad)
+    for (const file of share.arriving.values()) {
+      bytes += yield* Effect.promise(file.bytesToLoad)
+      const error = file.diskError()
+      if (error !== undefined) yield* Effect.logWarning("an upload arrived in memory: check VIDEO_WORK_FOLDER", error)
+    }
     if (bytes > 0) yield* awaitTurn(request, share, bytes)
     if (!hold(share, bytes)) return yield* Effect.fail(full)
     const files = new Map<string, Buffer>()
