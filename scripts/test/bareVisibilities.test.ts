@@ -50,7 +50,7 @@ describe("the check for bare visibilities", () => {
     expect(["packages/store/src/posts/functions.sql", "cluster/src/admin/Posts.ts"].every(isRefused)).toBe(true)
     expect([
       "packages/store/src/db/migrations/0003_posts.ts",
-      "packages/store/test/posts/visibility.test.ts",
+      "packages/store/test/posts/visibility.slow.test.ts",
       "packages/store/src/posts/AudienceSql.ts",
       "packages/domain/src/posts/Audience.ts"
     ].filter(isRefused)).toEqual([])

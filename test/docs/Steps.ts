@@ -1,6 +1,6 @@
 /**
  * The commands of the README and of the guide to installing. They take long, so the tests that start these programs
- * anyway run them. `guides.fast.test.ts` fails for a block that is not named here, and knip for an unused step.
+ * anyway run them. `guides.test.ts` fails for a block that is not named here, and knip for an unused step.
  */
 import { assert } from "@effect/vitest"
 import * as Manual from "./Manual.ts"

@@ -1,6 +1,6 @@
 /**
  * Names that a release had, each with today's name. They keep working. Add a row whenever you rename something;
- * `test/releases/names.fast.test.ts` fails if a name disappears.
+ * `test/releases/names.test.ts` fails if a name disappears.
  */
 
 export const oldNames = {

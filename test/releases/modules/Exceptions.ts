@@ -140,7 +140,7 @@ const harmless: ReadonlyArray<Exception> = [
   },
   {
     lines: /^cluster\/commands\/[aA]ll loadFor\(\)<0>\[\]<\d>: /,
-    why: "The commands have no key by which two versions could be paired. `names.fast.test.ts` checks their flags"
+    why: "The commands have no key by which two versions could be paired. `names.test.ts` checks their flags"
   },
   {
     lines:
