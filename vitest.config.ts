@@ -31,7 +31,7 @@ const shared = {
 const ISOLATED = [
   "cluster/test/dependencies/**/*.test.ts",
   "config/test/files.test.ts",
-  "packages/front/test/admission/oneAddress.slow.test.ts",
+  "packages/front/test/admission/oneAddress.release.test.ts",
   "test/{monitoring,parsers,releases,replicas,web}/**/*.test.ts"
 ]
 

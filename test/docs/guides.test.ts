@@ -1,6 +1,6 @@
 /**
  * Every block of the README and of the guide to installing is run by a test, or has a reason. This checks the others as
- * far as it can. `references.fast.test.ts` checks their commands of `rookery`, and `test/api` runs their SQL.
+ * far as it can. `references.test.ts` checks their commands of `rookery`, and `test/api` runs their SQL.
  */
 import { assert, describe, it } from "@effect/vitest"
 import { settings } from "@rookery/config/internal/Settings"

@@ -54,7 +54,7 @@ it("source files and folders that pages name exist", () => {
       /\.(?:tsx?|mjs|css|sql)$|\/$|^(?:packages|test|scripts)\/.*\/[a-z]+$/.test(name) && !/^[A-Z_]+\//.test(name)
     )
   const exists = (name) =>
-    [name, `${name}/`, ...["", ".fast", ".slow"].map((tier) => `${name}${tier}.test.ts`)].some((end) =>
+    [name, `${name}/`, ...["", ".fast", ".slow", ".release"].map((tier) => `${name}${tier}.test.ts`)].some((end) =>
       paths.some((path) => `/${path}`.endsWith(`/${end}`))
     )
   assert.deepStrictEqual(broken(pages, namesOf, exists), [])

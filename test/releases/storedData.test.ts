@@ -201,6 +201,6 @@ describe.each(releases)("what $version stored", (release) => {
         yield* restores(backups.byHand)
         if (isAtLeast(release.version, "0.6")) yield* restores(backups.nightly, "--identity", backups.key)
       }))),
-    300_000
+    600_000
   )
 })

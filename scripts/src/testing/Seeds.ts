@@ -18,9 +18,9 @@ export const REGRESSION_SEEDS: ReadonlyArray<SeededFile> = [
   // A mention opened a followers-only repost, in the reference model.
   { path: "test/oracle/home.fast.test.ts", seed: 2898543364 },
   // A follow request outlived its follow.
-  { path: "test/datacenters/inProcess.test.ts", seed: 3734242922 },
+  { path: "packages/datacenters/test/postgres/convergence.slow.test.ts", seed: 3734242922 },
   // Of two opposite blocks, the second did not end a follow request elsewhere.
-  { path: "test/datacenters/inProcess.test.ts", seed: 1599206719 },
+  { path: "packages/datacenters/test/postgres/convergence.slow.test.ts", seed: 1599206719 },
   // A committed repost of a remote post got a 404.
   { path: "test/datacenters/processes.release.test.ts", seed: 2766347697 }
 ]

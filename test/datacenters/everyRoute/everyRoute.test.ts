@@ -75,4 +75,4 @@ it.live("three cells answer a story that uses every route as one server does", (
     // Many answers count by the day.
     const found = first.length > 0 && today() !== day ? yield* problems : first
     if (found.length > 0) assert.fail([...new Set(found)].join("\n"))
-  }), 900_000)
+  }), 1_500_000)

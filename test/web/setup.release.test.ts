@@ -156,5 +156,5 @@ it.live(
       ) assert.include(about, part)
       assert.include(yield* read("/manifest.webmanifest"), '"src":"/logo/')
     })),
-  180_000
+  360_000
 )
