@@ -154,7 +154,7 @@ const onEnter: Handlers = {
   listUnordered: (out) => out.containers.push({ tag: "ul" }),
   listItemPrefix: (out, start, end) => beginItem(out, out.source.slice(start, end)),
   codeFenced: (out) => out.block = { info: "", lines: [] },
-  codeFencedFenceInfo: (out, start, end) => out.block!.info = out.source.slice(start, end),
+  codeFencedFenceInfo: (out, start, end) => out.block!.info = out.source.slice(start, end).trim(),
   codeFencedFenceMeta: (out, start, end) => out.block!.info += ` ${out.source.slice(start, end)}`,
   codeFlowValue: ({ block, source }, start, end) => block!.lines.push(block!.lines.pop() + source.slice(start, end)),
   codeText: markCode(true),

@@ -81,6 +81,7 @@ it.each([
   ],
   ["is ~~not~~ on", "<p>is <del>not</del> on</p>", "is ~~not~~ on"],
   ["```bicep\n# a\n+ b\n- c\n```", '<pre><code class="language-bicep"># a\n+ b\n- c</code></pre>', "# a\n+ b\n- c"],
+  ["```js\u00a0\na\n```", '<pre><code class="language-js">a</code></pre>', "a"],
   ["```terraform\na```\n@b", '<pre><code class="language-terraform">a</code></pre><p>{@b}</p>', "a\n\n{@b}"],
   ["```milk\neggs```", "<pre><code>milk\neggs</code></pre>", "milk\neggs"],
   ["```\ntype ```\n@b\n```", "<pre><code>type ```\n@b</code></pre>", "type ```\n@b"],
