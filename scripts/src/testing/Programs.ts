@@ -4,7 +4,7 @@
  */
 import { describeVersion, version } from "@rookery/cluster/internal/programs/Version"
 import { ensureBuilt } from "@rookery/web/internal/Build"
-import { symlink } from "node:fs/promises"
+import { cp, symlink } from "node:fs/promises"
 import { join } from "node:path"
 import { bundle } from "../package/Bundle.ts"
 
@@ -13,7 +13,8 @@ export const buildPrograms = async (root: string, folder: string): Promise<strin
   const dist = join(folder, "dist")
   const facts = { version, description: describeVersion() }
   const [web] = await Promise.all([ensureBuilt(() => {}), bundle(root, facts, dist)])
-  await symlink(web, join(dist, "web"))
+  // A copy, since the next build removes this one if a source is edited during the run.
+  await cp(web, join(dist, "web"), { recursive: true })
   for (const name of ["package.json", "config", "node_modules"]) await symlink(join(root, name), join(folder, name))
   return join(dist, "main.js")
 }
