@@ -70,4 +70,12 @@ if (unmatched.length > 0) {
   process.exit(1)
 }
 
+// Inside vitest, a bad seed would be reported as a run without test files.
+try {
+  Seeds.current()
+} catch (error) {
+  console.error((error as Error).message)
+  process.exit(1)
+}
+
 TestRun.runMain(main)

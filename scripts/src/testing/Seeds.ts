@@ -21,6 +21,8 @@ export const REGRESSION_SEEDS: ReadonlyArray<SeededFile> = [
   { path: "packages/datacenters/test/postgres/convergence.slow.test.ts", seed: 3734242922 },
   // Of two opposite blocks, the second did not end a follow request elsewhere.
   { path: "packages/datacenters/test/postgres/convergence.slow.test.ts", seed: 1599206719 },
+  // Conversations depended on the order in which changes arrived.
+  { path: "packages/datacenters/test/postgres/order.slow.test.ts", seed: 2483562085 },
   // A committed repost of a remote post got a 404.
   { path: "test/datacenters/processes.release.test.ts", seed: 2766347697 }
 ]
