@@ -147,7 +147,8 @@ export const visit = async (
     ...options
   })
   await context.addInitScript(removeServersPage)
-  if (delayMillis > 0) {
+  // With intercepted requests, Firefox gets no page from the service worker while it is offline.
+  if (delayMillis > 0 && browser.browserType().name() === "chromium") {
     await context.route(/\/api\/|\.js$/, (route) => setTimeout(delayMillis).then(() => route.continue()))
   }
   const page = await context.newPage()
