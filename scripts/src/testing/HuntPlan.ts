@@ -5,7 +5,9 @@ import { WORKERS } from "./Tiers.ts"
 /** Files that lately failed by chance, five at most. Remove one when its cause is fixed and a hunt has passed. */
 export const FLAKY_FILES: ReadonlyArray<string> = [
   "test/datacenters/everyRoute/everyRoute.test.ts",
-  "test/datacenters/inProcess.test.ts"
+  "test/datacenters/inProcess.test.ts",
+  "test/datacenters/processes.release.test.ts",
+  "test/faults/front.test.ts"
 ]
 
 /** Each round has its own seed. In shorter ones, workers would mostly wait for the longest file. */
