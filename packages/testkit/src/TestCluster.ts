@@ -34,11 +34,11 @@ import type { SqlClient } from "effect/sql"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { shardsPerGroup } from "./AccountShard.ts"
 import * as ReusedDatabases from "./databases/ReusedDatabases.ts"
 import * as TestDatabase from "./TestDatabase.ts"
 
-/** The same number as in production. */
-export const shardsPerGroup = 127
+export { shardsPerGroup }
 
 type ReplicationServices =
   | AccountStore

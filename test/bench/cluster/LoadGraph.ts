@@ -10,9 +10,10 @@ import * as Client from "@rookery/store/internal/db/Client"
 import { int8s, texts } from "@rookery/store/internal/db/Statement"
 import * as Import from "@rookery/store/internal/graph/BulkImport"
 import type { StoreError } from "@rookery/store/internal/StoreError"
+import { shardOf } from "@rookery/testkit/internal/AccountShard"
 import type { FollowGraph } from "@rookery/testkit/internal/GraphGenerator"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
-import { Effect, Hash, Redacted } from "effect"
+import { Effect, Redacted } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { hash } from "node:crypto"
 
@@ -41,8 +42,6 @@ export interface LoadOptions {
   readonly seed: number
 }
 
-/** Equal to the cluster's setting. The database remembers it and refuses another value. */
-const shardsPerGroup = 127
 /** Higher than the machine numbers that processes lease. */
 const machineFrom = 900
 const chunkRows = 10_000
@@ -50,12 +49,6 @@ const chunkRows = 10_000
 const historyMillis = 5 * 86_400_000
 const hourMillis = 3_600_000
 const textBytes = 140
-
-/**
- * Maps an id to a shard as `effect/cluster` does. A wrong result would leave readers without deliveries, and the
- * benches would fail.
- */
-export const shardOf = (id: bigint): number => Math.abs(Hash.string(String(id)) % shardsPerGroup) + 1
 
 const idAt = (millis: number, counter: number): bigint =>
   Snowflake.make(millis, machineFrom + ((counter >> 12) & 63), counter & Snowflake.sequenceMax)
