@@ -80,7 +80,7 @@ const followers = (sql: SqlClient.SqlClient, id: AccountId) =>
   Effect.map(
     sql<{ account: AccountId }>`
       WITH part AS MATERIALIZED (
-        SELECT follower FROM follows WHERE followee = ${id} AND active AND NOT is_remote(follower) ORDER BY follower LIMIT ${rowsPerStep}
+        SELECT follower FROM follows WHERE followee = ${id} AND active AND NOT is_remote(follower) ORDER BY id DESC LIMIT ${rowsPerStep}
       ), locked AS MATERIALIZED (
         SELECT account FROM readers JOIN part ON account = follower ORDER BY account FOR UPDATE OF readers
       ), ended AS (

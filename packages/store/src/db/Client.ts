@@ -50,6 +50,8 @@ const sessionSettings: Readonly<Record<string, string>> = {
   enable_hashjoin: "off",
   enable_mergejoin: "off",
   enable_seqscan: "off",
+  // Otherwise an index with only the first column of an order may be chosen, and all rows of a hot key are sorted.
+  enable_incremental_sort: "off",
   jit: "off"
 }
 

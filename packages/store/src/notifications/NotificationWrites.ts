@@ -4,6 +4,7 @@
  */
 import * as Notification from "@rookery/domain/internal/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
+import { uniqueLookup } from "../db/Lookups.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 
@@ -97,14 +98,26 @@ export const insertNotifications = (sql: SqlClient.SqlClient, candidates: Statem
 /** Condition for `notifications n`: it belongs to the row `x`. */
 const matches = "n.account = x.account AND n.kind = x.kind AND n.object = x.object AND n.from_account = x.from_account"
 
+const notificationOfX = uniqueLookup("notifications", {
+  account: "x.account",
+  kind: "x.kind::smallint",
+  object: "x.object",
+  from_account: "x.from_account"
+})
+
 /**
  * A CTE that hides notifications of actions that were taken back, such as a like. The row stays, so that repeating the
- * action does not notify again. `undone` has the columns of the candidates without `private`.
+ * action does not notify again. `undone` has the columns of the candidates without `private`. As an insertion that always
+ * conflicts, it finds the row through the unique index under any plan.
  */
 export const withdrawNotifications = (sql: SqlClient.SqlClient, undone: Statement.Fragment): Statement.Fragment => sql`
     withdrawn_notices AS (
-      UPDATE notifications n SET dismissed = true, withdrawn = true FROM (${undone}) AS x (account, kind, from_account, object)
-      WHERE ${sql.literal(matches)} AND NOT n.dismissed
+      INSERT INTO notifications AS n (id, account, kind, object, from_account, dismissed, withdrawn)
+      SELECT DISTINCT k.id, k.account, k.kind, k.object, k.from_account, true, true
+      FROM (${undone}) AS x (account, kind, from_account, object) CROSS JOIN LATERAL ${sql.literal(notificationOfX)} k
+      WHERE NOT k.dismissed
+      ON CONFLICT (account, kind, object, from_account) DO UPDATE SET dismissed = true, withdrawn = true
+        WHERE NOT n.dismissed
     )`
 
 /** A CTE that deletes answered notifications, such as follow requests. A new request then notifies again. */

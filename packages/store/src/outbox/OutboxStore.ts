@@ -32,6 +32,8 @@ const doublingsMax = 30
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const returning = sql.literal(columns)
+  // Not a join: planned while the table is empty, that would compare every row with every id.
+  const isLocked = sql.literal("o.id = ANY(ARRAY(SELECT id FROM locked))")
   const until = (claimMillis: number) => sql`clock_timestamp() + ${claimMillis}::int * interval '1 millisecond'`
 
   const free = (
@@ -46,10 +48,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       sql<StoredTask>`
         WITH oldest AS MATERIALIZED (${free(Math.ceil(limit / 2), only, "ASC")}),
         newest AS MATERIALIZED (${free(Math.floor(limit / 2), only, "DESC")}),
-        free AS MATERIALIZED (SELECT id FROM oldest UNION SELECT id FROM newest),
         claimed AS (
           UPDATE outbox o SET claimed_until = ${until(claimMillis)}, attempts = attempts + 1
-          FROM free WHERE o.id = free.id RETURNING ${returning}
+          WHERE o.id = ANY(ARRAY(SELECT id FROM oldest UNION SELECT id FROM newest)) RETURNING ${returning}
         )
         SELECT * FROM claimed ORDER BY id`,
       (rows) => rows.map(outboxRowOf)
@@ -65,9 +66,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         WITH locked AS MATERIALIZED (
           SELECT id FROM outbox WHERE id = ANY(${int8s(ids)}) AND ${sql.literal(isKnown)} ORDER BY id FOR UPDATE
         )
-        UPDATE outbox o SET claimed_until = ${
-          until(claimMillis)
-        } FROM locked WHERE o.id = locked.id RETURNING ${returning}`,
+        UPDATE outbox o SET claimed_until = ${until(claimMillis)} WHERE ${isLocked} RETURNING ${returning}`,
       (rows) => {
         const found = new Map(rows.map((row) => [row.id, outboxRowOf(row)]))
         return ids.map((id) => found.get(id))
@@ -79,9 +78,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     const ids = int8s(rows.map((row) => row.id))
     return Effect.asVoid(sql`
       WITH locked AS MATERIALIZED (SELECT id FROM outbox WHERE id = ANY(${ids}) ORDER BY id FOR UPDATE)
-      UPDATE outbox o SET progress = made.progress, claimed_until = ${freeAt}
-      FROM unnest(${ids}, ${byteas(rows.map((row) => row.progress))}) AS made (id, progress), locked
-      WHERE o.id = made.id AND locked.id = o.id`)
+      UPDATE outbox o SET claimed_until = ${freeAt},
+        progress = (${byteas(rows.map((row) => row.progress))})[array_position(${ids}, o.id)]
+      WHERE ${isLocked}`)
   }
 
   const retryAt = ({ firstMillis, maxMillis }: RetryWait) =>
@@ -98,7 +97,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         WHERE o.claimed_until > clock_timestamp() AND o.kind <> ${taskKinds.Notify} AND a.shard = ANY(${int2s(shards)})
         ORDER BY o.id FOR UPDATE OF o
       )
-      UPDATE outbox o SET claimed_until = clock_timestamp() FROM locked WHERE locked.id = o.id`)
+      UPDATE outbox o SET claimed_until = clock_timestamp() WHERE ${isLocked}`)
 
   /**
    * Replaces the row that the posts of a commit share by one row for each of `left`, which can be claimed after
@@ -117,7 +116,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const complete = (ids: ReadonlyArray<bigint>) =>
     Effect.asVoid(sql`
       WITH locked AS MATERIALIZED (SELECT id FROM outbox WHERE id = ANY(${int8s(ids)}) ORDER BY id FOR UPDATE)
-      DELETE FROM outbox o USING locked WHERE o.id = locked.id`)
+      DELETE FROM outbox o WHERE ${isLocked}`)
 
   /**
    * Number of unfinished rows, the age of the oldest in milliseconds, and the lowest post id whose fan-out is not

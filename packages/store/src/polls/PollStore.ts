@@ -6,6 +6,7 @@
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { uniqueLookup } from "../db/Lookups.ts"
 import { int4s, int8s, operation, operations, type Stored } from "../db/Statement.ts"
 import { hearsGroupOf } from "../groups/GroupSql.ts"
 import { insertNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
@@ -109,7 +110,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         FROM unnest(${int8s(pairs.map((pair) => pair.postId))}, ${
           int8s(pairs.map((pair) => pair.account))
         }) AS i (post_id, account)
-        JOIN poll_votes v ON v.post_id = i.post_id AND v.account = i.account
+        CROSS JOIN LATERAL ${sql.literal(uniqueLookup("poll_votes", { post_id: "i.post_id", account: "i.account" }))} v
         JOIN polls q ON q.post_id = v.post_id AND q.ballot = v.ballot`
     )
 

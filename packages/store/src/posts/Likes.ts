@@ -9,7 +9,8 @@ import {
   announceEach,
   announceTogether,
   createNotifications,
-  notificationKind
+  notificationKind,
+  withdrawNotifications
 } from "../notifications/NotificationWrites.ts"
 import { announcedOf, type ManyPayload } from "../outbox/OutboxTask.ts"
 import * as ReactionSql from "../reactions/ReactionSql.ts"
@@ -51,28 +52,14 @@ const isBlocked = `(${hasRow("blocks", "account = i.account AND target = post.au
 
 const favourite = `${notificationKind.favourite}::smallint`
 
-const notificationOf = uniqueLookup("notifications", {
-  account: "p.author",
-  kind: favourite,
-  object: "p.id",
-  from_account: "u.account"
-})
+const undone = `SELECT p.author, ${favourite}, u.account, p.id FROM unset u JOIN post p ON p.id = u.post_id`
 
-/**
- * Most batches take no like back, and get a statement without these parts. The second does what `withdrawNotifications`
- * does. As an insertion that always conflicts, it finds the row through the unique index under any plan.
- */
-const unlikes = `
+/** Most batches take no like back, and get a statement without these parts. */
+const unlikes = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
   unset AS (
     DELETE FROM likes WHERE ctid = ANY(ARRAY(SELECT known FROM input WHERE NOT liked AND known IS NOT NULL))
     RETURNING account, post_id
-  ), withdrawn_notices AS (
-    INSERT INTO notifications AS n (id, account, kind, object, from_account, dismissed, withdrawn)
-    SELECT k.id, k.account, k.kind, k.object, k.from_account, true, true
-    FROM unset u JOIN post p ON p.id = u.post_id CROSS JOIN LATERAL ${notificationOf} k
-    ON CONFLICT (account, kind, object, from_account) DO UPDATE SET dismissed = true, withdrawn = true
-      WHERE NOT n.dismissed
-  )`
+  ), ${withdrawNotifications(sql, sql.literal(undone))}`
 const noUnlikes = "unset AS (SELECT * FROM set_now WHERE false)"
 
 /**
@@ -149,7 +136,7 @@ const write = (
       )${sql.literal(hasEmoji ? reactions : "")}, set_now AS (
         INSERT INTO likes (account, post_id${columns}) SELECT account, post_id${columns} FROM input
         WHERE ${sql.literal(isNew)} ORDER BY place ${sql.literal(onConflict)} RETURNING account, post_id
-      ), ${sql.literal(rows.every((row) => row.liked) ? noUnlikes : unlikes)},
+      ), ${rows.every((row) => row.liked) ? sql.literal(noUnlikes) : unlikes(sql)},
       ${createNotifications(sql, sql.literal(candidates))}, ${announce}, ${sql.literal(countsAfter)}
       SELECT (SELECT json_agg(counters) FROM counters) AS posts, (${sql.literal(unusualStates)}) AS states,
         ${sql.literal(told)} AS told`,

@@ -231,7 +231,7 @@ export const removeReposts = (sql: SqlClient.SqlClient, id: PostId, limit: numbe
   Effect.map(
     sql<OutboxId>`
       WITH part AS MATERIALIZED (
-        SELECT account, wrapper FROM reposts WHERE post_id = ${id} AND NOT is_remote(account) ORDER BY account LIMIT ${limit}
+        SELECT account, wrapper FROM reposts WHERE post_id = ${id} AND NOT is_remote(account) ORDER BY wrapper DESC LIMIT ${limit}
       ), owners AS MATERIALIZED (
         SELECT a.account FROM authors a JOIN part s ON s.account = a.account ORDER BY a.account FOR UPDATE OF a
       ), changed AS (

@@ -28,7 +28,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       sql<RelationRow>`
         SELECT a.id, a.disabled_at IS NOT NULL AS suspended, f.follower IS NOT NULL AS following, coalesce(f.reblogs, q.reblogs, false) AS reblogs,
           coalesce(f.notify, q.notify, false) AS notify, coalesce(f.languages, q.languages) AS languages,
-          EXISTS (SELECT FROM follows WHERE follower = a.id AND followee = ${viewer} AND active) AS "followedBy",
+          EXISTS (SELECT FROM follows WHERE follower = a.id AND followee = ${viewer} AND active OFFSET 0) AS "followedBy",
           EXISTS (SELECT FROM blocks WHERE account = ${viewer} AND target = a.id) AS blocking,
           EXISTS (SELECT FROM blocks WHERE account = a.id AND target = ${viewer}) AS "blockedBy",
           m.account IS NOT NULL AS muting, coalesce(m.notifications, false) AS "mutingNotifications",
