@@ -90,8 +90,33 @@ describe("sparse datacenters", () => {
             (one) => idsOf(one.descendants)
           )
         yield* becomes("the thread", replies(""), [...many, theirs.id, direct.id])
-        assert.deepStrictEqual(yield* replies(`page_size=2&cursor=0-${many[203]}`), [many[204], theirs.id])
+        assert.deepStrictEqual(yield* replies(`page_size=2&cursor=${many[203]}-${many[203]}`), [many[204], theirs.id])
         assert.deepStrictEqual(yield* replies(`cursor=${theirs.id}-${theirs.id}`), [direct.id])
+      }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
+    180_000
+  )
+
+  it.live(
+    "begin a thread with the same replies, wherever they were written, liked and read (I21)",
+    () =>
+      Effect.gen(function*() {
+        const { ann, bob, cat, east, network, west } = yield* setUp
+        const [dan, eve] = [yield* join(east, "dan"), yield* join(west, "eve")]
+        const root = yield* ann.post("root")
+        const many = yield* east.run(ManyReplies.insert({ by: dan.id, to: root.id, count: 150 }))
+        const [liked, asked, own] = yield* Effect.forEach(
+          [bob, eve, cat],
+          (one) => one.post("reply", { in_reply_to_id: root.id })
+        )
+        const answer = yield* People.soon("ann answers", ann.post("answer", { in_reply_to_id: asked.id }))
+        for (const fan of [ann, cat, dan, eve]) yield* People.soon("a like", fan.like(liked.id))
+        const path = `/statuses/${root.id}/context?order=top`
+        const top = (reader) => Effect.map(reader.api(path), ({ descendants }) => idsOf(descendants))
+        yield* becomes("the author's order", top(ann), [...idsOf([asked, answer, liked]), ...many, own.id])
+        yield* becomes("a fan's order", top(cat), [...idsOf([own, asked, answer, liked]), ...many])
+
+        network.cut("east", "west")
+        yield* People.until("the order is partial", ann.get(`${path}&page_size=1`), ({ isPartial }) => isPartial, 20)
       }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
     180_000
   )

@@ -36,6 +36,8 @@ export const makeSweep = (sql: SqlClient.SqlClient, tombstoneMillis: number, row
         DELETE FROM post_counts_elsewhere e USING old WHERE e.post_id = old.id
       ), unsummed AS (
         DELETE FROM post_counts c USING old WHERE c.post_id = old.id
+      ), liked AS (
+        DELETE FROM liked_replies l USING old WHERE l.post_id = old.id
       )
       DELETE FROM posts WHERE id = ANY(ARRAY(SELECT id FROM old)) AND deleted_at IS NOT NULL RETURNING 1`
     after = expired.length < rows ? start : expired.at(-1)!

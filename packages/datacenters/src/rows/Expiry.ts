@@ -72,7 +72,7 @@ const remove = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) => sql`
       DELETE FROM post_links WHERE post_id = ANY(ARRAY(SELECT id FROM gone)) AND NOT is_copied_by_table('post_links', post_id)
     ), ${
       sql.literal(
-        ["post_tags", "post_search", "post_counts", "post_counts_elsewhere", "polls"]
+        ["post_tags", "post_search", "post_counts", "post_counts_elsewhere", "liked_replies", "polls"]
           .map((table) => `no_${table} AS (DELETE FROM ${table} WHERE post_id = ANY(ARRAY(SELECT id FROM gone)))`).join(
             ", "
           )

@@ -66,3 +66,17 @@ export const inOrder = (post: PostId, from: bigint, { next, replies }: Branches)
   }
   return from === 0n ? [...own, ...others] : others
 }
+
+/** Moves the leading replies (replies/TopOrder.ts) out of their branches, to the end of the author's own thread. */
+export const withLeading = (
+  places: ReadonlyArray<Place>,
+  from: bigint,
+  leading: ReadonlyArray<PostId>
+): ReadonlyArray<Place> => {
+  if (leading.length === 0) return places
+  const moved = new Set(leading)
+  const others = places.filter((place) => place.from > 0n && !moved.has(place.id))
+  if (from > 0n) return others
+  const own = places.flatMap((place) => place.from === 0n ? place.id : [])
+  return [...Array.from(new Set([...own, ...leading]), (id) => ({ id, from })), ...others]
+}

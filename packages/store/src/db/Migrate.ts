@@ -104,6 +104,7 @@ import scheduledBackups from "./migrations/0127_scheduled_backups.ts"
 import clock from "./migrations/0128_clock.ts"
 import importantPosts from "./migrations/0129_important_posts.ts"
 import personalInvitations from "./migrations/0130_personal_invitations.ts"
+import likedReplies from "./migrations/0131_liked_replies.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -209,7 +210,8 @@ const migrations = {
   "0127_scheduled_backups": scheduledBackups,
   "0128_clock": clock,
   "0129_important_posts": importantPosts,
-  "0130_personal_invitations": personalInvitations
+  "0130_personal_invitations": personalInvitations,
+  "0131_liked_replies": likedReplies
 }
 
 const table = "rookery_migrations"

@@ -1001,6 +1001,14 @@ CREATE TABLE lease_levels (
 );
 ALTER TABLE lease_levels ADD CONSTRAINT lease_levels_pkey PRIMARY KEY (machine);
 
+CREATE TABLE liked_replies (
+  post_id bigint NOT NULL,
+  parent bigint NOT NULL,
+  likes integer NOT NULL
+);
+ALTER TABLE liked_replies ADD CONSTRAINT liked_replies_pkey PRIMARY KEY (post_id);
+CREATE INDEX liked_replies_of_parent ON liked_replies USING btree (parent, likes);
+
 CREATE TABLE likes (
   account bigint NOT NULL,
   post_id bigint NOT NULL,
@@ -1487,6 +1495,8 @@ CREATE TABLE post_counts (
   reactions jsonb
 ) WITH (fillfactor=70);
 ALTER TABLE post_counts ADD CONSTRAINT post_counts_pkey PRIMARY KEY (post_id);
+CREATE TRIGGER likes_began AFTER INSERT ON post_counts FOR EACH ROW WHEN (new.likes >= 4) EXECUTE FUNCTION note_liked_reply();
+CREATE TRIGGER likes_doubled AFTER UPDATE OF likes ON post_counts FOR EACH ROW WHEN ((new.likes # old.likes) > ((new.likes & old.likes) | 3)) EXECUTE FUNCTION note_liked_reply();
 
 CREATE TABLE post_counts_elsewhere (
   post_id bigint NOT NULL,
@@ -1605,6 +1615,7 @@ CREATE INDEX posts_deleted ON posts USING btree (deleted_at) WHERE deleted_at IS
 CREATE INDEX posts_direct ON posts USING btree (id) WHERE visibility = 3 AND deleted_at IS NULL;
 CREATE INDEX posts_for_followers ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND visibility <= 2 AND ((parts ->> 'group'::text)::bigint) IS NULL;
 CREATE INDEX posts_gone_of_author ON posts USING btree (author, id) WHERE deleted_at IS NOT NULL;
+CREATE INDEX posts_in_thread ON posts USING btree (conversation, author, id) WHERE conversation IS NOT NULL AND deleted_at IS NULL;
 CREATE INDEX posts_not_trending ON posts USING btree (id) WHERE sensitive OR deleted_at IS NOT NULL;
 CREATE INDEX posts_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL;
 CREATE INDEX posts_of_group ON posts USING btree (((parts ->> 'group'::text)::bigint), id DESC) WHERE deleted_at IS NULL AND ((parts ->> 'group'::text)::bigint) IS NOT NULL;

@@ -5,6 +5,7 @@ import { int8s, type Sql } from "../db/Statement.ts"
 import { groupOf } from "../posts/AudienceSql.ts"
 import * as EarlyReplies from "../posts/EarlyReplies.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
+import { repliesTo } from "../replies/ReplyLookups.ts"
 
 /** Deleted replies and those that the viewer may not see are included, since others hang below them. */
 export interface GroupReply {
@@ -35,8 +36,8 @@ export const read = (
   { group, size, threads, viewer }: RepliesQuery
 ): Sql<ReadonlyArray<GroupReply>> => {
   const answering = (parent: string) => sql`
-    SELECT id, reply_to, author, ${sql.literal(groupOf("posts"))} FROM posts
-    WHERE reply_to = ${sql.literal(parent)} AND id >= top.floor ORDER BY id DESC LIMIT ${size}`
+    SELECT id, reply_to, author, ${sql.literal(groupOf("posts"))}
+    ${repliesTo(sql, sql.literal(parent), sql`top.floor`, "DESC")} LIMIT ${size}`
   return sql<GroupReply>`
     WITH top AS MATERIALIZED (
       SELECT id, CASE WHEN ${sql.literal(EarlyReplies.mayCross("usual"))} THEN 0 ELSE usual END AS floor

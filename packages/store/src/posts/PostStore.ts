@@ -17,6 +17,7 @@ import { int8s, operation, operations, type Sql } from "../db/Statement.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import * as ReactionSql from "../reactions/ReactionSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import * as TopReplies from "../replies/TopReplies.ts"
 import type { StoreError } from "../StoreError.ts"
 import { commitLikes, setLikes } from "./Likes.ts"
 import * as PostChanges from "./PostChanges.ts"
@@ -218,6 +219,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       descendants,
       /** Returns ids of replies with their parents, also of deleted and hidden ones. */
       branches: (id: PostId, query: BranchQuery): Sql<Branches> => ReplyBranches.read(sql, id, query),
+      latestRepliesBy: (post: ReplyBranches.Opened, account: AccountId) => ReplyBranches.latestBy(sql, post, account),
+      topReplies: (id: PostId, author: AccountId) => TopReplies.forAll(sql, id, author),
+      topRepliesFor: (id: PostId, author: AccountId, viewer: AccountId) =>
+        TopReplies.forViewer(sql, id, author, viewer),
       /** Whether the account is in one of the next two lists. */
       isAmong: (which: "likedBy" | "repostedBy", id: PostId, account: AccountId, emoji?: string): Sql<boolean> =>
         Effect.map(

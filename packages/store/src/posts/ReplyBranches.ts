@@ -1,10 +1,18 @@
 /** Reads the ids of the replies to a post, branch by branch (domain/posts/Replies.ts). A part of `PostStore`. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { type Branches, type BranchQuery, readMax, type Reply } from "@rookery/domain/internal/posts/Replies"
 import { Effect } from "effect"
-import type { SqlClient } from "effect/sql"
+import type { SqlClient, Statement } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"
+import { repliesBy, repliesTo } from "../replies/ReplyLookups.ts"
 import * as EarlyReplies from "./EarlyReplies.ts"
+import { postWith } from "./RecentPosts.ts"
+
+/** The post whose replies are read. */
+export interface Opened {
+  readonly id: PostId
+  readonly author: AccountId
+}
 
 type Row = Reply & { readonly branch: PostId }
 
@@ -22,14 +30,13 @@ const rowsFrom = (
     FROM (SELECT ${floor}::bigint AS floor) given WHERE floor > 0 AND ${sql.literal(EarlyReplies.mayCross("floor"))}
     UNION ALL
     SELECT top.id, one.id, one.parent, one.author = ${author} FROM (
-      SELECT id, reply_to, author FROM posts WHERE reply_to = ${post} AND id >= ${from > floor ? from : floor}
-      ORDER BY id LIMIT ${size + 1}
+      SELECT id, reply_to, author ${repliesTo(sql, post, from > floor ? from : floor)} LIMIT ${size + 1}
     ) top CROSS JOIN LATERAL (
       WITH RECURSIVE below (id, parent, author) AS (
         SELECT top.id, top.reply_to, top.author
         UNION ALL
         SELECT p.* FROM below CROSS JOIN LATERAL (
-          SELECT id, reply_to, author FROM posts WHERE reply_to = below.id AND id >= ${floor} ORDER BY id LIMIT ${size}
+          SELECT id, reply_to, author ${repliesTo(sql, sql`below.id`, floor)} LIMIT ${size}
         ) p
       )
       SELECT * FROM below
@@ -42,18 +49,34 @@ const rowsOf = (sql: SqlClient.SqlClient, post: PostId, query: BranchQuery): Sql
     () => rowsFrom(sql, 0n, post, query)
   )
 
-/** The author's own thread is looked for among this many replies to each of its posts. */
-const siblingsMax = 100_000
-
-const ownThread = (sql: SqlClient.SqlClient, post: PostId, { author }: BranchQuery) => sql<Reply>`
-    WITH RECURSIVE own (id, parent) AS (
-      SELECT ${post}::bigint, NULL::bigint
-      UNION ALL
-      SELECT p.id, own.id FROM own CROSS JOIN LATERAL (
-        SELECT id, author FROM posts WHERE reply_to = own.id ORDER BY id LIMIT ${siblingsMax}
-      ) p WHERE p.author = ${author}
+/** Reads the first `count` of `replies`, and then the replies between them and the post, as far as `rowsMax` allows. */
+const withParents = (
+  sql: SqlClient.SqlClient,
+  { author, id }: Opened,
+  replies: Statement.Fragment,
+  { count, rowsMax }: { readonly count: number; readonly rowsMax: number }
+): Sql<ReadonlyArray<Reply>> => sql<Reply>`
+    WITH RECURSIVE above (id, parent, author) AS (
+      (SELECT id, reply_to, author ${replies} LIMIT ${count})
+      UNION
+      SELECT p.* FROM above CROSS JOIN LATERAL ${sql.literal(postWith("above.parent", "id, reply_to, author"))} p
+      WHERE above.parent <> ${id}
     )
-    SELECT id, parent, true AS "isByAuthor" FROM own WHERE parent IS NOT NULL LIMIT ${readMax}`
+    SELECT id, parent, author = ${author} AS "isByAuthor" FROM above WHERE parent IS NOT NULL LIMIT ${rowsMax}`
+
+/** It may bring replies that are elsewhere in the thread. */
+const ownThread = (sql: SqlClient.SqlClient, id: PostId, { author }: BranchQuery) =>
+  withParents(sql, { id, author }, repliesBy(sql, author, id, sql`reply_to_author = author`, "ASC"), {
+    count: readMax,
+    rowsMax: readMax
+  })
+
+/** Enough to add an account's replies of the last seconds to an older read. */
+export const latestBy = (sql: SqlClient.SqlClient, post: Opened, account: AccountId): Sql<ReadonlyArray<Reply>> =>
+  withParents(sql, post, repliesBy(sql, account, post.id, sql`id >= ${EarlyReplies.floorOf(post.id)}`), {
+    count: 50,
+    rowsMax: 200
+  })
 
 /** Returns whole branches. Only a single one of more than `readMax` replies is cut. */
 const wholeBranches = (sql: SqlClient.SqlClient, post: PostId, query: BranchQuery): Sql<Branches> =>
@@ -64,9 +87,10 @@ const wholeBranches = (sql: SqlClient.SqlClient, post: PostId, query: BranchQuer
     if (last !== rows[0]!.branch) {
       return { replies: rows.filter(({ branch }) => branch !== last), next: last, isCut: false }
     }
-    if (query.size < readMax) return yield* wholeBranches(sql, post, { ...query, size: readMax })
-    const [next] = yield* sql<{ id: PostId }>`
-      SELECT id FROM posts WHERE reply_to = ${post} AND id > ${last} ORDER BY id LIMIT 1`
+    if (query.size < readMax) {
+      return yield* wholeBranches(sql, post, { ...query, size: Math.min(4 * query.size, readMax) })
+    }
+    const [next] = yield* sql<{ id: PostId }>`SELECT id ${repliesTo(sql, post, last + 1n)} LIMIT 1`
     return { replies: rows.slice(0, readMax), next: next?.id ?? null, isCut: true }
   })
 

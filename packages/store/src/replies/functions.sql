@@ -50,3 +50,18 @@ BEGIN
   RETURN NULL;
 END $function$;
 CREATE TRIGGER webhook_thread_locked AFTER INSERT OR DELETE ON thread_locks FOR EACH ROW EXECUTE FUNCTION webhook_thread_locked();
+
+-- Records the likes of a reply whenever they pass a power of two, from 4 on (TopReplies.ts).
+CREATE FUNCTION note_liked_reply()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  answered bigint := (SELECT reply_to FROM posts WHERE id = NEW.post_id);
+BEGIN
+  IF answered IS NULL THEN RETURN NULL; END IF;
+  INSERT INTO liked_replies VALUES (NEW.post_id, answered, NEW.likes) ON CONFLICT (post_id) DO UPDATE SET likes = excluded.likes;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER likes_began AFTER INSERT ON post_counts FOR EACH ROW WHEN (new.likes >= 4) EXECUTE FUNCTION note_liked_reply();
+CREATE TRIGGER likes_doubled AFTER UPDATE OF likes ON post_counts FOR EACH ROW WHEN ((new.likes # old.likes) > ((new.likes & old.likes) | 3)) EXECUTE FUNCTION note_liked_reply();

@@ -4,7 +4,7 @@ import { groupOf, isInGroup, isOpen } from "@rookery/store/internal/posts/Audien
 
 /** Authors with `pulledFrom` followers are pulled. */
 export const recount = (pulledFrom: number): ReadonlyArray<string> => [
-  "TRUNCATE authors, readers, post_counts, quote_counts, group_counts",
+  "TRUNCATE authors, readers, post_counts, liked_replies, quote_counts, group_counts",
   `INSERT INTO authors (account, no, mode, heading, edge_sequence, followers, statuses, last_status_at)
    SELECT id, no, (followers >= ${pulledFrom})::int * ${
      FanoutMode.modes.indexOf("pull")
@@ -24,6 +24,8 @@ export const recount = (pulledFrom: number): ReadonlyArray<string> => [
      UNION ALL SELECT post_id, 'bookmark' FROM bookmarks UNION ALL SELECT post_id, 'poll' FROM polls
      UNION ALL SELECT reply_to, 'reply' FROM posts WHERE reply_to IS NOT NULL AND ${isOpen()}
    ) counted GROUP BY 1 ORDER BY 1`,
+  `INSERT INTO liked_replies SELECT id, reply_to, likes FROM post_counts JOIN posts ON id = post_id
+   WHERE likes >= 4 AND reply_to IS NOT NULL`,
   `UPDATE post_counts c SET reactions = r.reactions FROM (
      SELECT post_id, jsonb_object_agg(emoji, count) AS reactions
      FROM (SELECT post_id, emoji, count(*) FROM likes WHERE emoji IS NOT NULL GROUP BY 1, 2) e GROUP BY 1

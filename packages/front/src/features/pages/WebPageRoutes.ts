@@ -13,6 +13,7 @@ import * as SecurityHeaders from "../../http/SecurityHeaders.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import * as Theme from "../community/Theme.ts"
 import { wantsPage } from "./Html.ts"
+import * as SharedPages from "./SharedPages.ts"
 import type { PublicAnswer, ReadPublic, WebApp, WebFile, WebPage } from "./WebApp.ts"
 
 type Needs = Pick<Deps, "settings">
@@ -86,8 +87,7 @@ const patterns = ["/:a", "/:a/:b", "/:a/:b/:c"]
 const corePaths = ["/", "/signed-in"]
 
 /**
- * A page leaves out longer answers of the API, and the app loads them in the browser. The longest thread of ordinary
- * posts is half as long.
+ * A page leaves out longer answers of the API, and the app loads them in the browser.
  */
 const readLengthMax = 1024 * 1024
 const tooLarge: PublicAnswer = {
@@ -102,22 +102,27 @@ const renderBounds: FairQueue.Bounds = { atOnce: 16, waitingMax: 512, waitingPer
 /** Returns a function that renders a page when it is the client's turn. */
 const makeRender = (web: WebApp, settings: FrontSettings, reader: (request: Request) => ReadPublic) => {
   const thread = FairQueue.make(renderBounds)
-  // Rendering is slow, so a client pauses after every page: 2 ms for each kB that the page read from the API.
-  const clients = ClientQueues.make((
-    { bytesRead }: { readonly page: WebPage | undefined; readonly bytesRead: number }
-  ) => ClientQueues.largeBytes + 2 * bytesRead)
+  const pages = SharedPages.make<WebPage | undefined>()
+  // Rendering is slow, so a client pauses after every page: 2 ms for each kB that the page read from the API, and a
+  // tenth of that if it was rendered already.
+  const clients = ClientQueues.make(({ bytesRead, isShared }: SharedPages.Rendered<WebPage | undefined>) =>
+    ClientQueues.largeBytes + (isShared ? 0.2 : 2) * bytesRead
+  )
   return (request: Request) => {
+    const { path, rawQuery } = request
     const network = networkOf(request.address())
-    const render = Effect.promise(async () => {
-      const read = reader(request)
-      let bytesRead = 0
-      const server = { ...settings, theme: Theme.linksOf(settings) }
-      const page = await web.page(request.path, request.rawQuery, server, async (address) => {
-        const answer = await read(address)
-        bytesRead += answer.body.length
-        return answer.body.length <= readLengthMax ? answer : tooLarge
-      })
-      return { page, bytesRead }
+    const render = Effect.promise(() => {
+      const { description, publicUrl, registrationsOpen, title } = settings
+      const server = { description, publicUrl, registrationsOpen, title, theme: Theme.linksOf(settings) }
+      return pages(
+        JSON.stringify([path, rawQuery, server]),
+        reader(request),
+        (read) =>
+          web.page(path, rawQuery, server, async (address) => {
+            const answer = await read(address)
+            return answer.body.length <= readLengthMax ? answer : tooLarge
+          })
+      )
     })
     const inTurn = thread(network, render, request.isGone)
     return request.isExempt === true

@@ -17,6 +17,7 @@ import * as ScheduledStatusRoutes from "./ScheduledStatusRoutes.ts"
 import * as StatusActionRoutes from "./StatusActionRoutes.ts"
 import * as StatusDetailRoutes from "./StatusDetailRoutes.ts"
 import * as StatusRoutes from "./StatusRoutes.ts"
+import * as SharedReads from "./threads/SharedReads.ts"
 import * as Views from "./Views.ts"
 
 type Stores = AttachmentStore | FeatureLevelStore | PostStore | SavedPostStore | ScheduledPostStore
@@ -33,6 +34,7 @@ export const make = (
       posts: yield* PostStore,
       savedPosts,
       scheduledPosts: yield* ScheduledPostStore,
+      sharedReads: yield* SharedReads.make(yield* PostStore),
       views: yield* Views.make(savedPosts, deps.settings.limits.viewCountFlushMillis)
     }
     return {

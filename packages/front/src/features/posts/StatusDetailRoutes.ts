@@ -1,13 +1,12 @@
 /** Details of a status: its thread, its earlier versions, and who liked and reposted it. */
 import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Replies from "@rookery/domain/internal/posts/Replies"
-import type { PostEdit, PostStore } from "@rookery/store/internal/posts/PostStore"
+import type { PostEdit } from "@rookery/store/internal/posts/PostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Addresses } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
-import { type ApiError, invalid } from "../../http/Errors.ts"
+import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
@@ -27,11 +26,10 @@ import * as PostSchemas from "./PostSchemas.ts"
 import * as ReactionInput from "./reactions/ReactionInput.ts"
 import { namesOf } from "./StatusJson.ts"
 import * as TextHtml from "./TextHtml.ts"
+import * as ThreadCursors from "./threads/ThreadCursors.ts"
 import * as ThreadPages from "./threads/ThreadPages.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "reader" | "remotePosts" | "settings"> {
-  readonly posts: PostStore["Service"]
-}
+type Needs = ThreadPages.Needs & Pick<Deps, "accounts" | "blocksAndMutes" | "remotePosts" | "settings">
 
 const peopleDefault = 40
 const peopleMax = 80
@@ -41,38 +39,33 @@ const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 const decodeReacted = Input.decoder(Schema.Struct({ ...Input.Paging, ...ReactionInput.fields }))
 
 const decodeThread = Input.decoder(Schema.Struct({
-  cursor: Input.maybe(Input.shortText(40)),
+  cursor: Input.maybe(Input.shortText(ThreadCursors.lengthMax)),
+  order: Input.maybe(Schema.Literals(["oldest", "top"])),
   page_size: Input.maybe(Input.WholeNumber),
   with_hidden: Input.maybe(Input.Flag)
 }))
 
-const cursorText = ({ after, from }: ThreadPages.Cursor): string => after === undefined ? `${from}` : `${from}-${after}`
-
-const cursorOf = (text: string): Effect.Effect<ThreadPages.Cursor, ApiError> => {
-  const [first = "", second = ""] = text.split("-")
-  const cursor = { from: Snowflake.parse(first) ?? 0n, after: Snowflake.parse(second) }
-  return cursorText(cursor) === text
-    ? Effect.succeed(cursor)
-    : Effect.fail(invalid("Validation failed: cursor is not one from a Link header of this route"))
-}
+const badCursor = invalid("Validation failed: cursor is not one from a Link header of this route")
 
 const context = (deps: Needs) =>
   route("GET", "/api/v1/statuses/:id/context", optional("read:statuses"), (request) =>
     Effect.gen(function*() {
       const viewer = viewerOf(request)
       const input = yield* decodeThread(request.fields)
-      const cursor = input.cursor ? yield* cursorOf(input.cursor) : undefined
       const most = Replies.pageMax[viewer === undefined ? "visitor" : "member"]
       const limit = Math.max(1, Math.min(Number(input.page_size ?? most), most))
       const item = yield* targetOf(deps, request)
       const thread = yield* deps.reader.threads.of(item)
       const hidden = input.with_hidden === true ? undefined : thread?.choices?.hidden
       const { group, rendered: { post } } = item
+      const cursor = input.cursor ? ThreadCursors.decode(post.id, input.cursor) : undefined
+      if (input.cursor && cursor === undefined) return yield* Effect.fail(badCursor)
       const page = yield* ThreadPages.read(deps, {
         viewer: visiting(viewer, group?.row.id),
         post,
         cursor,
         limit,
+        isTop: input.order === "top",
         hidden
       })
       const [ancestors, descendants] = yield* Effect.all(
@@ -90,7 +83,7 @@ const context = (deps: Needs) =>
       ])
       const kept = `page_size=${limit}${input.with_hidden === true ? "&with_hidden=true" : ""}`
       const link = page.next &&
-        `<${addressOf(deps, request)}?${kept}&cursor=${cursorText(page.next)}>; rel="next"`
+        `<${addressOf(deps, request)}?${kept}&cursor=${ThreadCursors.encode(post.id, page.next)}>; rel="next"`
       return Answer.partial(Answer.bytes(body, link), page.isPartial)
     }))
 
@@ -180,6 +173,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     input: decodeThread,
     fields: {
       cursor: "From the `Link` header, which names the next page of a long thread. Later pages have no ancestors",
+      order: "With `top`, these replies come first: the reader's, those that the author answered, those of followed " +
+        "people, and the most liked. Default: `oldest`. A cursor keeps the order of its first page",
       with_hidden: "Also the replies that the author of the thread has hidden, and those below them",
       page_size:
         `Most replies. Default and maximum: ${Replies.pageMax.member}, or ${Replies.pageMax.visitor} without a login`

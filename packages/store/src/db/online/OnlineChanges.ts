@@ -6,6 +6,8 @@ import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { reachesFollowersInCatalog } from "../../posts/AudienceSql.ts"
 import * as EarlyReplies from "../../posts/EarlyReplies.ts"
+import * as ReplyLookups from "../../replies/ReplyLookups.ts"
+import * as TopReplies from "../../replies/TopReplies.ts"
 import * as Exclusions from "../../trends/Exclusions.ts"
 import * as Blockers from "../Blockers.ts"
 import type { Sql } from "../Statement.ts"
@@ -31,6 +33,8 @@ const all: ReadonlyArray<Change> = [
     shape: "USING btree (notified_at) WHERE (notified_at IS NOT NULL)"
   }),
   IndexBuild.of({ name: "media_unmeasured", table: "media", shape: "USING btree (id) WHERE (bytes IS NULL)" }),
+  IndexBuild.of(ReplyLookups.index),
+  TableFill.of(TopReplies.table),
   TableFill.of(EarlyReplies.table)
 ]
 

@@ -2,6 +2,7 @@
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as Replies from "@rookery/domain/internal/posts/Replies"
+import * as TopOrder from "@rookery/domain/internal/replies/TopOrder"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Array as Arrays, Effect } from "effect"
@@ -10,15 +11,12 @@ import type { Hydrated } from "../../../read/Hydration.ts"
 import type { Thread } from "../../../read/Owners.ts"
 import * as Presentation from "../../../read/Presentation.ts"
 import type { Account } from "../../auth/Identity.ts"
+import type { SharedReads } from "./SharedReads.ts"
+import type { Cursor } from "./ThreadCursors.ts"
 
 export interface Needs extends Pick<Deps, "reader"> {
   readonly posts: PostStore["Service"]
-}
-
-/** A page begins in the branch `from`, behind the reply `after` if there is one. */
-export interface Cursor {
-  readonly from: bigint
-  readonly after?: bigint | undefined
+  readonly sharedReads: SharedReads
 }
 
 export interface ThreadQuery {
@@ -27,6 +25,8 @@ export interface ThreadQuery {
   /** Undefined for the first page. Only that one has ancestors. */
   readonly cursor: Cursor | undefined
   readonly limit: number
+  /** Whether a first page chooses leading replies. */
+  readonly isTop: boolean
   /** Replies that the author of the thread has hidden. They are left out with all below them, except the viewer's. */
   readonly hidden?: ReadonlyArray<PostId> | undefined
 }
@@ -47,9 +47,13 @@ export interface ThreadPage {
 const ownerLimits = { ancestorsMax: Replies.ancestorsMax, descendantsMax: 200 }
 /** Maximum size of the ancestors, and of the descendants, in bytes. */
 const bytesMax = 2 * 1024 * 1024
-/** Reads of ids for one page, and the least size of the first. The others get past hidden replies. */
-const readsMax = 3
-const firstReadMin = 1_000
+/**
+ * Sizes of the reads of ids for one page, until it is full. It skips those below twice its limit, but never that of
+ * 2,048, which is more than fit into `bytesMax`. Pages of similar sizes thus share their reads.
+ */
+const readSizes = [128, 512, 2_048, Replies.readMax, Replies.readMax]
+const sizesFor = (limit: number): ReadonlyArray<number> =>
+  readSizes.filter((size) => size >= Math.min(2 * limit, 2_048))
 /** Replies that are loaded at a time, until the page is full. */
 const batchSize = 256
 
@@ -86,35 +90,82 @@ const branchesOf = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, 
   return Replies.merge(branches, { replies, next: null, isCut: descendants.length >= ownerLimits.descendantsMax })
 })
 
+/** Loads the candidates and the replies above them, level by level, and chooses among those that the viewer sees. */
+const chooseLeading = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, isInCrowd: boolean) {
+  const { hidden = [], post, viewer } = query
+  const [common, personal] = yield* Effect.all([
+    deps.sharedReads.candidates(post, isInCrowd),
+    viewer === undefined ? Effect.succeed([]) : deps.posts.topRepliesFor(post.id, post.author, viewer.id)
+  ], { concurrency: 2 })
+  const candidates = [...personal, ...common.value]
+  const shown = new Map<PostId, Post>()
+  let ids = candidates.map(({ id }) => id)
+  for (let depth = 0; depth < TopOrder.depthMax && ids.length > 0; depth++) {
+    const replies = (yield* visible(deps, query, [...new Set(ids)])).map(({ rendered }) => rendered.post)
+      .filter(({ author, id }) => author === viewer?.id || !hidden.includes(id))
+    for (const reply of replies) shown.set(reply.id, reply)
+    ids = replies.flatMap(({ replyTo }) => replyTo === null || replyTo === post.id || shown.has(replyTo) ? [] : replyTo)
+  }
+  return { leading: TopOrder.choose(post.id, candidates, shown), isPartial: common.isPartial }
+})
+
 /**
- * Puts the replies in order, without hidden branches. Only the author of a hidden reply keeps its branch. For others it
- * stays hidden also if they could not see that reply anyway, as when it is deleted.
+ * Returns the replies of hidden branches. Only the author of a hidden reply keeps its branch. For others it stays
+ * hidden also if they could not see that reply anyway, as when it is deleted.
  */
-const withoutHidden = Effect.fnUntraced(
-  function*(deps: Needs, query: ThreadQuery, from: bigint, branches: Replies.Branches) {
-    const all = Replies.inOrder(query.post.id, from, branches)
+const hiddenAmong = Effect.fnUntraced(
+  function*(deps: Needs, query: ThreadQuery, branches: Replies.Branches, leading: ReadonlyArray<PostId>) {
     const hidden = new Set(query.hidden)
-    const ids = hidden.size === 0 ? [] : branches.replies.flatMap(({ id }) => hidden.has(id) ? id : [])
-    if (ids.length === 0) return { places: all, hasHidden: false }
-    const items = yield* visible(deps, query, ids)
-    for (const { author, rendered } of items) if (author.row.id === query.viewer?.id) hidden.delete(rendered.id)
-    const replies = branches.replies.filter(({ id }) => !hidden.has(id))
-    const places = Replies.inOrder(query.post.id, from, { ...branches, replies })
-    const kept = new Set(places.map(({ id }) => id))
-    const below = all.flatMap(({ id }) => kept.has(id) || hidden.has(id) ? [] : id)
-    const hasHidden = items.some(({ rendered }) => hidden.has(rendered.id)) || below.length > batchSize ||
-      (below.length > 0 && (yield* visible(deps, query, below)).length > 0)
-    return { places, hasHidden }
+    const ids = new Set(
+      hidden.size === 0 ? [] : [...branches.replies.map(({ id }) => id), ...leading].filter((id) => hidden.has(id))
+    )
+    if (ids.size === 0) return ids
+    const posts = (yield* visible(deps, query, [...new Set([...ids, ...leading])])).map(({ rendered }) => rendered.post)
+    for (const { author, id } of posts) if (author === query.viewer?.id) ids.delete(id)
+    // A read may bring replies from above the opened post, which hide nothing on its page.
+    const replies = [...branches.replies, ...posts.map(({ id, replyTo }) => ({ id, parent: replyTo }))]
+    const children = Map.groupBy(replies.filter(({ parent }) => parent !== query.post.id), ({ parent }) => parent)
+    for (const id of ids) for (const child of children.get(id) ?? []) ids.add(child.id)
+    return ids
   }
 )
 
+/** Reads this datacenter's rows. What a crowd shares may lack the newest replies, so the viewer's own are added (I6). */
+const localBranches = Effect.fnUntraced(
+  function*(
+    { posts, sharedReads }: Needs,
+    { post, viewer }: ThreadQuery,
+    wanted: Replies.BranchQuery,
+    isInCrowd: boolean
+  ) {
+    const [branches, own] = yield* Effect.all([
+      isInCrowd ? sharedReads.branches(post, wanted) : posts.branches(post.id, wanted),
+      isInCrowd && viewer !== undefined ? posts.latestRepliesBy(post, viewer.id) : Effect.succeed([])
+    ], { concurrency: 2 })
+    sharedReads.found(post, branches.replies.length)
+    return own.length === 0 ? branches : { ...branches, replies: [...branches.replies, ...own] }
+  }
+)
+
+interface Ids extends Replies.Branches, Pick<ThreadPage, "hasHidden" | "isPartial"> {
+  readonly ancestors: ReadonlyArray<PostId>
+  readonly places: ReadonlyArray<Replies.Place>
+}
+
 /** Reads the ids of the replies from the cursor on, here and from the owner of the thread. */
-const readIds = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, { after, from }: Cursor, size: number) {
+const readIds = Effect.fnUntraced(function*(
+  deps: Needs,
+  query: ThreadQuery,
+  cursor: Cursor,
+  size: number,
+  isInCrowd: boolean
+): Effect.fn.Return<Ids, StoreError> {
+  const { after, from, leading } = cursor
   const { author, id, replyTo } = query.post
   const wanted = { author, from, size }
   const [ancestors, own] = yield* Effect.all([
     from === 0n && replyTo !== null ? deps.posts.ancestors(id, ownerLimits.ancestorsMax) : Effect.succeed([]),
-    deps.posts.branches(id, wanted)
+    localBranches(deps, query, wanted, isInCrowd)
   ], { concurrency: 2 })
   const { isPartial, value } = yield* deps.reader.owners.thread(
     id,
@@ -122,10 +173,17 @@ const readIds = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, { a
     { ancestors, descendants: [], branches: own }
   )
   const branches = yield* branchesOf(deps, query, own, value)
-  const { hasHidden, places } = yield* withoutHidden(deps, query, from, branches)
+  const all = Replies.withLeading(Replies.inOrder(id, from, branches), from, leading)
   // If that reply is gone without a trace, its branch comes again. So nothing is skipped.
-  const start = places.findIndex((place) => place.id === after) + 1
-  return { ...branches, ancestors: value.ancestors, places: places.slice(start), hasHidden, isPartial }
+  const start = all.findIndex((place) => place.id === after) + 1
+  // The page before may have come from a newer read, as on another front.
+  if (isInCrowd && after !== undefined && start === 0) return yield* readIds(deps, query, cursor, size, false)
+  const hidden = yield* hiddenAmong(deps, query, branches, from === 0n ? leading : [])
+  const leftOut = all.filter((place) => hidden.has(place.id)).map((place) => place.id)
+  const hasHidden = leftOut.length > batchSize ||
+    (leftOut.length > 0 && (yield* visible(deps, query, leftOut)).length > 0)
+  const places = all.slice(start).filter((place) => !hidden.has(place.id))
+  return { ...branches, ancestors: value.ancestors, places, hasHidden, isPartial }
 })
 
 /** Adds visible replies to `found` until there are more than fit on a page. Returns whether there are. */
@@ -142,20 +200,17 @@ const fill = Effect.fnUntraced(
 export const read = Effect.fnUntraced(
   function*(deps: Needs, query: ThreadQuery): Effect.fn.Return<ThreadPage, StoreError> {
     const { cursor, limit, viewer } = query
-    const firstSize = Math.min(Math.max(2 * limit, firstReadMin), Replies.readMax)
-    const reads: Array<Effect.Success<ReturnType<typeof readIds>>> = []
+    const isInCrowd = deps.sharedReads.admit(query.post)
+    const top = cursor === undefined && query.isTop ? yield* chooseLeading(deps, query, isInCrowd) : undefined
+    const leading = (cursor ?? top)?.leading ?? []
+    const reads: Array<Ids> = []
     const found: Array<Hydrated> = []
-    let next: Cursor | undefined = cursor ?? { from: 0n }
-    for (let isFull = false; next !== undefined && !isFull && reads.length < readsMax;) {
-      const ids: (typeof reads)[number] = yield* readIds(
-        deps,
-        query,
-        next,
-        reads.length === 0 ? firstSize : Replies.readMax
-      )
+    let next: Cursor | undefined = cursor ?? { from: 0n, leading }
+    for (const size of sizesFor(limit)) {
+      const ids: Ids = yield* readIds(deps, query, next, size, isInCrowd)
       reads.push(ids)
-      isFull = yield* fill(deps, query, ids.places, found)
-      next = ids.next === null ? undefined : { from: ids.next }
+      next = ids.next === null ? undefined : { from: ids.next, leading }
+      if ((yield* fill(deps, query, ids.places, found)) || next === undefined) break
     }
     const descendants = yield* firstOf(deps, viewer, found.slice(0, limit))
     const after = descendants.length < found.length ? (descendants.at(-1) ?? found[0]!).rendered.id : undefined
@@ -164,10 +219,10 @@ export const read = Effect.fnUntraced(
     return {
       ancestors: (yield* firstOf(deps, viewer, older.toReversed())).toReversed(),
       descendants,
-      next: last === undefined ? next : { from: last.from, after },
+      next: last === undefined ? next : { from: last.from, after, leading },
       isCut: reads.some(({ isCut }) => isCut),
       hasHidden: reads.some(({ hasHidden }) => hasHidden),
-      isPartial: reads.some(({ isPartial }) => isPartial)
+      isPartial: top?.isPartial === true || reads.some(({ isPartial }) => isPartial)
     }
   }
 )

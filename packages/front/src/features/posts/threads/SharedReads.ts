@@ -1,0 +1,111 @@
+/**
+ * Lets a crowd share the reads of a long thread. They have only ids: what is deleted or hidden is left out afterwards,
+ * for each viewer. Nothing invalidates them, since a thread with a crowd changes all the time.
+ */
+import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { Post } from "@rookery/domain/internal/posts/Post"
+import type * as Replies from "@rookery/domain/internal/posts/Replies"
+import * as TopOrder from "@rookery/domain/internal/replies/TopOrder"
+import * as ClockCache from "@rookery/domain/internal/structures/ClockCache"
+import type { PostStore } from "@rookery/store/internal/posts/PostStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
+import { Effect, Schema, type Scope } from "effect"
+import * as LoadingCache from "../../../cache/LoadingCache.ts"
+import { ScatterGather } from "../../../datacenters/ScatterGather.ts"
+import type { Completed } from "../../../read/Owners.ts"
+
+type Read<A> = Effect.Effect<A, StoreError>
+type Candidates = Completed<ReadonlyArray<TopOrder.Candidate>>
+
+export interface SharedReads {
+  /** Counts a reader of the post's thread. Returns whether they are part of a crowd. */
+  readonly admit: (post: Post) => boolean
+  /** Notes how many replies a read has found. The post's counter has only the direct ones. */
+  readonly found: (post: Post, replies: number) => void
+  /** For a crowd. Up to `sharedMillis` old. */
+  readonly branches: (post: Post, query: Replies.BranchQuery) => Read<Replies.Branches>
+  /** The candidates that are the same for every viewer, from all datacenters. */
+  readonly candidates: (post: Post, isInCrowd: boolean) => Read<Candidates>
+}
+
+const sharedMillis = 2_000
+/** Replies from which a thread is long. */
+const longFrom = 100
+/** So many readers of a long thread, each within `sharedMillis` of the last, are no crowd yet. */
+export const loneReadersMax = 4
+
+/** The likes of a reply are known where its author is, and the answers where the post's author is. */
+const question = {
+  name: "top-replies",
+  request: Schema.toCodecJson(Schema.Struct({ post: PostId, author: AccountId })),
+  answer: Schema.toCodecJson(Schema.Struct({
+    candidates: Schema.Array(
+      Schema.Struct({ id: PostId, reason: Schema.Literals(TopOrder.reasons), likes: Schema.Int })
+    )
+  }))
+}
+
+/** Shares a read about a post. Its further arguments are numbers, which become a part of the key. */
+const shared = <A>(
+  read: (post: PostId, author: AccountId, rest: ReadonlyArray<bigint>) => Read<A>,
+  rowsOf: (value: A) => number
+) =>
+  Effect.map(
+    LoadingCache.make<string, A>({
+      bytesMax: 8 * 1024 * 1024,
+      sizeOf: (value) => 200 + 150 * rowsOf(value),
+      millis: sharedMillis,
+      missingMillis: () => 0,
+      batchMax: 1,
+      loadsMax: 8,
+      load: ([key = ""]) => {
+        const [post, author, ...rest] = key.split(" ").map(BigInt)
+        return Effect.map(read(PostId.make(post!), AccountId.make(author!), rest), (value) => new Map([[key, value]]))
+      }
+    }),
+    (cache) => ({ author, id }: Post, ...rest: ReadonlyArray<bigint | number>): Read<A> =>
+      Effect.map(cache.all([[id, author, ...rest].join(" ")]), ([value]) => value!)
+  )
+
+const makeAdmission = (): Pick<SharedReads, "admit" | "found"> => {
+  const readers = ClockCache.make<PostId, number>(1024 * 1024)
+  const readersOf = ({ id }: Post): number => {
+    const slot = readers.find(id, performance.now())
+    return slot === -1 ? 0 : readers.valueAt(slot)
+  }
+  const note = ({ id }: Post, count: number): void => readers.set(id, count, 100, performance.now() + sharedMillis)
+  return {
+    admit: (post) => {
+      const earlier = readersOf(post)
+      if (earlier > 0 || post.replies >= longFrom) note(post, earlier + 1)
+      return earlier >= loneReadersMax
+    },
+    found: (post, replies) => {
+      if (replies >= longFrom) note(post, Math.max(1, readersOf(post)))
+    }
+  }
+}
+
+export const make = Effect.fnUntraced(
+  function*(posts: PostStore["Service"]): Effect.fn.Return<SharedReads, never, Scope.Scope> {
+    const ask = yield* (yield* ScatterGather).share(
+      question,
+      ({ author, post }) => Effect.all({ candidates: posts.topReplies(post, author) })
+    )
+    const gather = (post: PostId, author: AccountId): Read<Candidates> =>
+      Effect.zipWith(posts.topReplies(post, author), ask.all({ post, author }), (own, { answers, missing }) => ({
+        value: TopOrder.best([...own, ...answers.flatMap(({ answer }) => answer.candidates)]),
+        isPartial: missing.length > 0
+      }), { concurrent: true })
+    const candidates = yield* shared(gather, ({ value }) => value.length)
+    const branches = yield* shared(
+      (post, author, [from, size]) => posts.branches(post, { author, from: from!, size: Number(size) }),
+      ({ replies }) => replies.length
+    )
+    return {
+      ...makeAdmission(),
+      branches: (post, { from, size }) => branches(post, from, size),
+      candidates: (post, isInCrowd) => isInCrowd ? candidates(post) : gather(post.id, post.author)
+    }
+  }
+)
