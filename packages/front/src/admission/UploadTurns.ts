@@ -1,6 +1,5 @@
 /**
- * Reserves memory for uploads that have arrived completely. Those that do not fit wait, and the account that has
- * reserved least is next.
+ * Reserves memory for uploads. Those that do not fit wait, and the account that has reserved least is next.
  */
 import { Effect } from "effect"
 
@@ -16,6 +15,8 @@ export interface Reservation {
   readonly granted: Effect.Effect<void>
   /** Also ends the wait. It may be called again. */
   readonly release: () => void
+  /** Whether somebody else waits for what it holds. */
+  readonly isInTheWay: () => boolean
 }
 
 export interface Capacity {
@@ -88,7 +89,10 @@ export const make = (capacity: Capacity): (claim: Claim) => Reservation => {
           if (other.account === place.account && waiting.delete(other)) waiting.add(other)
         }
         advance()
-      }
+      },
+      isInTheWay: () =>
+        holding.has(place) &&
+        [...waiting].some((other) => fitsAccount(other) && (fitsAddress(other) || other.address === place.address))
     }
   }
 }

@@ -16,16 +16,19 @@ const newFolder = Effect.acquireRelease(
 )
 
 const reserve = { diskReserveMegabytes: 0 }
+const fullDisk = { reserve: { diskReserveMegabytes: 2 ** 40 } }
+const senderOf = (account: number) => ({ account: BigInt(account), takeBytes: () => true })
 const limits = { fileBytesMax: 600_000, fieldBytesMax: 200_000, bufferedBytesMax: 1_500_000 }
 const [a, b] = [randomBytes(600_000), randomBytes(400_000)]
 const part = (name: string) => `--x\r\ncontent-disposition: form-data; name="${name}"; filename="f"\r\n\r\n`
 const body = Buffer.concat([part("a"), a, "\r\n", part("b"), b, "\r\n--x--\r\n"].map((one) => Buffer.from(one)))
 
-const requestOf = (pieceBytes = 65_536): IncomingMessage => {
+const requestOf = (pieceBytes = 65_536, sentBytes = body.length): IncomingMessage => {
   const stream = new PassThrough({ objectMode: true })
-  for (let at = 0; at < body.length; at += pieceBytes) stream.write(body.subarray(at, at + pieceBytes))
-  const headers = { "content-type": "multipart/form-data; boundary=x" }
-  return Object.assign(stream.end(), { headers, socket: new PassThrough() }) as unknown as IncomingMessage
+  for (let at = 0; at < sentBytes; at += pieceBytes) stream.write(body.subarray(at, at + pieceBytes))
+  const headers = { "content-type": "multipart/form-data; boundary=x", "content-length": body.length }
+  if (sentBytes === body.length) stream.end()
+  return Object.assign(stream, { headers, socket: new PassThrough() }) as unknown as IncomingMessage
 }
 
 const isIntact = ({ files }: Upload.Uploaded) => Effect.succeed(a.equals(files.get("a")!) && b.equals(files.get("b")!))
@@ -38,7 +41,7 @@ it.live("files arrive intact and are counted, however much of them the disk take
         [{ totalBytesMax: 1_000_000 }, true],
         [{ totalBytesMax: 300_000 }, false],
         [{ folder: join(folder, "missing") }, false],
-        [{ reserve: { diskReserveMegabytes: 2 ** 40 } }, false]
+        [fullDisk, false]
       ] as const
     ) {
       const uploads = Upload.make({ ...limits, storage: { folder, reserve, ...change } })
@@ -52,6 +55,53 @@ it.live("files arrive intact and are counted, however much of them the disk take
       const refused = uploads.read(requestOf(), ["a", "b"], { account: 1n, takeBytes: () => false }, isIntact)
       assert.strictEqual((yield* Effect.flip(refused)).status, 503)
     }
+  }))
+
+it.live("uploads that the disk does not take wait for memory, and stay within its limit", () =>
+  Effect.gen(function*() {
+    const folder = yield* newFolder
+    for (const change of [{ totalBytesMax: 2_000_000 }, { folder: join(folder, "missing") }, fullDisk]) {
+      const uploads = Upload.make({ ...limits, storage: { folder, reserve, ...change } })
+      const all = [1_400, 16_384, 65_536, 65_536, 140_000, body.length, body.length].map((pieceBytes, n) =>
+        uploads.read(requestOf(pieceBytes), ["a", "b"], senderOf(n), isIntact)
+      )
+      assert.notInclude(yield* Effect.all(all, { concurrency: "unbounded" }), false)
+    }
+  }).pipe(Effect.provide(Logger.layer([]))))
+
+it.live("without a disk, an upload waits with its body unread, and gets 503 when the time is over", () =>
+  Effect.gen(function*() {
+    const uploads = Upload.make({ ...limits, waitMillisMax: 200, storage: fullDisk })
+    const holds = Latch.makeUnsafe()
+    const first = yield* Effect.forkChild(
+      uploads.read(requestOf(), ["a", "b"], senderOf(1), () => Effect.andThen(holds.open, Effect.never))
+    )
+    yield* holds.await
+    const request = requestOf(16_384)
+    let [read, readInWait] = [0, Infinity]
+    // The last change of the deadline ends the wait. The rest of a refused body is discarded.
+    const sender = { ...senderOf(2), addMillis: () => void (readInWait = read) }
+    request.pause().on("data", ({ length }) => read += length)
+    assert.strictEqual((yield* Effect.flip(uploads.read(request, ["a", "b"], sender, isIntact))).status, 503)
+    assert.isBelow(readInWait, body.length / 2)
+    yield* Fiber.interrupt(first)
+    assert.isTrue(yield* uploads.read(requestOf(), ["a", "b"], senderOf(2), isIntact))
+  }))
+
+it.live("without a disk, a stalled upload gets 408 when another waits for its memory", () =>
+  Effect.gen(function*() {
+    const uploads = Upload.make({ ...limits, waitMillisMax: 12_000, storage: fullDisk })
+    const holds = Latch.makeUnsafe()
+    const takeBytes = () => {
+      holds.openUnsafe()
+      return true
+    }
+    const stalled = yield* Effect.forkChild(
+      Effect.flip(uploads.read(requestOf(65_536, 150_000), ["a", "b"], { account: 1n, takeBytes }, isIntact))
+    )
+    yield* holds.await
+    assert.isTrue(yield* uploads.read(requestOf(), ["a", "b"], senderOf(2), isIntact))
+    assert.strictEqual((yield* Effect.timeout(Fiber.join(stalled), 12_000)).status, 408)
   }))
 
 it.live("a client that leaves while it waits for memory gives back its place and its disk space", () =>

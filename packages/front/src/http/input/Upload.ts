@@ -1,21 +1,25 @@
 /**
  * Parses multipart bodies with files while they arrive. Keeps only the files that the route takes, at first on disk
  * (ArrivingFiles.ts). A complete upload waits until there is memory for it, so nobody waits for another's connection.
+ * One that the disk does not take waits earlier, with the rest of its body unread.
  * A route may have large files stay on disk instead (Spool.ts).
  */
 import { Busboy, type BusboyInstance } from "@fastify/busboy"
-import { Effect } from "effect"
+import { Effect, Latch } from "effect"
 import { rm } from "node:fs/promises"
 import type { IncomingMessage } from "node:http"
 import { tmpdir } from "node:os"
 import type { Readable } from "node:stream"
 import * as UploadTurns from "../../admission/UploadTurns.ts"
-import { ApiError, badRequest } from "../Errors.ts"
+import { ApiError, requestTooSlow } from "../Errors.ts"
 import * as ArrivingFiles from "./ArrivingFiles.ts"
 import { costOf, refusalOf, unbounded } from "./Body.ts"
 import type * as Fields from "./Fields.ts"
 import * as Spool from "./Spool.ts"
 import * as StructuredParts from "./StructuredParts.ts"
+import { cutShort, exceeds, fileTooLarge, full, type KindLimit, malformed, repeated } from "./UploadErrors.ts"
+
+export { exceeds, type KindLimit }
 
 /** Names of the files that a route takes. Others are discarded while they arrive. */
 export type FileNames = ReadonlyArray<string>
@@ -44,14 +48,6 @@ export interface UploadLimits {
   readonly freesFiles?: boolean
 }
 
-/** A limit that a route has for some kinds of files, and checks itself. Refusals of much larger files name it. */
-export interface KindLimit {
-  /** Such as `documents`. */
-  readonly kinds: string
-  readonly bytesMax: () => number
-  readonly appliesTo: (head: Buffer) => boolean
-}
-
 export interface Sender {
   readonly account: bigint | undefined
   /** Undefined if it is exempt from limits. */
@@ -77,29 +73,15 @@ export interface Uploads {
 const fieldsMax = 100
 /** Maximum number of simultaneous uploads of one person, so that nobody fills the disk space that all share. */
 const perSenderMax = 6
-/** Seconds after which the client may try again. */
-const retryAfter = 5
 
 /** The part of a limit that can be reserved. The rest is for other bodies. */
 const reservable = 0.9
 /** Each so many bytes give a request one more millisecond, since the uploads of a class share one slow line. */
 const slowestBytesPerMilli = 16
+/** An upload that others wait for must keep that speed, measured over this part of the longest wait. */
+const checksPerWait = 12
 /** Bytes of arriving files on disk: enough for forty people with four photos of 25 MB each. */
 const arrivingBytesMax = 4 * 1024 ** 3
-
-const megabytes = (bytes: number): string => `${Number((bytes / 1024 / 1024).toFixed(2))} MB`
-export const exceeds = (what: string, bytesMax: number): ApiError =>
-  new ApiError({ status: 413, error: `${what} too large (maximum is ${megabytes(bytesMax)})`, close: true })
-const full = new ApiError({
-  status: 503,
-  error: "Too many concurrent uploads, try again shortly",
-  retryAfter,
-  close: true
-})
-const repeated = (name: string): ApiError =>
-  new ApiError({ status: 422, error: `Validation failed: ${name} takes only one file in a request`, close: true })
-const cutShort = badRequest("The body was cut short")
-const malformed = badRequest("The multipart body is malformed")
 
 export const isMultipart = (request: IncomingMessage): boolean =>
   /^multipart\/form-data *;/i.test(request.headers["content-type"] ?? "")
@@ -111,7 +93,15 @@ interface Share {
   readonly kindLimit: KindLimit | undefined
   /** By the name of the field. */
   readonly arriving: Map<string, ArrivingFiles.ArrivingFile>
+  /** One for all files: two requests that each held a part could wait for each other. */
   reservation?: UploadTurns.Reservation
+  /** Opens when the disk takes no more of a file. */
+  readonly needsMemory: Latch.Latch
+  /** Opens when the rest of the body may arrive in memory. */
+  readonly hasMemory: Latch.Latch
+  /** Bytes that the disk refused before that: at most one write of each file. */
+  waitingBytes: number
+  receivedBytes: number
   earnedMillis: number
   bytes: number
   diskBytes: number
@@ -126,15 +116,6 @@ interface Parts {
 
 /** Other errors than `ApiError` come from the disk. */
 type Fail = (error: Error) => void
-
-/** Names the limit for a file that begins with `head`. Before that has arrived, it names both limits. */
-const fileTooLarge = ({ kindLimit }: Pick<Share, "kindLimit">, bytesMax: number, head?: Buffer): ApiError => {
-  const lower = kindLimit?.bytesMax() ?? bytesMax
-  if (kindLimit === undefined || lower >= bytesMax) return exceeds("The file is", bytesMax)
-  if (head !== undefined) return exceeds("The file is", kindLimit.appliesTo(head) ? lower : bytesMax)
-  const both = `${megabytes(lower)} for ${kindLimit.kinds}, and at most ${megabytes(bytesMax)} for other media`
-  return new ApiError({ status: 413, error: `The file is too large (maximum is ${both})`, close: true })
-}
 
 const parserOf = (request: IncomingMessage, limits: UploadLimits): BusboyInstance | undefined => {
   try {
@@ -203,7 +184,9 @@ export const make = (limits: UploadLimits): Uploads => {
   const readFile = (stream: Readable, name: string, share: Share, fail: Fail): void => {
     const spool = name === share.spool?.name ? share.spool : undefined
     const file = newFile((bytes) => {
-      if (!hold(share, bytes)) fail(full)
+      share.needsMemory.openUnsafe()
+      if (!share.hasMemory.isOpen()) share.waitingBytes += bytes
+      else if (!hold(share, bytes)) fail(full)
     })
     share.arriving.set(name, file)
     let head = Buffer.alloc(0)
@@ -217,6 +200,8 @@ export const make = (limits: UploadLimits): Uploads => {
         if (size >= Spool.headBytes && spool?.takes(head.subarray(0, Spool.headBytes)) === true) {
           taker = spool
           share.arriving.delete(name)
+          // A clip takes long, and needs no memory.
+          if (share.hasMemory.isOpen()) share.reservation?.release()
           share.writing = Spool.write(spool.newPath(), head, stream, spool.reserve)
           void share.writing.ended.then((error) => error && fail(error))
         }
@@ -225,12 +210,15 @@ export const make = (limits: UploadLimits): Uploads => {
         const refusal = holdOnDisk(share, taker, size)
         return refusal && fail(refusal)
       }
-      if (size > limits.fileBytesMax) return fail(fileTooLarge(share, limits.fileBytesMax, head))
+      if (size > limits.fileBytesMax) return fail(fileTooLarge(share.kindLimit, limits.fileBytesMax, head))
       earnTime(share, piece.length)
       const written = file.add(piece)
       if (written === undefined) return
       stream.pause()
-      void written.then(() => stream.resume())
+      void written.then(async () => {
+        if (share.waitingBytes > 0) await Effect.runPromise(share.hasMemory.await)
+        stream.resume()
+      })
     })
   }
 
@@ -260,17 +248,16 @@ export const make = (limits: UploadLimits): Uploads => {
       const parser = parserOf(request, limits)
       if (parser === undefined) return resume(Effect.fail(malformed))
       const parts: Parts = { entries: [], fileNames: new Map() }
-      let size = 0
       const stop = (): void => void request.unpipe(parser)
       const fail = (error: Error): void => {
         stop()
         resume(error instanceof ApiError ? Effect.fail(error) : Effect.die(error))
       }
       const count = (chunk: Buffer): void => {
-        size += costOf(chunk)
-        if (size <= bodyBytesMax(names) + (share.writing === undefined ? 0 : spoolBytesMax)) return
+        share.receivedBytes += costOf(chunk)
+        if (share.receivedBytes <= bodyBytesMax(names) + (share.writing === undefined ? 0 : spoolBytesMax)) return
         request.off("data", count)
-        fail(fileTooLarge(share, limits.fileBytesMax))
+        fail(fileTooLarge(share.kindLimit, limits.fileBytesMax))
       }
       collect(parser, names, share, parts, fail)
       parser.on("fieldsLimit", () => fail(unbounded)).on("partsLimit", () => fail(unbounded))
@@ -290,7 +277,7 @@ export const make = (limits: UploadLimits): Uploads => {
   const awaitTurn = ({ socket }: IncomingMessage, share: Share, bytes: number): Effect.Effect<void, ApiError> =>
     Effect.suspend(() => {
       const { sender } = share
-      const reservation = share.reservation = reserve({ account: sender.account, address: sender.address, bytes })
+      const reservation = share.reservation ??= reserve({ account: sender.account, address: sender.address, bytes })
       const since = performance.now()
       const gone = Effect.callback<never, ApiError>((resume) => {
         const onClose = () => resume(Effect.fail(cutShort))
@@ -301,11 +288,31 @@ export const make = (limits: UploadLimits): Uploads => {
       sender.addMillis?.(waitMillisMax)
       return Effect.raceFirst(reservation.granted, gone).pipe(
         Effect.timeoutOrElse({ duration: waitMillisMax, orElse: () => Effect.fail(full) }),
-        Effect.map(() => sender.addMillis?.(performance.now() - since - waitMillisMax))
+        Effect.ensuring(Effect.sync(() => sender.addMillis?.(performance.now() - since - waitMillisMax)))
       )
     })
 
-  /** Reserves memory for all files of a request at once: two that each held a part could wait for each other. */
+  /** Runs beside `receive`. If the disk takes no more, it waits for memory for the whole request. */
+  const fallBackToMemory = Effect.fnUntraced(
+    function*(request: IncomingMessage, share: Share): Effect.fn.Return<never, ApiError> {
+      yield* share.needsMemory.await
+      const length = Number(request.headers["content-length"] ?? limits.fileBytesMax)
+      // A longer body is a clip.
+      const bytesMax = share.spool === undefined ? length : limits.fileBytesMax + limits.fieldBytesMax
+      yield* awaitTurn(request, share, Math.min(length, bytesMax))
+      if (!hold(share, share.waitingBytes)) return yield* Effect.fail(full)
+      share.waitingBytes = 0
+      share.hasMemory.openUnsafe()
+      // Announcing a size costs nothing, so a reservation must be used.
+      const checkMillis = Math.max(1_000, waitMillisMax / checksPerWait)
+      while (true) {
+        const expected = share.receivedBytes + checkMillis * slowestBytesPerMilli
+        yield* Effect.sleep(checkMillis)
+        if (share.receivedBytes < expected && share.reservation!.isInTheWay()) return yield* Effect.fail(requestTooSlow)
+      }
+    }
+  )
+
   const load = Effect.fnUntraced(function*(request: IncomingMessage, share: Share, { entries, fileNames }: Parts) {
     let bytes = 0
     for (const file of share.arriving.values()) {
@@ -313,7 +320,8 @@ export const make = (limits: UploadLimits): Uploads => {
       const error = file.diskError()
       if (error !== undefined) yield* Effect.logWarning("an upload arrived in memory: check VIDEO_WORK_FOLDER", error)
     }
-    if (bytes > 0) yield* awaitTurn(request, share, bytes)
+    bytes += share.waitingBytes
+    if (bytes > 0 && !share.hasMemory.isOpen()) yield* awaitTurn(request, share, bytes)
     if (!hold(share, bytes)) return yield* Effect.fail(full)
     const files = new Map<string, Buffer>()
     for (const name of fileNames.keys()) {
@@ -334,6 +342,10 @@ export const make = (limits: UploadLimits): Uploads => {
         spool,
         kindLimit,
         arriving: new Map(),
+        needsMemory: Latch.makeUnsafe(),
+        hasMemory: Latch.makeUnsafe(),
+        waitingBytes: 0,
+        receivedBytes: 0,
         earnedMillis: 0,
         bytes: 0,
         diskBytes: 0,
@@ -364,12 +376,12 @@ export const make = (limits: UploadLimits): Uploads => {
       if (refusal !== undefined) return Effect.fail(refusal)
       const length = Number(request.headers["content-length"] ?? 0)
       if (length > bodyBytesMax(names) + (spool?.bytesMax ?? 0)) {
-        return Effect.fail(fileTooLarge({ kindLimit }, Math.max(limits.fileBytesMax, spool?.bytesMax ?? 0)))
+        return Effect.fail(fileTooLarge(kindLimit, Math.max(limits.fileBytesMax, spool?.bytesMax ?? 0)))
       }
       return Effect.acquireUseRelease(
         begin(sender, spool, kindLimit),
         (share) =>
-          receive(request, names, share).pipe(
+          Effect.raceFirst(receive(request, names, share), fallBackToMemory(request, share)).pipe(
             Effect.flatMap((parts) => load(request, share, parts)),
             Effect.flatMap((uploaded) =>
               limits.freesFiles === true ? Effect.tap(use(uploaded), Effect.sync(() => free(uploaded))) : use(uploaded)
