@@ -1,6 +1,7 @@
 /** A server with the people of `People.ts`, and a real browser, for all tests of one file. */
 import { PgClient } from "@effect/sql-pg"
-import { afterAll, assert, beforeAll, inject, onTestFailed, TestRunner, vi } from "@effect/vitest"
+import { afterAll, assert, beforeAll, inject, onTestFailed, TestRunner } from "@effect/vitest"
+import { soon } from "@rookery/testkit/internal/runner/Waiting"
 import * as TestCluster from "@rookery/testkit/internal/TestCluster"
 import { accountsKey } from "@rookery/web/internal/StorageKeys"
 import { Effect, Exit, Redacted, Scope } from "effect"
@@ -199,14 +200,7 @@ export const runSql = (
 /** Finds posts on the open page. Earlier pages stay in the document, hidden. */
 export const postWith = (page: Page, text: string): Locator => page.locator("main .post:visible", { hasText: text })
 
-/** Repeats a check until it passes, for as long as Playwright waits. A failure names the step that waited. */
-export const soon = (check: () => Promise<void> | void): Promise<void> => {
-  const callers = new Error().stack!.replace(/^.*/, "")
-  return vi.waitFor(check, { timeout: 30_000, interval: 50 }).catch((error) => {
-    error.stack += callers
-    throw error
-  })
-}
+export { soon }
 
 /** Waits until the first page of a person's home has all these posts. Those of different authors arrive in any order. */
 export const arriveInHome = (site: Site, name: string, ids: ReadonlyArray<string>): Promise<void> =>

@@ -5,9 +5,8 @@ import * as SearchQuery from "@rookery/domain/internal/search/SearchQuery"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { SearchStore } from "@rookery/store/internal/search/SearchStore"
-import { WaitExpired } from "@rookery/testkit/internal/runner/Waiting"
+import { eventuallyAnswers } from "@rookery/testkit/internal/runner/Indexing"
 import { Effect } from "effect"
-import { inspect, isDeepStrictEqual } from "node:util"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
 import * as PostContent from "../../src/posts/PostContent.ts"
 import * as GossipFixture from "./GossipFixture.ts"
@@ -46,20 +45,6 @@ const found = (viewer: AccountRow, text: string) =>
     const bounds = { above: 0n, below: Snowflake.idMax, upwards: false, limit: 10, millis: 8_000 }
     const { hits } = yield* (yield* SearchStore).posts({ conditions, viewer: viewer.id, ...bounds })
     return hits.map(({ id }) => id)
-  })
-
-/** Updates the index until `ask` returns `expected`. Changes wait for all earlier transactions of the server. */
-const eventuallyAnswers = <A, E, R>(ask: Effect.Effect<A, E, R>, expected: A) =>
-  Effect.gen(function*() {
-    const until = Date.now() + 20_000
-    while (true) {
-      while ((yield* (yield* SearchStore).index)?.more !== false) {
-        if (Date.now() > until) throw new WaitExpired("the index did not catch up in 20 s")
-      }
-      const answer = yield* ask
-      if (isDeepStrictEqual(answer, expected)) return
-      if (Date.now() > until) throw new WaitExpired(`expected ${inspect(expected)}; last: ${inspect(answer)}`)
-    }
   })
 
 const tagsOf = ({ run }: GossipFixture.Datacenter, prefix: string) =>

@@ -3,13 +3,13 @@ import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import * as SearchQuery from "@rookery/domain/internal/search/SearchQuery"
-import { WaitExpired } from "@rookery/testkit/internal/runner/Waiting"
 import { Effect } from "effect"
-import { inspect, isDeepStrictEqual } from "node:util"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import { type PostSearch, SearchStore } from "../../src/search/SearchStore.ts"
 import { row, versionOf } from "../Database.ts"
+
+export { catchUp, eventuallyAnswers } from "@rookery/testkit/internal/runner/Indexing"
 
 let sequence = 0
 
@@ -23,27 +23,6 @@ export const postAt = (author: AccountRow, millis: number, text: string, draft: 
     const wanted = { ...row(author, yield* versionOf(author), { ...draft, text }), id: idAt(millis) }
     const [result] = yield* posts.publish([wanted])
     return result?._tag === "Published" ? result.post : yield* Effect.die(new Error(`not published: ${result?._tag}`))
-  })
-
-/** Runs the search index until nothing is left. */
-export const catchUp = Effect.gen(function*() {
-  const { index } = yield* SearchStore
-  const until = Date.now() + 20_000
-  while ((yield* index)?.more !== false) {
-    if (Date.now() > until) throw new WaitExpired("the search did not catch up in 20 s")
-  }
-})
-
-/** Updates the index until `ask` returns `expected`. Changes wait for all earlier transactions of the server. */
-export const eventuallyAnswers = <A, E, R>(ask: Effect.Effect<A, E, R>, expected: A) =>
-  Effect.gen(function*() {
-    const until = Date.now() + 20_000
-    while (true) {
-      yield* catchUp
-      const answer = yield* ask
-      if (isDeepStrictEqual(answer, expected)) return
-      if (Date.now() > until) throw new WaitExpired(`expected ${inspect(expected)}; last: ${inspect(answer)}`)
-    }
   })
 
 /** Returns all matches, page by page, in search order. */

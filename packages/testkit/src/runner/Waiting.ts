@@ -30,8 +30,11 @@ export const eventually = <A, E, R>(
     }
   })
 
-/** Repeats a check until it no longer throws. */
-export const soon = <A>(check: () => A | Promise<A>, millisMax: number = MILLIS_MAX): Promise<A> =>
-  vi.waitFor(check, { timeout: millisMax, interval: PAUSE_MILLIS }).catch((cause: unknown) => {
+/** Repeats a check until it no longer throws. The stack of a failure names the step that waited. */
+export const soon = async <A>(check: () => A | Promise<A>, millisMax: number = MILLIS_MAX): Promise<A> => {
+  try {
+    return await vi.waitFor(check, { timeout: millisMax, interval: PAUSE_MILLIS })
+  } catch (cause) {
     throw new WaitExpired(`not in ${millisMax} ms; last: ${String(cause)}`, { cause })
-  })
+  }
+}
