@@ -3,8 +3,10 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import { Data, Effect, type Scope } from "effect"
+import { Data, Effect, Schedule, type Scope } from "effect"
 import { createHash, randomBytes } from "node:crypto"
+import { once } from "node:events"
+import { WebSocket } from "ws"
 
 export interface Visitor {
   readonly token: string
@@ -109,21 +111,29 @@ export const home = (visitor: Visitor, front: string, limit: number) =>
     }
   })
 
-/** Returns the ids of posts that the person's stream delivers from now on. The socket closes with the scope. */
-export const listen = (visitor: Visitor, front: string): Effect.Effect<ReadonlySet<string>, never, Scope.Scope> =>
-  Effect.acquireRelease(
-    Effect.promise(() =>
-      new Promise<{ readonly received: Set<string>; readonly socket: WebSocket }>((resolve, reject) => {
-        const url = `${front.replace("http", "ws")}/api/v1/streaming?stream=user&access_token=${visitor.token}`
-        const socket = new WebSocket(url)
-        const received = new Set<string>()
-        socket.addEventListener("message", ({ data }) => {
-          const { event, payload } = JSON.parse(String(data)) as { readonly event: string; readonly payload: string }
-          if (event === "update") received.add((JSON.parse(payload) as { readonly id: string }).id)
-        })
-        socket.addEventListener("open", () => resolve({ received, socket }), { once: true })
-        socket.addEventListener("error", () => reject(new Error("the stream could not be opened")), { once: true })
-      })
-    ),
-    ({ socket }) => Effect.sync(() => socket.close())
-  ).pipe(Effect.map(({ received }) => received))
+/**
+ * Returns the ids of posts that the person's stream delivers from now on. The socket closes with the scope. Retries
+ * after 503, which a front answers while the person's shard has no runner.
+ */
+export const listen = (
+  visitor: Visitor,
+  front: string
+): Effect.Effect<ReadonlySet<string>, UnexpectedAnswer, Scope.Scope> =>
+  Effect.gen(function*() {
+    const url = `${front.replace("http", "ws")}/api/v1/streaming?stream=user&access_token=${visitor.token}`
+    const received = new Set<string>()
+    const socket = new WebSocket(url).on("message", (data) => {
+      const { event, payload } = JSON.parse(String(data)) as { readonly event: string; readonly payload: string }
+      if (event === "update") received.add((JSON.parse(payload) as { readonly id: string }).id)
+    })
+    yield* Effect.addFinalizer(() => Effect.sync(() => socket.terminate()))
+    yield* Effect.tryPromise({
+      try: () => once(socket, "open"),
+      catch: (error) => new UnexpectedAnswer({ message: `the stream could not be opened: ${String(error)}` })
+    })
+    return received
+  }).pipe(Effect.retry({
+    while: ({ message }) => message.endsWith("response: 503"),
+    schedule: Schedule.spaced(pauseMillis),
+    times: attemptsMax
+  }))
