@@ -15,7 +15,7 @@ import {
   withdrawNotifications
 } from "@rookery/store/internal/notifications/NotificationWrites"
 import { followUpClaimMillis, taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
-import { groupOf, isOpen, reachesFollowers, stored } from "@rookery/store/internal/posts/AudienceSql"
+import { groupOf, reachesFollowers, stored } from "@rookery/store/internal/posts/AudienceSql"
 import { changeKinds, repostersOfEdit, tagsOfChanged } from "@rookery/store/internal/posts/PostChanges"
 import { deleteFromConversations, deleteReferences } from "@rookery/store/internal/posts/PostReferences"
 import { unprunedMatch } from "@rookery/store/internal/posts/PostRows"
@@ -24,10 +24,12 @@ import type { SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
 import type { ClaimedFanout, RemotePostEvent } from "../gossip/GossipTypes.ts"
 import { audienceOf, type ReplicatedPost, type ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
+import * as ExpiredPosts from "../rows/ExpiredPosts.ts"
 import { everything, type RowSelection } from "../rows/RowSelection.ts"
 import * as ApplyTags from "./ApplyTags.ts"
 import type { ChangeSet } from "./ChangeSet.ts"
 import { inputOf } from "./PostInput.ts"
+import { editedAt, media, rowsOfInput, storedRows } from "./RemoteRows.ts"
 import { ageMarginMillis, type Settings } from "./Settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
@@ -96,13 +98,6 @@ export const standingOf = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<Readon
 }
 
 /**
- * Posts with pictures get an empty list, for the partial indexes. The pictures themselves arrive later with the text.
- */
-const media = "CASE WHEN i.pictures THEN '[]'::jsonb END"
-
-const editedAt = "CASE WHEN i.edited_at > 0 THEN timestamptz 'epoch' + i.edited_at * interval '1 millisecond' END"
-
-/**
  * Posts with ids below this one arrive late, and get a row in `post_changes`. Streams and the search index look for new
  * posts only `overlapMillis` back, so they might miss them. Younger posts are committed in time: the overlap exceeds
  * `clockSkewMillisMax` by more than a transaction can take.
@@ -112,18 +107,19 @@ const lateBelow = (now: number): bigint => Snowflake.floorAt(now - Limits.clockS
 const hourMillis = 3_600_000
 const endOfHour = (now: number): bigint => Snowflake.floorAt(Math.ceil(now / hourMillis) * hourMillis)
 
-/** CTEs that insert the posts of `input`. */
-const rowsOfInput = `posted AS (
-    INSERT INTO posts (id, author, author_no, visibility, sensitive, version, reply_to, reply_to_author, repost_of,
-      conversation, edited_at, mentions, media, content, parts)
-    SELECT i.id, i.author, a.no, i.visibility, i.sensitive, i.version, i.reply_to, i.reply_to_author, i.repost_of,
-      i.conversation, ${editedAt}, i.mentions::jsonb, ${media}, 1, i.parts
-    FROM input i JOIN authors a ON a.account = i.author ORDER BY i.id
-  ), wrapping AS (
-    INSERT INTO reposts AS r (account, post_id, wrapper, private)
-    SELECT author, repost_of, max(id), NOT bool_or(${isOpen()}) FROM input WHERE repost_of IS NOT NULL GROUP BY 1, 2 ORDER BY 1, 2
-    ON CONFLICT (account, post_id) DO UPDATE SET wrapper = greatest(r.wrapper, excluded.wrapper)
-  )`
+/**
+ * Leaves out the announcements of posts that have had a row. Only late ones can have lost it. Call it after
+ * `standingOf`, which waits for an expiry that is in progress.
+ */
+const withoutRepeated = (
+  sql: SqlClient.SqlClient,
+  changes: ReadonlyArray<ReplicatedPost>,
+  now: number
+): Sql<ReadonlyArray<ReplicatedPost>> => {
+  const below = lateBelow(now)
+  const late = changes.filter(({ id, version }) => version === 1 && id < below).map(({ id }) => id)
+  return Effect.map(ExpiredPosts.among(sql, late), (repeated) => changes.filter(({ id }) => !repeated.has(id)))
+}
 
 const fanoutPayload =
   "jsonb_build_object('replyTo', reply_to::text, 'repostOf', repost_of::text, 'visibility', visibility)"
@@ -152,7 +148,7 @@ const insert = (
   now: number,
   outboxRows: string
 ) => sql<{ id: PostId; outboxId: bigint }>`
-      WITH ${inputOf(sql, changes)}, ${sql.literal(rowsOfInput)}, late AS (
+      WITH ${inputOf(sql, changes)}, ${sql.literal(rowsOfInput())}, late AS (
         INSERT INTO post_changes (post_id, author, kind)
         SELECT id, ${sql.literal(source)}, ${changeKinds.late} FROM input i WHERE id < ${lateBelow(now)} + (${
           sql.literal(IdLead.current)
@@ -342,7 +338,8 @@ export const posts = (
     const now = yield* Clock.currentTimeMillis
     const standing = yield* standingOf(sql, set)
     const sorted = classify(set, standing, oldBelowOf(settings, confirmed, now), selection)
-    const { early, edited, ended, fresh, stored, unknownOld } = sorted
+    const { early, edited, ended, stored, unknownOld } = sorted
+    const fresh = selection.isSparse && !confirmed ? yield* withoutRepeated(sql, sorted.fresh, now) : sorted.fresh
     // Posts without rows may still be in caches and streams. Answers to requests are no news to those.
     const passing = confirmed ? [] : sorted.skipped
     const withoutRows = selection.isSparse ? [...passing.filter(({ version }) => version > 1), ...early] : []
@@ -350,7 +347,7 @@ export const posts = (
     if (early.length > 0) yield* insertTombstones(sql, early)
     const goneFrom = yield* ApplyTags.deletionEventsOf(sql, ended)
     if (ended.length > 0) yield* markDeleted(sql, ended)
-    if (stored.length > 0) yield* sql`WITH ${inputOf(sql, stored)}, ${sql.literal(rowsOfInput)} SELECT`
+    if (stored.length > 0) yield* sql`WITH ${inputOf(sql, stored)}, ${sql.literal(storedRows)} SELECT`
     const fanned = fresh.length > 0
       ? yield* insert(sql, fresh, now, selection.isSparse ? sharedRow : rowForEach("fanned i"))
       : []

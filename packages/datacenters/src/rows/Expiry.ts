@@ -11,6 +11,7 @@ import { groupOf, isMessageOrInPrivateGroup } from "@rookery/store/internal/post
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { GossipContext } from "../gossip/GossipContext.ts"
+import * as ExpiredPosts from "./ExpiredPosts.ts"
 import * as Retention from "./Retention.ts"
 
 /** Rows that one step looks at, those of this datacenter included. */
@@ -56,7 +57,7 @@ const isExpendable = `p.deleted_at IS NULL AND p.content = ${textLocations.remot
 }) IS NOT TRUE`
 
 /** A deletion of a quote or link that travels as a row of a replicated table would reach its owner. */
-const remove = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) => sql`
+const remove = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) => sql<{ id: PostId }>`
     WITH gone AS (
       DELETE FROM posts p WHERE p.id = ANY(${int8s(ids)}) AND ${
         sql.literal(isExpendable)
@@ -78,7 +79,7 @@ const remove = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) => sql`
           )
       )
     }
-    SELECT FROM gone`
+    SELECT id FROM gone`
 
 /** Passes the next rows below `rows_from`, if that was raised `waitMillis` ago. Returns whether there are more. */
 const step = (sql: SqlClient.SqlClient, waitMillis: number) =>
@@ -93,7 +94,8 @@ const step = (sql: SqlClient.SqlClient, waitMillis: number) =>
     const locked = yield* sql<{ id: PostId }>`
       SELECT id FROM posts p WHERE id = ANY(${int8s(rows.map(({ id }) => id))}) AND ${sql.literal(isExpendable)}
       FOR UPDATE OF p SKIP LOCKED`
-    if (locked.length > 0) yield* remove(sql, locked.map(({ id }) => id))
+    const gone = locked.length === 0 ? [] : yield* remove(sql, locked.map(({ id }) => id))
+    yield* ExpiredPosts.add(sql, gone.map(({ id }) => id))
     const hasMore = rows.length === rowsPerStep
     yield* sql`UPDATE gossip_datacenters SET expired_to = ${hasMore ? rows.at(-1)!.id + 1n : range.to} WHERE own`
     return hasMore

@@ -105,6 +105,7 @@ import clock from "./migrations/0128_clock.ts"
 import importantPosts from "./migrations/0129_important_posts.ts"
 import personalInvitations from "./migrations/0130_personal_invitations.ts"
 import likedReplies from "./migrations/0131_liked_replies.ts"
+import expiredPosts from "./migrations/0132_expired_posts.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -211,7 +212,8 @@ const migrations = {
   "0128_clock": clock,
   "0129_important_posts": importantPosts,
   "0130_personal_invitations": personalInvitations,
-  "0131_liked_replies": likedReplies
+  "0131_liked_replies": likedReplies,
+  "0132_expired_posts": expiredPosts
 }
 
 const table = "rookery_migrations"

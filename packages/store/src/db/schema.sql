@@ -555,6 +555,12 @@ CREATE TABLE erasure_backlog (
   last_post bigint NOT NULL
 );
 
+CREATE TABLE expired_posts (
+  highest bigint NOT NULL,
+  ids bigint[] NOT NULL
+);
+ALTER TABLE expired_posts ADD CONSTRAINT expired_posts_pkey PRIMARY KEY (highest);
+
 CREATE TABLE featured_tags (
   account bigint NOT NULL,
   tag text NOT NULL,

@@ -1,0 +1,36 @@
+/**
+ * Remembers which remote posts have had a row, while their announcements can still come: again, if a link failed before
+ * the acknowledgement, or after repair was faster. They would look new, and streams would repeat them (I9).
+ */
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import { int8s, type Sql } from "@rookery/store/internal/db/Statement"
+import { Clock, Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+
+/**
+ * The age of a post at which it is forgotten: three days in its owner's stream (OwnStream.ts), and as many to get there.
+ * By default rows live longer, so nothing is stored.
+ */
+const ageMillisMax = 6 * 86_400_000
+
+/** The ids must be above those of earlier calls, so that only one row can have a given post. */
+export const add = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>): Sql<void> =>
+  Effect.flatMap(Clock.currentTimeMillis, (now) => {
+    const oldest = Snowflake.floorAt(now - ageMillisMax)
+    return Effect.asVoid(sql`
+      WITH forgotten AS (DELETE FROM expired_posts WHERE highest < ${oldest})
+      INSERT INTO expired_posts (highest, ids)
+      SELECT max(id), array_agg(id) FROM unnest(${int8s(ids)}) AS id HAVING max(id) >= ${oldest}
+      ON CONFLICT DO NOTHING`)
+  })
+
+/** SQL for whether the post with this id has had a row. */
+export const has = (id: string): string =>
+  `(SELECT ${id} = ANY(e.ids) FROM expired_posts e WHERE e.highest >= ${id} ORDER BY e.highest LIMIT 1) IS TRUE`
+
+export const among = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>): Sql<ReadonlySet<PostId>> =>
+  ids.length === 0 ? Effect.succeed(new Set()) : Effect.map(
+    sql<{ id: PostId }>`SELECT id FROM unnest(${int8s(ids)}) AS i (id) WHERE ${sql.literal(has("i.id"))}`,
+    (rows) => new Set(rows.map(({ id }) => id))
+  )
