@@ -1,5 +1,5 @@
 /** Uses an installed package. */
-import { afterAll, assert } from "@effect/vitest"
+import { afterAll, assert, beforeAll } from "@effect/vitest"
 import { fontFiles, fontFolder } from "@rookery/front/internal/features/pages/PageStyle"
 import { Effect } from "effect"
 import { chmodSync, mkdirSync, mkdtempSync, rmSync } from "node:fs"
@@ -8,6 +8,7 @@ import { delimiter, join } from "node:path"
 import { ask } from "../cluster/One.ts"
 import { typeAt, upload } from "../cluster/Pictures.ts"
 import * as Program from "../cluster/Program.ts"
+import * as Steps from "../docs/Steps.ts"
 import * as Terminal from "../docs/Terminal.ts"
 import { plainPath } from "./Install.ts"
 
@@ -60,6 +61,19 @@ export const installation = (folder, [command, ...first], uid) => {
 export const type = (...commands) =>
   Effect.flatMap(Terminal.open({ PATH: plainPath }), (terminal) => terminal.type(commands.join("\n")))
     .pipe(Effect.scoped, Effect.runPromise)
+
+const NOBODY = 65_534
+
+/** Packs the checkout before the tests, and installs it without install scripts for an unprivileged user. */
+export const useTarball = (top) => {
+  const folder = join(top, "from-tarball")
+  const bin = join(folder, "node_modules/.bin/rookery")
+  beforeAll(
+    () => type(Steps.pack.replaceAll("../my-server", `'${folder}'`), `${Steps.installPacked} --ignore-scripts`),
+    INSTALL_MS
+  )
+  return { folder, ...installation(folder, [bin], process.getuid() === 0 ? NOBODY : undefined) }
+}
 
 const textAt = (url) => Effect.promise(async () => (await fetch(url, { headers: { accept: "text/html" } })).text())
 

@@ -1,5 +1,5 @@
 /** Installs the tarball of the npm package without install scripts, and uses it as an unprivileged user. */
-import { assert, beforeAll, describe, it } from "@effect/vitest"
+import { assert, describe, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
 import { findBinary } from "@rookery/cluster/internal/servers/Binaries"
 import * as NatsServer from "@rookery/cluster/internal/servers/NatsServer"
@@ -14,12 +14,8 @@ import { inject } from "vitest"
 import { ask } from "../cluster/One.ts"
 import { typeAt } from "../cluster/Pictures.ts"
 import * as Program from "../cluster/Program.ts"
-import * as Steps from "../docs/Steps.ts"
-import { followTheGuide } from "./Guide.ts"
 import { checkout } from "./Install.ts"
-import { firstVisit, INSTALL_MS, installation, RUNNING, type, USE_MS, useFolder } from "./Installation.ts"
-
-const NOBODY = 65_534
+import { firstVisit, RUNNING, USE_MS, useFolder, useTarball } from "./Installation.ts"
 
 const top = useFolder()
 
@@ -33,15 +29,8 @@ const emptyDatabase = Effect.suspend(() =>
 )
 
 describe("the tarball", () => {
-  const folder = join(top, "from-tarball")
-  const bin = join(folder, "node_modules/.bin/rookery")
+  const { folder, home, run, serve } = useTarball(top)
   const own = join(folder, "node_modules/rookery")
-  const { home, run, serve } = installation(folder, [bin], process.getuid() === 0 ? NOBODY : undefined)
-
-  beforeAll(
-    () => type(Steps.pack.replaceAll("../my-server", `'${folder}'`), `${Steps.installPacked} --ignore-scripts`),
-    INSTALL_MS
-  )
 
   it("has built code and notices, and no sources, tests or development tools", async () => {
     assert.deepStrictEqual(filesIn(own).filter((file) => /\.tsx? |(^|\/)test\/|\.env /.test(file)), [])
@@ -120,14 +109,6 @@ describe("the tarball", () => {
       const ready = Effect.filterOrFail(typeAt(`${url}/ready`), (answer) => answer.startsWith("200"))
       yield* Effect.retry(ready, { schedule: Schedule.spaced(100), times: 600 })
       yield* firstVisit(url)
-    })), USE_MS)
-
-  it.live("has an example that works as its guide says", () => followTheGuide(folder), INSTALL_MS)
-
-  it.live("runs the demo", () =>
-    Effect.scoped(Effect.gen(function*() {
-      const { url } = yield* serve(["demo"], RUNNING, { TMPDIR: home })
-      assert.isNotEmpty((yield* ask(`${url}/api/v1/timelines/public`, "")).body)
     })), USE_MS)
 
   it.live(

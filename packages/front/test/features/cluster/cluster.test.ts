@@ -1,4 +1,4 @@
-/** Tests the routes of the page for the cluster with one process. test/cluster/clusterPage.test.ts has several. */
+/** Tests the routes of the page for the cluster with one process. test/cluster/clusterPage.release.test.ts has several. */
 import { assert, it } from "@effect/vitest"
 import { StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
 import { Effect } from "effect"
