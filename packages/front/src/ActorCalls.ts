@@ -33,7 +33,7 @@ import { trackRetries } from "@rookery/protocol/internal/TrackRetries"
 import { type FollowFlags, UserTimeline } from "@rookery/protocol/internal/UserTimeline"
 import { Cause, Duration, Effect, flow, Schedule, type Stream } from "effect"
 import type { ClusterError, Sharding } from "effect/cluster"
-import { type ApiError, invalid, notFound, unavailable } from "./http/Errors.ts"
+import { ApiError, notFound, unavailable } from "./http/Errors.ts"
 import * as Failures from "./http/Failures.ts"
 
 /** Errors of the cluster when it cannot deliver a message. */
@@ -66,7 +66,11 @@ const backoff = Schedule.exponential(20).pipe(
 )
 
 const answerOf = (error: CallError | Cause.TimeoutError | ApiError): ApiError =>
-  error._tag === "NotFound" ? notFound() : error._tag === "Refused" ? invalid(error.reason) : unavailable()
+  error._tag === "NotFound"
+    ? notFound()
+    : error._tag === "Refused"
+    ? new ApiError({ status: 422, error: error.reason, ...error.code !== undefined && { code: error.code } })
+    : unavailable()
 
 /**
  * Retries a call for `millis`. If the actor has said why it cannot answer, `log` gets the reason, since the client only

@@ -1,4 +1,5 @@
 /** Errors that actors return. */
+import * as ErrorCodes from "@rookery/domain/internal/errors/ErrorCodes"
 import { Cause, Effect, Schema } from "effect"
 import { ClusterError } from "effect/cluster"
 
@@ -33,8 +34,14 @@ export class NotFound extends Schema.TaggedError<NotFound>()("NotFound", {
 
 /** The request is not allowed. Repeating it does not help. */
 export class Refused extends Schema.TaggedError<Refused>()("Refused", {
-  reason: Schema.String
+  reason: Schema.String,
+  /** From `ErrorCodes.format`. Runners before 0.7 send none. */
+  code: Schema.optionalKey(Schema.String)
 }) {}
+
+/** A refusal that a client will see. */
+export const refused = (reason: string, code: ErrorCodes.Code, limit?: number): Refused =>
+  new Refused({ reason, code: ErrorCodes.format(code, limit) })
 
 /**
  * The caller's own circuit breaker or throttle refused the message. Do not repeat it. It is a `MailboxFull`, since the

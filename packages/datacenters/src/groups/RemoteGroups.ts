@@ -18,7 +18,9 @@ const request = JsonMessage.kind(
   { group: JsonMessage.Account, command: Schema.toCodecJson(Command) },
   {
     people: Schema.toCodecJson(People),
-    refusal: Schema.optionalKey(Schema.Struct({ status: Schema.Int, error: Schema.String }))
+    refusal: Schema.optionalKey(
+      Schema.Struct({ status: Schema.Int, error: Schema.String, code: Schema.optionalKey(Schema.String) })
+    )
   }
 )
 
@@ -44,7 +46,8 @@ export const make = (topology: Topology.Linked, propagation: Propagation): Remot
             Effect.map((people) => ({ people })),
             Effect.catchTag(
               "ApiError",
-              ({ error, status }) => Effect.succeed({ people: [], refusal: { status, error } })
+              ({ code, error, status }) =>
+                Effect.succeed({ people: [], refusal: { status, error, ...code !== undefined && { code } } })
             )
           ))
     )

@@ -1,4 +1,4 @@
-/** Why a group refuses a post or a reaction. The web app tells these errors from those of a lost login by their texts. */
+/** Why a group refuses a post or a reaction. */
 export const texts = {
   banned: "You are banned from this group",
   blocked: "A block stands between you and the author or the group of this post",
@@ -6,5 +6,3 @@ export const texts = {
   onlyModerators: "Only moderators can start threads in this group",
   closed: "This group is suspended or was deleted"
 } as const
-
-export const isRefusal = (error: string): boolean => Object.values<string>(texts).includes(error)

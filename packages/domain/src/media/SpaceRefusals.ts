@@ -1,4 +1,4 @@
-/** What the API says when space runs out. The web app recognizes these texts, and translates them. */
+/** What the API says when space runs out. */
 
 export const noRoom = "The server's disk is too full for this upload. Posts without attachments still work"
 

@@ -7,7 +7,7 @@ import * as Media from "@rookery/domain/internal/media/Media"
 import * as Parts from "@rookery/domain/internal/posts/Parts"
 import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
 import { published, publishGroupSize } from "@rookery/observe/internal/Metrics"
-import { NotFound, Refused } from "@rookery/protocol/internal/Errors"
+import { NotFound, type Refused, refused } from "@rookery/protocol/internal/Errors"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import type { PostStore, PublishResult } from "@rookery/store/internal/posts/PostStore"
 import { Effect } from "effect"
@@ -34,7 +34,9 @@ export interface PublishHooks {
 export const refusalOf = ({ _tag }: { readonly _tag: "NotFound" | "Unknown" | "NoMedia" }): NotFound | Refused =>
   _tag === "NotFound"
     ? new NotFound({ what: "the post replied to, reposted or quoted" })
-    : new Refused({ reason: _tag === "Unknown" ? "the account is not there or is disabled" : Media.unusable })
+    : _tag === "Unknown"
+    ? refused("the account is not there or is disabled", "account_locked")
+    : refused(Media.unusable, "attachment_gone")
 
 const mayHaveNotified = (result: PublishResult): boolean =>
   result._tag === "Repeated" || (result._tag === "Published" && result.mayHaveNotified)

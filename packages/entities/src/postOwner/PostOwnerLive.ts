@@ -12,7 +12,7 @@ import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
 import * as Parts from "@rookery/domain/internal/posts/Parts"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import { parentsOf, type Post } from "@rookery/domain/internal/posts/Post"
-import { NotFound, Refused, Unavailable } from "@rookery/protocol/internal/Errors"
+import { NotFound, Refused, refused, Unavailable } from "@rookery/protocol/internal/Errors"
 import { editedMeanwhile, PostOwner, type SetParts } from "@rookery/protocol/internal/PostOwner"
 import type { AuditInfo } from "@rookery/store/internal/moderation/ModerationStore"
 import { type EditChange, PostStore } from "@rookery/store/internal/posts/PostStore"
@@ -55,8 +55,12 @@ const asAnswer = (error: unknown): NotFound | Refused | Unavailable =>
 
 const gone = new NotFound({ what: "post" })
 
-const staleEdit = new Refused({ reason: editedMeanwhile })
-const tooManyEdits = new Refused({ reason: `Validation failed: A post can be edited ${Limits.editsMax} times at most` })
+const staleEdit = refused(editedMeanwhile, "conflict")
+const tooManyEdits = refused(
+  `Validation failed: A post can be edited ${Limits.editsMax} times at most`,
+  "too_many_edits",
+  Limits.editsMax
+)
 
 const blank = new Refused({ reason: "Validation failed: A post without text needs a custom field" })
 
@@ -88,10 +92,10 @@ const changeOf = (post: Post, { parts, ...change }: RequestedEdit): Effect.Effec
 
 /** The error texts of Mastodon. */
 const voteRefusals = {
-  Voted: "Validation failed: You have already voted on this poll",
-  Expired: "Validation failed: The poll has already ended",
-  NoChoice: "Validation failed: The chosen vote option does not exist",
-  Own: "Validation failed: You cannot vote in your own polls"
+  Voted: refused("Validation failed: You have already voted on this poll", "already_voted"),
+  Expired: refused("Validation failed: The poll has already ended", "poll_ended"),
+  NoChoice: refused("Validation failed: The chosen vote option does not exist", "unknown_choice"),
+  Own: refused("Validation failed: You cannot vote in your own polls", "own_poll")
 }
 
 export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) =>
@@ -169,7 +173,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
           const written = yield* Effect.catchTag(
             posts.edit(id, post.version, { ...change, partsBefore: post.parts }),
             "NoMedia",
-            () => Effect.fail(new Refused({ reason: Media.unusable }))
+            () => Effect.fail(refused(Media.unusable, "attachment_gone"))
           )
           if (written === undefined) return undefined
           NotificationDelivery.wake(runner)
@@ -239,7 +243,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
             if (post === undefined || result === "NotFound") return Effect.fail(gone)
             return result === "Counted" || (again && result === "Voted")
               ? Effect.succeed(post)
-              : Effect.fail(new Refused({ reason: voteRefusals[result] }))
+              : Effect.fail(voteRefusals[result])
           }
         )
 

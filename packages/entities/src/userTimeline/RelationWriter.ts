@@ -4,7 +4,7 @@
  */
 import type { Bus } from "@rookery/bus/internal/Bus"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { type CallError, NotFound, Refused } from "@rookery/protocol/internal/Errors"
+import { type CallError, NotFound, Refused, refused } from "@rookery/protocol/internal/Errors"
 import type { EdgeRow } from "@rookery/store/internal/relations/FollowStore"
 import type {
   RelationChange,
@@ -117,7 +117,7 @@ export const make = (runner: Needs, deps: RelationWriterDeps): RelationWriter =>
       case "NotFound":
         return Effect.fail(new NotFound({ what: "account or request" }))
       case "Full":
-        return Effect.fail(new Refused({ reason: "the list is full" }))
+        return Effect.fail(refused("the list is full", "list_full"))
     }
   }
 

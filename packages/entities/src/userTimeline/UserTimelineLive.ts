@@ -4,7 +4,7 @@
  */
 import { Bus } from "@rookery/bus/internal/Bus"
 import { AccountId, type LocalNo } from "@rookery/domain/internal/ids/Ids"
-import { type CallError, NotFound, Refused, Unavailable } from "@rookery/protocol/internal/Errors"
+import { type CallError, NotFound, Refused, refused, Unavailable } from "@rookery/protocol/internal/Errors"
 import { type FollowFlags, UserTimeline } from "@rookery/protocol/internal/UserTimeline"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
@@ -173,15 +173,15 @@ export const UserTimelineLive = (runner: Needs) =>
             NotificationDelivery.wake(runner)
             return Effect.void
           case "Blocked":
-            return Effect.fail(new Refused({ reason: "one of the two blocks the other" }))
+            return Effect.fail(refused("one of the two blocks the other", "cannot_follow"))
           case "Full":
-            return Effect.fail(new Refused({ reason: "this account follows the maximum number of accounts" }))
+            return Effect.fail(refused("this account follows the maximum number of accounts", "too_many_follows"))
         }
       }
 
       const setFollow = (followee: AccountId, following: boolean, flags: FollowFlags | undefined) =>
         followee === reader
-          ? Effect.fail(new Refused({ reason: "accounts cannot follow themselves" }))
+          ? Effect.fail(refused("accounts cannot follow themselves", "cannot_follow"))
           : commit(followee, following, flags).pipe(
             Effect.flatMap((result) => finish(result, followee, following)),
             // Fronts cache whom the reader follows, and whose reposts they have turned off. Runners cache the follows

@@ -3,7 +3,7 @@ import type * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLe
 import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
-import { type ApiError, invalid, unavailable } from "../http/Errors.ts"
+import { type ApiError, invalid, unavailable, withCode } from "../http/Errors.ts"
 
 interface Gate {
   readonly feature: FeatureLevels.Feature
@@ -74,5 +74,5 @@ export const check = (
 ): Effect.Effect<void, ApiError | StoreError> => {
   const { feature, isLocal, refusal }: Gate = gates[name]
   const allHave = levels?.[isLocal ? "allHere" : "allEverywhere"]?.(feature) ?? Effect.succeed(false)
-  return Effect.flatMap(allHave, (isOpen) => isOpen ? Effect.void : Effect.fail(refusal))
+  return Effect.flatMap(allHave, (isOpen) => isOpen ? Effect.void : Effect.fail(withCode(refusal, "upgrading")))
 }

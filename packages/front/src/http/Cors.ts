@@ -1,7 +1,7 @@
 /** CORS headers. Web clients of any origin may use the API, since no browser adds the token's header by itself. */
 
 const exposed =
-  "ETag, Link, Retry-After, X-Request-Id, X-RateLimit-Limit, X-RateLimit-Remaining, X-RateLimit-Reset, X-Rookery-Degraded, X-Rookery-Partial"
+  "ETag, Link, Retry-After, X-Request-Id, X-RateLimit-Limit, X-RateLimit-Remaining, X-RateLimit-Reset, X-Rookery-Degraded, X-Rookery-Error, X-Rookery-Partial"
 
 /** Headers of every answer. */
 export const headers: ReadonlyArray<string> = [

@@ -1,4 +1,5 @@
 /** Errors of requests, in the contract's format: a status and `{"error": …}`. */
+import * as ErrorCodes from "@rookery/domain/internal/errors/ErrorCodes"
 import * as SpaceRefusals from "@rookery/domain/internal/media/SpaceRefusals"
 import * as Disk from "@rookery/observe/internal/Disk"
 import * as Outages from "@rookery/observe/internal/Outages"
@@ -8,6 +9,8 @@ import { rateLimitHeaders } from "../admission/RateLimitHeaders.ts"
 export class ApiError extends Schema.TaggedError<ApiError>()("ApiError", {
   status: Schema.Int,
   error: Schema.String,
+  /** The value of the header with the error code. By default it follows from the status. */
+  code: Schema.optionalKey(Schema.String),
   description: Schema.optionalKey(Schema.String),
   /** Problems by field, for sign-up. */
   details: Schema.optionalKey(Schema.Unknown),
@@ -20,6 +23,10 @@ export class ApiError extends Schema.TaggedError<ApiError>()("ApiError", {
   /** More headers: name, value, name, value. */
   headers: Schema.optionalKey(Schema.Array(Schema.String))
 }) {}
+
+/** Returns a copy that names its reason, and the limit that was reached, so that clients can translate it. */
+export const withCode = (failure: ApiError, code: ErrorCodes.Code, limit?: number): ApiError =>
+  new ApiError(Object.assign({}, failure, { code: ErrorCodes.format(code, limit) }))
 
 export const badRequest = (error: string) => new ApiError({ status: 400, error })
 
@@ -35,7 +42,10 @@ export const invalid = (error: string, details?: unknown) =>
 
 /** Returns a 422 for a text that has few enough characters, but too many bytes (domain/text/TextLength.ts). */
 export const textTooLarge = (field: string) =>
-  invalid(`Validation failed: ${field} is too large: use fewer hashtags, shorter links or fewer combining marks`)
+  withCode(
+    invalid(`Validation failed: ${field} is too large: use fewer hashtags, shorter links or fewer combining marks`),
+    "too_large"
+  )
 
 /** Returns an OAuth error, which has a code and a description. */
 export const oauthError = (status: number, error: string, description: string) =>
@@ -44,7 +54,7 @@ export const oauthError = (status: number, error: string, description: string) =
 const busy = { error: "The service is busy, try again shortly", retryAfter: 1 }
 const databaseDown = { error: "The server cannot reach its database at the moment, try again shortly", retryAfter: 5 }
 
-const diskFull = { error: SpaceRefusals.diskFull, retryAfter: 30 }
+const diskFull = { error: SpaceRefusals.diskFull, retryAfter: 30, code: ErrorCodes.format("disk_full") }
 
 const currentProblem = (otherwise = busy) =>
   Disk.level() === "exhausted" ? diskFull : Outages.isDownForLong("Postgres") ? databaseDown : otherwise
@@ -54,7 +64,7 @@ export const noRoom = new ApiError({ status: 507, error: SpaceRefusals.noRoom, c
 
 /** Returns a 503. By default it says whether the disk is full, the database is down or the server is busy. */
 export const unavailable = (error = currentProblem().error, retryAfter = currentProblem().retryAfter) =>
-  new ApiError({ status: 503, error, retryAfter })
+  new ApiError({ status: 503, ...error === diskFull.error && diskFull, error, retryAfter })
 
 const tooSlow = { error: "This took too long, try again shortly", retryAfter: 1 }
 
@@ -93,10 +103,13 @@ export const bodyOf = (failure: ApiError): string =>
     ...(failure.details === undefined ? {} : { details: failure.details })
   })
 
-export const noAccess = forbidden("Your network has no access to this server. Use another one, or ask its staff")
+export const noAccess = withCode(
+  forbidden("Your network has no access to this server. Use another one, or ask its staff"),
+  "network_blocked"
+)
 
 /** Mastodon's words, which apps compare. */
-export const loginDisabled = forbidden("Your login is currently disabled")
+export const loginDisabled = withCode(forbidden("Your login is currently disabled"), "account_locked")
 
 export const tooManyAtOnce = new ApiError({
   status: 429,

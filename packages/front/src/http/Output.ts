@@ -53,7 +53,7 @@ export const entity = (identifier: string, description: string, fields: () => Fi
 
 export const empty: Shape = object({})
 
-export const ErrorBody = entity("Error", "Why a request failed", () => ({
+export const ErrorBody = entity("Error", "Why a request failed. `X-Rookery-Error` has a stable code", () => ({
   error: about(Text, "A sentence for people. The OAuth routes have a code here"),
   error_description: optional(Text),
   details: about(

@@ -1,4 +1,5 @@
 /** Writes answers and errors to Node's responses. */
+import * as ErrorCodes from "@rookery/domain/internal/errors/ErrorCodes"
 import type { ServerResponse } from "node:http"
 import { pipeline, type Readable } from "node:stream"
 import type { Answer } from "./Answer.ts"
@@ -92,6 +93,7 @@ export const error = (
   own: ReadonlyArray<string> = none
 ): void => {
   const headers: Array<string> = []
+  if (failure.status >= 400) headers.push(ErrorCodes.header, failure.code ?? ErrorCodes.ofStatus(failure.status))
   if (failure.retryAfter !== undefined) headers.push("retry-after", String(failure.retryAfter))
   if (failure.allow !== undefined) headers.push("allow", failure.allow)
   if (failure.status === 401 && failure.headers?.[0] !== "www-authenticate") {

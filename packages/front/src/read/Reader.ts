@@ -17,7 +17,7 @@ import * as PollJson from "../features/polls/PollJson.ts"
 import * as QuoteStates from "../features/quotes/QuoteStates.ts"
 import * as ReplyStates from "../features/replies/ReplyStates.ts"
 import * as Threads from "../features/replies/Threads.ts"
-import { type ApiError, forbidden, notFound, unavailable } from "../http/Errors.ts"
+import { type ApiError, forbidden, notFound, unavailable, withCode } from "../http/Errors.ts"
 import type { Hydrated, Hydration } from "./Hydration.ts"
 import * as Owners from "./Owners.ts"
 import * as Presentation from "./Presentation.ts"
@@ -267,7 +267,10 @@ export const make = (
     checkAct: (viewer, item) =>
       Effect.flatMap(
         Rules.refusedBy(relations, viewer, item),
-        (refusal) => refusal === undefined ? Effect.void : Effect.fail(forbidden(Refusals.texts[refusal]))
+        (refusal) =>
+          refusal === undefined
+            ? Effect.void
+            : Effect.fail(withCode(forbidden(Refusals.texts[refusal]), `group_${refusal}`))
       ),
     moderates: (viewer, { group }) =>
       viewer === undefined || group === undefined

@@ -9,9 +9,13 @@ export const unlessMissing = (error: unknown): undefined => {
   if (!isMissing(error)) throw error
 }
 
+/** Every call of the API keeps a refusal's response as the cause of its error. */
+export const responseOf = (error: unknown): Response | undefined =>
+  error instanceof Error && error.cause instanceof Response ? error.cause : undefined
+
 /** The seconds to wait after a request that was one too many: 0 if a proxy does not say. Undefined for other errors. */
 export const waitAfter = (error: unknown): number | undefined => {
-  const answer = error instanceof Error ? error.cause : undefined
-  if (!(answer instanceof Response) || answer.status !== 429) return undefined
+  const answer = responseOf(error)
+  if (answer?.status !== 429) return undefined
   return Number(answer.headers.get("retry-after")) || 0
 }

@@ -26,8 +26,12 @@ export class Refused extends Error {
   /** Codes of the problems by field, such as `ERR_TOO_SHORT`. */
   readonly details: Details
 
-  constructor(status: number, { details = {}, error }: { readonly error?: string; readonly details?: Details }) {
-    super(error ?? `the server answered ${status}`)
+  constructor(
+    status: number,
+    { details = {}, error }: { readonly error?: string; readonly details?: Details },
+    cause?: Response
+  ) {
+    super(error ?? `the server answered ${status}`, { cause })
     this.status = status
     this.details = details
   }
@@ -48,7 +52,9 @@ export const useOwnAccount = (base = "/api/x/account"): CallOwnAccount => {
       ...(body === undefined ? {} : { body: JSON.stringify(body) })
     })
     const result = await answer.json() as unknown
-    if (!answer.ok) throw new Refused(answer.status, result as { readonly error?: string; readonly details?: Details })
+    if (!answer.ok) {
+      throw new Refused(answer.status, result as { readonly error?: string; readonly details?: Details }, answer)
+    }
     return result as T
   }
 }

@@ -5,9 +5,9 @@ import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { EmojiChooser } from "../emoji/EmojiButton.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { say } from "../parts/Messages.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
 import { Time } from "../parts/Time.tsx"
 import { directionOfHtml } from "../posts/Direction.ts"
 import { useTexts } from "../words/Areas.ts"
@@ -27,7 +27,7 @@ export default function AnnouncementCard({ announcement }: { readonly announceme
   const send = (request: Promise<unknown>): void =>
     void request.then(
       () => queries.invalidateQueries({ queryKey: announcementsQuery(api).queryKey }),
-      (error: unknown) => say(reasonOf(error) ?? words.notDone)
+      (error: unknown) => say(explainFailure(error, words))
     )
   // The keycap with a number sign would end the path.
   const reaction = (name: string) => target.reactions.$select(name.replace("#", "%23"))

@@ -15,6 +15,7 @@ import { Moved } from "../navigation/Moved.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { isOnline } from "../offline/Network.ts"
 import { Avatar } from "../parts/Avatar.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
@@ -35,7 +36,9 @@ const useMarkRead = (people: People, isShown: boolean): void => {
   const queries = useQueryClient()
   const chat = useChats().find(({ key }) => key === keyOf(people))
   const unread = isShown && chat?.isUnread === true ? chat.last.id : undefined
-  const mark = useEffectEvent(() => void markRead(api, queries, chat!).catch(() => isOnline() && say(words.notDone)))
+  const mark = useEffectEvent(() =>
+    void markRead(api, queries, chat!).catch((error: unknown) => isOnline() && say(explainFailure(error, words)))
+  )
   useEffect(() => {
     if (unread !== undefined) mark()
   }, [unread])

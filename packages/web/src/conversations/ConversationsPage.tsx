@@ -9,6 +9,7 @@ import { conversationsQuery } from "../api/ListQueries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { kindOf } from "../media/Kind.ts"
 import { ask } from "../parts/Ask.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { ListEnd, LongList } from "../parts/LongList.tsx"
@@ -33,7 +34,7 @@ const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
   const api = useApi()
   const queries = useQueryClient()
   const targets = chat.conversations.map(({ id }) => api.v1.conversations.$select(id))
-  const fail = (): void => void say(words.notDone)
+  const fail = (error: unknown): void => void say(explainFailure(error, words))
   const toggle = (): void =>
     void (chat.isUnread ? markRead(api, queries, chat) : targets[0]!.unread().then(() => reloadMessages(queries)))
       .catch(fail)

@@ -8,7 +8,7 @@ import { say } from "../parts/Messages.tsx"
 import { useLocale } from "../words/Words.ts"
 import type { Draft } from "../write/drafts/Draft.ts"
 import * as Drafts from "../write/drafts/StoredDrafts.ts"
-import { attemptFor, create, problemOf } from "../write/Send.ts"
+import { attemptFor, create, explainUnsent } from "../write/Send.ts"
 import { addressed } from "./Chats.ts"
 import { historyQuery, reloadMessages } from "./Queries.ts"
 import { unexpectedOf } from "./Recipients.ts"
@@ -43,7 +43,7 @@ const deliver = async (api: Api, draftKey: string, { draft, people, replyTo, tex
 
 /** `unexpected` are the people whom the last attempt would have reached too. Nothing was sent then. */
 export const useSendMessage = (draftKey: string, onSent: (outgoing: Outgoing) => void) => {
-  const { code, words: { write: words } } = useLocale()
+  const locale = useLocale()
   const api = useApi()
   const queries = useQueryClient()
   const [state, setState] = useState<{
@@ -65,9 +65,9 @@ export const useSendMessage = (draftKey: string, onSent: (outgoing: Outgoing) =>
       onSent(outgoing)
     }, (error: unknown) => {
       const unexpected = unexpectedOf(error)
-      setState(unexpected === undefined ? { problem: problemOf(error, words, code) } : { unexpected })
+      setState(unexpected === undefined ? { problem: explainUnsent(error, locale) } : { unexpected })
       // The writer has left the chat, and must not believe that the message went out.
-      if (form.current === null) say(problemOf(error, words, code))
+      if (form.current === null) say(explainUnsent(error, locale))
     })
   }
   return { ...state, form, send, dismiss: (): void => setState((current) => current.isSending ? current : {}) }

@@ -12,9 +12,10 @@ import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { Filter } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { limitedTo } from "../LimitedTo.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { focusAtOnce } from "../parts/Focus.ts"
 import { say } from "../parts/Messages.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
+import { preferencesOf } from "../settings/Texts.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
 import { changesOf, linesOf } from "./Keywords.ts"
@@ -45,7 +46,7 @@ const valuesOf = (form: FormData, before: Filter | undefined) => {
 
 export default function FilterForm({ filter, onClose }: FilterFormProps): ReactNode {
   const { code, words } = useLocale()
-  const texts = words.preferences.filters
+  const texts = preferencesOf(words).filters
   const api = useApi()
   const queries = useQueryClient()
   const [isSaving, setSaving] = useState(false)
@@ -61,11 +62,12 @@ export default function FilterForm({ filter, onClose }: FilterFormProps): ReactN
     const values = valuesOf(new FormData(event.currentTarget), filter)
     setSaving(true)
     const sent = filter === undefined ? api.v2.filters.create(values) : api.v2.filters.$select(filter.id).update(values)
-    sent.then(finish).catch((error: unknown) => setProblem(reasonOf(error) ?? words.notDone)).finally(() =>
+    sent.then(finish).catch((error: unknown) => setProblem(explainFailure(error, words))).finally(() =>
       setSaving(false)
     )
   }
-  const remove = (): void => void api.v2.filters.$select(filter!.id).remove().then(finish, () => say(words.notDone))
+  const remove = (): void =>
+    void api.v2.filters.$select(filter!.id).remove().then(finish, (error: unknown) => say(explainFailure(error, words)))
   return (
     <form className="dialog-body form" onSubmit={save}>
       <div className="field">

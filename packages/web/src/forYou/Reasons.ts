@@ -3,6 +3,7 @@ import type { QueryClient } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
 import { changeIn } from "../api/Cache.ts"
 import { groupOf } from "../groups/Group.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import type { MenuItem } from "../parts/MenuItem.ts"
 import { say } from "../parts/Messages.tsx"
 import { nameOf } from "../posts/Addresses.ts"
@@ -35,7 +36,7 @@ export const forYouItems = ({ api, post, queries, words }: Context): ReadonlyArr
   const texts = textsOf(words, "forYou", forYou)
   const routes = routesOf(api)
   const about = { statusId: post.id }
-  const failed = (): void => void say(words.notDone)
+  const failed = (error: unknown): void => void say(explainFailure(error, words))
   const explain = async (): Promise<void> => {
     const { score, sources } = await routes.explain.fetch(about)
     const parts = sources.map((one) => `${sentenceOf(words, one, post)} (${(one.weight * one.value).toFixed(2)})`)

@@ -6,6 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { removeWhere } from "../api/Cache.ts"
 import { home } from "../api/Queries.ts"
 import { saveQuery } from "../api/Saving.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { Switch } from "../parts/Switch.tsx"
 import { catchUpWithFollow } from "../timelines/CatchUp.ts"
@@ -30,7 +31,7 @@ export const Choices = ({ id }: { readonly id: string }): ReactNode => {
     saveQuery(queries, query.queryKey, { membership: { ...membership, ...choice } }, send).then(() => {
       if (choice.home === true) catchUpWithFollow(api, queries)
       if (choice.home === false) removeWhere(queries, (post) => groupOf(post)?.id === id, home)
-    }, () => say(words.notDone))
+    }, (error: unknown) => say(explainFailure(error, words)))
   }
   return (
     <div className="dialog-body">

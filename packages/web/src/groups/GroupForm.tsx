@@ -13,15 +13,13 @@ import { type ReactNode, type SubmitEvent, useId, useState } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { limitedTo } from "../LimitedTo.ts"
 import { useIsMembersOnly } from "../logIn/MembersOnly.ts"
+import { codeOf, explainFailure } from "../parts/ExplainFailure.ts"
 import { Switch } from "../parts/Switch.tsx"
 import { useReplyTexts } from "../replies/Texts.ts"
 import { useWords } from "../words/Words.ts"
 import type { Group } from "./Group.ts"
 import { useGroupTexts } from "./Texts.ts"
-import { groupsRoute, refusalOf } from "./useChange.ts"
-
-/** The server's refusal. */
-const usernameTaken = "Username has already been taken."
+import { groupsRoute } from "./useChange.ts"
 
 interface FieldProps {
   readonly label: string
@@ -57,7 +55,7 @@ const Choice = ({ children, isOn, name, onChoose }: ChoiceProps): ReactNode => (
 )
 
 const TextFields = (
-  { group, isTaken }: { readonly group: Group | undefined; readonly isTaken: boolean }
+  { group, nameProblem }: { readonly group: Group | undefined; readonly nameProblem: string | undefined }
 ): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
@@ -71,7 +69,7 @@ const TextFields = (
         {(field) => <input {...field} {...name} required pattern=".*\S.*" dir="auto" autoComplete="off" />}
       </Field>
       {group === undefined && (
-        <Field label={texts.username} hint={texts.usernameHint} problem={isTaken ? texts.usernameTaken : undefined}>
+        <Field label={texts.username} hint={texts.usernameHint} problem={nameProblem}>
           {(field) => (
             <input
               {...field}
@@ -79,7 +77,7 @@ const TextFields = (
               required
               pattern="\w+"
               title={texts.usernameHint}
-              aria-invalid={isTaken}
+              aria-invalid={nameProblem !== undefined}
               dir="ltr"
               autoComplete="off"
               autoCapitalize="none"
@@ -116,7 +114,7 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
   const replyTexts = useReplyTexts()
   const [isSaving, setSaving] = useState(false)
   const [problem, setProblem] = useState<string>()
-  const isTaken = problem === usernameTaken
+  const isTaken = problem === words.refusals.codes.username_taken
   const save = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const form = event.currentTarget
@@ -134,9 +132,8 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
       for (const key of ["groups", "account"]) void queries.invalidateQueries({ queryKey: [key] })
       onSaved(data as Group)
     }, (error: unknown) => {
-      const reason = refusalOf(error)
-      setProblem(reason ?? words.notDone)
-      if (reason !== usernameTaken) return
+      setProblem(explainFailure(error, words))
+      if (codeOf(error) !== "username_taken") return
       const field = form.elements.namedItem("username") as HTMLInputElement
       field.focus({ preventScroll: true })
       field.scrollIntoView({ block: "nearest" })
@@ -144,7 +141,7 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
   }
   return (
     <form className="form" onSubmit={save}>
-      <TextFields group={group} isTaken={isTaken} />
+      <TextFields group={group} nameProblem={isTaken ? problem : undefined} />
       {group === undefined && (
         <fieldset className="field">
           <legend>{texts.whoReads}</legend>

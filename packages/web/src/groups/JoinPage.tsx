@@ -4,14 +4,15 @@ import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useState } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { responseOf } from "../api/Errors.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { NoSuchPage } from "../navigation/MissingPage.tsx"
 import { Moved } from "../navigation/Moved.tsx"
 import type { PageProps } from "../navigation/Page.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
-import { prohibitionOf } from "../parts/ReasonOf.ts"
 import { Empty } from "../parts/States.tsx"
 import { logInPath } from "../posts/Addresses.ts"
 import { catchUpWithFollow } from "../timelines/CatchUp.ts"
@@ -19,7 +20,6 @@ import { useWords } from "../words/Words.ts"
 import { type Group, isMember, pathOfGroup } from "./Group.ts"
 import { GroupRow } from "./GroupRow.tsx"
 import { useGroupTexts } from "./Texts.ts"
-import { refusalOf } from "./useChange.ts"
 
 interface CodeProps {
   readonly code: string
@@ -61,10 +61,10 @@ const ForMember = ({ code }: CodeProps): ReactNode => {
     setProgress("joined")
   }
   const refused = (error: unknown): void => {
-    say(refusalOf(error) ?? words.notDone)
+    say(explainFailure(error, words))
     setProgress("asking")
   }
-  if (prohibitionOf(query.error) !== undefined) {
+  if (responseOf(query.error)?.status === 403) {
     return (
       <Empty title={texts.link.invalid}>
         <p>{texts.link.invalidHint}</p>

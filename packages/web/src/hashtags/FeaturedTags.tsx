@@ -4,20 +4,21 @@ import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { featuredTagsQuery } from "../api/PeopleQueries.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { say } from "../parts/Messages.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
+import { preferencesOf } from "../settings/Texts.ts"
 import { useWords } from "../words/Words.ts"
 
 export const FeaturedTags = (): ReactNode => {
   const words = useWords()
-  const texts = words.preferences.profile
+  const texts = preferencesOf(words).profile
   const api = useApi()
   const queries = useQueryClient()
   const query = featuredTagsQuery(api)
   const { data: tags = [] } = useQuery(query)
   const reload = (): Promise<void> => queries.invalidateQueries({ queryKey: query.queryKey })
-  const fail = (error: unknown): void => void say(reasonOf(error) ?? words.notDone)
+  const fail = (error: unknown): void => void say(explainFailure(error, words))
   const add = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const form = event.currentTarget

@@ -5,6 +5,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { tagQuery } from "../api/ListQueries.ts"
 import { saveQuery } from "../api/Saving.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { logInPath } from "../posts/Addresses.ts"
 import { catchUpWithFollow } from "../timelines/CatchUp.ts"
@@ -25,7 +26,7 @@ const Known = ({ tag }: { readonly tag: string }): ReactNode => {
         void queries.invalidateQueries({ queryKey: ["followed-tags"] })
         catchUpWithFollow(api, queries)
       },
-      () => say(words.notDone)
+      (error: unknown) => say(explainFailure(error, words))
     )
   }
   return (

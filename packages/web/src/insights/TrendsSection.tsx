@@ -5,9 +5,9 @@ import type { ReactNode } from "react"
 import type { Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isOwner } from "../auth/Roles.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
 import { Switch } from "../parts/Switch.tsx"
 import { pathOfPost } from "../posts/Addresses.ts"
 import { excerpt } from "../posts/PlainText.ts"
@@ -69,7 +69,7 @@ const Review = ({ kind }: { readonly kind: Kind }): ReactNode => {
     void resource.$select(encodeURIComponent(id))[verb]().then(
       // A decision about a publisher also applies to its links.
       () => queries.invalidateQueries({ queryKey: ["admin", "trends"] }),
-      (error: unknown) => say(reasonOf(error) ?? words.notDone)
+      (error: unknown) => say(explainFailure(error, words))
     )
   const stateOf = ({ requiresReview, trendable }: Trend): string =>
     requiresReview ? (trendable ? texts.unreviewed : texts.waiting) : trendable ? texts.approved : texts.rejected

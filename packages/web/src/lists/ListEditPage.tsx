@@ -10,6 +10,7 @@ import { navigate } from "../navigation/History.ts"
 import { Missing } from "../navigation/MissingPage.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { ask } from "../parts/Ask.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Failed, Loading } from "../parts/States.tsx"
@@ -26,7 +27,7 @@ const Settings = ({ list }: { readonly list: List }): ReactNode => {
       navigate("/lists", { replace: true })
       say(words.lists.removed(list.title))
       await queries.invalidateQueries({ queryKey: ["lists"] })
-    }, () => say(words.notDone))
+    }, (error: unknown) => say(explainFailure(error, words)))
   }
   return (
     <section className="setting">

@@ -5,6 +5,7 @@ import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { List } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { limitedTo } from "../LimitedTo.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
 
@@ -34,7 +35,7 @@ export default function ListForm({ list, onSaved }: ListFormProps): ReactNode {
       // Another choice of replies changes which posts belong here.
       await queries.resetQueries({ queryKey: ["posts", { kind: "list", id: saved.id }] })
       onSaved(saved)
-    }).catch(() => say(words.notDone)).finally(() => setSaving(false))
+    }).catch((error: unknown) => say(explainFailure(error, words))).finally(() => setSaving(false))
   }
   return (
     <form className="form" onSubmit={save}>

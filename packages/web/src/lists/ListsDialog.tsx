@@ -5,6 +5,7 @@ import type { List } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { listsQuery, listsWithQuery } from "../api/ListQueries.ts"
 import { saveInOrder } from "../api/Saving.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { Failed, Loading } from "../parts/States.tsx"
 import type { PersonDialogProps } from "../relations/BlockDialog.tsx"
@@ -34,7 +35,7 @@ export default function ListsDialog({ account, onClose }: PersonDialogProps): Re
     show(!before)
     saveInOrder(queries, { key: ["member", list.id, account.id], before, send, show }).then(
       () => queries.invalidateQueries({ queryKey: ["people", { kind: "members", id: list.id }] }),
-      () => say(words.notDone)
+      (error: unknown) => say(explainFailure(error, words))
     )
   }
   return (

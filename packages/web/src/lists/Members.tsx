@@ -5,6 +5,7 @@ import { PersonRow } from "../accounts/PersonRow.tsx"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { findPeopleQuery, peopleQuery } from "../api/PeopleQueries.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
 import { Empty } from "../parts/States.tsx"
@@ -22,7 +23,7 @@ const useSetMember = (list: string) => {
     sent.then(async () => {
       await queries.invalidateQueries({ queryKey: ["people", { kind: "members", id: list }] })
       await queries.resetQueries({ queryKey: ["posts", { kind: "list", id: list }] })
-    }, () => say(isMember ? words.lists.full : words.notDone))
+    }, (error: unknown) => say(explainFailure(error, words)))
   }
 }
 

@@ -5,9 +5,9 @@ import "../styles/account.css"
 import { Panel } from "../admin/Panel.tsx"
 import { useAdmin } from "../api/Admin.ts"
 import { ask } from "../parts/Ask.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
 import { Switch } from "../parts/Switch.tsx"
 import { useOptions } from "../settings/useOptions.ts"
 import { useTexts } from "../words/Areas.ts"
@@ -40,7 +40,7 @@ const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
     call(method, "sso", change).then(({ data }) => {
       queries.setQueryData(queryKey, data)
       say(words.saved)
-    }, (error: unknown) => setProblem(reasonOf(error) ?? words.notDone)).finally(() => setSaving(false))
+    }, (error: unknown) => setProblem(explainFailure(error, words))).finally(() => setSaving(false))
   }
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()

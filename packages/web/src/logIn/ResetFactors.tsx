@@ -6,6 +6,7 @@ import { useAdmin } from "../api/Admin.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { isAdmin } from "../auth/Roles.ts"
 import { ask } from "../parts/Ask.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
 import { useTexts } from "../words/Areas.ts"
@@ -14,7 +15,8 @@ import { useWords } from "../words/Words.ts"
 
 export const ResetFactors = ({ id }: { readonly id: string }): ReactNode => {
   const texts = useTexts("secondFactor", secondFactor)
-  const { notDone, setup } = useWords()
+  const words = useWords()
+  const { setup } = words
   const call = useAdmin()
   const queries = useQueryClient()
   const me = useMe()
@@ -25,7 +27,10 @@ export const ResetFactors = ({ id }: { readonly id: string }): ReactNode => {
         say((data as { readonly changed: boolean }).changed ? texts.wasReset : texts.hadNone)
         return queries.invalidateQueries({ queryKey: ["admin"] })
       },
-      (error: unknown) => say(error instanceof MastoHttpError && error.statusCode === 403 ? setup.notForRole : notDone)
+      (error: unknown) =>
+        say(
+          error instanceof MastoHttpError && error.statusCode === 403 ? setup.notForRole : explainFailure(error, words)
+        )
     )
   const question = { text: texts.resetMeaning, yes: texts.reset, no: texts.cancel }
   return <button type="button" className="button" onClick={() => ask(question, reset)}>{texts.reset}</button>

@@ -1,6 +1,7 @@
 /** A form in a dialog that changes how one logs in. */
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import { Refused } from "../api/OwnAccount.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { PasswordField } from "../settings/account/PasswordField.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
@@ -22,15 +23,15 @@ interface Problems {
 }
 
 export const StepForm = ({ action, asksPassword = true, children, onSubmit }: Props): ReactNode => {
-  const { account: { passwords }, notDone } = useWords()
+  const words = useWords()
+  const { account: { passwords } } = words
   const texts = useTexts("secondFactor", secondFactor)
   const [problems, setProblems] = useState<Problems>({})
   const [isSending, setSending] = useState(false)
   const problemsOf = (error: unknown): Problems => {
-    if (!(error instanceof Refused)) return { other: notDone }
-    if (error.status === 429) return { other: passwords.tooMany }
+    if (!(error instanceof Refused)) return { other: explainFailure(error, words) }
     if ("password" in error.details) return { password: passwords.wrong }
-    return { other: "otp" in error.details ? texts.wrongCode : `${error.message}.` }
+    return { other: "otp" in error.details ? texts.wrongCode : explainFailure(error, words) }
   }
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()

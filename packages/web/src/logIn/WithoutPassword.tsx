@@ -1,6 +1,6 @@
 /** Stands in for the field of the current password, if the account has none. */
 import type { ReactNode } from "react"
-import { Refused } from "../api/OwnAccount.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
@@ -16,7 +16,7 @@ interface Props {
 
 export const WithoutPassword = ({ isRefused, state }: Props): ReactNode => {
   const texts = useTexts("secondFactor", secondFactor)
-  const { notDone } = useWords()
+  const words = useWords()
   const openProvider = useProvider()
   if (state.confirmed && !isRefused) return <p className="quiet">{texts.confirmed}</p>
   const provider = isLinked(state) ? state.provider : null
@@ -30,10 +30,7 @@ export const WithoutPassword = ({ isRefused, state }: Props): ReactNode => {
           <button
             type="button"
             className="button"
-            onClick={() =>
-              void openProvider("confirm").catch((error: unknown) =>
-                say(error instanceof Refused ? error.message : notDone)
-              )}
+            onClick={() => void openProvider("confirm").catch((error: unknown) => say(explainFailure(error, words)))}
           >
             {texts.confirmWith(provider.name)}
           </button>

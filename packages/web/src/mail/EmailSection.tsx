@@ -4,10 +4,12 @@ import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { saveQuery } from "../api/Saving.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
 import { Empty } from "../parts/States.tsx"
 import { Switch } from "../parts/Switch.tsx"
+import { preferencesOf } from "../settings/Texts.ts"
 import { useTexts } from "../words/Areas.ts"
 import { mail } from "../words/en/mail.ts"
 import { languages, useWords } from "../words/Words.ts"
@@ -44,12 +46,12 @@ const Choices = ({ chosen }: { readonly chosen: Preferences }): ReactNode => {
   const queries = useQueryClient()
   const save = (change: Partial<Preferences>): void => {
     saveQuery(queries, queryKey, change, async () => (await call("PATCH", path, change)).data as Preferences)
-      .catch(() => say(words.notDone))
+      .catch((error: unknown) => say(explainFailure(error, words)))
   }
   if (chosen.obstacle === "no_mail_server") {
     return (
       <Empty title={texts.obstacles.no_mail_server}>
-        <a className="button" href="/settings/notifications">{words.preferences.notifications.title}</a>
+        <a className="button" href="/settings/notifications">{preferencesOf(words).notifications.title}</a>
       </Empty>
     )
   }

@@ -5,9 +5,9 @@ import "../styles/account.css"
 import { Panel } from "../admin/Panel.tsx"
 import { useAdmin } from "../api/Admin.ts"
 import { ask } from "../parts/Ask.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
 import { useTexts } from "../words/Areas.ts"
 import { mail } from "../words/en/mail.ts"
 import { useWords } from "../words/Words.ts"
@@ -115,7 +115,7 @@ const ServerForm = ({ children, server }: Pick<MailServer, "server"> & { readonl
   const send = (method: "DELETE" | "PUT", change?: object): void => {
     setSaving(true)
     setProblem(undefined)
-    call(method, "mail", change).then(show, (error: unknown) => setProblem(reasonOf(error) ?? words.notDone))
+    call(method, "mail", change).then(show, (error: unknown) => setProblem(explainFailure(error, words)))
       .finally(() => setSaving(false))
   }
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
@@ -146,7 +146,7 @@ const TestMail = (): ReactNode => {
     setState("sending")
     call("POST", "mail/test").then(
       ({ data }) => setState(data as Outcome),
-      (error: unknown) => setState({ problem: reasonOf(error) ?? words.notDone })
+      (error: unknown) => setState({ problem: explainFailure(error, words) })
     )
   }
   return (

@@ -1,5 +1,5 @@
 /** Sends one file to the server, and waits until a post can use it. */
-import { diskFull } from "@rookery/domain/internal/media/SpaceRefusals"
+import * as ErrorCodes from "@rookery/domain/internal/errors/ErrorCodes"
 import { type DraftPicture, pictureOf } from "../write/drafts/Draft.ts"
 
 /** The server does not take the file. The message says why. */
@@ -8,6 +8,7 @@ export class Refused extends Error {}
 interface Reply {
   readonly status: number
   readonly body: unknown
+  readonly headers?: HeadersInit
 }
 
 type Attachment = Parameters<typeof pictureOf>[0] & { readonly preview_url: string }
@@ -26,13 +27,20 @@ const pauseMillisMax = 5_000
 /** Questions in a row that may get no answer, as while the server restarts. */
 const failuresMax = 24
 
+/** Those that explain a failure. */
+const headersOf = (request: XMLHttpRequest): HeadersInit =>
+  [ErrorCodes.header, "retry-after"].map((name): [string, string] => [name, request.getResponseHeader(name) ?? ""])
+
 /** `fetch` does not report how much it has sent. */
 const post = (form: FormData, { onProgress, signal, token }: Sending): Promise<Reply> =>
   new Promise((resolve) => {
     signal.throwIfAborted()
     const request = new XMLHttpRequest()
     request.upload.addEventListener("progress", ({ loaded, total }) => onProgress(loaded / total))
-    request.addEventListener("loadend", () => resolve({ status: request.status, body: request.response }))
+    request.addEventListener(
+      "loadend",
+      () => resolve({ status: request.status, body: request.response, headers: headersOf(request) })
+    )
     signal.addEventListener("abort", () => request.abort())
     request.open("POST", "/api/v2/media")
     request.responseType = "json"
@@ -43,7 +51,11 @@ const post = (form: FormData, { onProgress, signal, token }: Sending): Promise<R
 /** The status is 0 without an answer. */
 const ask = (method: string, id: string, token: string): Promise<Reply> =>
   fetch(`/api/v1/media/${id}`, { method, headers: { authorization: `Bearer ${token}` } })
-    .then(async (response): Promise<Reply> => ({ status: response.status, body: await response.json() }))
+    .then(async (response): Promise<Reply> => ({
+      status: response.status,
+      body: await response.json(),
+      headers: response.headers
+    }))
     .catch(() => ({ status: 0, body: null }))
 
 const converted = async (id: string, { signal, token }: Sending): Promise<Reply> => {
@@ -64,11 +76,14 @@ export const sendFile = async (file: File, thumbnail: Blob | undefined, sending:
   if (thumbnail !== undefined) form.append("thumbnail", thumbnail)
   const first = await post(form, sending)
   if (first.status === 202) sending.onConverting()
-  const { body, status } = first.status === 202 ? await converted((first.body as Attachment).id, sending) : first
+  const { body, headers = [], status } = first.status === 202
+    ? await converted((first.body as Attachment).id, sending)
+    : first
   sending.signal.throwIfAborted()
-  const reason = (body as { readonly error?: string } | null)?.error
-  if (([413, 422, 507].includes(status) || reason === diskFull) && reason !== undefined) {
-    throw new Refused(reason.replace(/^Validation failed: (?:File: )?/, ""))
+  if (status >= 400) {
+    const reason = (body as { readonly error?: string } | null)?.error?.replace(/^Validation failed: (?:File: )?/, "")
+    const cause = new Response(null, { status, headers })
+    throw [413, 422, 507].includes(status) ? new Refused(reason, { cause }) : new Error(reason, { cause })
   }
   if (status !== 200) throw new Error(`the upload ended with status ${status}`)
   return pictureOf({ ...body as Attachment, previewUrl: (body as Attachment).preview_url })

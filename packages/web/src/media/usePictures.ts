@@ -1,7 +1,8 @@
 /** Adds pictures to a draft: checks the files, uploads them, and notices pictures that the server has deleted since. */
-import { createElement, useEffect, useEffectEvent, useState } from "react"
+import { useEffect, useEffectEvent, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { isMissing } from "../api/Errors.ts"
+import { codeOf } from "../parts/ExplainFailure.ts"
 import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
 import { useLocale } from "../words/Words.ts"
@@ -9,7 +10,7 @@ import type { Draft, DraftPicture, Part } from "../write/drafts/Draft.ts"
 import { changePart, partsOf } from "../write/drafts/ThreadParts.ts"
 import { bytesMaxOf, isClipType, type Limits, mayBePicture, takesFiles } from "../write/Limits.ts"
 import { slotsOf, withPicture } from "./PictureOrder.ts"
-import { Refusal, useWrongKind } from "./Refusal.ts"
+import { useRefusal, useWrongKind } from "./Refusal.ts"
 import { type Upload, useUploads } from "./useUploads.ts"
 
 interface Options {
@@ -77,6 +78,8 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
     for (const file of good.slice(0, Math.max(0, room))) upload(file, part.id)
   }
 
+  const explain = useRefusal(limits)
+  const failed = uploads.find(({ failure, hasFailed }) => hasFailed && codeOf(failure) !== undefined)
   const refused = uploads.find(({ refusal }) => refusal !== undefined)
   return {
     uploads,
@@ -86,9 +89,7 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
     retry,
     /** Plain text, as released. The app shows `shownNotice`, which is translated where it can be. */
     notice: refused === undefined ? notice : `${words.uploadFailed(refused.name)} ${refused.refusal}`,
-    shownNotice: refused?.refusal === undefined
-      ? notice
-      : createElement(Refusal, { file: refused.file, reason: refused.refusal, limits }),
+    shownNotice: failed === undefined ? notice : explain(failed),
     /** Stops all uploads. */
     clear: (): void => {
       for (const one of uploads) remove(one)

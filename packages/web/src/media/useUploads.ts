@@ -19,6 +19,8 @@ export interface Upload {
   readonly hasFailed: boolean
   /** Why the server refused the file, such as the limit that it exceeds. */
   readonly refusal?: string | undefined
+  /** The error of the last attempt. */
+  readonly failure?: unknown
   readonly file: File
 }
 
@@ -71,7 +73,7 @@ export const useUploads = (
       remove(upload)
     }, (error: unknown) => {
       // An upload that somebody stopped is no longer there.
-      change(id, { hasFailed: true, refusal: error instanceof Refused ? error.message : undefined })
+      change(id, { hasFailed: true, failure: error, refusal: error instanceof Refused ? error.message : undefined })
     }).finally(() => {
       stops.current.delete(id)
       startNext()

@@ -5,6 +5,7 @@ import type { ReactNode, SubmitEvent } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { limitedTo } from "../LimitedTo.ts"
 import { openDialog } from "../parts/Dialogs.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { focusAtOnce } from "../parts/Focus.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
@@ -39,7 +40,7 @@ export const ActionForm = (
     sent.then(() => {
       action.onDone?.()
       return queries.invalidateQueries({ queryKey: ["admin"] })
-    }, () => say(words.notDone))
+    }, (error: unknown) => say(explainFailure(error, words)))
   }
   return (
     <form className="dialog-body" onSubmit={act}>

@@ -6,6 +6,7 @@ import type { ReactNode } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
 import { notificationRequestsQuery } from "../api/NotificationQueries.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
@@ -27,7 +28,7 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
     sent.then(() => {
       if (isAccepted) say(words.notified.accepted(nameOf(account)))
       return queries.invalidateQueries({ queryKey: ["notifications"] })
-    }, () => say(words.notDone))
+    }, (error: unknown) => say(explainFailure(error, words)))
   }
   const text = lastStatus
     ? lastStatus.spoilerText || excerpt(lastStatus.content, excerptMax)

@@ -3,19 +3,19 @@ import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useWaiting } from "../admin/Waiting.ts"
 import { useAdmin } from "../api/Admin.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
 import { useWords } from "../words/Words.ts"
 
 export const ConfirmClock = ({ label }: { readonly label: string }): ReactNode => {
-  const { notDone } = useWords()
+  const words = useWords()
   const call = useAdmin()
   const queries = useQueryClient()
   const isOwner = useWaiting().data?.shutOffWebhooks !== undefined
   const confirm = (): void =>
     void call("POST", "clock/confirm", { now: new Date().toISOString() }).then(
       () => queries.invalidateQueries({ queryKey: ["admin"] }),
-      (error: unknown) => say(reasonOf(error) ?? notDone)
+      (error: unknown) => say(explainFailure(error, words))
     )
   return isOwner && (
     <p>

@@ -44,7 +44,8 @@ const subscribe = (listener: () => void): () => void => {
 export const Messages = (): ReactNode => {
   const current = useSyncExternalStore(subscribe, () => messages, () => messages)
   return (
-    <output className="messages">
+    // Without the attribute, React Aria hides it from screen readers while a dialog is open.
+    <output className="messages" data-live-announcer="true">
       {current.map(({ action, id, text }) => (
         <div key={id} className="message">
           <span>{text}</span>

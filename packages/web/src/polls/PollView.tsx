@@ -7,8 +7,8 @@ import { changePost } from "../api/Cache.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { WithEmoji } from "../community/CustomEmoji.tsx"
 import { useIsBanned } from "../groups/useIsBanned.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
-import { prohibitionOf } from "../parts/ReasonOf.ts"
 import { useNow } from "../parts/Time.tsx"
 import { isServer } from "../Platform.ts"
 import { directionOf } from "../posts/Direction.ts"
@@ -64,10 +64,14 @@ const PollOf = ({ poll, post }: { readonly poll: Poll; readonly post: Post }): R
     const choices = new FormData(event.currentTarget).getAll("choice").map(Number)
     if (choices.length === 0) return
     setSending(true)
-    api.v1.polls.$select(poll.id).votes.create({ choices }).then(
-      (result) => changePost(queries, post.id, (current) => ({ ...current, poll: result }), true),
-      (error: unknown) => say(prohibitionOf(error) ?? words.notDone)
-    ).finally(() => setSending(false))
+    const target = api.v1.polls.$select(poll.id)
+    const show = (result: typeof poll): void =>
+      changePost(queries, post.id, (current) => ({ ...current, poll: result }), true)
+    target.votes.create({ choices }).then(show, (error: unknown) => {
+      say(explainFailure(error, words))
+      // The poll has probably changed. If it cannot be read either, the message has said why.
+      return target.fetch().then(show, () => {})
+    }).finally(() => setSending(false))
   }
   return (
     <div className="post-poll">

@@ -11,9 +11,9 @@ import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
 import { leave, navigate } from "../navigation/History.ts"
 import { MatchContext } from "../navigation/Page.ts"
 import { ask } from "../parts/Ask.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import type { MenuItem } from "../parts/MenuItem.ts"
 import { say } from "../parts/Messages.tsx"
-import { prohibitionOf } from "../parts/ReasonOf.ts"
 import { KindContext } from "../timelines/Kind.ts"
 import { useWords, type Words } from "../words/Words.ts"
 import { draftOf, writtenText } from "../write/drafts/Draft.ts"
@@ -46,71 +46,74 @@ const rewrite = async ({ api, me, post, queries }: Context): Promise<void> => {
   navigate(`/write?${target}`)
 }
 
-const editItems = ({ api, post, queries, words: { notDone, write: words } }: Context): ReadonlyArray<MenuItem> => {
+const editItems = ({ api, post, queries, words }: Context): ReadonlyArray<MenuItem> => {
   const isPinned = post.pinned === true
   const pin = async (): Promise<void> => {
     const target = api.v1.statuses.$select(post.id)
     await (isPinned ? target.unpin() : target.pin())
     changePost(queries, post.id, (current) => ({ ...current, pinned: !isPinned }))
     void queries.invalidateQueries({ queryKey: pinnedQuery(api, post.account.id).queryKey })
-    say(isPinned ? words.unpinned : words.pinned)
+    say(isPinned ? words.write.unpinned : words.write.pinned)
   }
   return [
-    { id: "edit", icon: "pencil", label: words.edit, href: `/write?edit=${post.id}` },
+    { id: "edit", icon: "pencil", label: words.write.edit, href: `/write?edit=${post.id}` },
     // The server pins no posts that only mentioned people or members see.
     ...(post.visibility === "direct" || isInPrivateGroup(post)
       ? []
       : [{
         id: "pin",
         icon: "pin" as const,
-        label: isPinned ? words.unpin : words.pin,
-        run: () => void pin().catch((error: unknown) => say(prohibitionOf(error) ?? notDone))
+        label: isPinned ? words.write.unpin : words.write.pin,
+        run: () => void pin().catch((error: unknown) => say(explainFailure(error, words)))
       }])
   ]
 }
 
 const deleteItems = (context: Context): ReadonlyArray<MenuItem> => {
-  const { api, post, queries, words: { notDone, write: words } } = context
+  const { api, post, queries, words } = context
   const askAndRun = (text: string, yes: string, act: () => Promise<unknown>): void =>
-    ask({ text, yes, no: words.keep }, () => void act().catch(() => say(notDone)))
+    ask(
+      { text, yes, no: words.write.keep },
+      () => void act().catch((error: unknown) => say(explainFailure(error, words)))
+    )
   return [
     {
       id: "rewrite",
       icon: "redraft",
-      label: words.rewrite,
+      label: words.write.rewrite,
       startsGroup: true,
       isDangerous: true,
-      run: () => askAndRun(words.rewriteQuestion, words.rewrite, () => rewrite(context))
+      run: () => askAndRun(words.write.rewriteQuestion, words.write.rewrite, () => rewrite(context))
     },
     {
       id: "delete",
       icon: "trash",
-      label: words.delete,
+      label: words.write.delete,
       isDangerous: true,
-      run: () => askAndRun(words.deleteQuestion, words.delete, async () => {
+      run: () => askAndRun(words.write.deleteQuestion, words.write.delete, async () => {
         await remove(api, queries, post, { deleteMedia: true })
         // The page of the post has nothing to show any more.
         if (location.pathname === pathOfPost(post)) leave()
-        say(words.deleted)
+        say(words.write.deleted)
       })
     }
   ]
 }
 
-const muteItem = ({ api, post, queries, words: { notDone, write: words } }: Context): MenuItem => {
+const muteItem = ({ api, post, queries, words }: Context): MenuItem => {
   const isMuted = post.muted === true
   const run = (): void => {
     const target = api.v1.statuses.$select(post.id)
     const sent = isMuted ? target.unmute() : target.mute()
     sent.then(() => {
       changePost(queries, post.id, (current) => ({ ...current, muted: !isMuted }))
-      say(isMuted ? words.unmuted : words.muted)
-    }, () => say(notDone))
+      say(isMuted ? words.write.unmuted : words.write.muted)
+    }, (error: unknown) => say(explainFailure(error, words)))
   }
   return {
     id: "mute-conversation",
     icon: isMuted ? "bell" : "bellSlash",
-    label: isMuted ? words.unmute : words.mute,
+    label: isMuted ? words.write.unmute : words.write.mute,
     run
   }
 }
@@ -130,7 +133,10 @@ export const usePostItems = (post: Post, entry: Post): ReadonlyArray<MenuItem> =
     const group = groupOf(post)
     const isHereForGroup = group !== undefined && entry === post && (kind === "home" || kind === "group")
     if (isHereForGroup) return void say(words.group.why(`@${group.acct}`))
-    findReason({ api, kind, entry, match, words: words.write }).then(say, () => say(words.notDone))
+    findReason({ api, kind, entry, match, words: words.write }).then(
+      say,
+      (error: unknown) => say(explainFailure(error, words))
+    )
   }
   const why: MenuItem = { id: "why", icon: "question", label: words.write.why, run: explain }
   const items: ReadonlyArray<MenuItem> = [

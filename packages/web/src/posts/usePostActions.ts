@@ -4,8 +4,8 @@ import type { Api, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
 import { saveInOrder } from "../api/Saving.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
-import { prohibitionOf } from "../parts/ReasonOf.ts"
 import { useLike } from "../reactions/useLike.ts"
 import { useWords } from "../words/Words.ts"
 
@@ -42,6 +42,6 @@ export const useToggle = (post: Post): (mark: Mark | "favourited") => void => {
     const show = (isSet: boolean) => changePost(queries, post.id, (current) => withMark(current, mark, isSet), true)
     show(!wasSet)
     const change = { key: [mark, post.id], before: wasSet, send: () => send(api, post, mark).then(() => !wasSet), show }
-    saveInOrder(queries, change).catch((error: unknown) => say(prohibitionOf(error) ?? words.notDone))
+    saveInOrder(queries, change).catch((error: unknown) => say(explainFailure(error, words)))
   }
 }

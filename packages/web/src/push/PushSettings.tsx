@@ -8,6 +8,7 @@ import { ownAccountQuery } from "../api/PeopleQueries.ts"
 import { saveInOrder } from "../api/Saving.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { isModerator } from "../auth/Roles.ts"
+import { codeOf, explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
 import { Switch } from "../parts/Switch.tsx"
@@ -77,8 +78,10 @@ const Switches = ({ token }: { readonly token: string }): ReactNode => {
     queries.setQueryData(queryKey, value)
     setBlocked(Notification.permission === "denied")
   }
-  const save = (expected: Choices | null, send: () => Promise<Choices | null>, failure = words.notDone): void => {
-    saveInOrder(queries, { key: queryKey, before: query.data ?? null, send, show }).catch(() => say(failure))
+  const save = (expected: Choices | null, send: () => Promise<Choices | null>, failure?: string): void => {
+    saveInOrder(queries, { key: queryKey, before: query.data ?? null, send, show }).catch((error: unknown) =>
+      say(failure !== undefined && codeOf(error) === undefined ? failure : explainFailure(error, words))
+    )
     show(expected)
   }
   const serverKey = async (): Promise<string> => (await api.v2.instance.fetch()).configuration.vapid.publicKey

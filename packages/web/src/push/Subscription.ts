@@ -22,7 +22,7 @@ const call = async <T>(token: string, method: string, body?: object): Promise<T 
     ...(body === undefined ? {} : { body: JSON.stringify(body) })
   })
   if (answer.status === 404) return null
-  if (!answer.ok) throw new Error(`${method} of the push subscription: ${answer.status}`)
+  if (!answer.ok) throw new Error(`${method} of the push subscription: ${answer.status}`, { cause: answer })
   return await answer.json() as T
 }
 

@@ -7,9 +7,9 @@ import { changePost } from "../api/Cache.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { ask } from "../parts/Ask.tsx"
 import { openDialog } from "../parts/Dialogs.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import type { MenuItem } from "../parts/MenuItem.ts"
 import { say } from "../parts/Messages.tsx"
-import { prohibitionOf } from "../parts/ReasonOf.ts"
 import { pathOfPost } from "../posts/Addresses.ts"
 import { useTexts } from "../words/Areas.ts"
 import { quotes } from "../words/en/quotes.ts"
@@ -37,7 +37,7 @@ const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: 
     routesOf(api, post).interactionPolicy.update({ quoteApprovalPolicy }).then(({ quoteApproval }) => {
       changePost(queries, post.id, (current) => ({ ...current, quoteApproval }), true)
       say(words.saved)
-    }, (error: unknown) => say(prohibitionOf(error) ?? words.notDone))
+    }, (error: unknown) => say(explainFailure(error, words)))
     onClose()
   }
   return (
@@ -79,7 +79,8 @@ export const useQuoteItems = (post: Post): ReadonlyArray<MenuItem> => {
   }
   if (quoted !== undefined && quoted.account.id === me && post.account.id !== me) {
     const question = { text: texts.revokeQuestion, yes: texts.revoke, no: words.cancel }
-    const run = () => ask(question, () => void revoke(quoted).catch(() => say(words.notDone)))
+    const run = () =>
+      ask(question, () => void revoke(quoted).catch((error: unknown) => say(explainFailure(error, words))))
     items.push({ id: "revoke-quote", icon: "minus", label: texts.revoke, isDangerous: true, run })
   }
   return items

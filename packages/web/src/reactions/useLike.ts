@@ -4,8 +4,8 @@ import type { Api, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
 import { saveInOrder } from "../api/Saving.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
-import { prohibitionOf, reasonOf } from "../parts/ReasonOf.ts"
 import { useWords } from "../words/Words.ts"
 import { type Like, likeOf, withLike } from "./Likes.ts"
 
@@ -23,8 +23,6 @@ export const useLike = (post: Post): (like: Like) => void => {
   return (like) => {
     const change = { key: ["favourited", post.id], before: likeOf(post), send: () => send(api, post.id, like), show }
     show(like)
-    saveInOrder(queries, change).catch((error: unknown) =>
-      say(prohibitionOf(error) ?? reasonOf(error) ?? words.notDone)
-    )
+    saveInOrder(queries, change).catch((error: unknown) => say(explainFailure(error, words)))
   }
 }

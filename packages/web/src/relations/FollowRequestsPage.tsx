@@ -7,11 +7,13 @@ import { peopleQuery } from "../api/PeopleQueries.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
+import { preferencesOf } from "../settings/Texts.ts"
 import { useWords } from "../words/Words.ts"
 import { RequestButtons } from "./RequestButtons.tsx"
 
 export default function FollowRequestsPage(): ReactNode {
-  const { preferences, relations } = useWords()
+  const { relations } = useWords()
+  const preferences = preferencesOf(useWords())
   const query = useInfiniteQuery(peopleQuery(useApi(), { kind: "requests" }))
   return (
     <>

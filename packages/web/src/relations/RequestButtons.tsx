@@ -4,6 +4,7 @@ import type { ReactNode } from "react"
 import type { Account, Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { relationshipQuery } from "../api/Queries.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
 
@@ -22,7 +23,7 @@ export const RequestButtons = ({ account }: { readonly account: Account }): Reac
     (): void => {
       send(api.v1.followRequests.$select(account.id)).then(
         (now) => queries.setQueryData(queryKey, now),
-        () => say(words.notDone)
+        (error: unknown) => say(explainFailure(error, words))
       )
     }
   return (

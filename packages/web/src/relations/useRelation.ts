@@ -8,8 +8,8 @@ import { useApi } from "../api/ApiContext.ts"
 import { removeAuthor } from "../api/Cache.ts"
 import { home, relationshipQuery } from "../api/Queries.ts"
 import { saveQuery } from "../api/Saving.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
 import { catchUpWithFollow } from "../timelines/CatchUp.ts"
 import { useWords } from "../words/Words.ts"
 
@@ -42,6 +42,6 @@ export const useChangeRelation = (account: Pick<Account, "id">): ChangeRelation 
       // Lists of people load again at their next visit. An open one keeps its rows, so that a slip can be undone.
       void queries.invalidateQueries({ queryKey: ["people"], refetchType: "none" })
       onDone?.()
-    }, (error: unknown) => say(reasonOf(error) ?? words.notDone))
+    }, (error: unknown) => say(explainFailure(error, words)))
   }
 }

@@ -10,8 +10,9 @@ import { postQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { groupOf, moderates } from "../groups/Group.ts"
 import { myGroupsQuery } from "../groups/Queries.ts"
-import { groupsRoute, refusalOf } from "../groups/useChange.ts"
+import { groupsRoute } from "../groups/useChange.ts"
 import { openDialog } from "../parts/Dialogs.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import type { MenuItem } from "../parts/MenuItem.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
@@ -21,7 +22,7 @@ import { useChoiceTexts, useReplyTexts } from "./Texts.ts"
 
 /** Returns a function that sends a change, and then says `done` or why it failed. `first` begins the thread. */
 const useChangeRules = (first: Post | undefined) => {
-  const [api, call, queries, { notDone }] = [useApi(), useAdmin(), useQueryClient(), useWords()]
+  const [api, call, queries, words] = [useApi(), useAdmin(), useQueryClient(), useWords()]
   const change = async (done: string, ...request: Parameters<CallAdmin>): Promise<void> => {
     await call(...request)
     say(done)
@@ -29,7 +30,7 @@ const useChangeRules = (first: Post | undefined) => {
     else showRules(queries, await api.v1.statuses.$select(first.id).fetch())
   }
   return (...given: Parameters<typeof change>): void =>
-    void change(...given).catch((error: unknown) => say(refusalOf(error) ?? notDone))
+    void change(...given).catch((error: unknown) => say(explainFailure(error, words)))
 }
 
 const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: () => void }): ReactNode => {

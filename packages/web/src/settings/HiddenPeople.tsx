@@ -12,6 +12,7 @@ import { Empty } from "../parts/States.tsx"
 import { useChangeRelation } from "../relations/useRelation.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
+import { preferencesOf } from "./Texts.ts"
 
 type Kind = "blocks" | "mutes"
 
@@ -41,7 +42,7 @@ const Row = ({ account, kind }: { readonly account: Account; readonly kind: Kind
 }
 
 export const HiddenPeople = ({ kind }: { readonly kind: Kind }): ReactNode => {
-  const { preferences } = useWords()
+  const preferences = preferencesOf(useWords())
   const texts = preferences[kind]
   const query = useInfiniteQuery(peopleQuery(useApi(), { kind }))
   return (

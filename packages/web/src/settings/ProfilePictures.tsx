@@ -2,12 +2,13 @@
 import { type ReactNode, useState } from "react"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { Menu, MenuButton } from "../parts/MenuButton.tsx"
 import { say } from "../parts/Messages.tsx"
 import { FilePicture, PictureDrop } from "../parts/PictureDrop.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
 import { useWords } from "../words/Words.ts"
+import { preferencesOf } from "./Texts.ts"
 import { type OwnAccount, useChangeOwn, useSaveOwn } from "./useOwnAccount.ts"
 
 type Which = "avatar" | "header"
@@ -23,14 +24,14 @@ interface AccountPicturesProps {
 const OnePicture = ({ which, ...props }: AccountPicturesProps & { readonly which: Which }): ReactNode => {
   const { account } = props
   const words = useWords()
-  const texts = words.preferences.profile
+  const texts = preferencesOf(words).profile
   const [sent, setSent] = useState<File>()
   const send = ([file]: ReadonlyArray<File>): void => {
     setSent(file)
-    props.save(which, file!).catch((error: unknown) => say(reasonOf(error) ?? words.notDone))
+    props.save(which, file!).catch((error: unknown) => say(explainFailure(error, words)))
       .finally(() => setSent(undefined))
   }
-  const remove = (): void => void props.remove(which).catch(() => say(words.notDone))
+  const remove = (): void => void props.remove(which).catch((error: unknown) => say(explainFailure(error, words)))
   const label = which === "avatar" ? texts.picture : texts.header
   const hasPicture = isSet(account[which])
   return (

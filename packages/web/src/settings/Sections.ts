@@ -7,6 +7,7 @@ import { mail } from "../words/en/mail.ts"
 import { sanctions } from "../words/en/sanctions.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
 import type { Words } from "../words/Words.ts"
+import { preferencesOf } from "./Texts.ts"
 
 export interface Section {
   /** Its path is `/settings/NAME`. */
@@ -21,20 +22,20 @@ export interface Section {
 export const sections: ReadonlyArray<Section> = [
   {
     name: "profile",
-    title: (words) => words.preferences.profile.title,
-    hint: (words) => words.preferences.profile.hint,
+    title: (words) => preferencesOf(words).profile.title,
+    hint: (words) => preferencesOf(words).profile.hint,
     Content: lazy(() => import("./sections/Profile.tsx"))
   },
   {
     name: "privacy",
-    title: (words) => words.preferences.privacy.title,
-    hint: (words) => words.preferences.privacy.hint,
+    title: (words) => preferencesOf(words).privacy.title,
+    hint: (words) => preferencesOf(words).privacy.hint,
     Content: lazy(() => import("./sections/Privacy.tsx"))
   },
   {
     name: "notifications",
-    title: (words) => words.preferences.notifications.title,
-    hint: (words) => words.preferences.notifications.short,
+    title: (words) => preferencesOf(words).notifications.title,
+    hint: (words) => preferencesOf(words).notifications.short,
     Content: lazy(() => import("./sections/Notifications.tsx"))
   },
   {
@@ -51,26 +52,26 @@ export const sections: ReadonlyArray<Section> = [
   },
   {
     name: "filters",
-    title: (words) => words.preferences.filters.title,
-    hint: (words) => words.preferences.filters.hint,
+    title: (words) => preferencesOf(words).filters.title,
+    hint: (words) => preferencesOf(words).filters.hint,
     Content: lazy(() => import("./sections/Filters.tsx"))
   },
   {
     name: "mutes",
-    title: (words) => words.preferences.mutes.title,
-    hint: (words) => words.preferences.mutes.hint,
+    title: (words) => preferencesOf(words).mutes.title,
+    hint: (words) => preferencesOf(words).mutes.hint,
     Content: lazy(() => import("./sections/Mutes.tsx"))
   },
   {
     name: "blocks",
-    title: (words) => words.preferences.blocks.title,
-    hint: (words) => words.preferences.blocks.hint,
+    title: (words) => preferencesOf(words).blocks.title,
+    hint: (words) => preferencesOf(words).blocks.hint,
     Content: lazy(() => import("./sections/Blocks.tsx"))
   },
   {
     name: "appearance",
-    title: (words) => words.preferences.appearance.title,
-    hint: (words) => words.preferences.appearance.hint,
+    title: (words) => preferencesOf(words).appearance.title,
+    hint: (words) => preferencesOf(words).appearance.hint,
     Content: lazy(() => import("./sections/Appearance.tsx"))
   },
   {

@@ -2,8 +2,8 @@
 import type { Options } from "@rookery/domain/internal/instance/Options"
 import { useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-query"
 import { type ServerSettings, serverSettingsQuery, useAdmin } from "../api/Admin.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
 import { useWords } from "../words/Words.ts"
 
 export interface OwnersOptions {
@@ -24,6 +24,6 @@ export const useOptions = (): OwnersOptions => {
   return {
     query: useQuery(settings),
     save: (change) =>
-      call("PATCH", "settings", change).then(show, (error: unknown) => void say(reasonOf(error) ?? words.notDone))
+      call("PATCH", "settings", change).then(show, (error: unknown) => void say(explainFailure(error, words)))
   }
 }

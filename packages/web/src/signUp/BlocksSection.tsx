@@ -5,9 +5,9 @@ import type { mastodon } from "masto"
 import { type ComponentProps, type ReactNode, useState } from "react"
 import { Split } from "../admin/Panel.tsx"
 import { listQuery, useAdmin } from "../api/Admin.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
 import { Empty } from "../parts/States.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
@@ -69,7 +69,7 @@ const Domains = (): ReactNode => {
 
 /** The server keeps only hashes, so a block is found by its address. */
 const Addresses = (): ReactNode => {
-  const { notDone } = useWords()
+  const words = useWords()
   const { blocks: texts, email } = useSignUpTexts()
   const call = useAdmin()
   const [matches, setMatches] = useState<ReadonlyArray<{ readonly id: string }>>([])
@@ -79,7 +79,7 @@ const Addresses = (): ReactNode => {
       const found = data as typeof matches
       setMatches(found)
       say(found.length > 0 ? texts.isBlocked : texts.isNotBlocked)
-    }, (error: unknown) => say(reasonOf(error) ?? notDone))
+    }, (error: unknown) => say(explainFailure(error, words)))
   return (
     <Split
       title={texts.add}

@@ -2,6 +2,7 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useOwnAccount } from "../api/OwnAccount.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { PasswordField } from "../settings/account/PasswordField.tsx"
 import { useConfirmed } from "../settings/account/useConfirmed.ts"
@@ -27,7 +28,8 @@ export const Email = (): ReactNode => {
     say(words.saved)
     reload()
   }, { ERR_BLOCKED: texts.blocked, ERR_INVALID: texts.invalid, ERR_TAKEN: texts.taken })
-  const cancel = (): void => void call("DELETE", "/email").then(reload, () => say(words.notDone))
+  const cancel = (): void =>
+    void call("DELETE", "/email").then(reload, (error: unknown) => say(explainFailure(error, words)))
   return (
     <section className="setting">
       <h2>{texts.title}</h2>

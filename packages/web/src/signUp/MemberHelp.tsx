@@ -9,12 +9,14 @@ import { roleOf } from "../auth/Roles.ts"
 import { adminAccountQuery } from "../moderation/sanctions/Queries.ts"
 import { useOwnRole } from "../moderation/sanctions/useOwnRole.ts"
 import { ask } from "../parts/Ask.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
 import { useSignUpTexts } from "./Texts.ts"
 
 export const MemberHelp = ({ id }: { readonly id: string }): ReactNode => {
-  const { cancel, notDone, setup } = useWords()
+  const words = useWords()
+  const { cancel, setup } = words
   const { help: texts } = useSignUpTexts()
   const call = useAdmin()
   const queries = useQueryClient()
@@ -26,7 +28,7 @@ export const MemberHelp = ({ id }: { readonly id: string }): ReactNode => {
   const run = (verb: string, params: object, done: string, refusals: Readonly<Record<number, string>>) => (): void =>
     void call("POST", `accounts/${id}/${verb}`, params).then(() => say(done), (error: unknown) => {
       const status = error instanceof MastoHttpError ? error.statusCode : 0
-      say(status === 403 ? setup.notForRole : refusals[status] ?? notDone)
+      say(status === 403 ? setup.notForRole : refusals[status] ?? explainFailure(error, words))
     }).finally(() => void queries.invalidateQueries({ queryKey: ["admin"] }))
   const confirm = run("confirm", { email }, texts.confirmed, { 409: texts.otherAddress })
   const reset = run("send_password_reset", {}, texts.linkSent, {

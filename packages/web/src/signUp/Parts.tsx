@@ -3,19 +3,19 @@ import "../styles/signUp.css"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ComponentProps, type ReactNode, type SubmitEvent, useId, useState } from "react"
 import { type CallAdmin, useAdmin } from "../api/Admin.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import { useSignUpTexts } from "./Texts.ts"
 
 /** Calls a route, and loads the lists again. A refusal is shown, and the result is then false. */
 export const useChange = (): (...request: Parameters<CallAdmin>) => Promise<boolean> => {
-  const { notDone } = useWords()
+  const words = useWords()
   const call = useAdmin()
   const queries = useQueryClient()
   return (...request) =>
     call(...request)
-      .then(() => true, (error: unknown) => (say(reasonOf(error) ?? notDone), false))
+      .then(() => true, (error: unknown) => (say(explainFailure(error, words)), false))
       .finally(() => void queries.invalidateQueries({ queryKey: ["admin"] }))
 }
 

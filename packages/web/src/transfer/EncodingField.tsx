@@ -1,6 +1,6 @@
 /** The choice of an encoding for a file that is not Unicode. */
 import { type ReactNode, useId } from "react"
-import { useWords } from "../words/Words.ts"
+import { useTransferTexts } from "./Texts.ts"
 
 /** What Excel saves as "CSV" in the regions of the world. */
 const legacyEncodings = {
@@ -26,7 +26,7 @@ interface Props {
 }
 
 export const EncodingField = ({ encoding, onChange }: Props): ReactNode => {
-  const { transfer } = useWords()
+  const transfer = useTransferTexts()
   const id = useId()
   return (
     <div className="field">

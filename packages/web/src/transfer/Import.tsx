@@ -4,12 +4,13 @@ import { type ReactNode, useEffect, useRef, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import "../styles/transfer.css"
-import { useLocale, useWords } from "../words/Words.ts"
+import { useLocale } from "../words/Words.ts"
 import { usualEncoding } from "./EncodingField.tsx"
 import { type Action, OtherJson, type Plan, Unusable } from "./Plan.ts"
 import { labelsOf, Names, Preview } from "./Preview.tsx"
 import { type Progress, runImport } from "./RunImport.ts"
 import { makeSteps } from "./Steps.ts"
+import { useTransferTexts } from "./Texts.ts"
 
 type State =
   | { readonly step: "choose"; readonly problem?: string }
@@ -19,7 +20,7 @@ type State =
 const isRunning = ({ state }: Progress): boolean => state === "running" || state === "waiting"
 
 const Report = ({ plan, progress }: { readonly plan: Plan; readonly progress: Progress }): ReactNode => {
-  const { transfer } = useWords()
+  const transfer = useTransferTexts()
   const { done, missing, refused, state, total } = progress
   if (isRunning(progress)) {
     const handled = done + missing.length + refused.length
@@ -47,7 +48,8 @@ const Report = ({ plan, progress }: { readonly plan: Plan; readonly progress: Pr
 }
 
 export const Import = (): ReactNode => {
-  const { code, words: { notDone, transfer } } = useLocale()
+  const { code, words: { notDone } } = useLocale()
+  const transfer = useTransferTexts()
   const api = useApi()
   const queries = useQueryClient()
   const [state, setState] = useState<State>({ step: "choose" })

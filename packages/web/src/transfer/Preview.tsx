@@ -3,13 +3,14 @@ import { type ReactNode, useEffect, useId, useRef, useState } from "react"
 import { useWords } from "../words/Words.ts"
 import { EncodingField } from "./EncodingField.tsx"
 import type { Action, Plan } from "./Plan.ts"
+import { useTransferTexts } from "./Texts.ts"
 
 const namesShown = 8
 const linesShown = 5
 const lineLengthMax = 80
 
 export const Names = ({ names }: { readonly names: ReadonlyArray<string> }): ReactNode => {
-  const { transfer } = useWords()
+  const transfer = useTransferTexts()
   return (
     <ul className="import-names">
       {names.slice(0, namesShown).map((name) => (
@@ -29,7 +30,7 @@ export const labelsOf = ({ content }: Plan, names: ReadonlyArray<string>): Reado
 }
 
 const LeftOut = ({ plan: { elsewhere, unread } }: { readonly plan: Plan }): ReactNode => {
-  const { transfer } = useWords()
+  const transfer = useTransferTexts()
   return (
     <>
       {elsewhere > 0 && <p className="quiet">{transfer.elsewhere(elsewhere)}</p>}
@@ -64,7 +65,8 @@ interface Props {
 }
 
 export const Preview = ({ encoding, fileName, onCancel, onEncoding, onStart, plan }: Props): ReactNode => {
-  const { cancel, transfer } = useWords()
+  const { cancel } = useWords()
+  const transfer = useTransferTexts()
   const id = useId()
   const card = useRef<HTMLDivElement>(null)
   useEffect(() => card.current?.focus(), [])

@@ -4,6 +4,7 @@ import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { openDialog } from "../parts/Dialogs.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { say } from "../parts/Messages.tsx"
 import { useTexts } from "../words/Areas.ts"
@@ -75,7 +76,7 @@ export default function Checklist(): ReactNode {
     document.querySelector<HTMLElement>("main")?.focus({ preventScroll: true })
     queries.setQueryData<State>(queryKey, { ...data, shown: false })
     void call("PATCH", "settings", { owner_checklist: false })
-      .catch(() => say(words.notDone))
+      .catch((error: unknown) => say(explainFailure(error, words)))
       .then(() => queries.invalidateQueries({ queryKey: ["admin"] }))
   }
   return (

@@ -1,8 +1,9 @@
 /** The steps of the page that welcomes a new member. */
 import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from "react"
 import { Avatar } from "../parts/Avatar.tsx"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { PictureField } from "../parts/PictureDrop.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
+import { preferencesOf } from "../settings/Texts.ts"
 import { type OwnAccount, type OwnChange, useSaveOwn } from "../settings/useOwnAccount.ts"
 import { useWords } from "../words/Words.ts"
 import { FirstPeople } from "./FirstPeople.tsx"
@@ -35,7 +36,7 @@ const useSaving = () => {
     setSaving(true)
     setReason(undefined)
     saveOwn(change)
-      .then(onSaved, (error: unknown) => setReason(reasonOf(error) ?? words.notDone))
+      .then(onSaved, (error: unknown) => setReason(explainFailure(error, words)))
       .finally(() => setSaving(false))
   }
   return { save, isSaving, problem: reason !== undefined && <p className="field-error" role="alert">{reason}</p> }
@@ -55,7 +56,7 @@ export const NameStep = ({ onNext, own }: StepProps): ReactNode => {
     <form className="first-step" onSubmit={submit}>
       <Heading title={texts.name} hint={texts.nameHint(`@${own.acct}`)} />
       <div className="field">
-        <label htmlFor="first-name">{words.preferences.profile.name}</label>
+        <label htmlFor="first-name">{preferencesOf(words).profile.name}</label>
         <input
           id="first-name"
           className="input"

@@ -16,6 +16,7 @@ import { operations } from "./ar/operations.ts"
 import { preferences } from "./ar/preferences.ts"
 import { push } from "./ar/push.ts"
 import { quotes } from "./ar/quotes.ts"
+import { refusals } from "./ar/refusals.ts"
 import { relations } from "./ar/relations.ts"
 import { reports } from "./ar/reports.ts"
 import { sanctions } from "./ar/sanctions.ts"
@@ -494,8 +495,7 @@ export const ar: Required<Words> = {
       wrong: "كلمة المرور غير صحيحة.",
       short: "كلمة المرور قصيرة جدًا. يجب ألا تقل عن ثمانية أحرف.",
       long: `كلمة المرور طويلة جدًا. الحد الأقصى ${number(128)} حرفًا.`,
-      easy: "كلمة المرور سهلة التخمين. يُرجى اختيار غيرها.",
-      tooMany: "محاولات خاطئة كثيرة. يُرجى إعادة المحاولة بعد بضع دقائق."
+      easy: "كلمة المرور سهلة التخمين. يُرجى اختيار غيرها."
     },
     logins: {
       title: "أماكن تسجيل دخولك",
@@ -509,8 +509,7 @@ export const ar: Required<Words> = {
     archive: {
       title: "بياناتك",
       hint: "ملف واحد يضم ملفك الشخصي ومنشوراتك وصورك وقوائمك. لا يمكن لأحد غيرك تنزيله.",
-      download: "تنزيل",
-      tooMany: "يمكن التنزيل خمس مرات في اليوم. يُرجى إعادة المحاولة غدًا."
+      download: "تنزيل"
     },
     removal: {
       title: "حذف الحساب",
@@ -530,11 +529,10 @@ export const ar: Required<Words> = {
   moderation,
   notified,
   operations,
-  preferences,
+  refusals,
   relations,
   setup,
   threads,
-  transfer,
   areas: {
     admin,
     community,
@@ -544,6 +542,7 @@ export const ar: Required<Words> = {
     insights,
     log,
     mail,
+    preferences,
     push,
     quotes,
     replies,
@@ -551,6 +550,7 @@ export const ar: Required<Words> = {
     sanctions,
     secondFactor,
     signUp,
+    transfer,
     video
   }
 }

@@ -19,6 +19,7 @@ import { operations } from "./de/operations.ts"
 import { preferences } from "./de/preferences.ts"
 import { push } from "./de/push.ts"
 import { quotes } from "./de/quotes.ts"
+import { refusals } from "./de/refusals.ts"
 import { relations } from "./de/relations.ts"
 import { reports } from "./de/reports.ts"
 import { sanctions } from "./de/sanctions.ts"
@@ -396,8 +397,7 @@ export const de: Required<Words> = {
       wrong: "Das ist nicht dein Passwort.",
       short: "Das ist zu kurz. Es braucht mindestens 8 Zeichen.",
       long: "Das ist zu lang. Höchstens 128 Zeichen sind möglich.",
-      easy: "Das ist leicht zu erraten. Nimm ein anderes.",
-      tooMany: "Zu viele falsche Passwörter. Versuch es in ein paar Minuten noch einmal."
+      easy: "Das ist leicht zu erraten. Nimm ein anderes."
     },
     logins: {
       title: "Wo du angemeldet bist",
@@ -411,8 +411,7 @@ export const de: Required<Words> = {
     archive: {
       title: "Deine Daten",
       hint: "Eine Datei mit deinem Profil, deinen Beiträgen, Bildern und Listen. Nur du kannst sie herunterladen.",
-      download: "Herunterladen",
-      tooMany: "Das geht fünfmal am Tag. Versuch es morgen noch einmal."
+      download: "Herunterladen"
     },
     removal: {
       title: "Konto löschen",
@@ -432,11 +431,10 @@ export const de: Required<Words> = {
   moderation,
   notified,
   operations,
-  preferences,
+  refusals,
   relations,
   setup,
   threads,
-  transfer,
   areas: {
     admin,
     community,
@@ -446,6 +444,7 @@ export const de: Required<Words> = {
     insights,
     log,
     mail,
+    preferences,
     push,
     quotes,
     replies,
@@ -453,6 +452,7 @@ export const de: Required<Words> = {
     sanctions,
     secondFactor,
     signUp,
+    transfer,
     video
   }
 }

@@ -13,9 +13,10 @@ import type { mail } from "./en/mail.ts"
 import { moderation } from "./en/moderation.ts"
 import { notified } from "./en/notified.ts"
 import { operations } from "./en/operations.ts"
-import { preferences } from "./en/preferences.ts"
+import type { preferences } from "./en/preferences.ts"
 import type { push } from "./en/push.ts"
 import type { quotes } from "./en/quotes.ts"
+import { refusals } from "./en/refusals.ts"
 import { relations } from "./en/relations.ts"
 import type { reports } from "./en/reports.ts"
 import type { sanctions } from "./en/sanctions.ts"
@@ -23,7 +24,7 @@ import type { secondFactor } from "./en/secondFactor.ts"
 import { setup } from "./en/setup.ts"
 import type { signUp } from "./en/signUp.ts"
 import { threads } from "./en/threads.ts"
-import { transfer } from "./en/transfer.ts"
+import type { transfer } from "./en/transfer.ts"
 import type { video } from "./en/video.ts"
 import { viewer } from "./en/viewer.ts"
 import { counted, type WordsOf } from "./Grammar.ts"
@@ -380,8 +381,7 @@ export const en = {
       wrong: "That password is incorrect.",
       short: "That’s too short. Use at least 8 characters.",
       long: "That’s too long. Use at most 128 characters.",
-      easy: "That’s too easy to guess. Choose another one.",
-      tooMany: "Too many incorrect passwords. Try again in a few minutes."
+      easy: "That’s too easy to guess. Choose another one."
     },
     logins: {
       title: "Where you’re logged in",
@@ -395,8 +395,7 @@ export const en = {
     archive: {
       title: "Your data",
       hint: "One file with your profile, posts, pictures and lists. Only you can download it.",
-      download: "Download",
-      tooMany: "You can do this five times a day. Try again tomorrow."
+      download: "Download"
     },
     removal: {
       title: "Delete account",
@@ -416,11 +415,10 @@ export const en = {
   moderation,
   notified,
   operations,
-  preferences,
+  refusals,
   relations,
   setup,
-  threads,
-  transfer
+  threads
 }
 
 /** The texts that load with their pages (Areas.ts). */
@@ -433,6 +431,7 @@ export type AreaTexts = WordsOf<{
   insights: typeof insights
   log: typeof log
   mail: typeof mail
+  preferences: typeof preferences
   push: typeof push
   quotes: typeof quotes
   replies: typeof replies
@@ -440,6 +439,7 @@ export type AreaTexts = WordsOf<{
   sanctions: typeof sanctions
   secondFactor: typeof secondFactor
   signUp: typeof signUp
+  transfer: typeof transfer
   video: typeof video
 }>
 

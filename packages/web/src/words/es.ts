@@ -21,6 +21,7 @@ import { operations } from "./es/operations.ts"
 import { preferences } from "./es/preferences.ts"
 import { push } from "./es/push.ts"
 import { quotes } from "./es/quotes.ts"
+import { refusals } from "./es/refusals.ts"
 import { relations } from "./es/relations.ts"
 import { reports } from "./es/reports.ts"
 import { sanctions } from "./es/sanctions.ts"
@@ -395,8 +396,7 @@ export const es: Required<Words> = {
       wrong: "Esta no es tu contraseña.",
       short: "Es demasiado corta. Necesita al menos 8 caracteres.",
       long: "Es demasiado larga. Puede tener hasta 128 caracteres.",
-      easy: "Es fácil de adivinar. Elige otra.",
-      tooMany: "Demasiadas contraseñas incorrectas. Inténtalo de nuevo en unos minutos."
+      easy: "Es fácil de adivinar. Elige otra."
     },
     logins: {
       title: "Dónde tienes la sesión iniciada",
@@ -410,8 +410,7 @@ export const es: Required<Words> = {
     archive: {
       title: "Tus datos",
       hint: "Un archivo con tu perfil, publicaciones, imágenes y listas. Solo tú puedes descargarlo.",
-      download: "Descargar",
-      tooMany: "Puedes hacerlo cinco veces al día. Inténtalo de nuevo mañana."
+      download: "Descargar"
     },
     removal: {
       title: "Eliminar cuenta",
@@ -431,11 +430,10 @@ export const es: Required<Words> = {
   moderation,
   notified,
   operations,
-  preferences,
+  refusals,
   relations,
   setup,
   threads,
-  transfer,
   areas: {
     admin,
     community,
@@ -445,6 +443,7 @@ export const es: Required<Words> = {
     insights,
     log,
     mail,
+    preferences,
     push,
     quotes,
     replies,
@@ -452,6 +451,7 @@ export const es: Required<Words> = {
     sanctions,
     secondFactor,
     signUp,
+    transfer,
     video
   }
 }

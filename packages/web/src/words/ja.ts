@@ -18,6 +18,7 @@ import { operations } from "./ja/operations.ts"
 import { preferences } from "./ja/preferences.ts"
 import { push } from "./ja/push.ts"
 import { quotes } from "./ja/quotes.ts"
+import { refusals } from "./ja/refusals.ts"
 import { relations } from "./ja/relations.ts"
 import { reports } from "./ja/reports.ts"
 import { sanctions } from "./ja/sanctions.ts"
@@ -386,8 +387,7 @@ export const ja: Required<Words> = {
       wrong: "現在のパスワードが違います。",
       short: "短すぎます。8文字以上にしてください。",
       long: "長すぎます。128文字以内にしてください。",
-      easy: "推測されやすいパスワードです。別のものにしてください。",
-      tooMany: "パスワードの間違いが続きました。数分後にもう一度お試しください。"
+      easy: "推測されやすいパスワードです。別のものにしてください。"
     },
     logins: {
       title: "ログイン中の端末",
@@ -401,8 +401,7 @@ export const ja: Required<Words> = {
     archive: {
       title: "あなたのデータ",
       hint: "プロフィール、投稿、画像、リストを1つのファイルにまとめます。ダウンロードできるのはあなただけです。",
-      download: "ダウンロード",
-      tooMany: "ダウンロードは1日5回までです。明日もう一度お試しください。"
+      download: "ダウンロード"
     },
     removal: {
       title: "アカウントを削除",
@@ -422,11 +421,10 @@ export const ja: Required<Words> = {
   moderation,
   notified,
   operations,
-  preferences,
+  refusals,
   relations,
   setup,
   threads,
-  transfer,
   areas: {
     admin,
     community,
@@ -436,6 +434,7 @@ export const ja: Required<Words> = {
     insights,
     log,
     mail,
+    preferences,
     push,
     quotes,
     replies,
@@ -443,6 +442,7 @@ export const ja: Required<Words> = {
     sanctions,
     secondFactor,
     signUp,
+    transfer,
     video
   }
 }

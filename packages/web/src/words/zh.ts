@@ -18,6 +18,7 @@ import { operations } from "./zh/operations.ts"
 import { preferences } from "./zh/preferences.ts"
 import { push } from "./zh/push.ts"
 import { quotes } from "./zh/quotes.ts"
+import { refusals } from "./zh/refusals.ts"
 import { relations } from "./zh/relations.ts"
 import { reports } from "./zh/reports.ts"
 import { sanctions } from "./zh/sanctions.ts"
@@ -380,8 +381,7 @@ export const zh: Required<Words> = {
       wrong: "密码不正确。",
       short: "密码太短，至少需要 8 个字符。",
       long: "密码太长，最多 128 个字符。",
-      easy: "这个密码容易被猜到，请换一个。",
-      tooMany: "密码错误次数过多，请过几分钟再试。"
+      easy: "这个密码容易被猜到，请换一个。"
     },
     logins: {
       title: "登录设备",
@@ -395,8 +395,7 @@ export const zh: Required<Words> = {
     archive: {
       title: "你的数据",
       hint: "一个包含你的资料、帖子、图片和列表的文件，只有你能下载。",
-      download: "下载",
-      tooMany: "每天最多可下载五次，请明天再试。"
+      download: "下载"
     },
     removal: {
       title: "注销账号",
@@ -416,11 +415,10 @@ export const zh: Required<Words> = {
   moderation,
   notified,
   operations,
-  preferences,
+  refusals,
   relations,
   setup,
   threads,
-  transfer,
   areas: {
     admin,
     community,
@@ -430,6 +428,7 @@ export const zh: Required<Words> = {
     insights,
     log,
     mail,
+    preferences,
     push,
     quotes,
     replies,
@@ -437,6 +436,7 @@ export const zh: Required<Words> = {
     sanctions,
     secondFactor,
     signUp,
+    transfer,
     video
   }
 }

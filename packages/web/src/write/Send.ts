@@ -2,8 +2,9 @@
  * Publishes, edits and schedules posts. A post is sent at once, and "Undo" deletes it again. If the app waited with
  * sending instead, a post that it had confirmed would be lost with the tab.
  */
+import type { Code } from "@rookery/domain/internal/errors/ErrorCodes"
 import { contentTypes } from "@rookery/domain/internal/formatting/Formats"
-import { isRefusal, texts as groupRefusals } from "@rookery/domain/internal/groups/Refusals"
+import { texts as groupRefusals } from "@rookery/domain/internal/groups/Refusals"
 import { diskFull } from "@rookery/domain/internal/media/SpaceRefusals"
 import * as ReplyRefusals from "@rookery/domain/internal/replies/Refusals"
 import type { QueryClient } from "@tanstack/react-query"
@@ -15,10 +16,11 @@ import { showQuoted } from "../api/Freshness.ts"
 import { isInPrivateGroup } from "../groups/Group.ts"
 import { addToThreads, removeFromThreads } from "../groups/threads/Threads.ts"
 import { isOnline } from "../offline/Network.ts"
+import { codeOf, explainFailure } from "../parts/ExplainFailure.ts"
 import { randomKey } from "../RandomKey.ts"
 import { addOwnPost } from "../timelines/CatchUp.ts"
 import * as Times from "../words/Times.ts"
-import type { Words } from "../words/Words.ts"
+import type { Locale, Words } from "../words/Words.ts"
 import { type Draft, type DraftPicture, fieldsOf, focusText, formatSent } from "./drafts/Draft.ts"
 import type { Attempt } from "./drafts/StoredDrafts.ts"
 
@@ -137,7 +139,7 @@ const ruleTexts = {
   onlyModerators: groupRefusals.onlyModerators
 }
 
-/** Which rule of a thread or a group has refused a post. */
+/** @public Which rule of a thread or a group has refused a post. */
 export const brokenRule = (error: unknown): keyof typeof ruleTexts | undefined =>
   error instanceof MastoHttpError
     ? (Object.keys(ruleTexts) as Array<keyof typeof ruleTexts>).find((name) => ruleTexts[name] === error.message)
@@ -147,8 +149,7 @@ export const brokenRule = (error: unknown): keyof typeof ruleTexts | undefined =
 export const problemOf = (error: unknown, words: Words["write"], language?: string): string => {
   if (!isOnline()) return words.offline
   if (!(error instanceof MastoHttpError)) return words.notSent
-  if (isRefusal(error.message) || brokenRule(error) !== undefined) return words.refused(error.message)
-  if (error.statusCode === 401 || error.statusCode === 403) return words.loggedOut
+  if (error.statusCode === 401) return words.loggedOut
   if (error.message === diskFull) return words.diskFull
   if (error.statusCode === 429) {
     const seconds = waitAfter(error)
@@ -156,4 +157,15 @@ export const problemOf = (error: unknown, words: Words["write"], language?: stri
   }
   if (error.statusCode === 404) return words.parentMissing
   return error.statusCode >= 500 ? words.notSent : words.refused(error.message.replace(/^Validation failed: /, ""))
+}
+
+/** After these, the same text can be sent again, so the writer should know that it is saved. */
+const passing: ReadonlyArray<Code> = ["disk_full", "rate_limited", "server_error", "unauthorized", "unavailable"]
+
+/** Says why a post or a message was not sent. */
+export const explainUnsent = (error: unknown, { code: language, words }: Locale, { replyTo }: Target = {}): string => {
+  const code = codeOf(error)
+  return code === undefined || passing.includes(code) || (code === "not_found" && replyTo !== undefined)
+    ? problemOf(error, words.write, language)
+    : explainFailure(error, words)
 }

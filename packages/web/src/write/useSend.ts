@@ -8,6 +8,7 @@ import { instanceQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { unexpectedOf } from "../conversations/Recipients.ts"
 import { leave, navigate } from "../navigation/History.ts"
+import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import * as Times from "../words/Times.ts"
 import { type Locale, useLocale } from "../words/Words.ts"
@@ -16,17 +17,7 @@ import type { Draft } from "./drafts/Draft.ts"
 import { isSending, keep, setSending, watchSending } from "./drafts/OpenDrafts.ts"
 import * as Drafts from "./drafts/StoredDrafts.ts"
 import { publishAll, PublishedEarlier, ThreadGone } from "./Publish.ts"
-import {
-  attemptFor,
-  brokenRule,
-  create,
-  edit,
-  problemOf,
-  remove,
-  showPublished,
-  type Target,
-  unlessMissing
-} from "./Send.ts"
+import { attemptFor, create, edit, explainUnsent, remove, showPublished, type Target, unlessMissing } from "./Send.ts"
 
 interface Sending {
   readonly api: Api
@@ -47,7 +38,10 @@ const offerUndo = ({ address, api, key, locale, queries }: Sending, draft: Draft
     for (const post of posts.toReversed()) await remove(api, queries, post).catch(unlessMissing)
     navigate(address)
   }
-  say(words.posted, { label: words.undo, run: () => void undo().catch(() => say(locale.words.notDone)) })
+  say(words.posted, {
+    label: words.undo,
+    run: () => void undo().catch((error: unknown) => say(explainFailure(error, locale.words)))
+  })
 }
 
 const publish = async (sending: Sending, draft: Draft): Promise<void> => {
@@ -89,11 +83,9 @@ const deliver = (sending: Sending, draft: Draft): Promise<void> => {
   return draft.scheduledAt === undefined ? publish(sending, draft) : schedule(sending, draft, draft.scheduledAt)
 }
 
-const explain = (error: unknown, { code, words }: Locale): string => {
-  if (error instanceof PublishedEarlier) return words.threads.postedEarlier
-  const rule = brokenRule(error)
-  if (rule !== undefined) return words.replyRules[rule]
-  return error instanceof ThreadGone ? words.write.targetGone : problemOf(error, words.write, code)
+const explain = (error: unknown, locale: Locale, target: Target): string => {
+  if (error instanceof PublishedEarlier) return locale.words.threads.postedEarlier
+  return error instanceof ThreadGone ? locale.words.write.targetGone : explainUnsent(error, locale, target)
 }
 
 /**
@@ -135,7 +127,7 @@ export const useSend = (target: Target, key: string, address: string, onSent: ()
     checkAndDeliver(draft).catch((error: unknown) => {
       // The server has the last word on whom a text mentions. Some posts of the thread may be published by now.
       const accounts = unexpectedOf(error)
-      if (accounts === undefined) return report(explain(error, locale))
+      if (accounts === undefined) return report(explain(error, locale, target))
       const left = target.edit === undefined ? Drafts.load(localStorage, key)?.draft : undefined
       ask({ accounts, mayLeaveOut: false }, left ?? draft)
     }).finally(() => setSending(key, false))

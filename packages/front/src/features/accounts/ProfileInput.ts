@@ -4,7 +4,7 @@ import { quotePolicies } from "@rookery/domain/internal/quotes/QuotePolicy"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { ProfileChange, ProfileField } from "@rookery/store/internal/accounts/AccountStore"
 import { Effect, Schema } from "effect"
-import { type ApiError, invalid, textTooLarge } from "../../http/Errors.ts"
+import { type ApiError, invalid, textTooLarge, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 
 /**
@@ -55,7 +55,7 @@ export const decode = Input.decoder(Schema.Struct({
 type ProfileInput = Effect.Success<ReturnType<typeof decode>>
 
 const tooLong = (what: string, max: number) =>
-  invalid(`Validation failed: ${what} is too long (maximum is ${max} characters)`)
+  withCode(invalid(`Validation failed: ${what} is too long (maximum is ${max} characters)`), "too_long", max)
 
 /** Parses a language code. Null if it is empty, undefined if it is invalid. */
 const languageOf = (code: string): string | null | undefined => code === "" ? null : Input.languageOf(code)
@@ -67,10 +67,16 @@ const fieldsOf = (
   const fields = sent.map(({ name = "", value = "" }) => ({ name: name.trim(), value: value.trim() }))
     .filter(({ name, value }) => name !== "" || value !== "")
   if (fields.length > Limits.profileFieldsMax) {
-    return Effect.fail(invalid(`Validation failed: Fields are too many (maximum is ${Limits.profileFieldsMax})`))
+    return Effect.fail(
+      withCode(
+        invalid(`Validation failed: Fields are too many (maximum is ${Limits.profileFieldsMax})`),
+        "limit_reached",
+        Limits.profileFieldsMax
+      )
+    )
   }
   if (fields.some(({ name }) => name === "")) {
-    return Effect.fail(invalid("Validation failed: Fields with values must have names"))
+    return Effect.fail(withCode(invalid("Validation failed: Fields with values must have names"), "blank"))
   }
   const max = Limits.profileFieldCharactersMax
   return fields.every(({ name, value }) => TextLength.fits(name, max) && TextLength.fitsWithLinks(value, max))
@@ -97,13 +103,22 @@ const domainsOf = (
   const texts = sent.map((text) => text.trim()).filter((text) => text !== "")
   const domains = texts.flatMap((text) => domainOf(text) ?? [])
   if (domains.length < texts.length) {
-    return Effect.fail(invalid("Validation failed: Attribution domains must be names of websites, such as example.org"))
+    return Effect.fail(
+      withCode(
+        invalid("Validation failed: Attribution domains must be names of websites, such as example.org"),
+        "invalid_address"
+      )
+    )
   }
   const distinct = [...new Set(domains)]
   return distinct.length <= Limits.attributionDomainsMax
     ? Effect.succeed(distinct)
     : Effect.fail(
-      invalid(`Validation failed: Attribution domains are too many (maximum is ${Limits.attributionDomainsMax})`)
+      withCode(
+        invalid(`Validation failed: Attribution domains are too many (maximum is ${Limits.attributionDomainsMax})`),
+        "limit_reached",
+        Limits.attributionDomainsMax
+      )
     )
 }
 

@@ -44,7 +44,7 @@ const read = Effect.fnUntraced(function*(request: Request, before: AnnouncementD
   if (isMarkdown) yield* Markdown.check(text)
   const [startsAt, endsAt] = [timeOf(input.starts_at, before.startsAt), timeOf(input.ends_at, before.endsAt)]
   if (startsAt !== null && endsAt !== null && endsAt <= startsAt) {
-    return yield* refuse("The end must be after the start")
+    return yield* refuse("The end must be after the start", "too_early")
   }
   return { text, isMarkdown, startsAt, endsAt }
 })
@@ -84,10 +84,16 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       Effect.fnUntraced(function*(request, me) {
         const draft = yield* read(request, { text: "", startsAt: null, endsAt: null })
         const now = yield* Clock.currentTimeMillis
-        if (draft.endsAt !== null && draft.endsAt <= now) return yield* refuse("The end must be in the future")
+        if (draft.endsAt !== null && draft.endsAt <= now) {
+          return yield* refuse("The end must be in the future", "too_early")
+        }
         const added = yield* announcements.add(draft, yield* actOf(request, me))
         return yield* added === undefined
-          ? refuse(`There can be at most ${announcementsMax} announcements: delete old ones`)
+          ? refuse(
+            `There can be at most ${announcementsMax} announcements: delete old ones`,
+            "limit_reached",
+            announcementsMax
+          )
           : saved(added)
       })
     ),

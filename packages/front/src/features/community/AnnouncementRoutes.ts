@@ -29,7 +29,7 @@ export const routes = ({ announcements, community, settings }: Needs): ReadonlyA
     Effect.tap(idIn(request), (id) => found(AnnouncementJson.shownOn(board.current()).find((one) => one.id === id)))
   const nameIn = ({ params: [, name] }: Request) => {
     const known = Reactions.nameOf(name!, (shortcode) => community.emoji.current().byShortcode.has(shortcode))
-    return known === undefined ? refuse("Name is not a recognized emoji") : Effect.succeed(known)
+    return known === undefined ? refuse("Name is not a recognized emoji", "unknown_choice") : Effect.succeed(known)
   }
   const done = Answer.json({})
   return [
@@ -67,7 +67,11 @@ export const routes = ({ announcements, community, settings }: Needs): ReadonlyA
           const result = yield* announcements.react(me.id, yield* shownIn(request), yield* nameIn(request))
           if (result === "NotFound") return yield* Effect.fail(notFound())
           if (result === "Full") {
-            return yield* refuse(`An announcement can have at most ${reactionsMax} different reactions`)
+            return yield* refuse(
+              `An announcement can have at most ${reactionsMax} different reactions`,
+              "too_many_reactions",
+              reactionsMax
+            )
           }
           return yield* Effect.as(board.reload, done)
         })

@@ -37,14 +37,16 @@ const read = Effect.fnUntraced(function*(request: Request) {
   const day = kind === "about" ? today : input.effective_date || today
   if (!isDay(day)) return yield* refuse("Effective date must be a date such as 2026-01-31")
   if (day < today) {
-    return yield* refuse(`Effective date must be ${today} or later, since earlier versions cannot change`)
+    return yield* refuse(`Effective date must be ${today} or later, since earlier versions cannot change`, "too_early")
   }
   const text = Markdown.withPlainBreaks(input.text).trim()
-  if (text === "") return yield* refuse("Text can't be blank")
-  if (text.length > textMax) return yield* refuse(`Text is too long (maximum is ${textMax} characters)`)
+  if (text === "") return yield* refuse("Text can't be blank", "blank")
+  if (text.length > textMax) {
+    return yield* refuse(`Text is too long (maximum is ${textMax} characters)`, "too_long", textMax)
+  }
   const html = yield* Markdown.toHtml(text)
   if (Buffer.byteLength(JSON.stringify([text, html])) > bytesMax) {
-    return yield* refuse(`Text is too large (maximum is ${bytesMax / 1_000} kB together with its HTML)`)
+    return yield* refuse(`Text is too large (maximum is ${bytesMax / 1_000} kB together with its HTML)`, "too_large")
   }
   return { kind, day, text, html }
 })
@@ -110,7 +112,9 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       },
       Effect.fnUntraced(function*(request, me) {
         const isSaved = yield* documents.save(yield* read(request), yield* actOf(request, me))
-        return yield* isSaved ? versions(request) : refuse(`A document can have at most ${versionsMax} versions`)
+        return yield* isSaved
+          ? versions(request)
+          : refuse(`A document can have at most ${versionsMax} versions`, "limit_reached", versionsMax)
       })
     ),
     administrative(

@@ -138,14 +138,19 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       Effect.fnUntraced(function*(request, me) {
         const { given, shortcode } = yield* read(request)
         if (!isShortcode(shortcode)) {
-          return yield* refuse(`Shortcode must be 2 to ${shortcodeMax} of the letters a to z, digits and underscores`)
+          return yield* refuse(
+            `Shortcode must be 2 to ${shortcodeMax} of the letters a to z, digits and underscores`,
+            "invalid_name"
+          )
         }
         const audit = yield* actOf(request, me)
         const pictures = yield* encode(request, Picture.emoji)
         const emoji = { shortcode, key: newKey(), category: null, isInPicker: true, ...given, ...pictures }
         const added = yield* artwork.addEmoji(emoji, audit)
-        if (added === "Taken") return yield* refuse("Shortcode has already been taken")
-        return yield* added === "Full" ? refuse(`There can be at most ${emojiMax} custom emoji`) : saved(added)
+        if (added === "Taken") return yield* refuse("Shortcode has already been taken", "duplicate")
+        return yield* added === "Full"
+          ? refuse(`There can be at most ${emojiMax} custom emoji`, "limit_reached", emojiMax)
+          : saved(added)
       })
     )),
     administrative(

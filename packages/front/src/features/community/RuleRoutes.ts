@@ -61,7 +61,9 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         const text = yield* requiredText("Text", input.text ?? "", textMax)
         const hint = yield* optionalText("Hint", input.hint ?? "", hintMax)
         const rule = yield* rules.add({ text, hint }, yield* actOf(request, me))
-        return yield* rule === undefined ? refuse(`There can be at most ${rulesMax} rules`) : saved(rule)
+        return yield* rule === undefined
+          ? refuse(`There can be at most ${rulesMax} rules`, "limit_reached", rulesMax)
+          : saved(rule)
       })
     ),
     administrative(

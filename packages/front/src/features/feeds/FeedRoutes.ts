@@ -42,7 +42,9 @@ const setFollowed = (deps: Needs, following: boolean) =>
         const result = yield* deps.followedTags.set(me.id, tag, following)
         if (result._tag === "Full") {
           return yield* refuse(
-            `You already follow the maximum number of feeds and hashtags (${Limits.followedTagsMax})`
+            `You already follow the maximum number of feeds and hashtags (${Limits.followedTagsMax})`,
+            "too_many_follows",
+            Limits.followedTagsMax
           )
         }
         if (result._tag === "Changed") yield* HashtagChanges.followed(deps, me, result.outboxId)

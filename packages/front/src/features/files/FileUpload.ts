@@ -7,7 +7,7 @@ import * as Media from "@rookery/domain/internal/media/Media"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
+import { type ApiError, invalid, notFound, withCode } from "../../http/Errors.ts"
 import { exceeds, type KindLimit } from "../../http/input/Upload.ts"
 import * as FileKind from "../media/FileKind.ts"
 import { bytesOf, type MediaUpload, newStem, putAll, type Stores } from "../media/MediaUpload.ts"
@@ -40,7 +40,8 @@ const kindNames: Readonly<Record<FileFormats.Kind, readonly [one: string, many: 
 
 const placeholder = Buffer.from(Placeholder.base64, "base64")
 
-const refusal = (reason: string) => Effect.fail(invalid(`Validation failed: File: ${reason}`))
+const refusal = (reason: string) =>
+  Effect.fail(withCode(invalid(`Validation failed: File: ${reason}`), "unusable_file"))
 
 export const make = ({ attachments, mediaUpload, objects, settings }: Needs): FileUpload => {
   const listed = (): string =>

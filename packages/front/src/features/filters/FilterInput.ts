@@ -3,7 +3,7 @@ import type { Filter, FilterKeyword } from "@rookery/domain/internal/filters/Fil
 import * as Filters from "@rookery/domain/internal/filters/Filters"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { Clock, Effect, Schema } from "effect"
-import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
+import { type ApiError, invalid, notFound, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 
 /** Maximum number of contexts in a request. Clients may repeat them. */
@@ -163,16 +163,24 @@ const refusal = (problem: string) => invalid(`Validation failed: ${problem}`)
 
 /** Fails with 422 if the filter is not complete. */
 export const checkFilter = ({ contexts, keywords, title }: Filter): Effect.Effect<void, ApiError> => {
-  if (title.trim() === "") return Effect.fail(refusal("Title can't be blank"))
+  if (title.trim() === "") return Effect.fail(withCode(refusal("Title can't be blank"), "blank"))
   if (!TextLength.fits(title, Filters.titleMax)) {
-    return Effect.fail(refusal(`Title is too long (maximum is ${Filters.titleMax} characters)`))
+    return Effect.fail(
+      withCode(refusal(`Title is too long (maximum is ${Filters.titleMax} characters)`), "too_long", Filters.titleMax)
+    )
   }
-  if (contexts.length === 0) return Effect.fail(refusal("Context can't be blank"))
+  if (contexts.length === 0) return Effect.fail(withCode(refusal("Context can't be blank"), "blank"))
   if (keywords.some(({ keyword }) => !TextLength.fits(keyword, Filters.keywordMax))) {
-    return Effect.fail(refusal(`Keyword is too long (maximum is ${Filters.keywordMax} characters)`))
+    return Effect.fail(
+      withCode(
+        refusal(`Keyword is too long (maximum is ${Filters.keywordMax} characters)`),
+        "too_long",
+        Filters.keywordMax
+      )
+    )
   }
   return keywords.some(({ keyword }) => Filters.isBlank(keyword))
-    ? Effect.fail(refusal("Keyword can't be blank"))
+    ? Effect.fail(withCode(refusal("Keyword can't be blank"), "blank"))
     : Effect.void
 }
 
@@ -196,5 +204,7 @@ const limits: ReadonlyArray<readonly [what: string, most: number, count: (filter
 /** Fails with 422 if the change adds something beyond a limit. */
 export const checkLimits = (before: FilterList, after: FilterList): Effect.Effect<void, ApiError> => {
   const over = limits.find(([, most, count]) => count(after) > most && count(after) > count(before))
-  return over === undefined ? Effect.void : Effect.fail(refusal(`You have too many ${over[0]} (maximum is ${over[1]})`))
+  return over === undefined
+    ? Effect.void
+    : Effect.fail(withCode(refusal(`You have too many ${over[0]} (maximum is ${over[1]})`), "limit_reached", over[1]))
 }

@@ -9,7 +9,7 @@ import type { RelationStore } from "@rookery/store/internal/relations/RelationSt
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { type ApiError, forbidden, notFound } from "../../http/Errors.ts"
+import { type ApiError, forbidden, notFound, withCode } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
@@ -26,7 +26,7 @@ export interface Found extends Group {
   readonly row: AccountRow
 }
 
-export const membersOnly = forbidden("Only members of this group can do that")
+export const membersOnly = withCode(forbidden("Only members of this group can do that"), "members_only")
 
 /** Returns a group, suspended or not; 404 if there is none. */
 export const anyGroup = (deps: Needs, id: AccountId): Result<Found> =>
@@ -66,8 +66,8 @@ export interface Actor {
 
 const refusals = {
   member: membersOnly,
-  moderator: forbidden("Only moderators of this group can do that"),
-  owner: forbidden("Only owners of this group can do that")
+  moderator: withCode(forbidden("Only moderators of this group can do that"), "role_required"),
+  owner: withCode(forbidden("Only owners of this group can do that"), "role_required")
 }
 
 /**
@@ -106,9 +106,9 @@ export const actorIn = (deps: Needs, request: Request, needed: Groups.GroupRole,
 export const checkJoining = (deps: Pick<Deps, "groups">, me: Account, id: AccountId): Result<void> =>
   Effect.gen(function*() {
     const { state } = yield* membershipOf(deps, me, id)
-    if (state === "banned") return yield* Effect.fail(forbidden(Refusals.texts.banned))
+    if (state === "banned") return yield* Effect.fail(withCode(forbidden(Refusals.texts.banned), "group_banned"))
     if (state === "none" && (yield* deps.groups.find(id))?.joining === "invitation") {
-      return yield* Effect.fail(forbidden("You need an invitation to join this group"))
+      return yield* Effect.fail(withCode(forbidden("You need an invitation to join this group"), "invitation_required"))
     }
   })
 
@@ -122,7 +122,7 @@ export const checkInviting = (
     relations.between(inviter, [invited]),
     ([known]) =>
       known?.blocking === true || known?.blockedBy === true
-        ? refuse("This person cannot be invited, because of a block")
+        ? refuse("This person cannot be invited, because of a block", "cannot_invite")
         : Effect.void
   )
 

@@ -17,7 +17,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"
-import { ApiError, forbidden } from "../../http/Errors.ts"
+import { ApiError, forbidden, withCode } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
@@ -34,8 +34,10 @@ type EditNeeds = Needs & Pick<Deps, "hydration">
 export const parameters = { group_id: Input.MaybeId }
 
 const notMember = (isBanned: boolean): ApiError =>
-  forbidden(isBanned ? Refusals.texts.banned : Refusals.texts.notMember)
-const closed = new ApiError({ status: 404, error: Refusals.texts.closed })
+  isBanned
+    ? withCode(forbidden(Refusals.texts.banned), "group_banned")
+    : withCode(forbidden(Refusals.texts.notMember), "members_only")
+const closed = withCode(new ApiError({ status: 404, error: Refusals.texts.closed }), "group_closed")
 
 export interface Wanted extends FormattedAddressing.Written {
   readonly groupId: bigint | undefined
@@ -79,7 +81,10 @@ const resolve = (deps: Needs, me: Account, names: Addressing.Names): Effect.Effe
   )
 
 const refuseClosed = ({ username }: NamedGroup): Effect.Effect<never, ApiError> =>
-  refuse(`The private group @${username} is suspended or was deleted. To post this outside it, leave out the @`)
+  refuse(
+    `The private group @${username} is suspended or was deleted. To post this outside it, leave out the @`,
+    "group_closed"
+  )
 
 /** Every new or edited text passes here. It is refused if it may be meant for a private group that it does not go to. */
 const checkAudience = (
@@ -89,14 +94,18 @@ const checkAudience = (
 ): Effect.Effect<void, ApiError> => {
   if (named?.visibility === "private" && named.id !== group) {
     if (named.isClosed) return refuseClosed(named)
-    return refuse(`This post cannot move into the private group @${named.username}. Write a new post there instead`)
+    return refuse(
+      `This post cannot move into the private group @${named.username}. Write a new post there instead`,
+      "other_group"
+    )
   }
   if (doubted === undefined || Audience.isMessage(audience) || Audience.isPrivateGroup(audience)) return Effect.void
   return doubted.isClosed
     ? refuseClosed(doubted)
     : refuse(
       `It is unclear whether this is for the private group @${doubted.username}. ` +
-        "To post there, begin the text with that name and a space. Otherwise leave out the @"
+        "To post there, begin the text with that name and a space. Otherwise leave out the @",
+      "unclear_audience"
     )
 }
 
@@ -106,7 +115,7 @@ const chosenGroup = Effect.fnUntraced(function*(deps: Needs, named: NamedGroup |
   if (id === undefined) return named
   return named === undefined || named.id === id
     ? yield* found(named ?? (yield* deps.groups.find(AccountId.make(id))))
-    : yield* refuse("The text begins with the name of another group")
+    : yield* refuse("The text begins with the name of another group", "other_group")
 })
 
 /** A message in answer to a private group's post is for fewer people than the group, and for nobody outside it. */
@@ -132,7 +141,7 @@ const inGroup = Effect.fnUntraced(
     }
     return isVisibleToAnyone(wanted.visibility)
       ? { ...wanted, group: group.id, parts: { group: group.id } }
-      : yield* refuse("Everybody can read this group, so its posts must be public or unlisted")
+      : yield* refuse("Everybody can read this group, so its posts must be public or unlisted", "public_group")
   }
 )
 
@@ -149,7 +158,8 @@ const place = Effect.fnUntraced(function*(
   const inherited = source?.group?.row.id
   if (source !== undefined && chosen !== undefined && chosen.id !== inherited) {
     return yield* refuse(
-      `A ${parent === undefined ? "quote of a private post" : "reply"} cannot go to another group than its original`
+      `A ${parent === undefined ? "quote of a private post" : "reply"} cannot go to another group than its original`,
+      "other_group"
     )
   }
   if (chosen !== undefined) return yield* inGroup(deps, me, chosen, wanted)

@@ -3,6 +3,7 @@ import type { Change, Command } from "@rookery/domain/internal/groups/Commands"
 import type { GroupRole } from "@rookery/domain/internal/groups/Groups"
 import * as ImportantPosts from "@rookery/domain/internal/groups/ImportantPosts"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { pinsMax } from "@rookery/domain/internal/Limits"
 import type { GroupStore, RoleRefusal } from "@rookery/store/internal/groups/GroupStore"
 import type { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import type { RelationStore } from "@rookery/store/internal/relations/RelationStore"
@@ -35,10 +36,19 @@ const roleRefusals: Readonly<Record<RoleRefusal, string>> = {
   LastOwner: "A group needs an owner who can act: appoint another one first, or delete the group"
 }
 
+const pinRefusals = {
+  TooLarge: refuse(ImportantPosts.refusals.TooLarge, "group_too_large", ImportantPosts.membersMax),
+  TooOften: refuse(ImportantPosts.refusals.TooOften, "too_many_important", ImportantPosts.perDayMax),
+  TooManyPins: refuse(ImportantPosts.refusals.TooManyPins, "too_many_group_pins", pinsMax)
+}
+
 const setRole = (deps: Needs, group: AccountId, account: AccountId, role: GroupRole) =>
   Effect.flatMap(
     deps.store.changeRole(group, account, role),
-    (refusal) => refusal === undefined ? Effect.void : refuse(roleRefusals[refusal])
+    (refusal) =>
+      refusal === undefined
+        ? Effect.void
+        : refuse(roleRefusals[refusal], refusal === "LastOwner" ? "last_owner" : "cannot_appoint")
   )
 
 const act = Effect.fnUntraced(function*(deps: Needs, group: AccountId, command: Extract<Command, { _tag: "Act" }>) {
@@ -50,7 +60,7 @@ const act = Effect.fnUntraced(function*(deps: Needs, group: AccountId, command: 
       return yield* calls.answerFollow(group, account, action === "admit")
     case "invite": {
       const [known] = yield* store.memberships(account, [group])
-      if (known?.state === "banned") return yield* refuse("This person is banned from the group")
+      if (known?.state === "banned") return yield* refuse("This person is banned from the group", "person_banned")
       if (known?.state === "requested") return yield* calls.answerFollow(group, account, true)
       if (known?.state === "member") return
       yield* GroupAccess.checkInviting(deps, group, account)
@@ -94,10 +104,10 @@ const write = Effect.fnUntraced(function*(deps: Needs, group: AccountId, command
     yield* setRole(deps, group, command.account, command.role)
   } else if (command._tag === "Pin") {
     const isDone = yield* deps.store.setPinned(group, command.post, command.isPinned)
-    if (!isDone) return yield* refuse(ImportantPosts.refusals.TooManyPins)
+    if (!isDone) return yield* pinRefusals.TooManyPins
   } else if (command._tag === "MarkImportant") {
     const refusal = yield* deps.store.markImportant(group, command)
-    if (refusal !== undefined) return yield* refuse(ImportantPosts.refusals[refusal])
+    if (refusal !== undefined) return yield* pinRefusals[refusal]
   } else if (command._tag === "UnmarkImportant") yield* deps.store.unmarkImportant(group, command.post)
   else if (command._tag === "Change") yield* change(deps, group, command.change)
   else if (command._tag === "Delete") yield* remove(deps, group, command.by ?? null)

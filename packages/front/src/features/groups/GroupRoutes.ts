@@ -9,7 +9,7 @@ import type { IdSource } from "@rookery/store/internal/ids/IdSource"
 import { Effect, Schema, Struct } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { forbidden, unavailable } from "../../http/Errors.ts"
+import { forbidden, unavailable, withCode } from "../../http/Errors.ts"
 import { optionalText, refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
@@ -88,12 +88,14 @@ const refusalFor = Effect.fnUntraced(function*(deps: Needs, me: Account) {
   const row = yield* anyAccount(deps, me.id)
   const role = Roles.of(row)
   const lowest = optionsOf(deps.settings).groups_by
-  if (!Groups.mayCreate(role, lowest)) return forbidden(`Creating a group needs at least the role ${lowest}`)
+  if (!Groups.mayCreate(role, lowest)) {
+    return withCode(forbidden(`Creating a group needs at least the role ${lowest}`), "role_required")
+  }
   if (row.following + (row.privateGroups ?? 0) >= Limits.followeesMax) {
-    return forbidden("You follow the maximum number of accounts and groups")
+    return withCode(forbidden("You follow the maximum number of accounts and groups"), "too_many_follows")
   }
   return role === "none" && (yield* deps.groups.store.ownedCount(me.id)) >= Groups.ownedMax
-    ? forbidden(`You own ${Groups.ownedMax} groups already`)
+    ? withCode(forbidden(`You own ${Groups.ownedMax} groups already`), "too_many_groups", Groups.ownedMax)
     : undefined
 })
 
@@ -115,7 +117,7 @@ const create = (deps: Needs) => {
       if (refusal !== undefined) return yield* Effect.fail(refusal)
       const { username, visibility, ...input } = yield* decodeNew(request.fields)
       const problem = usernameProblem(username, isReserved)
-      if (problem !== undefined) return yield* refuse(`Username ${problem.description}`)
+      if (problem !== undefined) return yield* refuse(`Username ${problem.description}`, "invalid_name")
       const isPrivate = visibility === "private"
       const change = yield* changeOf(deps, input)
       const { displayName = "", joining = isPrivate ? "invitation" : "open", note = "", rules = "" } = change
@@ -132,7 +134,7 @@ const create = (deps: Needs) => {
         admin: false,
         group: { owner: me.id, visibility, joining, posting, rules, note, discoverable }
       })
-      if (typeof made === "string") return yield* refuse("Username has already been taken")
+      if (typeof made === "string") return yield* refuse("Username has already been taken", "username_taken")
       yield* announce(deps, me, id)
       const group = { id, visibility, joining, posting, rules, pins: [] }
       return yield* GroupJson.answer(deps, me, group)

@@ -7,7 +7,7 @@ import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { forbidden } from "../../http/Errors.ts"
+import { forbidden, withCode } from "../../http/Errors.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
@@ -73,7 +73,9 @@ const end = ({ joining }: Needs, links: ReadonlyArray<Invitation>) =>
 const create = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account) {
   const { group, links, working } = yield* linksIn(deps, request, "make join link")
   if (working !== undefined) return working
-  if (group.row.disabledAt !== null) return yield* Effect.fail(forbidden("This group is suspended"))
+  if (group.row.disabledAt !== null) {
+    return yield* Effect.fail(withCode(forbidden("This group is suspended"), "group_closed"))
+  }
   yield* LevelGates.check(deps.levels, "joinLinks")
   // If it is the caller's role on the server that lets people sign up, the staff's rule for second factors applies.
   const lowest = optionsOf(deps.settings).invitations_by
@@ -113,7 +115,9 @@ const invitationIn = Effect.fnUntraced(function*(deps: Needs, { params: [code] }
 
 const join = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account) {
   const { answer, invitation, memberships } = yield* invitationIn(deps, request, me)
-  if (memberships.every(({ state }) => state === "banned")) return yield* Effect.fail(forbidden(Refusals.texts.banned))
+  if (memberships.every(({ state }) => state === "banned")) {
+    return yield* Effect.fail(withCode(forbidden(Refusals.texts.banned), "group_banned"))
+  }
   const wanted = memberships.filter(({ state }) => state !== "member" && state !== "banned")
   // The use stays taken whatever follows, since some of the groups may have admitted the person by then.
   if (wanted.length > 0) yield* Joining.withInvitation(deps, invitation, me.id, Effect.succeed(me))

@@ -7,7 +7,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { type ApiError, forbidden } from "../../http/Errors.ts"
+import { type ApiError, forbidden, withCode } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
@@ -127,7 +127,7 @@ const personOf = Effect.fnUntraced(function*(deps: Needs, { fields, params: [, p
     ? AccountId.make((yield* decodePerson(fields)).account_id)
     : yield* Input.accountId(param)
   const row = yield* anyAccount(deps, id)
-  return Groups.isPerson(row) ? row : yield* refuse("A group cannot be a member of a group")
+  return Groups.isPerson(row) ? row : yield* refuse("A group cannot be a member of a group", "cannot_invite")
 })
 
 const run = (deps: Needs, { id }: GroupAccess.Found, command: Command) =>
@@ -144,7 +144,10 @@ const act = (deps: Needs, method: Route["method"], pattern: string, action: Pers
           const theirs = (yield* deps.groups.store.roles(group.id)).find(({ id }) => id === account)?.role ?? "member"
           if (!Groups.outranks(role, theirs)) {
             return yield* Effect.fail(
-              forbidden(`@${username} is ${theirs === "owner" ? "an" : "a"} ${theirs} of this group`)
+              withCode(
+                forbidden(`@${username} is ${theirs === "owner" ? "an" : "a"} ${theirs} of this group`),
+                "role_required"
+              )
             )
           }
         }

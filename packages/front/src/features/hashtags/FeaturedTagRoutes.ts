@@ -8,7 +8,7 @@ import type { RelationStore } from "@rookery/store/internal/relations/RelationSt
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { invalid, notFound } from "../../http/Errors.ts"
+import { invalid, notFound, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
@@ -60,8 +60,12 @@ const feature = (deps: Needs, me: Account, tag: string) =>
   Effect.flatMap(deps.featuredTags.feature(me.id, tag), (featured) =>
     featured === "Full"
       ? Effect.fail(
-        invalid(
-          `Validation failed: You have already featured the maximum number of hashtags (${Limits.featuredTagsMax})`
+        withCode(
+          invalid(
+            `Validation failed: You have already featured the maximum number of hashtags (${Limits.featuredTagsMax})`
+          ),
+          "limit_reached",
+          Limits.featuredTagsMax
         )
       )
       : Effect.succeed(featured))
@@ -72,7 +76,7 @@ const add = (deps: Needs) =>
       const { name = "" } = yield* decodeName(request.fields)
       const tag = yield* Effect.mapError(
         tagNamed(name.trim()),
-        () => invalid("Validation failed: Name is not a hashtag")
+        () => withCode(invalid("Validation failed: Name is not a hashtag"), "invalid_name")
       )
       const featured = yield* feature(deps, me, tag)
       const { username } = yield* activeAccount(deps, me.id)

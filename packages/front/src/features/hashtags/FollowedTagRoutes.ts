@@ -5,7 +5,7 @@ import type { FollowedTagStore } from "@rookery/store/internal/hashtags/Followed
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { invalid } from "../../http/Errors.ts"
+import { invalid, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
@@ -37,7 +37,13 @@ const setFollowed = (deps: Needs, following: boolean) =>
         const result = yield* deps.followedTags.set(me.id, tag, following)
         if (result._tag === "Full") {
           return yield* Effect.fail(
-            invalid(`Validation failed: You already follow the maximum number of hashtags (${Limits.followedTagsMax})`)
+            withCode(
+              invalid(
+                `Validation failed: You already follow the maximum number of hashtags (${Limits.followedTagsMax})`
+              ),
+              "too_many_follows",
+              Limits.followedTagsMax
+            )
           )
         }
         if (result._tag === "Changed") yield* HashtagChanges.followed(deps, me, result.outboxId)

@@ -7,7 +7,7 @@ import type { FeatureLevelStore } from "@rookery/store/internal/releases/Feature
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { invalid } from "../../http/Errors.ts"
+import { invalid, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
@@ -127,7 +127,9 @@ const update = (deps: Needs) =>
         return yield* Effect.fail(invalid(`Validation failed: ${sentences.join(", ")}`, Object.fromEntries(refused)))
       }
       if (options.change.staff_second_factor === true && !(yield* deps.accounts.secondFactor(me.id)).exists) {
-        return yield* Effect.fail(invalid("Add a second factor to your own account before you require one"))
+        return yield* Effect.fail(
+          withCode(invalid("Add a second factor to your own account before you require one"), "second_factor_required")
+        )
       }
       yield* deps.instance.store.change(change, options.change, { by: me.id, reason: "" })
       return yield* shown(deps)

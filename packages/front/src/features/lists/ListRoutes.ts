@@ -6,7 +6,7 @@ import type { List, ListSettings, ListStore, ListWritten, MemberRefusal } from "
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
+import { type ApiError, invalid, notFound, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
@@ -47,14 +47,26 @@ const entity = ({ exclusive, id, repliesPolicy, title }: List) => ({
   exclusive
 })
 
-const blankTitle = invalid("Validation failed: Title can't be blank")
-const longTitle = invalid(`Validation failed: Title is too long (maximum is ${Lists.titleMax} characters)`)
-const tooManyLists = invalid(`Validation failed: You have reached the maximum number of lists (${Lists.listsMax})`)
+const blankTitle = withCode(invalid("Validation failed: Title can't be blank"), "blank")
+const longTitle = withCode(
+  invalid(`Validation failed: Title is too long (maximum is ${Lists.titleMax} characters)`),
+  "too_long",
+  Lists.titleMax
+)
+const tooManyLists = withCode(
+  invalid(`Validation failed: You have reached the maximum number of lists (${Lists.listsMax})`),
+  "too_many_lists",
+  Lists.listsMax
+)
 
 const refusals: Readonly<Record<MemberRefusal, ApiError>> = {
   NotFound: notFound(),
-  Present: invalid("Validation failed: Account has already been taken"),
-  Full: invalid(`Validation failed: A list can have at most ${Lists.membersMax} accounts`)
+  Present: withCode(invalid("Validation failed: Account has already been taken"), "duplicate"),
+  Full: withCode(
+    invalid(`Validation failed: A list can have at most ${Lists.membersMax} accounts`),
+    "list_full",
+    Lists.membersMax
+  )
 }
 
 /** Parses the id of a list in the path; 404 if it is not an id. */

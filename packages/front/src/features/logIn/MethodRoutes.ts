@@ -11,7 +11,7 @@ import { Effect, Schema } from "effect"
 import type { Watched } from "../../cache/WatchedTables.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { invalid, notFound } from "../../http/Errors.ts"
+import { invalid, notFound, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import {
@@ -95,15 +95,24 @@ const read = (deps: Needs): Route =>
     }
   )
 
-const notBegun = invalid(`This was not begun, or more than ${pendingMinutes} minutes ago: start again`)
+const notBegun = withCode(
+  invalid(`This was not begun, or more than ${pendingMinutes} minutes ago: start again`),
+  "step_expired"
+)
 
 const add = (deps: Needs, request: Request, me: Account, step: "new passkey" | "new totp", method: NewMethod) =>
   Effect.gen(function*() {
     if (!(yield* Steps.endForToken(deps.oauth, step, tokenOf(request)))) return yield* Effect.fail(notBegun)
     const { codes, hashes } = Codes.newRecoveryCodes()
     const result = yield* deps.oauth.addMethod(me.id, method, { recoveryHashes: hashes, keep: tokenOf(request) })
-    if (result === "Taken") return yield* Effect.fail(invalid("Another account has this passkey"))
-    if (result === "TooMany") return yield* Effect.fail(invalid(`An account can have at most ${passkeysMax} passkeys`))
+    if (result === "Taken") {
+      return yield* Effect.fail(withCode(invalid("Another account has this passkey"), "duplicate"))
+    }
+    if (result === "TooMany") {
+      return yield* Effect.fail(
+        withCode(invalid(`An account can have at most ${passkeysMax} passkeys`), "limit_reached", passkeysMax)
+      )
+    }
     yield* AccountChanges.access(deps, me)
     yield* MethodChanges.announce(deps, request, me.id, `added ${method.kind}`)
     return Answer.json({ recovery_codes: result === "First" ? codes : null })
@@ -198,7 +207,7 @@ const renewCodes = (deps: Needs): Route =>
       yield* confirm(deps, request, me)
       const { codes, hashes } = Codes.newRecoveryCodes()
       if (!(yield* deps.oauth.replaceRecoveryCodes(me.id, hashes))) {
-        return yield* Effect.fail(invalid("Add a second factor first"))
+        return yield* Effect.fail(withCode(invalid("Add a second factor first"), "second_factor_required"))
       }
       yield* MethodChanges.announce(deps, request, me.id, "replaced recovery codes")
       return Answer.json({ recovery_codes: codes })
@@ -216,12 +225,19 @@ const remove = (deps: Needs): Route =>
       const method = (yield* deps.oauth.methods(me.id)).find(({ id }) => String(id) === request.params[0])
       if (method === undefined) return yield* Effect.fail(notFound())
       const { passwordHash } = yield* confirm(deps, request, me)
-      if (method.kind === "sso" && passwordHash === null) return yield* Effect.fail(invalid("Choose a password first"))
+      if (method.kind === "sso" && passwordHash === null) {
+        return yield* Effect.fail(withCode(invalid("Choose a password first"), "password_required"))
+      }
       const { isRequired } = yield* deps.accounts.secondFactor(me.id)
       const result = yield* deps.oauth.removeMethod(me.id, method.id, isRequired)
       if (result === "NotFound") return yield* Effect.fail(notFound())
       if (result === "Last") {
-        return yield* Effect.fail(invalid("The staff of this server must have a second factor: add another one first"))
+        return yield* Effect.fail(
+          withCode(
+            invalid("The staff of this server must have a second factor: add another one first"),
+            "second_factor_required"
+          )
+        )
       }
       yield* MethodChanges.announce(deps, request, me.id, `removed ${method.kind}`)
       return Answer.json({})

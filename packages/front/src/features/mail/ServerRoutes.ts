@@ -8,7 +8,7 @@ import { isIP } from "node:net"
 import { domainToASCII } from "node:url"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { invalid, tooMany } from "../../http/Errors.ts"
+import { invalid, tooMany, withCode } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
@@ -159,7 +159,9 @@ const test = (deps: Needs): Route => {
       const { mail: server, title } = settings
       if (server === undefined) return yield* Effect.fail(invalid("Set up a mail server first"))
       const to = (yield* accounts.credentials((yield* anyAccount(deps, me.id)).username))?.email
-      if (!to) return yield* Effect.fail(invalid("Add an email address to your account first"))
+      if (!to) {
+        return yield* Effect.fail(withCode(invalid("Add an email address to your account first"), "email_required"))
+      }
       const usage = yield* tests.take(String(me.id))
       if (!usage.isAllowed) return yield* Effect.fail(tooMany(usage.limit, usage.resetAt))
       const { body, subject } = wordsFor(request).testMail

@@ -4,7 +4,7 @@ import * as Limits from "@rookery/domain/internal/Limits"
 import type { Focus, MediaEdit } from "@rookery/domain/internal/media/Media"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { Effect, Schema } from "effect"
-import { type ApiError, invalid } from "../../http/Errors.ts"
+import { type ApiError, invalid, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 
 /** Maximum length of the focus: two numbers with many digits. */
@@ -33,7 +33,11 @@ export const aboutOf = ({ description, focus }: AboutInput): Effect.Effect<Omit<
   Effect.gen(function*() {
     if (description && !TextLength.fits(description, Limits.mediaDescriptionMax)) {
       return yield* Effect.fail(
-        invalid(`Validation failed: Description is too long (maximum is ${Limits.mediaDescriptionMax} characters)`)
+        withCode(
+          invalid(`Validation failed: Description is too long (maximum is ${Limits.mediaDescriptionMax} characters)`),
+          "too_long",
+          Limits.mediaDescriptionMax
+        )
       )
     }
     return {
@@ -63,7 +67,13 @@ export const idsOf = ({ media_ids }: AttachedInput): Effect.Effect<ReadonlyArray
   const given = Input.asList<bigint | "">(media_ids).flatMap((id) => id === "" ? [] : [MediaId.make(id)])
   const ids = [...new Set(given)]
   return ids.length > Limits.mediaPerPostMax
-    ? Effect.fail(invalid(`Validation failed: Cannot attach more than ${Limits.mediaPerPostMax} files`))
+    ? Effect.fail(
+      withCode(
+        invalid(`Validation failed: Cannot attach more than ${Limits.mediaPerPostMax} files`),
+        "limit_reached",
+        Limits.mediaPerPostMax
+      )
+    )
     : Effect.succeed(ids)
 }
 

@@ -5,7 +5,7 @@ import type { AttachmentStore, OwnMedia } from "@rookery/store/internal/media/At
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { invalid, notFound } from "../../http/Errors.ts"
+import { invalid, notFound, withCode } from "../../http/Errors.ts"
 import * as Fields from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
@@ -53,7 +53,9 @@ const unattached = Effect.fnUntraced(function*(deps: Needs, me: Account, id: Med
   if (own === undefined || own.postId !== null || (!own.isStored && own.media.clip === undefined)) {
     return yield* Effect.fail(notFound())
   }
-  return own.failure === undefined ? own : yield* Effect.fail(invalid(`Validation failed: File: ${own.failure}`))
+  return own.failure === undefined
+    ? own
+    : yield* Effect.fail(withCode(invalid(`Validation failed: File: ${own.failure}`), "unusable_file"))
 })
 
 /** A clip that is not converted yet has no URL, and the status `pending`. */

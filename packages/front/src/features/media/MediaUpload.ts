@@ -17,7 +17,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Clock, Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import * as FairQueue from "../../admission/FairQueue.ts"
-import { type ApiError, invalid, notFound, tooMany, unavailable } from "../../http/Errors.ts"
+import { type ApiError, invalid, notFound, tooMany, unavailable, withCode } from "../../http/Errors.ts"
 import * as Picture from "./pictures/Picture.ts"
 import { accepted } from "./pictures/PictureLimits.ts"
 
@@ -87,8 +87,11 @@ export const bytesOf = (files: PreparedPicture["files"]): number =>
   [...files.values()].reduce((sum, { length }) => sum + length, 0)
 
 const overQuota = (megabytes: number): ApiError =>
-  invalid(
-    `Validation failed: ${SpaceRefusals.overQuota} of ${megabytes} MB. Delete posts with large attachments to make room`
+  withCode(
+    invalid(
+      `Validation failed: ${SpaceRefusals.overQuota} of ${megabytes} MB. Delete posts with large attachments to make room`
+    ),
+    "over_quota"
   )
 
 export const putAll = (objects: Stores["objects"], files: PreparedPicture["files"]): Effect.Effect<void, StoreError> =>
@@ -116,7 +119,7 @@ export const make = ({ attachments, ids, objects }: Stores, limits: MediaUploadL
         const text = kind === undefined || clips === undefined
           ? reason
           : `The file is ${kind}. This server accepts pictures (${accepted})${clips}`
-        return Effect.fail(invalid(`Validation failed: ${field}: ${text}`))
+        return Effect.fail(withCode(invalid(`Validation failed: ${field}: ${text}`), "unusable_file"))
       }
     )
 

@@ -7,17 +7,20 @@ import type { AuditInfo } from "@rookery/store/internal/moderation/ModerationSto
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { type ApiError, forbidden, invalid } from "../../http/Errors.ts"
+import { type ApiError, forbidden, invalid, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { core, documented, type Handler, personal, type Request, type Route, type RouteDoc } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 
 type Handle = (request: Request, me: Account, role: Roles.Role) => ReturnType<Handler>
 
-export const notAllowed = forbidden("This action is not allowed")
+export const notAllowed = withCode(forbidden("This action is not allowed"), "role_required")
 
-const needsSecondFactor = forbidden(
-  "The staff of this server needs a second factor: add a passkey or an authenticator app at /settings/security"
+const needsSecondFactor = withCode(
+  forbidden(
+    "The staff of this server needs a second factor: add a passkey or an authenticator app at /settings/security"
+  ),
+  "second_factor_required"
 )
 
 /** Fails for a member of the staff who lacks a second factor that the owner requires. */
@@ -101,4 +104,10 @@ export const actOf = (request: Request, me: Account) =>
   Effect.flatMap(decodeReason(request.fields), ({ reason }) =>
     TextLength.fits(reason ?? "", Moderation.commentMax)
       ? Effect.succeed<AuditInfo>({ by: me.id, reason: reason ?? "" })
-      : Effect.fail(invalid(`Validation failed: Reason is too long (maximum is ${Moderation.commentMax} characters)`)))
+      : Effect.fail(
+        withCode(
+          invalid(`Validation failed: Reason is too long (maximum is ${Moderation.commentMax} characters)`),
+          "too_long",
+          Moderation.commentMax
+        )
+      ))

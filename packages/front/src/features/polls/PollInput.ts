@@ -4,6 +4,7 @@ import type { Poll, PollDraft } from "@rookery/domain/internal/polls/Poll"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { Effect, Schema } from "effect"
 import { type ApiError, invalid } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 
 /** Maximum options in a request. This includes empty ones, which are ignored. */
@@ -24,15 +25,21 @@ export const PollInput = Input.maybe(Schema.Union([
 
 type Given = Schema.Struct.Type<{ readonly poll: typeof PollInput }>["poll"]
 
-const problemOf = (options: ReadonlyArray<string>, seconds: number): string | undefined => {
-  if (options.length < 2) return "Poll options must be at least two"
-  if (options.length > Limits.pollOptionsMax) return `Poll options can't be more than ${Limits.pollOptionsMax}`
-  if (new Set(options).size < options.length) return "Poll options can't contain duplicates"
-  if (!options.every((option) => TextLength.fits(option, Limits.pollOptionCharactersMax))) {
-    return `Poll options can't be longer than ${Limits.pollOptionCharactersMax} characters each`
+const check = (options: ReadonlyArray<string>, seconds: number): Effect.Effect<void, ApiError> => {
+  if (options.length < 2) return refuse("Poll options must be at least two", "poll_options")
+  if (options.length > Limits.pollOptionsMax) {
+    return refuse(`Poll options can't be more than ${Limits.pollOptionsMax}`, "limit_reached", Limits.pollOptionsMax)
   }
-  if (seconds < Limits.pollSecondsMin) return "The end of the poll is too soon"
-  return seconds > Limits.pollSecondsMax ? "The end of the poll is too far in the future" : undefined
+  if (new Set(options).size < options.length) return refuse("Poll options can't contain duplicates", "poll_options")
+  if (!options.every((option) => TextLength.fits(option, Limits.pollOptionCharactersMax))) {
+    return refuse(
+      `Poll options can't be longer than ${Limits.pollOptionCharactersMax} characters each`,
+      "too_long",
+      Limits.pollOptionCharactersMax
+    )
+  }
+  if (seconds < Limits.pollSecondsMin) return refuse("The end of the poll is too soon", "too_early")
+  return seconds > Limits.pollSecondsMax ? refuse("The end of the poll is too far in the future") : Effect.void
 }
 
 const optionsOf = ({ options }: NonNullable<Exclude<Given, "">>): ReadonlyArray<string> =>
@@ -57,8 +64,7 @@ export const pollOf = (given: Given, hasMedia: boolean): Effect.Effect<PollDraft
   if (hasMedia) return Effect.fail(invalid("Validation failed: A post cannot have pictures and a poll"))
   const options = optionsOf(given)
   const seconds = Number(given.expires_in ?? 0)
-  const problem = problemOf(options, seconds)
-  return problem !== undefined ? Effect.fail(invalid(`Validation failed: ${problem}`)) : Effect.succeed({
+  return Effect.as(check(options, seconds), {
     options,
     multiple: given.multiple ?? false,
     hideTotals: given.hide_totals ?? false,

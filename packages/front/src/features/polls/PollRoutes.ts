@@ -4,7 +4,7 @@ import { choicesSum } from "@rookery/domain/internal/polls/Poll"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { invalid, notFound } from "../../http/Errors.ts"
+import { invalid, notFound, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, optional, personal, type Route, route } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
@@ -38,9 +38,13 @@ const vote = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
     Effect.gen(function*() {
       const choices = Input.asList<string | number>((yield* decodeVote(request.fields)).choices).map(Number)
       const before = yield* popularPosts.toReactTo(request, me)
-      if (choices.length === 0) return yield* Effect.fail(invalid("Validation failed: Choices can't be blank"))
+      if (choices.length === 0) {
+        return yield* Effect.fail(withCode(invalid("Validation failed: Choices can't be blank"), "blank"))
+      }
       if (choices.some((choice) => choice < 0 || choice >= Limits.pollOptionsMax)) {
-        return yield* Effect.fail(invalid("Validation failed: The chosen vote option does not exist"))
+        return yield* Effect.fail(
+          withCode(invalid("Validation failed: The chosen vote option does not exist"), "unknown_choice")
+        )
       }
       const post = yield* deps.calls.vote(before.rendered.id, me.id, choicesSum(choices))
       PostChanges.interacted(deps, me, post.id)

@@ -26,13 +26,20 @@ export const check = Effect.fnUntraced(function*(
   const { mentionsMax } = TextTokens
   const host = hostOf(deps.settings.publicUrl)
   if (!isVisibleToAnyone(written.visibility) && countOf(written, host) > Math.max(mentionsMax, countOf(before, host))) {
-    return yield* refuse(`Text mentions more than ${mentionsMax} people, and the others would not get it`)
+    return yield* refuse(
+      `Text mentions more than ${mentionsMax} people, and the others would not get it`,
+      "too_many_mentions",
+      mentionsMax
+    )
   }
   const known = PostText.unclearNamesOf(before, host, written.isFormatIgnored)
   const names = PostText.unclearNamesOf(written, host, written.isFormatIgnored).filter((name) => !known.includes(name))
   for (const name of names) {
     if (names.length > mentionsMax || (yield* deps.accounts.byUsername(name)) !== undefined) {
-      return yield* refuse(`It is unclear whether this is for @${name}. Remove the formatting around the name`)
+      return yield* refuse(
+        `It is unclear whether this is for @${name}. Remove the formatting around the name`,
+        "unclear_audience"
+      )
     }
   }
 })

@@ -8,7 +8,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { invalid, notFound } from "../../http/Errors.ts"
+import { invalid, notFound, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
@@ -75,13 +75,17 @@ const setPin = (deps: Needs, wanted: boolean) =>
           const reason = Audience.isMessage(audience)
             ? "Posts that are only visible to mentioned people cannot be pinned"
             : "Posts of a private group cannot be pinned to a profile"
-          return yield* Effect.fail(invalid(`Validation failed: ${reason}`))
+          return yield* Effect.fail(withCode(invalid(`Validation failed: ${reason}`), "private_post"))
         }
         const result = yield* wanted ? pin(deps, me, target.id) : deps.savedPosts.setPin(me.id, target.id, false)
         if (result === "NotFound") return yield* Effect.fail(notFound())
         if (result === "Full") {
           return yield* Effect.fail(
-            invalid(`Validation failed: You have already pinned the maximum number of posts (${Limits.pinsMax})`)
+            withCode(
+              invalid(`Validation failed: You have already pinned the maximum number of posts (${Limits.pinsMax})`),
+              "too_many_pins",
+              Limits.pinsMax
+            )
           )
         }
         yield* PostChanges.saved(deps, me, target.id)

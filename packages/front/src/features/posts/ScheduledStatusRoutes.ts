@@ -14,7 +14,7 @@ import type {
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
+import { type ApiError, invalid, notFound, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
@@ -39,12 +39,21 @@ const idOf = (request: Request): Effect.Effect<bigint, ApiError> => {
   return id === undefined ? Effect.fail(notFound()) : Effect.succeed(id)
 }
 
-const reasons: Readonly<Record<ScheduleRefusal | "NoMedia", string>> = {
-  TooSoon: "Validation failed: Scheduled at must be at least 5 minutes in the future",
-  DayFull:
-    `Validation failed: You have exceeded the limit of ${Limits.scheduledPostsPerDayMax} scheduled posts for that day`,
-  Full: `Validation failed: You have exceeded the limit of ${Limits.scheduledPostsMax} scheduled posts`,
-  NoMedia: unusable
+const reasons: Readonly<Record<ScheduleRefusal | "NoMedia", ApiError>> = {
+  TooSoon: withCode(invalid("Validation failed: Scheduled at must be at least 5 minutes in the future"), "too_early"),
+  DayFull: withCode(
+    invalid(
+      `Validation failed: You have exceeded the limit of ${Limits.scheduledPostsPerDayMax} scheduled posts for that day`
+    ),
+    "limit_reached",
+    Limits.scheduledPostsPerDayMax
+  ),
+  Full: withCode(
+    invalid(`Validation failed: You have exceeded the limit of ${Limits.scheduledPostsMax} scheduled posts`),
+    "limit_reached",
+    Limits.scheduledPostsMax
+  ),
+  NoMedia: withCode(invalid(unusable), "attachment_gone")
 }
 
 /** Answers with a scheduled post, or with the error. */
@@ -54,7 +63,7 @@ const answer = (
 ): Effect.Effect<Answer.Answer, ApiError> => {
   if (result === undefined) return Effect.fail(notFound())
   return typeof result === "string"
-    ? Effect.fail(invalid(reasons[result]))
+    ? Effect.fail(reasons[result])
     : Effect.succeed({ status: 200, body: ScheduledStatusJson.json(result, settings) })
 }
 

@@ -5,7 +5,7 @@ import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { forbidden } from "../../http/Errors.ts"
+import { forbidden, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
@@ -87,7 +87,7 @@ const reblog = (deps: Needs) =>
       const target = before.rendered.post
       const audience = Audience.of(target)
       if (!Audience.mayRepost(audience, target.author === me.id)) {
-        return yield* Effect.fail(forbidden("This action is not allowed"))
+        return yield* Effect.fail(withCode(forbidden("This action is not allowed"), "private_post"))
       }
       const repost = yield* deps.calls.publish(me.id, RequestKeys.random(), {
         text: "",

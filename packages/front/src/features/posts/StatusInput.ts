@@ -5,7 +5,7 @@ import { visibilities } from "@rookery/domain/internal/posts/Post"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import { Effect, Schema } from "effect"
-import { type ApiError, invalid, textTooLarge } from "../../http/Errors.ts"
+import { type ApiError, invalid, textTooLarge, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as FeedInput from "../feeds/FeedInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
@@ -64,10 +64,18 @@ export const contentOf = (
   const isWarningOnly = isBlank && !hasMedia
   const text = isWarningOnly ? input.spoiler_text ?? "" : given
   const spoiler = isWarningOnly ? "" : input.spoiler_text ?? ""
-  if (text.trim() === "" && !hasMedia) return Effect.fail(invalid("Validation failed: Text can't be blank"))
+  if (text.trim() === "" && !hasMedia) {
+    return Effect.fail(withCode(invalid("Validation failed: Text can't be blank"), "blank"))
+  }
   if (!TextLength.fitsInPost(text, charactersMax, spoiler)) {
     if (TextLength.isOnlyTooLarge(text, charactersMax, spoiler)) return Effect.fail(textTooLarge("Text"))
-    return Effect.fail(invalid(`Validation failed: Text character limit of ${charactersMax} exceeded`))
+    return Effect.fail(
+      withCode(
+        invalid(`Validation failed: Text character limit of ${charactersMax} exceeded`),
+        "too_long",
+        charactersMax
+      )
+    )
   }
   return Effect.succeed({
     text,

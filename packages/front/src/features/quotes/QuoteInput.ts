@@ -52,7 +52,7 @@ export const ofPlaced = Effect.fnUntraced(function*(
   if (Audience.isPrivateGroup(audienceOf(quoted))) {
     return quoted.group?.row.id === group
       ? { visibility: wanted, parts: { quote: rendered.id }, mustMention: undefined }
-      : yield* refuse("A post of a private group can be quoted only in that group")
+      : yield* refuse("A post of a private group can be quoted only in that group", "private_post")
   }
   const self = row.id === me.id
   const isFollowed = rendered.quotePolicy === "followers"
@@ -62,12 +62,13 @@ export const ofPlaced = Effect.fnUntraced(function*(
     return yield* refuse(
       Audience.isMessage(audienceOf(quoted))
         ? "Direct posts cannot be quoted"
-        : "The author of this post does not allow you to quote it"
+        : "The author of this post does not allow you to quote it",
+      "cannot_quote"
     )
   }
   const visibility = Quotes.visibilityOf(wanted, rendered.visibility)
   if (group !== undefined && visibility !== wanted) {
-    return yield* refuse("A post for followers cannot be quoted in a public group")
+    return yield* refuse("A post for followers cannot be quoted in a public group", "private_post")
   }
   return {
     visibility,
@@ -82,7 +83,7 @@ export const ofPlaced = Effect.fnUntraced(function*(
 export const checkMentions = ({ mustMention }: Quoting, names: ReadonlyArray<string>): Effect.Effect<void, ApiError> =>
   mustMention === undefined || names.includes(mustMention)
     ? Effect.void
-    : refuse("A direct post must mention the author whom it quotes")
+    : refuse("A direct post must mention the author whom it quotes", "mention_required")
 
 /** An edit may change the policy, but not what the post quotes. */
 export const ofEdit = (given: Given, post: Post): Effect.Effect<Parts.Changes, ApiError> => {

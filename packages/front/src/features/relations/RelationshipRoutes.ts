@@ -14,7 +14,7 @@ import { Effect, Schema } from "effect"
 import { Propagation } from "../../datacenters/Propagation.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { type ApiError, forbidden, invalid } from "../../http/Errors.ts"
+import { type ApiError, forbidden, invalid, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route, type RouteDoc, withRateClass } from "../../http/Route.ts"
@@ -164,7 +164,7 @@ const follow = (deps: Needs): Change => (me, other, request, row) =>
     const flags = yield* flagsOf(request)
     const [relation] = yield* deps.relations.between(me.id, [other])
     if (relation !== undefined && (relation.blocking || relation.blockedBy)) {
-      return yield* Effect.fail(forbidden("This action is not allowed"))
+      return yield* Effect.fail(withCode(forbidden("This action is not allowed"), "cannot_follow"))
     }
     if (!Groups.isPerson(row)) yield* GroupAccess.checkJoining(deps, me, other)
     yield* deps.calls.setFollow(me.id, other, true, Object.keys(flags).length === 0 ? undefined : flags)
@@ -194,7 +194,11 @@ const note = (deps: Needs): Change => (me, other, request) =>
     const { comment } = yield* decodeNote(request.fields)
     if (!TextLength.fits(comment ?? "", Limits.privateNoteMax)) {
       return yield* Effect.fail(
-        invalid(`Validation failed: Comment is too long (maximum is ${Limits.privateNoteMax} characters)`)
+        withCode(
+          invalid(`Validation failed: Comment is too long (maximum is ${Limits.privateNoteMax} characters)`),
+          "too_long",
+          Limits.privateNoteMax
+        )
       )
     }
     yield* deps.relations.setNote(me.id, other, comment ?? "")
@@ -206,7 +210,12 @@ const endorse = (deps: Needs, endorsed: boolean): Change => (me, other) =>
     (done) =>
       done
         ? Effect.void
-        : Effect.fail(invalid("Validation failed: You must be already following the person you want to endorse"))
+        : Effect.fail(
+          withCode(
+            invalid("Validation failed: You must be already following the person you want to endorse"),
+            "follow_required"
+          )
+        )
   )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

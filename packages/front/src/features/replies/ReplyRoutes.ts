@@ -65,7 +65,11 @@ const withRoom = Effect.fnUntraced(function*({ hydration, threadStore }: Needs, 
   const left = ids.filter((id, i) => found[i] !== undefined || answered.has(id) || hydration.isUnavailable(id))
   return left.length < ReplyRules.hiddenMax
     ? left
-    : yield* refuse(`A thread can have at most ${ReplyRules.hiddenMax} hidden replies. Limit who may reply instead`)
+    : yield* refuse(
+      `A thread can have at most ${ReplyRules.hiddenMax} hidden replies. Limit who may reply instead`,
+      "limit_reached",
+      ReplyRules.hiddenMax
+    )
 })
 
 /** The list is one part, so the actor refuses a change of an earlier version. */

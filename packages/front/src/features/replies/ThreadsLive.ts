@@ -11,7 +11,7 @@ import { type Locks, ThreadStore } from "@rookery/store/internal/replies/ThreadS
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Deps } from "../../Deps.ts"
-import { forbidden, notFound } from "../../http/Errors.ts"
+import { forbidden, notFound, withCode } from "../../http/Errors.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import * as RemotePosts from "../../read/RemotePosts.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
@@ -77,8 +77,10 @@ const checksOf = ({ follows, hydration, remotePosts }: Needs, store: Store, firs
       { choices, lockedBy },
       { id: author, follows: () => relation?.following === true, moderates: () => false }
     )
-    if (refusal !== undefined) return Refusals.texts[refusal]
-    return root !== undefined && (yield* store.isBlocked(author, root.author.row.id)) ? Refusals.blocked : undefined
+    if (refusal !== undefined) return withCode(forbidden(Refusals.texts[refusal]), `thread_${refusal}`)
+    return root !== undefined && (yield* store.isBlocked(author, root.author.row.id))
+      ? withCode(forbidden(Refusals.blocked), "thread_blocked")
+      : undefined
   })
 
   /** The commit knows no policy of a remote post, and its author only if it has a row, as the parent does. */
@@ -91,7 +93,7 @@ const checksOf = ({ follows, hydration, remotePosts }: Needs, store: Store, firs
     const first = yield* firstPostOf(parent)
     if (isOnlyRemote && !hasRemoteRules(first, parent)) return
     const refusal = yield* refusalIn(first, author)
-    if (refusal !== undefined) return yield* Effect.fail(forbidden(refusal))
+    if (refusal !== undefined) return yield* Effect.fail(refusal)
   })
 
   const check: Threads["check"] = Effect.fnUntraced(function*(author, draft) {
@@ -99,7 +101,7 @@ const checksOf = ({ follows, hydration, remotePosts }: Needs, store: Store, firs
     const group = Groups.of(draft)
     if (group !== null && (yield* store.isSuspended(group))) return yield* Effect.fail(notFound())
     if (group !== null && !(yield* store.mayStart(author, group))) {
-      return yield* Effect.fail(forbidden(GroupRefusals.texts.onlyModerators))
+      return yield* Effect.fail(withCode(forbidden(GroupRefusals.texts.onlyModerators), "moderators_start_threads"))
     }
   })
   const checkRemote: Threads["check"] = (author, draft) =>

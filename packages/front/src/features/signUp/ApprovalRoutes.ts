@@ -3,7 +3,7 @@ import type { Application } from "@rookery/store/internal/signUp/SignUpStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { forbidden } from "../../http/Errors.ts"
+import { forbidden, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, type Route } from "../../http/Route.ts"
@@ -38,7 +38,7 @@ const decide = (deps: Needs, isApproved: boolean) => {
       // Afterwards a rejected account may be gone, and an approval may still be on its way to another datacenter.
       const before = yield* AdminAccountJson.one(deps, row.id)
       if (!(yield* deps.joining.store.applications.decide(row.id, isApproved, yield* actOf(request, me)))) {
-        return yield* Effect.fail(forbidden("This account does not wait for approval"))
+        return yield* Effect.fail(withCode(forbidden("This account does not wait for approval"), "conflict"))
       }
       yield* AccountChanges.access(deps, row)
       deps.joining.proceed()

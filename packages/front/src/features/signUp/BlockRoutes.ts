@@ -131,9 +131,9 @@ const domains = ({ store: { emailBlocks } }: Joining, blocks: BlockList<DomainBl
     Effect.gen(function*() {
       const input = yield* decodeDomain(request.fields)
       const domain = EmailForms.domainOf(input.domain ?? "")
-      if (domain === undefined) return yield* refuse("Domain must be a name such as example.org")
+      if (domain === undefined) return yield* refuse("Domain must be a name such as example.org", "invalid_address")
       const made = yield* emailBlocks.addDomain(domain, input.allow_with_approval ?? false, audit)
-      return made ?? (yield* refuse("Domain has already been taken"))
+      return made ?? (yield* refuse("Domain has already been taken", "duplicate"))
     })
 })
 
@@ -149,7 +149,7 @@ const hashIn = (request: Request) =>
     const address = email?.trim() ?? ""
     return EmailAddress.isValid(address)
       ? Effect.succeed(EmailForms.canonicalHashOf(address))
-      : refuse("Email must be an e-mail address")
+      : refuse("Email must be an e-mail address", "invalid_address")
   })
 
 const addresses = ({ store: { emailBlocks } }: Joining): Kind<CanonicalBlock> => ({
@@ -163,7 +163,7 @@ const addresses = ({ store: { emailBlocks } }: Joining): Kind<CanonicalBlock> =>
   create: (request, audit) =>
     Effect.gen(function*() {
       const made = yield* emailBlocks.addCanonical(yield* hashIn(request), audit)
-      return made ?? (yield* refuse("Canonical email hash has already been taken"))
+      return made ?? (yield* refuse("Canonical email hash has already been taken", "duplicate"))
     }),
   test: (request) => Effect.flatMap(hashIn(request), emailBlocks.ofHash)
 })
@@ -181,7 +181,9 @@ const networkBlockIn = (request: Request, before: Partial<IpBlock>) =>
     const input = yield* decodeNetwork(request.fields)
     const ip = networkIn(input.ip ?? before.ip ?? "")
     const severity = input.severity ?? before.severity
-    if (ip === undefined) return yield* refuse("Ip must be an address, or a network such as 192.0.2.0/24")
+    if (ip === undefined) {
+      return yield* refuse("Ip must be an address, or a network such as 192.0.2.0/24", "invalid_address")
+    }
     if (severity === undefined) return yield* refuse(`Severity must be one of ${SignUp.severities.join(", ")}`)
     if (severity === "no_access" && isAmong([ip])(request.address())) {
       return yield* refuse(`Ip includes your own address, ${request.address()}: you would lock yourself out`)
@@ -197,8 +199,14 @@ const networks = ({ networks: inMemory, store: { ipBlocks } }: Joining): Kind<Ip
   const save = (request: Request, audit: AuditInfo, before: Partial<IpBlock> = {}) =>
     Effect.gen(function*() {
       const saved = yield* ipBlocks.save(before.id, yield* networkBlockIn(request, before), audit)
-      if (saved === "Taken") return yield* refuse("Ip has already been taken")
-      if (saved === "Full") return yield* refuse(`There are ${SignUp.ipBlocksMax} blocks of networks: remove one first`)
+      if (saved === "Taken") return yield* refuse("Ip has already been taken", "duplicate")
+      if (saved === "Full") {
+        return yield* refuse(
+          `There are ${SignUp.ipBlocksMax} blocks of networks: remove one first`,
+          "limit_reached",
+          SignUp.ipBlocksMax
+        )
+      }
       return saved === "Missing" ? yield* Effect.fail(notFound()) : saved
     })
   return {

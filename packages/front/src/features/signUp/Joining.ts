@@ -12,7 +12,7 @@ import type { Watched } from "../../cache/WatchedTables.ts"
 import { Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"
 import { isAmong, networkOf } from "../../http/ClientAddress.ts"
-import { type ApiError, forbidden } from "../../http/Errors.ts"
+import { type ApiError, forbidden, withCode } from "../../http/Errors.ts"
 import { type FrontSettings, optionsOf } from "../../Settings.ts"
 import type { DatacenterUnreachable } from "../auth/Registry.ts"
 import * as Secrets from "../auth/Secrets.ts"
@@ -65,10 +65,10 @@ export const needsConfirmation = (settings: FrontSettings): boolean =>
   settings.mail !== undefined && optionsOf(settings).confirm_emails
 
 export const refusals = {
-  Closed: forbidden("Registrations are closed"),
-  NeedsInvitation: forbidden("You need an invitation to sign up here"),
-  BadInvitation: forbidden("This invitation has expired, was used up or was revoked"),
-  Blocked: forbidden("Sign-ups from your network are not allowed")
+  Closed: withCode(forbidden("Registrations are closed"), "sign_up_closed"),
+  NeedsInvitation: withCode(forbidden("You need an invitation to sign up here"), "invitation_required"),
+  BadInvitation: withCode(forbidden("This invitation has expired, was used up or was revoked"), "invitation_invalid"),
+  Blocked: withCode(forbidden("Sign-ups from your network are not allowed"), "network_blocked")
 }
 
 export interface Visitor {

@@ -8,7 +8,7 @@ import { Propagation } from "../../datacenters/Propagation.ts"
 import { ScatterGather } from "../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { ApiError, invalid, notFound, tooMany, unavailable } from "../../http/Errors.ts"
+import { ApiError, invalid, notFound, tooMany, unavailable, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import type { Request, Route } from "../../http/Route.ts"
@@ -49,8 +49,8 @@ const refusals: Readonly<Record<Exclude<HelpResult, "Confirmed" | "Done"> | "NoM
   NotFound: notFound,
   NotAllowed: () => notAllowed,
   OtherAddress: () => conflict("The account has another email address by now. Check it again"),
-  NoAddress: () => conflict("The account has no email address"),
-  Pending: () => conflict("The account waits for its confirmation or approval"),
+  NoAddress: () => withCode(conflict("The account has no email address"), "email_required"),
+  Pending: () => withCode(conflict("The account waits for its confirmation or approval"), "account_pending"),
   NoMail: () => invalid("This server sends no mail. Its operator can run `rookery accounts password NAME`"),
   QueueFull: () => unavailable("Too many mails wait to be sent", 60)
 }

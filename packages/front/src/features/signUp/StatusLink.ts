@@ -4,7 +4,7 @@ import type { WaitsFor } from "@rookery/domain/internal/signUp/SignUp"
 import type { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
-import { ApiError, forbidden } from "../../http/Errors.ts"
+import { ApiError, forbidden, withCode } from "../../http/Errors.ts"
 import * as Secrets from "../auth/Secrets.ts"
 
 export const path = "/sign-up/status"
@@ -29,8 +29,8 @@ export const keyIn = (page: string): string => page.slice(`${path}?key=`.length)
 
 /** For apps. They know Mastodon's sentences. */
 export const refusals: Readonly<Record<WaitsFor, ApiError>> = {
-  confirmation: forbidden("Your login is missing a confirmed e-mail address"),
-  approval: forbidden("Your login is currently pending approval")
+  confirmation: withCode(forbidden("Your login is missing a confirmed e-mail address"), "account_pending"),
+  approval: withCode(forbidden("Your login is currently pending approval"), "account_pending")
 }
 
 /** Ends the log-in of a pending account. A browser is sent on to the status page. */

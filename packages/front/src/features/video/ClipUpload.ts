@@ -6,7 +6,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import { open, stat } from "node:fs/promises"
 import * as FairQueue from "../../admission/FairQueue.ts"
-import { ApiError, invalid, unavailable } from "../../http/Errors.ts"
+import { ApiError, invalid, unavailable, withCode } from "../../http/Errors.ts"
 import { headBytes, type Spool, type SpooledFile } from "../../http/input/Spool.ts"
 import { bytesOf, type MediaUpload, newStem, putAll } from "../media/MediaUpload.ts"
 import type * as ConversionWorker from "./ConversionWorker.ts"
@@ -93,7 +93,7 @@ export const make = (needs: Needs, bytesMax: number): ClipUpload => {
       const { facts, picture: frame } = yield* Effect.catchTag(
         queue(String(account), converter.inspect({ path: file.path, format })),
         "NotAClip",
-        ({ message }) => Effect.fail(invalid(`Validation failed: File: ${message}`))
+        ({ message }) => Effect.fail(withCode(invalid(`Validation failed: File: ${message}`), "unusable_file"))
       )
       const id = yield* mediaUpload.newId
       const { files, picture } = yield* thumbnail === undefined

@@ -5,9 +5,9 @@ import { type ReactNode, type SubmitEvent, useId, useState } from "react"
 import { type CallAdmin, useAdmin } from "../../api/Admin.ts"
 import { ask } from "../../parts/Ask.tsx"
 import { openDialog } from "../../parts/Dialogs.tsx"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Icon, type IconName } from "../../parts/Icon.tsx"
 import { say } from "../../parts/Messages.tsx"
-import { reasonOf } from "../../parts/ReasonOf.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { community } from "../../words/en/community.ts"
 import { useWords } from "../../words/Words.ts"
@@ -61,7 +61,7 @@ export const Form = ({ action, children, onSaved, save }: FormProps): ReactNode 
     }
     setSaving(true)
     setProblem(undefined)
-    save(new FormData(form)).then(done, (error: unknown) => setProblem(reasonOf(error) ?? words.notDone))
+    save(new FormData(form)).then(done, (error: unknown) => setProblem(explainFailure(error, words)))
       .finally(() => setSaving(false))
   }
   return (
@@ -115,7 +115,7 @@ export const Tool = ({ icon, label, onClick }: ToolProps): ReactNode => (
 /** Returns a function that says why a request has failed. */
 export const useSayProblem = (): (error: unknown) => void => {
   const words = useWords()
-  return (error) => void say(reasonOf(error) ?? words.notDone)
+  return (error) => void say(explainFailure(error, words))
 }
 
 /** Opens a form with the fields in a dialog. */

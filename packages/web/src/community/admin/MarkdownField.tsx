@@ -5,8 +5,8 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useId, useRef, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"
 import { insert } from "../../fields/Insert.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Drawing, Icon } from "../../parts/Icon.tsx"
-import { reasonOf } from "../../parts/ReasonOf.ts"
 import { directionOfHtml } from "../../posts/Direction.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { admin } from "../../words/en/admin.ts"
@@ -40,7 +40,7 @@ const Preview = ({ kind, text }: { readonly kind: Kind; readonly text: string })
     placeholderData: keepPreviousData,
     gcTime: 0
   })
-  if (error !== null) return <p className="field-error">{reasonOf(error) ?? words.notLoaded}</p>
+  if (error !== null) return <p className="field-error">{explainFailure(error, words)}</p>
   if (settled.trim() === "" || data === undefined) return <p className="quiet">{texts.empty}</p>
   return (
     <div

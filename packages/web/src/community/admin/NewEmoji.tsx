@@ -2,9 +2,9 @@
 import { isShortcode, shortcodeMax } from "@rookery/domain/internal/community/CustomEmoji"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
 import { FilePicture, PictureField } from "../../parts/PictureDrop.tsx"
-import { reasonOf } from "../../parts/ReasonOf.ts"
 import { randomKey } from "../../RandomKey.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { admin } from "../../words/en/admin.ts"
@@ -58,7 +58,7 @@ export const NewEmoji = ({ existing }: { readonly existing: ReadonlyArray<string
         remove(key)
         saved++
       } catch (error) {
-        update(key, { refusal: reasonOf(error) ?? words.notDone })
+        update(key, { refusal: explainFailure(error, words) })
       }
     }
     await reload()

@@ -1,35 +1,25 @@
 /** The line in a post's menu with which a moderator marks it as important, or takes that back. */
-import { membersMax, perDayMax, type Refusal, refusals } from "@rookery/domain/internal/groups/ImportantPosts"
-import { pinsMax } from "@rookery/domain/internal/Limits"
+import { perDayMax } from "@rookery/domain/internal/groups/ImportantPosts"
 import { useQueryClient } from "@tanstack/react-query"
 import { useAdmin } from "../../api/Admin.ts"
 import type { Post } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { pinnedQuery } from "../../api/Queries.ts"
 import { openDialog } from "../../parts/Dialogs.tsx"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import type { MenuItem } from "../../parts/MenuItem.ts"
 import { say } from "../../parts/Messages.tsx"
 import { useWords } from "../../words/Words.ts"
 import { useGroupTexts } from "../Texts.ts"
-import { groupsRoute, refusalOf } from "../useChange.ts"
+import { groupsRoute } from "../useChange.ts"
 import { importantKey, useImportant } from "./Queries.ts"
-
-const limits: ReadonlyArray<readonly [Refusal, number]> = [
-  ["TooLarge", membersMax],
-  ["TooOften", perDayMax],
-  ["TooManyPins", pinsMax]
-]
 
 export const useImportantItem = (group: string, post: Post, isModerator: boolean): MenuItem => {
   const words = useWords()
   const texts = useGroupTexts().important
   const [api, call, queries] = [useApi(), useAdmin(), useQueryClient()]
   const isImportant = useImportant(group, isModerator).some((one) => one.post.id === post.id)
-  const explain = (error: unknown): string => {
-    const reason = refusalOf(error)
-    const limit = limits.find(([name]) => reason === `${refusals[name]}.`)
-    return limit === undefined ? reason ?? words.notDone : texts.refusals[limit[0]](limit[1])
-  }
+  const explain = (error: unknown): string => explainFailure(error, words)
   const send = async (method: "DELETE" | "PUT", done: string): Promise<void> => {
     const result = await call(method, `${groupsRoute}/${group}/important/${post.id}`).then(() => done, explain)
     const keys = [
@@ -45,7 +35,7 @@ export const useImportantItem = (group: string, post: Post, isModerator: boolean
     openDialog(texts.mark, (close) => (
       <div className="dialog-body">
         <p>{texts.question}</p>
-        <p className="quiet">{texts.refusals.TooOften(perDayMax)}</p>
+        <p className="quiet">{words.refusals.codes.too_many_important(perDayMax)}</p>
         <p className="form-actions">
           <button
             type="button"

@@ -5,13 +5,14 @@ import { useAdmin } from "../../api/Admin.ts"
 import { removeWhere } from "../../api/Cache.ts"
 import { navigate } from "../../navigation/History.ts"
 import { openDialog } from "../../parts/Dialogs.tsx"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
 import { AccountPictures } from "../../settings/ProfilePictures.tsx"
 import { useWords } from "../../words/Words.ts"
 import { type Group, groupOf } from "../Group.ts"
 import { GroupForm } from "../GroupForm.tsx"
 import { useGroupTexts } from "../Texts.ts"
-import { groupsRoute, refusalOf, useChange } from "../useChange.ts"
+import { groupsRoute, useChange } from "../useChange.ts"
 import { DeleteDialog } from "./DeleteDialog.tsx"
 
 export const Settings = ({ group, mayDelete }: { readonly group: Group; readonly mayDelete: boolean }): ReactNode => {
@@ -31,7 +32,7 @@ export const Settings = ({ group, mayDelete }: { readonly group: Group; readonly
       removeWhere(queries, (post) => groupOf(post)?.id === group.id)
       void queries.invalidateQueries({ queryKey: ["groups"], refetchType: "none" })
       say(words.write.deleted)
-    }, (error: unknown) => say(refusalOf(error) ?? words.notDone))
+    }, (error: unknown) => say(explainFailure(error, words)))
   const ask = (): void =>
     openDialog(texts.delete, (close) => <DeleteDialog group={group} onDelete={remove} onClose={close} />)
   return (

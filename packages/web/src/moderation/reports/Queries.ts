@@ -2,8 +2,8 @@
 import { queryOptions, useQueryClient } from "@tanstack/react-query"
 import { type CallAdmin, useAdmin } from "../../api/Admin.ts"
 import type { Account } from "../../api/Api.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
-import { reasonOf } from "../../parts/ReasonOf.ts"
 import { useWords } from "../../words/Words.ts"
 
 interface Note {
@@ -36,7 +36,7 @@ export const useChange = (): (...request: Parameters<CallAdmin>) => Promise<bool
       void queries.invalidateQueries({ queryKey: ["admin"] })
       return true
     }, (error: unknown) => {
-      say(reasonOf(error) ?? words.notDone)
+      say(explainFailure(error, words))
       return false
     })
 }

@@ -8,6 +8,7 @@ import { recentPostsQuery } from "../../api/PeopleQueries.ts"
 import { instanceQuery } from "../../api/Queries.ts"
 import { groupOf } from "../../groups/Group.ts"
 import { limitedTo } from "../../LimitedTo.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { focusAtOnce } from "../../parts/Focus.ts"
 import { say } from "../../parts/Messages.tsx"
 import { Time } from "../../parts/Time.tsx"
@@ -113,7 +114,7 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
       ruleIds: category === "violation" ? [...ruleIds] : [],
       ...(category === undefined ? {} : { category })
     })
-      .then(() => setStep("sent"), () => say(words.notDone))
+      .then(() => setStep("sent"), (error: unknown) => say(explainFailure(error, words)))
       .finally(() => setSending(false))
   }
   const next = (event: SubmitEvent<HTMLFormElement>): void => {

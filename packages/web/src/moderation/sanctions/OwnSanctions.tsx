@@ -8,9 +8,9 @@ import "../../styles/account.css"
 import { useApi } from "../../api/ApiContext.ts"
 import { itemsOf } from "../../api/Pages.ts"
 import { limitedTo } from "../../LimitedTo.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { ListEnd } from "../../parts/LongList.tsx"
 import { NextStep } from "../../parts/NextStep.tsx"
-import { reasonOf } from "../../parts/ReasonOf.ts"
 import { Empty, Failed, Loading } from "../../parts/States.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { sanctions } from "../../words/en/sanctions.ts"
@@ -31,7 +31,7 @@ const AppealForm = ({ id }: { readonly id: string }): ReactNode => {
     setSending(true)
     appeal(api, id, String(new FormData(event.currentTarget).get("text")))
       .then(() => queries.invalidateQueries({ queryKey: ownSanctionsQuery(api).queryKey }))
-      .catch((error: unknown) => setProblem(reasonOf(error) ?? words.notDone))
+      .catch((error: unknown) => setProblem(explainFailure(error, words)))
       .finally(() => setSending(false))
   }
   return (

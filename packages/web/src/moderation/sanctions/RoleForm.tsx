@@ -7,8 +7,8 @@ import { useApi } from "../../api/ApiContext.ts"
 import { isMissing } from "../../api/Errors.ts"
 import { ownAccountQuery } from "../../api/PeopleQueries.ts"
 import { useMe } from "../../auth/Accounts.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
-import { reasonOf } from "../../parts/ReasonOf.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { sanctions } from "../../words/en/sanctions.ts"
 import { useWords } from "../../words/Words.ts"
@@ -40,7 +40,7 @@ export const RoleForm = (
     event.preventDefault()
     setProblem(undefined)
     save(new FormData(event.currentTarget)).catch((error: Error) =>
-      setProblem(isMissing(error) ? words.moderation.noPeople : reasonOf(error) ?? words.notDone)
+      setProblem(isMissing(error) ? words.moderation.noPeople : explainFailure(error, words))
     )
   }
   return (

@@ -8,8 +8,8 @@ import { useApi } from "../../api/ApiContext.ts"
 import { removeAuthor } from "../../api/Cache.ts"
 import { accountQuery } from "../../api/Queries.ts"
 import { limitedTo } from "../../LimitedTo.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
-import { reasonOf } from "../../parts/ReasonOf.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { sanctions } from "../../words/en/sanctions.ts"
 import { useLocale } from "../../words/Words.ts"
@@ -85,7 +85,7 @@ export default function SanctionDialog({ account, grounds, onClose }: SanctionDi
       reportId: grounds.id ?? null,
       statusIds: grounds.statusIds ?? [],
       ruleIds: form.getAll("rule").map(String)
-    }).then(done, (error: unknown) => setProblem(reasonOf(error) ?? words.notDone)).finally(() => setSending(false))
+    }).then(done, (error: unknown) => setProblem(explainFailure(error, words))).finally(() => setSending(false))
   }
   const inDays = new Intl.NumberFormat(code, { style: "unit", unit: "day", unitDisplay: "long" })
   return (

@@ -1,6 +1,7 @@
 /** Downloads everything. */
 import type { ReactNode } from "react"
-import { Refused, useOwnAccount } from "../../api/OwnAccount.ts"
+import { useOwnAccount } from "../../api/OwnAccount.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
 import { useWords } from "../../words/Words.ts"
 
@@ -19,10 +20,7 @@ export const Download = (): ReactNode => {
       <button
         type="button"
         className="button"
-        onClick={() =>
-          void download().catch((error: unknown) =>
-            say(error instanceof Refused && error.status === 429 ? archive.tooMany : words.notDone)
-          )}
+        onClick={() => void download().catch((error: unknown) => say(explainFailure(error, words)))}
       >
         {archive.download}
       </button>

@@ -2,6 +2,7 @@
 import { useQuery } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
 import { type Login, useOwnAccount } from "../../api/OwnAccount.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
 import { Failed } from "../../parts/States.tsx"
 import { useNow } from "../../parts/Time.tsx"
@@ -55,7 +56,7 @@ export const Logins = (): ReactNode => {
   const sorted = logins?.toSorted((a, b) => Number(b.current) - Number(a.current)) ?? []
   const shown = showsAll ? sorted : sorted.slice(0, few)
   const end = (path: string): void =>
-    void call("DELETE", `/logins${path}`).then(() => refetch(), () => say(words.notDone))
+    void call("DELETE", `/logins${path}`).then(() => refetch(), (error: unknown) => say(explainFailure(error, words)))
   return (
     <section className="setting">
       <h2>{texts.title}</h2>

@@ -1,14 +1,16 @@
 /** Sends a form that changes the account, and explains what the server refuses. */
 import { type SubmitEvent, useState } from "react"
 import { Refused, useOwnAccount } from "../../api/OwnAccount.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
 import { useWords, type Words } from "../../words/Words.ts"
 
 /** Problems by field. */
 type Problems = Readonly<Record<string, string>>
 
-const problemsOf = ({ details, status }: Refused, { passwords }: Words["account"], more: Problems): Problems => {
-  if (status === 429) return { password: passwords.tooMany }
+const problemsOf = (error: Refused, words: Words, more: Problems): Problems => {
+  if (error.status === 429) return { password: explainFailure(error, words) }
+  const { passwords } = words.account
   const texts: Readonly<Record<string, string>> = {
     ERR_WRONG: passwords.wrong,
     ERR_INVALID: passwords.easy,
@@ -17,7 +19,7 @@ const problemsOf = ({ details, status }: Refused, { passwords }: Words["account"
     ...more
   }
   return Object.fromEntries(
-    Object.entries(details).map(([field, [first]]) => [field, texts[first?.error ?? ""] ?? passwords.short])
+    Object.entries(error.details).map(([field, [first]]) => [field, texts[first?.error ?? ""] ?? passwords.short])
   )
 }
 
@@ -33,9 +35,9 @@ export const useConfirmed = (path: string, onDone: (form: HTMLFormElement) => vo
     setSending(true)
     setProblems({})
     call("POST", path, Object.fromEntries(new FormData(form))).then(() => onDone(form), (error: unknown) => {
-      const found = error instanceof Refused ? problemsOf(error, words.account, texts) : {}
+      const found = error instanceof Refused ? problemsOf(error, words, texts) : {}
       if (Object.keys(found).length > 0) setProblems(found)
-      else say(words.notDone)
+      else say(explainFailure(error, words))
     }).finally(() => setSending(false))
   }
   return { isSending, problems, submit }

@@ -3,14 +3,14 @@ import type { ReactNode } from "react"
 import { Email } from "../../signUp/Email.tsx"
 import "../../styles/account.css"
 import { Import } from "../../transfer/Import.tsx"
-import { useWords } from "../../words/Words.ts"
+import { useTransferTexts } from "../../transfer/Texts.ts"
 import { DeleteAccount } from "../account/DeleteAccount.tsx"
 import { Download } from "../account/Download.tsx"
 import { Logins } from "../account/Logins.tsx"
 import { Password } from "../account/Password.tsx"
 
 export default function AccountSection(): ReactNode {
-  const words = useWords()
+  const transfer = useTransferTexts()
   return (
     <>
       <Password />
@@ -18,7 +18,7 @@ export default function AccountSection(): ReactNode {
       <Logins />
       <Download />
       <section className="setting">
-        <h2>{words.transfer.title}</h2>
+        <h2>{transfer.title}</h2>
         <Import />
       </section>
       <DeleteAccount />

@@ -4,10 +4,11 @@ import { choose, chosen, textSizes, themes } from "../../Appearance.ts"
 import { Switch } from "../../parts/Switch.tsx"
 import { chooseLanguage } from "../../words/Locale.tsx"
 import { languages, useLocale } from "../../words/Words.ts"
+import { preferencesOf } from "../Texts.ts"
 
 export default function AppearanceSection(): ReactNode {
   const { code, words } = useLocale()
-  const texts = words.preferences.appearance
+  const texts = preferencesOf(words).appearance
   const [theme, setTheme] = useState(chosen("theme"))
   const [size, setSize] = useState(chosen("size"))
   const [isStill, setStill] = useState(chosen("motion") === "less")

@@ -11,12 +11,13 @@ import { Empty } from "../../parts/States.tsx"
 import { useNow } from "../../parts/Time.tsx"
 import * as Times from "../../words/Times.ts"
 import { useLocale, useWords } from "../../words/Words.ts"
+import { preferencesOf } from "../Texts.ts"
 
 const FilterForm = lazy(() => import("../../filters/FilterForm.tsx"))
 
 const Row = ({ filter, onOpen }: { readonly filter: Filter; readonly onOpen: () => void }): ReactNode => {
   const { code, words } = useLocale()
-  const texts = words.preferences.filters
+  const texts = preferencesOf(words).filters
   const now = useNow()
   const end = filter.expiresAt ? Date.parse(filter.expiresAt) : undefined
   const until = end === undefined ? "" : end < now ? ` · ${texts.expired}` : ` · ${texts.ends(Times.full(end, code))}`
@@ -38,7 +39,7 @@ const Row = ({ filter, onOpen }: { readonly filter: Filter; readonly onOpen: () 
 
 export default function FiltersSection(): ReactNode {
   const words = useWords()
-  const texts = words.preferences.filters
+  const texts = preferencesOf(words).filters
   const query = useQuery(filtersQuery(useApi()))
   const open = (filter?: Filter): void =>
     openDialog(filter === undefined ? texts.create : texts.edit, (close) => (

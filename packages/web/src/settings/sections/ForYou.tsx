@@ -4,6 +4,7 @@ import { type ReactNode, useRef } from "react"
 import { useApi } from "../../api/ApiContext.ts"
 import { useIsOff } from "../../forYou/HomeTabs.tsx"
 import { type Controls, controlsQuery, routesOf, timelineKey } from "../../forYou/Queries.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Icon } from "../../parts/Icon.tsx"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
@@ -29,8 +30,8 @@ const Choices = ({ controls }: { readonly controls: Controls }): ReactNode => {
     queries.setQueryData(queryKey, { ...controls, ...change })
     sent.current = Promise.resolve(sent.current).then(send).then(
       () => queries.resetQueries({ queryKey: timelineKey }),
-      () => {
-        say(words.notDone)
+      (error: unknown) => {
+        say(explainFailure(error, words))
         return queries.invalidateQueries({ queryKey })
       }
     )

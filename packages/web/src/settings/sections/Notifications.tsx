@@ -6,22 +6,24 @@ import type { ReactNode } from "react"
 import { useApi } from "../../api/ApiContext.ts"
 import { notificationPolicyQuery } from "../../api/NotificationQueries.ts"
 import { saveQuery } from "../../api/Saving.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { PushSettings } from "../../push/PushSettings.tsx"
 import { useWords } from "../../words/Words.ts"
+import { preferencesOf } from "../Texts.ts"
 
 const senders = ["forNotFollowing", "forNotFollowers", "forNewAccounts", "forPrivateMentions"] as const
 
 const Choices = ({ policy }: { readonly policy: mastodon.v2.NotificationPolicy }): ReactNode => {
   const words = useWords()
-  const texts = words.preferences.notifications
+  const texts = preferencesOf(words).notifications
   const api = useApi()
   const queries = useQueryClient()
   const { queryKey } = notificationPolicyQuery(api)
   const set = (change: Partial<mastodon.v2.NotificationPolicy>): void => {
     saveQuery(queries, queryKey, change, () => api.v2.notifications.policy.update(change))
-      .catch(() => say(words.notDone))
+      .catch((error: unknown) => say(explainFailure(error, words)))
   }
   return (
     <section className="setting">

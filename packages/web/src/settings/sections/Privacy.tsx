@@ -1,19 +1,22 @@
 /** Who finds the person, and who reads what they write by default. */
 import type { ReactNode } from "react"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { Switch } from "../../parts/Switch.tsx"
 import { PolicyField } from "../../quotes/PolicyField.tsx"
 import { useWords } from "../../words/Words.ts"
+import { preferencesOf } from "../Texts.ts"
 import { type OwnAccount, type OwnChange, useOwnAccount, useSaveOwn } from "../useOwnAccount.ts"
 
 const visibilities = ["public", "unlisted", "private"] as const
 
 const Choices = ({ own }: { readonly own: OwnAccount }): ReactNode => {
   const words = useWords()
-  const texts = words.preferences.privacy
+  const texts = preferencesOf(words).privacy
   const save = useSaveOwn()
-  const set = (change: OwnChange): void => void save(change).catch(() => say(words.notDone))
+  const set = (change: OwnChange): void =>
+    void save(change).catch((error: unknown) => say(explainFailure(error, words)))
   const { source } = own
   return (
     <>

@@ -2,12 +2,13 @@
 import { profileFieldsMax } from "@rookery/domain/internal/Limits"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import { FeaturedTags } from "../../hashtags/FeaturedTags.tsx"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
-import { reasonOf } from "../../parts/ReasonOf.ts"
 import { pathOfAccount } from "../../posts/Addresses.ts"
 import { useWords } from "../../words/Words.ts"
 import { ProfilePictures } from "../ProfilePictures.tsx"
+import { preferencesOf } from "../Texts.ts"
 import { type OwnAccount, useOwnAccount, useSaveOwn } from "../useOwnAccount.ts"
 
 interface Field {
@@ -21,7 +22,7 @@ interface FieldsProps {
 }
 
 const Fields = ({ fields, onChange }: FieldsProps): ReactNode => {
-  const texts = useWords().preferences.profile
+  const texts = preferencesOf(useWords()).profile
   const rows = Array.from({ length: profileFieldsMax }, (_, i) => ({
     name: fields[i]?.name ?? "",
     value: fields[i]?.value ?? ""
@@ -58,7 +59,7 @@ interface WebsitesProps {
 }
 
 const Websites = ({ domains, onChange }: WebsitesProps): ReactNode => {
-  const texts = useWords().preferences.profile
+  const texts = preferencesOf(useWords()).profile
   return (
     <div className="field">
       <label htmlFor="profile-websites">{texts.websites}</label>
@@ -87,7 +88,7 @@ interface Edits {
 /** Keeps and sends only what the person has typed. The rest follows the server, where another client may change it. */
 const ProfileForm = ({ own }: { readonly own: OwnAccount }): ReactNode => {
   const words = useWords()
-  const texts = words.preferences.profile
+  const texts = preferencesOf(words).profile
   const save = useSaveOwn()
   const [edits, setEdits] = useState<Edits>({})
   const [isSaving, setSaving] = useState(false)
@@ -100,7 +101,7 @@ const ProfileForm = ({ own }: { readonly own: OwnAccount }): ReactNode => {
     save(edits).then(() => {
       setEdits((now) => now === edits ? {} : now)
       say(words.saved)
-    }, (error: unknown) => setProblem(reasonOf(error) ?? words.notDone)).finally(() => setSaving(false))
+    }, (error: unknown) => setProblem(explainFailure(error, words))).finally(() => setSaving(false))
   }
   const { displayName = own.displayName, fieldsAttributes = own.source.fields, note = own.source.note } = edits
   return (

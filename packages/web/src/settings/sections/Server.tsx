@@ -8,9 +8,9 @@ import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
 import { FilesPanel } from "../../files/FilesPanel.tsx"
 import { WritingPanel } from "../../formatting/WritingPanel.tsx"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
-import { reasonOf } from "../../parts/ReasonOf.ts"
 import { Switch } from "../../parts/Switch.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { admin } from "../../words/en/admin.ts"
@@ -79,7 +79,7 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
     setSaving(true)
     setProblem(undefined)
     call("PATCH", "settings", change)
-      .then(show, (error: unknown) => setProblem(reasonOf(error) ?? words.notDone))
+      .then(show, (error: unknown) => setProblem(explainFailure(error, words)))
       .finally(() => setSaving(false))
   }
   return (

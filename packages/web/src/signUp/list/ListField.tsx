@@ -2,6 +2,7 @@
 import { NotText, unicodeText } from "@rookery/domain/internal/tables/Encoding"
 import { type ReactNode, useId, useState } from "react"
 import { EncodingField, usualEncoding } from "../../transfer/EncodingField.tsx"
+import { useTransferTexts } from "../../transfer/Texts.ts"
 import { useLocale } from "../../words/Words.ts"
 import { useSignUpTexts } from "../Texts.ts"
 
@@ -18,7 +19,8 @@ interface Props {
 }
 
 export const ListField = ({ children, onFile, onProblem, onType, text }: Props): ReactNode => {
-  const { code, words: { notDone, transfer } } = useLocale()
+  const { code, words: { notDone } } = useLocale()
+  const transfer = useTransferTexts()
   const { list: texts } = useSignUpTexts()
   const id = useId()
   const [legacy, setLegacy] = useState<{ readonly file: File; readonly encoding: string }>()

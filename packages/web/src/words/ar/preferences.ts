@@ -1,10 +1,10 @@
 /** Texts of the settings. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 import { counted, isolated } from "../Grammar.ts"
 
 const days = counted("ar", { many: "# يومًا", other: "# يوم" })
 
-export const preferences: Words["preferences"] = {
+export const preferences: AreaTexts["preferences"] = {
   profile: {
     title: "الملف الشخصي",
     hint: "الاسم والصور ونبذة عنك",

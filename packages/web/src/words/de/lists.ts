@@ -30,7 +30,6 @@ export const lists = {
   find: "Personen zum Hinzufügen suchen",
   add: "Hinzufügen",
   takeOut: "Entfernen",
-  full: "Die Liste ist voll, oder diese Person kann nicht hinzugefügt werden.",
 
   tags: "Gefolgte Hashtags",
   tagsHint: "Beiträge mit diesen Hashtags erscheinen auf der Startseite.",

@@ -14,10 +14,6 @@ export const video = {
     sensitive: "Anhänge verdecken, bis jemand sie sehen will"
   },
   converting: "Wird umgewandelt …",
-  space: {
-    noRoom: "Der Datenträger des Servers ist voll.",
-    overQuota: "Dein Speicher ist aufgebraucht. Lösche Beiträge mit großen Anhängen, um Platz zu schaffen."
-  },
   onlyOne: "Ein Video oder eine Audiodatei muss der einzige Anhang des Beitrags sein.",
   kinds: {
     pictures: "Bilder",

@@ -26,7 +26,6 @@ export const lists = {
   find: "Search for people to add",
   add: "Add",
   takeOut: "Remove",
-  full: "The list is full, or this person can’t be added.",
 
   tags: "Followed hashtags",
   tagsHint: "Posts with these hashtags appear in Home.",

@@ -14,10 +14,6 @@ export const video = {
     sensitive: "Mark attachments as sensitive"
   },
   converting: "Converting…",
-  space: {
-    noRoom: "The server’s disk is full.",
-    overQuota: "You have used up your storage. Delete posts with large attachments to make room."
-  },
   onlyOne: "A video or an audio file must be the only attachment of its post.",
   kinds: {
     pictures: "pictures",

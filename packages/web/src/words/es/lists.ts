@@ -30,7 +30,6 @@ export const lists = {
   find: "Buscar personas para añadir",
   add: "Añadir",
   takeOut: "Quitar",
-  full: "La lista está llena o no se puede añadir a esta persona.",
 
   tags: "Hashtags que sigues",
   tagsHint: "Las publicaciones con estos hashtags aparecen en Inicio.",

@@ -14,10 +14,6 @@ export const video = {
     sensitive: "Cubrir los adjuntos hasta que alguien quiera verlos"
   },
   converting: "Convirtiendo…",
-  space: {
-    noRoom: "El disco del servidor está lleno.",
-    overQuota: "Has agotado tu almacenamiento. Elimina publicaciones con adjuntos grandes para hacer sitio."
-  },
   onlyOne: "Un vídeo o un audio debe ser el único adjunto de la publicación.",
   kinds: {
     pictures: "imágenes",

@@ -27,7 +27,6 @@ export const lists: Words["lists"] = {
   find: "追加する人を検索",
   add: "追加",
   takeOut: "外す",
-  full: "リストがいっぱいか、この人は追加できません。",
 
   tags: "フォロー中のハッシュタグ",
   tagsHint: "これらのハッシュタグが付いた投稿は、ホームに表示されます。",

@@ -14,10 +14,6 @@ export const video = {
     sensitive: "タップするまで添付を隠す"
   },
   converting: "変換中…",
-  space: {
-    noRoom: "サーバーのディスクがいっぱいです。",
-    overQuota: "容量の上限に達しました。大きな添付ファイルのある投稿を削除してください。"
-  },
   onlyOne: "動画や音声は、ほかのファイルと一緒に添付できません。",
   kinds: {
     pictures: "画像",

@@ -27,7 +27,6 @@ export const lists: Words["lists"] = {
   find: "搜索要添加的人",
   add: "添加",
   takeOut: "移除",
-  full: "列表已满，或无法添加此人。",
 
   tags: "关注的话题",
   tagsHint: "带有这些话题的帖子会显示在首页。",

@@ -1,7 +1,7 @@
 /** Texts of the settings. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 
-export const preferences: Words["preferences"] = {
+export const preferences: AreaTexts["preferences"] = {
   profile: {
     title: "个人资料",
     hint: "昵称、图片、简介",

@@ -14,10 +14,6 @@ export const video = {
     sensitive: "将附件标记为敏感内容"
   },
   converting: "正在转换…",
-  space: {
-    noRoom: "服务器磁盘已满。",
-    overQuota: "你的存储空间已用完。请删除带有大附件的帖子来腾出空间。"
-  },
   onlyOne: "视频或音频不能与其他附件一起发布。",
   kinds: {
     pictures: "图片",

@@ -4,6 +4,7 @@ import { type ReactNode, useState } from "react"
 import { useApi } from "../../api/ApiContext.ts"
 import { type SignedIn, useMe } from "../../auth/Accounts.ts"
 import { ask } from "../../parts/Ask.tsx"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
 import { NextStep } from "../../parts/NextStep.tsx"
 import { PageHeader } from "../../parts/PageHeader.tsx"
@@ -95,7 +96,7 @@ const TimeForm = ({ onDone, post }: { readonly post: ScheduledPost; readonly onD
   const save = (): void => {
     api.v1.scheduledStatuses.$select(post.id).update({ scheduledAt: new Date(time).toISOString() }).then(
       onDone,
-      () => say(words.notDone)
+      (error: unknown) => say(explainFailure(error, words))
     )
   }
   return (
@@ -118,7 +119,8 @@ const TimeForm = ({ onDone, post }: { readonly post: ScheduledPost; readonly onD
 const ScheduledRow = (
   { onChange, post }: { readonly post: ScheduledPost; readonly onChange: () => void }
 ): ReactNode => {
-  const { code, words: { notDone, write: words } } = useLocale()
+  const locale = useLocale()
+  const { code, words: { write: words } } = locale
   const api = useApi()
   const [isOpen, setOpen] = useState(false)
   const { id, media_attachments: media, params, scheduled_at: at } = post
@@ -128,7 +130,10 @@ const ScheduledRow = (
   })
   const cancel = (): void =>
     ask({ text: words.cancelQuestion, yes: words.delete, no: words.keep }, () => {
-      api.v1.scheduledStatuses.$select(id).remove().then(onChange, () => say(notDone))
+      api.v1.scheduledStatuses.$select(id).remove().then(
+        onChange,
+        (error: unknown) => say(explainFailure(error, locale.words))
+      )
     })
   return (
     <Row

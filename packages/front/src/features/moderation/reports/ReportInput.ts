@@ -30,5 +30,5 @@ export const classificationOf = (
   const known = new Set([...before.rules, ...Rules.inForce(settings).map(({ id }) => id)])
   return rules.length > 0 && rules.every((id) => known.has(id))
     ? Effect.succeed({ category, rules })
-    : refuse("Rules do not refer to valid rules")
+    : refuse("Rules do not refer to valid rules", "unknown_choice")
 }

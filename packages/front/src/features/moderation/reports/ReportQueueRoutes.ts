@@ -74,7 +74,9 @@ const addNote = (deps: Needs) =>
       const report = yield* ReportAccess.changeable(deps, request, me, role)
       const text = yield* requiredText("Text", (yield* decodeNote(request.fields)).text, commentMax)
       const note = yield* deps.moderation.addReportNote(report, me.id, text)
-      if (note === undefined) return yield* refuse(`A report can have at most ${notesMax} notes`)
+      if (note === undefined) {
+        return yield* refuse(`A report can have at most ${notesMax} notes`, "limit_reached", notesMax)
+      }
       return Answer.json((yield* noteEntities(deps, [note]))[0])
     }))
 

@@ -6,7 +6,7 @@ import type { ModerationStore } from "@rookery/store/internal/moderation/Moderat
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
-import { forbidden, invalid, notFound, unavailable } from "../../../http/Errors.ts"
+import { forbidden, invalid, notFound, unavailable, withCode } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
 import { documented, personal, type Route, withRateClass } from "../../../http/Route.ts"
 import * as AccountJson from "../../accounts/AccountJson.ts"
@@ -56,7 +56,11 @@ const create = (deps: Needs) =>
       if (target.id === me.id) return yield* Effect.fail(forbidden("This action is not allowed"))
       if (!TextLength.fits(comment ?? "", Moderation.commentMax)) {
         return yield* Effect.fail(
-          invalid(`Validation failed: Comment is too long (maximum is ${Moderation.commentMax} characters)`)
+          withCode(
+            invalid(`Validation failed: Comment is too long (maximum is ${Moderation.commentMax} characters)`),
+            "too_long",
+            Moderation.commentMax
+          )
         )
       }
       const classification = yield* ReportInput.classificationOf(deps.settings, input)
@@ -68,7 +72,13 @@ const create = (deps: Needs) =>
         yield* Evidence.capture(deps, target, items)
       )
       return report === undefined
-        ? yield* Effect.fail(invalid(`Validation failed: You already have ${Moderation.openReportsMax} open reports`))
+        ? yield* Effect.fail(
+          withCode(
+            invalid(`Validation failed: You already have ${Moderation.openReportsMax} open reports`),
+            "too_many_reports",
+            Moderation.openReportsMax
+          )
+        )
         : Answer.json({ ...entity(report), target_account: AccountJson.entity(target, deps.settings) })
     }))
 

@@ -6,7 +6,7 @@ import type { SanctionStore } from "@rookery/store/internal/moderation/sanctions
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
-import { ApiError, forbidden, invalid } from "../../../http/Errors.ts"
+import { ApiError, forbidden, invalid, withCode } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
 import * as Output from "../../../http/Output.ts"
 import { documented, type Request, type Route } from "../../../http/Route.ts"
@@ -30,7 +30,9 @@ const targetOf = (deps: Needs, request: Request, may: (target: Roles.Role) => bo
     const row = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
     if (!may(Roles.of(row))) return yield* Effect.fail(notAllowed)
     if (row.pending !== true) return row
-    return yield* Effect.fail(forbidden("This account's sign-up is pending: approve or reject it"))
+    return yield* Effect.fail(
+      withCode(forbidden("This account's sign-up is pending: approve or reject it"), "account_pending")
+    )
   })
 
 const shown = (deps: Needs, row: Parameters<typeof AccountChanges.access>[1]) =>
@@ -73,8 +75,8 @@ const remove = (deps: Needs) =>
 const decodeRole = Input.decoder(Schema.Struct({ role: Schema.Literals(Roles.all) }))
 
 const refusals = {
-  Group: invalid("Validation failed: A group cannot have a role on the server"),
-  LastOwner: invalid("Validation failed: The server needs an owner: appoint another one first"),
+  Group: withCode(invalid("Validation failed: A group cannot have a role on the server"), "cannot_appoint"),
+  LastOwner: withCode(invalid("Validation failed: The server needs an owner: appoint another one first"), "last_owner"),
   Outdated: new ApiError({ status: 409, error: "The role of this account has just changed" })
 }
 

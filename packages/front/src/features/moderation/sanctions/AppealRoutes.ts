@@ -77,7 +77,10 @@ export const appeal = (
     if (sanction.account !== account) return yield* Effect.fail(notFound())
     const text = yield* requiredText("Text", typed, Sanctions.textMax)
     if (sanction.appeal?.text === text || (yield* deps.sanctions.appeal(sanction.id, text))) return
-    return yield* refuse(sanction.isActive ? "A sanction can be appealed only once" : "This sanction has ended")
+    return yield* refuse(
+      sanction.isActive ? "A sanction can be appealed only once" : "This sanction has ended",
+      "appeal_closed"
+    )
   })
 
 const forPeople = (deps: Needs): ReadonlyArray<Route> => [
@@ -124,7 +127,7 @@ const decide = (deps: Needs, verb: "approve" | "reject") =>
       const isApproved = verb === "approve"
       const isRepeat = appeal?.state === (isApproved ? "approved" : "rejected")
       if (!isRepeat && !(yield* deps.sanctions.decide(id, isApproved, yield* actOf(request, me)))) {
-        return yield* refuse("This sanction has no pending appeal")
+        return yield* refuse("This sanction has no pending appeal", "conflict")
       }
       yield* AccountChanges.access(deps, row)
       return yield* current(deps, request.params[0]!, SanctionJson.forStaff, me.id)

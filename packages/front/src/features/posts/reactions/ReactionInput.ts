@@ -24,14 +24,20 @@ export const decode = Input.decoder(Schema.Struct(fields))
 export const nameIn = (input: Fields, { customEmoji }: Addresses): Effect.Effect<string, ApiError> =>
   Effect.flatMap(decode(input), ({ emoji }) => {
     const name = Reactions.nameOf(emoji.trim(), (shortcode) => customEmoji?.().has(shortcode) === true)
-    return name === undefined ? refuse("emoji is neither one emoji nor one of this server's own") : Effect.succeed(name)
+    return name === undefined
+      ? refuse("emoji is neither one emoji nor one of this server's own", "unknown_choice")
+      : Effect.succeed(name)
   })
 
 /** Fails if the post has no room for a new kind of reaction. */
 export const checkRoom = ({ reactions }: Post, name: string, addresses: Addresses): Effect.Effect<void, ApiError> =>
   Reactions.countOf(reactions, name) > 0 || ReactionJson.entities(reactions, addresses).length < Reactions.kindsMax
     ? Effect.void
-    : refuse(`A post can have at most ${Reactions.kindsMax} different reactions. Choose one of those that it has`)
+    : refuse(
+      `A post can have at most ${Reactions.kindsMax} different reactions. Choose one of those that it has`,
+      "too_many_reactions",
+      Reactions.kindsMax
+    )
 
 /** Returns the name of the emoji, unless it is certain that the post cannot get it. */
 export const admit = Effect.fnUntraced(function*(deps: Needs, input: Fields, id: PostId) {

@@ -2,7 +2,7 @@
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import type { InvitedGroup } from "@rookery/store/internal/signUp/SignUpStore"
 import { randomBytes } from "node:crypto"
-import { invalid } from "../../../http/Errors.ts"
+import { invalid, withCode } from "../../../http/Errors.ts"
 import type { FrontSettings } from "../../../Settings.ts"
 import { signUpPath } from "../../logIn/AccountPages.ts"
 import { withQuery } from "../../logIn/Paths.ts"
@@ -16,7 +16,11 @@ export const newCode = (): string => randomBytes(codeBytes).toString("hex")
 
 export const urlOf = ({ publicUrl }: FrontSettings, code: string): string => `${publicUrl}${path}/${code}`
 
-export const tooMany = invalid(`You have ${SignUp.invitationsMax} valid invitations: revoke one first`)
+export const tooMany = withCode(
+  invalid(`You have ${SignUp.invitationsMax} valid invitations: revoke one first`),
+  "limit_reached",
+  SignUp.invitationsMax
+)
 
 export const signUpPage = (code: string): string => withQuery(signUpPath, { invite_code: code })
 

@@ -6,7 +6,7 @@ import { Effect, Schema } from "effect"
 import * as Proofs from "../../../admission/Proofs.ts"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
-import { type ApiError, forbidden, notFound } from "../../../http/Errors.ts"
+import { type ApiError, forbidden, notFound, withCode } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
 import * as Output from "../../../http/Output.ts"
 import { documented, entrance, open, personal, type Request, type Route, route } from "../../../http/Route.ts"
@@ -50,9 +50,13 @@ const roleOf = (deps: Needs, me: Account) => Effect.map(anyAccount(deps, me.id),
 const auditOf = (me: Account, role: Roles.Role) => role === "none" ? undefined : { by: me.id, reason: "" }
 
 export const refusalFor = ({ settings }: Pick<Needs, "settings">, role: Roles.Role): ApiError | undefined => {
-  if (Joining.modeOf(settings) === "closed") return forbidden("Sign-up is closed, also for invitations")
+  if (Joining.modeOf(settings) === "closed") {
+    return withCode(forbidden("Sign-up is closed, also for invitations"), "sign_up_closed")
+  }
   const lowest = optionsOf(settings).invitations_by
-  return SignUp.mayInvite(role, lowest) ? undefined : forbidden(`Invitations need at least the role ${lowest}`)
+  return SignUp.mayInvite(role, lowest)
+    ? undefined
+    : withCode(forbidden(`Invitations need at least the role ${lowest}`), "role_required")
 }
 
 const decode = Input.decoder(

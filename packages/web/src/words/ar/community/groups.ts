@@ -32,7 +32,6 @@ export const groups: AreaTexts["groups"] = {
 
   name: "الاسم",
   username: "اسم المستخدم",
-  usernameTaken: "اسم المستخدم هذا مستخدم بالفعل.",
   usernameHint: "حروف لاتينية وأرقام وشرطات سفلية. لا يمكن تغييره لاحقًا.",
   description: "الوصف",
   seenByAll: "يرى الجميع الاسم والوصف والقواعد، حتى في المجموعة الخاصة.",
@@ -191,12 +190,7 @@ export const groups: AreaTexts["groups"] = {
     waiting: "لم يؤكدوا بعد",
     waitingCount: (waiting, asked) => `لم يؤكدوا بعد: ${waiting} من ${asked}`,
     everyone: "أكّد الجميع",
-    more: "عرض المزيد",
-    refusals: {
-      TooLarge: (most) => `المنشورات المهمة متاحة فقط للمجموعات التي لا يزيد أعضاؤها على ${most}.`,
-      TooOften: (most) => `يمكن للمجموعة تمييز ${most} منشورات كمهمة خلال 24 ساعة.`,
-      TooManyPins: (most) => `يمكن للمجموعة تثبيت ${most} منشورات، ومنها المهمة. ألغِ تثبيت أحدها أولًا.`
-    }
+    more: "عرض المزيد"
   },
   removePost: "حذف من المجموعة",
   reportAbout: (name) => `بلاغ عن ${isolated(name)}`,

@@ -18,7 +18,6 @@ export const groups: AreaTexts["groups"] = {
 
   name: "Name",
   username: "Benutzername",
-  usernameTaken: "Dieser Benutzername ist schon vergeben.",
   usernameHint: "Buchstaben, Ziffern und Unterstriche. Er lässt sich später nicht ändern.",
   description: "Beschreibung",
   seenByAll: "Name, Beschreibung und Regeln sehen alle, auch bei einer privaten Gruppe.",
@@ -172,12 +171,7 @@ export const groups: AreaTexts["groups"] = {
     waiting: "Noch nicht bestätigt",
     waitingCount: (waiting, asked) => `Noch nicht bestätigt: ${waiting} von ${asked}`,
     everyone: "Alle haben bestätigt",
-    more: "Mehr anzeigen",
-    refusals: {
-      TooLarge: (most) => `Wichtige Beiträge gibt es nur in Gruppen mit bis zu ${most} Mitgliedern.`,
-      TooOften: (most) => `Eine Gruppe kann in 24 Stunden ${most} Beiträge als wichtig markieren.`,
-      TooManyPins: (most) => `Eine Gruppe kann ${most} Beiträge anheften, wichtige eingeschlossen. Löse zuerst einen.`
-    }
+    more: "Mehr anzeigen"
   },
   removePost: "Aus der Gruppe löschen",
   reportAbout: (name) => `Meldung über ${name}`,

@@ -17,7 +17,6 @@ export const groups = {
 
   name: "Name",
   username: "Username",
-  usernameTaken: "This username is already taken.",
   usernameHint: "Letters, digits and underscores. It can’t be changed later.",
   description: "Description",
   seenByAll: "Anyone can see the name, description and rules, even of a private group.",
@@ -170,12 +169,7 @@ export const groups = {
     waiting: "Not confirmed yet",
     waitingCount: (waiting: number, asked: number) => `Not confirmed yet: ${waiting} of ${asked}`,
     everyone: "Everyone has confirmed",
-    more: "Show more",
-    refusals: {
-      TooLarge: (most: number) => `Only groups with up to ${most} members can have important posts.`,
-      TooOften: (most: number) => `A group can mark ${most} posts as important in 24 hours.`,
-      TooManyPins: (most: number) => `A group can pin ${most} posts, including important ones. Unpin one first.`
-    }
+    more: "Show more"
   },
   removePost: "Delete from group",
   reportAbout: (name: string) => `Report about ${name}`,

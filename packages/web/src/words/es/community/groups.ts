@@ -18,7 +18,6 @@ export const groups: AreaTexts["groups"] = {
 
   name: "Nombre",
   username: "Nombre de usuario",
-  usernameTaken: "Este nombre de usuario ya está en uso.",
   usernameHint: "Letras, cifras y guiones bajos. No se puede cambiar después.",
   description: "Descripción",
   seenByAll: "Cualquiera puede ver el nombre, la descripción y las reglas, incluso de un grupo privado.",
@@ -175,13 +174,7 @@ export const groups: AreaTexts["groups"] = {
     waiting: "Sin confirmar",
     waitingCount: (waiting, asked) => `Sin confirmar: ${waiting} de ${asked}`,
     everyone: "Todos han confirmado",
-    more: "Mostrar más",
-    refusals: {
-      TooLarge: (most) => `Solo los grupos de hasta ${most} miembros pueden tener publicaciones importantes.`,
-      TooOften: (most) => `Un grupo puede marcar ${most} publicaciones como importantes en 24 horas.`,
-      TooManyPins: (most) =>
-        `Un grupo puede fijar ${most} publicaciones, incluidas las importantes. Desfija una primero.`
-    }
+    more: "Mostrar más"
   },
   removePost: "Eliminar del grupo",
   reportAbout: (name) => `Denuncia sobre ${name}`,

@@ -18,7 +18,6 @@ export const groups: AreaTexts["groups"] = {
 
   name: "名前",
   username: "ユーザー名",
-  usernameTaken: "このユーザー名はすでに使われています。",
   usernameHint: "英数字とアンダースコアが使えます。後から変更できません。",
   description: "説明",
   seenByAll: "名前・説明・ルールは、非公開グループでも誰でも見られます。",
@@ -172,12 +171,7 @@ export const groups: AreaTexts["groups"] = {
     waiting: "未確認のメンバー",
     waitingCount: (waiting, asked) => `未確認：${asked}人中${waiting}人`,
     everyone: "全員が確認しました",
-    more: "もっと見る",
-    refusals: {
-      TooLarge: (most) => `重要な投稿を使えるのは、メンバーが${most}人までのグループです。`,
-      TooOften: (most) => `重要な投稿にできるのは、グループごとに24時間で${most}件までです。`,
-      TooManyPins: (most) => `固定できる投稿は、重要な投稿を含めて${most}件までです。先に固定を1件解除してください。`
-    }
+    more: "もっと見る"
   },
   removePost: "グループから削除",
   reportAbout: (name) => `${name}についての通報`,

@@ -18,7 +18,6 @@ export const groups: AreaTexts["groups"] = {
 
   name: "名称",
   username: "用户名",
-  usernameTaken: "该用户名已被使用。",
   usernameHint: "可用字母、数字和下划线，之后无法更改。",
   description: "简介",
   seenByAll: "即使是私密群组，名称、简介和规则也对所有人可见。",
@@ -170,12 +169,7 @@ export const groups: AreaTexts["groups"] = {
     waiting: "尚未确认",
     waitingCount: (waiting, asked) => `尚未确认：${asked} 人中有 ${waiting} 人`,
     everyone: "所有人都已确认",
-    more: "显示更多",
-    refusals: {
-      TooLarge: (most) => `只有成员不超过 ${most} 人的群组才能使用重要帖子。`,
-      TooOften: (most) => `每个群组在 24 小时内最多可将 ${most} 条帖子标为重要。`,
-      TooManyPins: (most) => `每个群组最多可置顶 ${most} 条帖子（含重要帖子）。请先取消一条置顶。`
-    }
+    more: "显示更多"
   },
   removePost: "从群组中删除",
   reportAbout: (name) => `关于${name}的举报`,
