@@ -276,6 +276,10 @@ const fanout = {
     fallback: 100_000,
     doc: "Maximum number of home timelines in the memory of one runner. Each takes about 13 kB"
   }),
+  feedCacheMegabytesMax: integer("FEED_CACHE_MEGABYTES_MAX", 0, 8_000, {
+    fallback: 64,
+    doc: "Memory of one runner for the ids of pulled posts. An author takes up to 10 kB. Evicted ids are read from Postgres"
+  }),
   deliveryLingerMillis: integer("DELIVERY_LINGER_MILLIS", 0, 2_000, {
     fallback: 500,
     doc: "Longest time that a busy runner holds deliveries back to send fewer messages. An idle runner never waits"

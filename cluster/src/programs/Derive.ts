@@ -140,6 +140,7 @@ export const entities = (configuration: Configuration): Entities.Settings => ({
   ...Entities.defaults,
   threshold: thresholdOf(configuration),
   residentTimelinesMax: configuration.residentTimelinesMax,
+  feedCacheBytesMax: configuration.feedCacheMegabytesMax * 1_048_576,
   lingerMillis: configuration.deliveryLingerMillis,
   graphBytesMax: configuration.graphMegabytesMax * 1_048_576,
   forYou: forYou(configuration),

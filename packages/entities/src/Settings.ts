@@ -3,8 +3,9 @@ import * as Score from "@rookery/domain/internal/forYou/Score"
 import * as Limits from "@rookery/domain/internal/Limits"
 import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
 import type * as RecentEngagement from "@rookery/graph/internal/forYou/RecentEngagement"
+import * as PulledAuthors from "./timelines/PulledAuthors.ts"
 
-export interface Settings extends Partial<RecentEngagement.Settings> {
+export interface Settings extends Partial<RecentEngagement.Settings & PulledAuthors.Settings> {
   readonly threshold: FanoutMode.Threshold
   /** Maximum entries of a window, and of an author feed cache. */
   readonly windowEntriesMax: number
@@ -28,9 +29,9 @@ export interface Settings extends Partial<RecentEngagement.Settings> {
   readonly followerCacheBytesMax: number
   /** Memory for lists of the follow graph, in bytes. */
   readonly graphBytesMax: number
-  /** If a feed cache is older than this, the next read starts an update in the background. */
+  /** If a cached hashtag or public timeline is older than this, the next read starts an update in the background. */
   readonly feedCacheMaxAgeMillis: number
-  /** How often the fan-out modes of authors are read again. */
+  /** How often a runner looks up the fan-out modes that it has missed. */
   readonly modesIntervalMillis: number
   /** How often a runner checks for bulk imports. After one, it drops its caches. */
   readonly importsIntervalMillis: number
@@ -68,6 +69,7 @@ export interface Settings extends Partial<RecentEngagement.Settings> {
 }
 
 export const defaults: Required<Settings> = {
+  ...PulledAuthors.defaults,
   forYou: Score.defaults,
   engagementBytesMax: 256 * 1024 * 1024,
   engagementMaxAgeMillis: 500,

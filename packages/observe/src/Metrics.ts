@@ -183,6 +183,10 @@ export const pagesFromDatabase = counter(
   "Pages of home timelines that needed Postgres"
 )
 export const feedCacheLoads = counter("rookery_feed_cache_loads_total", "Feed caches of pulled authors loaded")
+export const feedCacheEvictions = counter(
+  "rookery_feed_cache_evictions_total",
+  "Feed caches of pulled authors dropped at the memory limit"
+)
 export const feedCacheHits = counter(
   "rookery_feed_cache_hits_total",
   "Reads that found a pulled author's feed cache in memory"

@@ -58,7 +58,7 @@ export const imports = version(`
     Moments.millisOf("timelinesRebuiltAt")
   } FROM imports`)
 
-/** Each change of a mode raises the author's epoch. */
+/** @public Each change of a mode raises the author's epoch. This reads all pulled authors. */
 export const authorModes = version("SELECT bit_xor(hashint8extended(account, epoch)) FROM authors WHERE mode <> 0")
 
 /** A change has position 0 until somebody reads the positions. */

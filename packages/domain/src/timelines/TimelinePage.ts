@@ -4,6 +4,7 @@
  * from the database.
  */
 import * as Snowflake from "../ids/Snowflake.ts"
+import * as IdHeap from "../structures/IdHeap.ts"
 import * as TimelineWindow from "./TimelineWindow.ts"
 
 /** Bounds of a page, all exclusive. A missing bound is 0n (`sinceId`, `minId`) or undefined (`maxId`). */
@@ -48,6 +49,45 @@ export const highestFloor = (sources: ReadonlyArray<TimelineWindow.TimelineWindo
 
 const emptyPage = (floor: bigint, complete: boolean): MemoryPage => ({ entries: [], complete, floor })
 
+/** Merges are synchronous, so all share it. */
+const heap = IdHeap.make()
+
+/** Merges the sources from their `ranks` on, upwards or downwards, for as long as `isWanted`. Each id comes once. */
+const merge = (
+  sources: ReadonlyArray<TimelineWindow.TimelineWindow>,
+  ranks: Array<number>,
+  step: 1 | -1,
+  limit: number,
+  isWanted: (id: bigint) => boolean
+): Array<Entry> => {
+  // With all bits flipped, the lowest id is on top of the heap.
+  const flip = step === 1 ? -1 : 0
+  const hasMore = (i: number): boolean => ranks[i]! >= 0 && ranks[i]! < sources[i]!.length
+  const hiOf = (i: number): number => (TimelineWindow.hiAt(sources[i]!, ranks[i]!) ^ flip) >>> 0
+  const loOf = (i: number): number => (TimelineWindow.loAt(sources[i]!, ranks[i]!) ^ flip) >>> 0
+  IdHeap.reset(heap, sources.length)
+  for (let i = 0; i < sources.length; i++) if (hasMore(i)) IdHeap.push(heap, hiOf(i), loOf(i), i)
+
+  const entries: Array<Entry> = []
+  for (let last = -1n; heap.size > 0 && entries.length < limit;) {
+    const i = IdHeap.topSource(heap)
+    const id = idAt(sources[i]!, ranks[i]!)
+    if (!isWanted(id)) break
+    if (id !== last) entries.push({ id, authorNo: TimelineWindow.authorAt(sources[i]!, ranks[i]!) })
+    last = id
+    ranks[i]! += step
+    if (!hasMore(i)) IdHeap.pop(heap)
+    else if (heap.size > 1) IdHeap.replaceTop(heap, hiOf(i), loOf(i), i)
+  }
+  return entries
+}
+
+/** The rank of the first entry of each source from `id` up. */
+const ranksOf = (sources: ReadonlyArray<TimelineWindow.TimelineWindow>, id: bigint): Array<number> => {
+  const [hi, lo] = wordsOf(id)
+  return sources.map((source) => TimelineWindow.rankOf(source, hi, lo))
+}
+
 /** Merges the sources from `maxId` down to `lowest`, inclusive. */
 const newest = (
   sources: ReadonlyArray<TimelineWindow.TimelineWindow>,
@@ -55,57 +95,17 @@ const newest = (
   lowest: bigint,
   limit: number
 ): Array<Entry> => {
-  const entries: Array<Entry> = []
-  const ranks = sources.map((source) =>
-    maxId === undefined ? source.length - 1 : TimelineWindow.rankOf(source, ...wordsOf(maxId)) - 1
-  )
-  let last = -1n
-  while (entries.length < limit) {
-    let best = -1
-    let bestId = -1n
-    for (let i = 0; i < sources.length; i++) {
-      if (ranks[i]! < 0) continue
-      const id = idAt(sources[i]!, ranks[i]!)
-      if (id > bestId) {
-        best = i
-        bestId = id
-      }
-    }
-    if (best === -1 || bestId < lowest) break
-    if (bestId !== last) entries.push({ id: bestId, authorNo: TimelineWindow.authorAt(sources[best]!, ranks[best]!) })
-    last = bestId
-    ranks[best]!--
-  }
-  return entries
+  const ends = maxId === undefined ? sources.map(({ length }) => length) : ranksOf(sources, maxId)
+  return merge(sources, ends.map((end) => end - 1), -1, limit, (id) => id >= lowest)
 }
 
 /** Merges the sources upwards from `above`. Returns the newest entry first, like {@link newest}. */
 const rightAbove = (
   sources: ReadonlyArray<TimelineWindow.TimelineWindow>,
   above: bigint,
-  query: PageQuery
-): Array<Entry> => {
-  const entries: Array<Entry> = []
-  const ranks = sources.map((source) => TimelineWindow.rankOf(source, ...wordsOf(above + 1n)))
-  let last = -1n
-  while (entries.length < query.limit) {
-    let best = -1
-    let bestId = -1n
-    for (let i = 0; i < sources.length; i++) {
-      if (ranks[i]! >= sources[i]!.length) continue
-      const id = idAt(sources[i]!, ranks[i]!)
-      if (best === -1 || id < bestId) {
-        best = i
-        bestId = id
-      }
-    }
-    if (best === -1 || (query.maxId !== undefined && bestId >= query.maxId)) break
-    if (bestId !== last) entries.push({ id: bestId, authorNo: TimelineWindow.authorAt(sources[best]!, ranks[best]!) })
-    last = bestId
-    ranks[best]!++
-  }
-  return entries.reverse()
-}
+  { limit, maxId }: PageQuery
+): Array<Entry> =>
+  merge(sources, ranksOf(sources, above + 1n), 1, limit, (id) => maxId === undefined || id < maxId).reverse()
 
 /**
  * Reads the part of a page that is in memory. Source 0 is the reader's window, the others are author feed caches and

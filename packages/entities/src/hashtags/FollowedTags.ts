@@ -11,6 +11,7 @@ import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimel
 import type { TimelineWindow } from "@rookery/domain/internal/timelines/TimelineWindow"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Logs from "@rookery/observe/internal/Logs"
+import * as Batcher from "@rookery/protocol/internal/Batcher"
 import {
   decodePublicTimelineEvent,
   type PublicTimelineEvent,
@@ -25,6 +26,9 @@ import * as ShardWindows from "../userTimeline/ShardWindows.ts"
 
 /** Maximum hashtags in memory, with up to 5 kB each. The least recently read are dropped first. */
 const tagsMax = 5_000
+
+/** Hashtags in one statement. That is more than a person can follow. */
+const batchMax = 256
 
 /** Maximum waiting messages. Further ones are dropped. */
 const waitingMax = 4_096
@@ -44,12 +48,21 @@ interface Needs {
   readonly shards: ReadonlyMap<number, ShardWindows.ShardWindows>
 }
 
+export const withOptions = (options: PublicTimelineCache.CacheOptions): FollowedTags => ({
+  cache: PublicTimelineCache.make(tagsMax),
+  options,
+  isNeeded: Latch.makeUnsafe()
+})
+
+/** Loads and renewals share statements. They ask only for the newest posts of a hashtag. */
 export const make = (options: Omit<PublicTimelineCache.CacheOptions, "page">) =>
-  Effect.map(PublicTimelineStore, ({ page }): FollowedTags => ({
-    cache: PublicTimelineCache.make(tagsMax),
-    options: { ...options, page },
-    isNeeded: Latch.makeUnsafe()
-  }))
+  Effect.gen(function*() {
+    const reads = yield* Batcher.make({ batchMax, inFlightMax: 2, send: (yield* PublicTimelineStore).newestOfTags })
+    return withOptions({
+      ...options,
+      page: (timeline, { limit, sinceId }) => reads.request({ tag: PublicTimelines.tagOf(timeline)!, limit, sinceId })
+    })
+  })
 
 /** Adds the newest posts of the tags to `sources`. Returns false if some must be loaded first. */
 export const addSources = (
@@ -66,15 +79,12 @@ export const addSources = (
   return isComplete
 }
 
-/** Parallel loads for one reader. */
-const loadsMax = 16
-
 export const ensureLoaded = (
   { cache, options }: FollowedTags,
   tags: ReadonlyArray<string>
 ): Effect.Effect<void, StoreError> =>
   Effect.forEach(tags, (tag) => PublicTimelineCache.ensureLoaded(cache, options, PublicTimelines.ofTag(tag)), {
-    concurrency: loadsMax,
+    concurrency: batchMax,
     discard: true
   })
 

@@ -36,9 +36,11 @@ export interface SessionTable {
   readonly feeds: Map<string, Channel>
   /** The ids of the last notifications that were sent, oldest first. */
   readonly delivered: Set<bigint>
+  /** Called after a person has connected or disconnected. */
+  readonly onChange?: ((person: number) => void) | undefined
 }
 
-export const make = (): SessionTable => ({ frontsOf: new Map(), feeds: new Map(), delivered: new Set() })
+export const make = (onChange?: SessionTable["onChange"]): SessionTable => ({ frontsOf: new Map(), feeds: new Map(), delivered: new Set(), onChange })
 
 const frontsAt = (table: SessionTable, person: number): ReadonlyArray<string> => {
   const fronts = table.frontsOf.get(person)
@@ -51,6 +53,7 @@ const setFronts = (table: SessionTable, person: number, fronts: ReadonlyArray<st
   sessions.value += fronts.length - frontsAt(table, person).length
   if (fronts.length === 0) frontsOf.delete(person)
   else frontsOf.set(person, fronts.length === 1 ? fronts[0]! : fronts)
+  table.onChange?.(person)
 }
 
 /**

@@ -1,8 +1,11 @@
-/** Keeps this runner's table of pulled authors in line with the authors' fan-out modes. */
+/**
+ * Keeps this runner's table of pulled authors. An author tells the shards of their followers about each change, so a
+ * runner misses one only while it has no such shard. Timelines stay right then: a pulled post of an unknown author is
+ * written to the windows, and so is a pushed post of one who still counts as pulled.
+ */
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
 import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Effect } from "effect"
 import type { Runtime } from "../Runtime.ts"
 import * as ShardWindows from "../userTimeline/ShardWindows.ts"
@@ -10,12 +13,6 @@ import type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"
 import * as PulledAuthors from "./PulledAuthors.ts"
 
 type Needs = Runtime & Pick<TimelineMemory, "pulled" | "shards">
-
-/**
- * If the database no longer lists an author as pulled, and no message says so, pulling stops after this time.
- * Milliseconds.
- */
-const absentMax = 60_000
 
 /**
  * Stops pulling an author. It refreshes the author's feed cache, copies it into the windows of all followers, and
@@ -27,7 +24,9 @@ const stopPulling = (runner: Needs, authorNo: number, epoch: number): Effect.Eff
     const pulled = runner.pulled.byNo.get(authorNo)
     if (pulled === undefined) return PulledAuthors.leave(runner.pulled, authorNo, epoch)
     yield* PulledAuthors.refresh(runner.pulled, pulled)
-    if ((runner.pulled.epochs.get(authorNo) ?? 0) > epoch || pulled.feedCache === undefined) return
+    if ((runner.pulled.epochs.get(authorNo) ?? 0) > epoch) return
+    // Another shard's message came first, or the feed cache was evicted again.
+    if (pulled.feedCache === undefined || pulled.readAt === 0) return
     for (const shard of runner.shards.values()) ShardWindows.absorbFeedCache(shard, authorNo, pulled.feedCache)
     PulledAuthors.leave(runner.pulled, authorNo, epoch)
   })
@@ -44,45 +43,16 @@ export const apply = (runner: Needs, rows: ReadonlyArray<ModeRow>): Effect.Effec
     { discard: true }
   )
 
-const stopPullingUnlisted = (
-  runner: Needs,
-  listed: ReadonlySet<number>
-): Effect.Effect<void, PulledAuthors.RefreshError> => {
-  const now = runner.now()
-  const expired: Array<PulledAuthors.PulledAuthor> = []
-  for (const pulled of runner.pulled.byNo.values()) {
-    if (listed.has(pulled.authorNo)) continue
-    if (pulled.absentSince === 0) pulled.absentSince = now
-    else if (now - pulled.absentSince > absentMax) expired.push(pulled)
-  }
-  return Effect.forEach(
-    expired,
-    (pulled) => stopPulling(runner, pulled.authorNo, runner.pulled.epochs.get(pulled.authorNo) ?? 0),
-    { discard: true }
-  )
-}
-
-const readAgain = (runner: Needs) =>
-  Effect.gen(function*() {
-    const rows = yield* (yield* AuthorStore).notInPushMode
-    yield* apply(runner, rows)
-    yield* stopPullingUnlisted(runner, new Set(rows.map((row) => row.authorNo)))
-    const hasUnlisted = runner.pulled.byNo.size > rows.length
-    return hasUnlisted ? Jobs.after(runner.settings.modesIntervalMillis) : undefined
-  })
-
-/** Reads the modes before the runner serves anything, and again every `modesIntervalMillis`. */
+/** Reads all modes before the runner serves anything, and later those that it turns out to have missed. */
 export const keepFresh = (runner: Needs) =>
   Effect.gen(function*() {
-    yield* readAgain(runner)
+    const authors = yield* AuthorStore
+    yield* apply(runner, yield* authors.notInPushMode)
+    const readUnknown = Effect.gen(function*() {
+      const numbers = [...runner.pulled.unknown]
+      runner.pulled.unknown.clear()
+      if (numbers.length > 0) yield* apply(runner, yield* authors.modesOf(numbers))
+    })
     const failure = "the authors' modes could not be read"
-    yield* Jobs.start(
-      {
-        name: "author-modes",
-        everyMillis: runner.settings.modesIntervalMillis,
-        when: PendingWork.authorModes,
-        failure
-      },
-      readAgain(runner)
-    )
+    yield* Jobs.start({ name: "author-modes", everyMillis: runner.settings.modesIntervalMillis, failure }, readUnknown)
   })

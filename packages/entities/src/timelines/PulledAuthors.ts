@@ -1,10 +1,13 @@
 /**
- * The authors whose posts this runner pulls: their fan-out modes, and a feed cache of recent post ids for each. All
- * shards of the runner share them. Readers that wait for the same feed cache share one load.
+ * The authors whose posts this runner pulls, and a feed cache of post ids for each. All shards of the runner share them.
+ *
+ * A window is loaded with the posts of all followees, pulled or not. So a feed cache needs only the posts that have been
+ * delivered here since, and reads never load or renew it (docs/decisions/0003). When one is evicted, the windows that
+ * relied on it read its posts from Postgres. Only the change back to push loads a whole feed cache.
  */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
-import { feedCacheHits, feedCacheLoads } from "@rookery/observe/internal/Metrics"
+import { feedCacheEvictions, feedCacheHits, feedCacheLoads } from "@rookery/observe/internal/Metrics"
 import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Data, Deferred, Effect, type Exit } from "effect"
@@ -17,14 +20,18 @@ export type RefreshError = StoreError | FeedCacheDropped
 export interface PulledAuthor {
   readonly authorNo: number
   readonly author: bigint
-  /** Undefined until the first load. */
+  /** The table's `version` that added the author. */
+  readonly enteredAt: number
+  /** The table's `evictions` after this author's last one. */
+  evictedAt: number
+  /** Undefined until a post arrives. */
   feedCache: TimelineWindow.TimelineWindow | undefined
   /** During a load, new posts go in here. */
   arriving: TimelineWindow.TimelineWindow | undefined
   loading: Deferred.Deferred<void, RefreshError> | undefined
-  /** Start of the last load, in milliseconds. */
+  /** Start of the last load, in milliseconds. 0 while the feed cache has only delivered posts. */
   readAt: number
-  /** When the database stopped listing this author as pulled. 0 while it lists them. */
+  /** @deprecated Always 0. */
   absentSince: number
 }
 
@@ -34,6 +41,14 @@ export interface PulledAuthors {
   readonly epochs: Map<number, number>
   /** Rises when an author is added to `byNo` or removed from it. */
   version: number
+  /** Authors whose pulled posts have arrived without their mode. `Modes.ts` looks them up. */
+  readonly unknown: Set<number>
+  /** The bytes of each feed cache with delivered posts, the oldest cache first. */
+  readonly cached: Map<PulledAuthor, number>
+  cachedBytes: number
+  /** Counts evictions, so that a window can tell which came after its load. */
+  evictions: number
+  readonly feedCacheBytesMax: number
   readonly feedCacheEntriesMax: number
   readonly readFeedCache: ReadFeedCache
   readonly now: () => number
@@ -41,43 +56,96 @@ export interface PulledAuthors {
   readonly runFork: (effect: Effect.Effect<void>) => void
 }
 
+export interface Settings {
+  /** Memory for all feed caches, in bytes. */
+  readonly feedCacheBytesMax: number
+}
+
+export const defaults: Settings = { feedCacheBytesMax: 64 * 1024 * 1024 }
+
+/** Memory for the objects around a feed cache, in bytes. */
+const objectBytes = 350
+
+/** Further authors are noted with a later post. */
+const unknownMax = 4_096
+
 export const make = (
-  options: Pick<PulledAuthors, "feedCacheEntriesMax" | "readFeedCache" | "now" | "runFork">
-): PulledAuthors => ({ byNo: new Map(), epochs: new Map(), version: 0, ...options })
+  options: Pick<PulledAuthors, "feedCacheEntriesMax" | "readFeedCache" | "now" | "runFork"> & Partial<Settings>
+): PulledAuthors => ({
+  byNo: new Map(),
+  epochs: new Map(),
+  version: 0,
+  unknown: new Set(),
+  cached: new Map(),
+  cachedBytes: 0,
+  evictions: 0,
+  ...defaults,
+  ...options
+})
 
 /** Starts pulling an author. Returns false if the author is pulled already, or if a newer mode is known. */
 export const enter = (table: PulledAuthors, row: Omit<ModeRow, "mode">): boolean => {
   const known = table.epochs.get(row.authorNo) ?? -1
   if (row.epoch < known) return false
   table.epochs.set(row.authorNo, row.epoch)
-  const present = table.byNo.get(row.authorNo)
-  if (present !== undefined) {
-    present.absentSince = 0
-    return false
-  }
+  if (table.byNo.has(row.authorNo)) return false
   table.byNo.set(row.authorNo, {
     authorNo: row.authorNo,
     author: row.author,
+    enteredAt: ++table.version,
+    evictedAt: 0,
     feedCache: undefined,
     arriving: undefined,
     loading: undefined,
     readAt: 0,
     absentSince: 0
   })
-  table.version++
   return true
+}
+
+/** Notes an author who is not in the table, unless their post is older than their last known mode. */
+export const noteUnknown = (table: PulledAuthors, authorNo: number, epoch: number): void => {
+  if (epoch > (table.epochs.get(authorNo) ?? -1) && table.unknown.size < unknownMax) table.unknown.add(authorNo)
+}
+
+const evict = (table: PulledAuthors, pulled: PulledAuthor): void => {
+  table.cachedBytes -= table.cached.get(pulled) ?? 0
+  table.cached.delete(pulled)
+  pulled.feedCache = undefined
+  pulled.readAt = 0
+  pulled.evictedAt = ++table.evictions
 }
 
 /** Stops pulling an author. The caller must first copy the feed cache into the windows. */
 export const leave = (table: PulledAuthors, authorNo: number, epoch: number): void => {
   table.epochs.set(authorNo, Math.max(epoch, table.epochs.get(authorNo) ?? 0))
-  if (table.byNo.delete(authorNo)) table.version++
+  const pulled = table.byNo.get(authorNo)
+  if (pulled === undefined) return
+  evict(table, pulled)
+  table.byNo.delete(authorNo)
+  table.version++
 }
 
-/** Adds a new post to the author's feed cache. */
+/** Adds a post to the author's feed cache, if there is one. */
 export const publish = (pulled: PulledAuthor, hi: number, lo: number): void => {
   if (pulled.arriving !== undefined) TimelineWindow.insert(pulled.arriving, hi, lo, pulled.authorNo)
   if (pulled.feedCache !== undefined) TimelineWindow.insert(pulled.feedCache, hi, lo, pulled.authorNo)
+}
+
+/**
+ * Takes a delivered post. Beyond the memory limit, the oldest feed caches are evicted whole: cutting one would raise the
+ * floor of every page that merges it.
+ */
+export const receive = (table: PulledAuthors, pulled: PulledAuthor, hi: number, lo: number): void => {
+  pulled.feedCache ??= TimelineWindow.make(table.feedCacheEntriesMax)
+  publish(pulled, hi, lo)
+  const bytes = objectBytes + TimelineWindow.byteLength(pulled.feedCache)
+  table.cachedBytes += bytes - (table.cached.get(pulled) ?? 0)
+  table.cached.set(pulled, bytes)
+  while (table.cachedBytes > table.feedCacheBytesMax) {
+    evict(table, table.cached.keys().next().value!)
+    feedCacheEvictions.value++
+  }
 }
 
 /** Removes a deleted post from the author's feed cache. */
@@ -89,7 +157,7 @@ export const removePost = (pulled: PulledAuthor, hi: number, lo: number): void =
 /** Drops all feed caches. The modes stay. */
 export const dropFeedCaches = (table: PulledAuthors): void => {
   for (const pulled of table.byNo.values()) {
-    pulled.feedCache = undefined
+    evict(table, pulled)
     pulled.arriving = undefined
   }
 }
@@ -133,7 +201,7 @@ const renew = (
     pulled.readAt = startedAt
   })
 
-/** Updates the feed cache. Parallel callers share one load. It continues if a caller is interrupted. */
+/** Completes the feed cache from Postgres. Parallel callers share one load. It continues if a caller is interrupted. */
 export const refresh = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effect<void, RefreshError> =>
   Effect.suspend(() => {
     if (pulled.loading !== undefined) return Deferred.await(pulled.loading)
@@ -144,12 +212,12 @@ export const refresh = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effe
         pulled.loading = undefined
         Deferred.doneUnsafe(loading, exit)
       })
-    const read = pulled.feedCache === undefined ? load(table, pulled) : renew(table, pulled, pulled.feedCache)
+    const read = pulled.feedCache === undefined || pulled.readAt === 0 ? load(table, pulled) : renew(table, pulled, pulled.feedCache)
     table.runFork(Effect.ignore(Effect.onExit(read, finish)))
     return Deferred.await(loading)
   })
 
-/** Whether the feed cache is in memory. */
+/** @public Whether the feed cache is in memory. */
 export const isReady = (pulled: PulledAuthor): boolean => {
   if (pulled.feedCache === undefined) return false
   feedCacheHits.value++

@@ -1,6 +1,8 @@
-/** Applies follows, unfollows, blocks and mutes to the reader's window in memory. */
+/** Applies follows, unfollows, blocks and mutes to the reader's window in memory, and adds posts that it lacks. */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import { feedCacheLoads } from "@rookery/observe/internal/Metrics"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
 import type { EdgeRow } from "@rookery/store/internal/relations/FollowStore"
 import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
@@ -25,7 +27,7 @@ export interface FollowChange {
   readonly following: boolean
 }
 
-type BackfillError = UserTimelineState.LoadError | PulledAuthors.RefreshError
+type BackfillError = UserTimelineState.LoadError
 
 type NewestOf = TimelineStore["Service"]["newestOf"]
 
@@ -60,24 +62,35 @@ export const backfill = (
   mode: ModeRow | undefined
 ): Effect.Effect<void, BackfillError> =>
   Effect.gen(function*() {
-    const pulled = enterMode(runner, mode)
+    if (mode !== undefined && mode.mode !== "push") PulledAuthors.enter(runner.pulled, mode)
     const resident = shard.byNo.get(readerNo)
     if (resident === undefined) return
     yield* Residency.ready(resident)
-    // The feed cache may have been read before the Author knew of a follower on this runner. Then it may have missed
-    // new posts.
-    if (pulled?.feedCache !== undefined) yield* PulledAuthors.refresh(runner.pulled, pulled)
     const author = AccountId.make(followee.id)
     const limit = runner.settings.windowEntriesMax
     const newest = yield* newestOf([{ author, since: UserTimelineState.floorOf(resident.window) }], limit)
     fill(runner, shard, resident, followee.no, newest.get(author) ?? [], limit)
   })
 
-const enterMode = (runner: Needs, mode: ModeRow | undefined): PulledAuthors.PulledAuthor | undefined => {
-  if (mode === undefined || mode.mode === "push") return undefined
-  PulledAuthors.enter(runner.pulled, mode)
-  return runner.pulled.byNo.get(mode.authorNo)
-}
+/** Reads the posts of evicted feed caches into a loaded window, in one statement. */
+export const backfillEvicted = Effect.fnUntraced(function*(
+  runner: Needs,
+  shard: ShardWindows.ShardWindows,
+  resident: ResidentWindow
+): Effect.fn.Return<void, StoreError> {
+  const { evictions } = runner.pulled
+  const evicted = UserTimelineState.evictedOf(resident, runner.pulled)
+  if (evicted.length === 0) return
+  const since = UserTimelineState.floorOf(resident.window)
+  const limit = runner.settings.loadPostsPerAuthorMax
+  const wanted = evicted.map(({ author, authorNo }) => ({ author: AccountId.make(author), authorNo, since }))
+  const newest = yield* runner.loader.newestOf(wanted, limit)
+  feedCacheLoads.value += evicted.length
+  for (const { author, authorNo } of wanted) fill(runner, shard, resident, authorNo, newest.get(author) ?? [], limit)
+  // An extension that has begun earlier may lack the older of these posts.
+  const mayReachFurther = resident.latePosts !== undefined || UserTimelineState.floorOf(resident.window) < since
+  if (!mayReachFurther) UserTimelineState.coverEvictions(resident, evictions)
+})
 
 /**
  * Returns the window if this change is the next one for it. After a gap, the window is dropped and loads again with the
@@ -139,8 +152,7 @@ export const applyRelation = (
     if (resident === undefined) return Effect.void
     const { otherNo } = change
     const accepted = UserTimelineState.accepts(resident, otherNo)
-    if (change.following) UserTimelineState.follow(resident, otherNo)
-    else UserTimelineState.unfollow(resident, otherNo)
+    ShardWindows.setFollow(shard, resident, otherNo, change.following)
     if (change.hidden) {
       UserTimelineState.hide(resident, otherNo)
       Residency.hideUntil(runner, resident, change.hiddenMillis)
@@ -161,11 +173,8 @@ export const apply = (
   Effect.suspend(() => {
     const resident = inOrder(runner, shard, change)
     if (resident === undefined) return Effect.void
-    if (!change.following) {
-      UserTimelineState.unfollow(resident, change.followeeNo)
-      return Effect.void
-    }
-    UserTimelineState.follow(resident, change.followeeNo)
+    ShardWindows.setFollow(shard, resident, change.followeeNo, change.following)
+    if (!change.following) return Effect.void
     UserTimelineState.beginBackfill(resident)
     const followee = { no: change.followeeNo, id: change.followee }
     return backfill(runner, shard, newestOf, change.readerNo, followee, undefined).pipe(

@@ -69,6 +69,7 @@ const addPendingEvents = (
 
 const loadOnce = (runner: Needs, shard: ShardWindows.ShardWindows, resident: ResidentWindow) =>
   Effect.gen(function*() {
+    const { evictions } = runner.pulled
     const loaded = yield* runner.loader.load(
       AccountId.make(resident.reader),
       SessionState.isOnline(shard.sessions, resident.readerNo)
@@ -80,7 +81,8 @@ const loadOnce = (runner: Needs, shard: ShardWindows.ShardWindows, resident: Res
     UserTimelineState.setFollowVersion(resident, loaded.followVersion)
     addPendingEvents(runner, shard, resident, loaded.entries)
     UserTimelineState.mergeLoaded(resident, loaded)
-    ShardWindows.addTagReader(shard, resident)
+    UserTimelineState.coverEvictions(resident, evictions)
+    ShardWindows.noteLoaded(shard, resident)
     if (resident.tags.length > 0) runner.followedTags.isNeeded.openUnsafe()
     hideUntil(runner, resident, loaded.hiddenMillis)
     return true

@@ -3,6 +3,7 @@
  * typed arrays.
  */
 import type { Slab } from "@rookery/domain/internal/structures/WindowSlab"
+import type { Entry } from "@rookery/domain/internal/timelines/TimelinePage"
 import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
 import { deliveries, residentTimelines } from "@rookery/observe/internal/Metrics"
 import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
@@ -10,6 +11,7 @@ import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import * as SessionState from "../session/SessionState.ts"
 import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
 import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import * as OnlineFollowers from "./OnlineFollowers.ts"
 import * as PendingLiveEvents from "./PendingLiveEvents.ts"
 import * as Prefetch from "./Prefetch.ts"
 import type { ResidentWindow } from "./UserTimelineState.ts"
@@ -23,6 +25,9 @@ export interface ShardWindows {
   /** The readers who follow each hashtag, by local number. Only those with a loaded window. */
   readonly tagReaders: Map<string, Set<number>>
   readonly pulled: PulledAuthors.PulledAuthors
+  readonly onlineFollowers: OnlineFollowers.OnlineFollowers
+  /** Pulled posts for online readers whose windows are loading again. The load shows whom they still follow. */
+  readonly heldEvents: Map<number, Array<Entry>>
   /** The newest posts of pulled authors that were sent as live events. Fan-out may repeat, but the event must not. */
   readonly announced: TimelineWindow.TimelineWindow
   /** Posts that windows contained before their fan-out arrived. */
@@ -31,23 +36,43 @@ export interface ShardWindows {
   readonly slab: Slab | undefined
 }
 
-const announcedMax = 256
+const announcedMax = 4_096
 
-export const make = (shard: number, pulled: PulledAuthors.PulledAuthors, slab?: Slab): ShardWindows => ({
-  shard,
-  byNo: new Map(),
-  sessions: SessionState.make(),
-  publicTimelines: PublicTimelineCache.make(),
-  tagReaders: new Map(),
-  pulled,
-  announced: TimelineWindow.make(announcedMax),
-  pendingEvents: PendingLiveEvents.make(),
-  slab
-})
+/** For one reader. Further posts get no live event. */
+const heldEventsMax = 256
+
+/** Call it after a change of the reader's connections or followees. */
+const trackOnline = (shard: ShardWindows, readerNo: number): void => {
+  const followees = shard.byNo.get(readerNo)?.followees
+  if (!SessionState.isOnline(shard.sessions, readerNo)) {
+    OnlineFollowers.removeReader(shard.onlineFollowers, readerNo)
+    shard.heldEvents.delete(readerNo)
+  } else if (followees !== undefined) {
+    OnlineFollowers.setReader(shard.onlineFollowers, shard.pulled, readerNo, followees)
+  }
+}
+
+export const make = (shard: number, pulled: PulledAuthors.PulledAuthors, slab?: Slab): ShardWindows => {
+  const windows: ShardWindows = {
+    shard,
+    byNo: new Map(),
+    sessions: SessionState.make((person) => trackOnline(windows, person)),
+    publicTimelines: PublicTimelineCache.make(),
+    tagReaders: new Map(),
+    pulled,
+    onlineFollowers: OnlineFollowers.make(),
+    heldEvents: new Map(),
+    announced: TimelineWindow.make(announcedMax),
+    pendingEvents: PendingLiveEvents.make(),
+    slab
+  }
+  return windows
+}
 
 /** Hosts the window of a reader who has none here. It counts as resident until `forget` drops it. */
 export const add = (shard: ShardWindows, resident: ResidentWindow): void => {
   shard.byNo.set(resident.readerNo, resident)
+  trackOnline(shard, resident.readerNo)
   residentTimelines.value++
 }
 
@@ -71,6 +96,26 @@ export const addTagReader = (shard: ShardWindows, { readerNo, tags }: ResidentWi
     if (readers === undefined) shard.tagReaders.set(tag, new Set([readerNo]))
     else readers.add(readerNo)
   }
+}
+
+/** Starts the live events of a loaded window's hashtags and pulled authors. */
+export const noteLoaded = (shard: ShardWindows, resident: ResidentWindow): void => {
+  const { readerNo } = resident
+  addTagReader(shard, resident)
+  trackOnline(shard, readerNo)
+  for (const { authorNo, id } of shard.heldEvents.get(readerNo) ?? []) {
+    if (!UserTimelineState.accepts(resident, authorNo)) continue
+    PendingLiveEvents.take(shard.pendingEvents, readerNo, id)
+    SessionState.enqueue(shard.sessions, readerNo, EventBatch.kinds.update, id, authorNo)
+  }
+  if (shard.heldEvents.delete(readerNo)) SessionState.flush(shard.sessions)
+}
+
+/** Adds a followee to a loaded window, or removes one. */
+export const setFollow = (shard: ShardWindows, resident: ResidentWindow, authorNo: number, following: boolean): void => {
+  if (following) UserTimelineState.follow(resident, authorNo)
+  else UserTimelineState.unfollow(resident, authorNo)
+  trackOnline(shard, resident.readerNo)
 }
 
 export const clear = (shard: ShardWindows): void => {
@@ -144,20 +189,36 @@ const lookAhead = (shard: ShardWindows, { authorNo, from, kind, to, words }: Del
   }
 }
 
+/** A record without readers comes from a pulled author. Of their followers, only those who are online need it. */
+const readersOf = (shard: ShardWindows, { authorNo, from, to, words }: DeliveryBatch.RecordView): Iterable<number> =>
+  from === to ? OnlineFollowers.of(shard.onlineFollowers, shard.pulled, authorNo) : words.subarray(from, to)
+
+/** A post that is older than all remembered ones counts as new: late posts are far more common than such late repeats. */
+const isRepeat = ({ announced }: ShardWindows, { authorNo, hi, lo }: DeliveryBatch.RecordView): boolean =>
+  !TimelineWindow.insert(announced, hi, lo, authorNo) && !TimelineWindow.isBelowFloor(announced, hi, lo)
+
+const holdEvent = ({ heldEvents }: ShardWindows, readerNo: number, entry: Entry): void => {
+  const held = heldEvents.get(readerNo) ?? []
+  if (held.length < heldEventsMax) heldEvents.set(readerNo, [...held, entry])
+}
+
 /** Queues one live event for each online follower of a pulled author. Their windows do not change. */
 const announce = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   const { authorNo, hi, lo } = record
-  if (shard.sessions.frontsOf.size === 0 || !TimelineWindow.insert(shard.announced, hi, lo, authorNo)) return
-  for (const person of shard.sessions.frontsOf.keys()) {
+  if (shard.sessions.frontsOf.size === 0 || isRepeat(shard, record)) return
+  const id = idOf(record)
+  for (const person of OnlineFollowers.of(shard.onlineFollowers, shard.pulled, authorNo)) {
     const resident = shard.byNo.get(person)
-    if (resident?.followees === undefined || !UserTimelineState.accepts(resident, authorNo)) continue
+    if (resident === undefined || !UserTimelineState.accepts(resident, authorNo)) continue
     // The post was pushed, and the live event was sent then.
     if (TimelineWindow.has(resident.window, hi, lo) && !isEventPending(shard, resident, record)) continue
-    SessionState.enqueue(shard.sessions, person, EventBatch.kinds.update, idOf(record), authorNo)
+    if (resident.followees !== undefined) {
+      SessionState.enqueue(shard.sessions, person, EventBatch.kinds.update, id, authorNo)
+    } else if (resident.alreadySent?.has(id) !== true) holdEvent(shard, person, { id, authorNo })
   }
 }
 
-/** Adds a post to all followers' windows, for an author whom this runner no longer pulls. */
+/** Adds a post to all followers' windows, for an author whom this runner does not pull. */
 const pushToFollowers = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   for (const resident of shard.byNo.values()) {
     UserTimelineState.deliver(resident, record.hi, record.lo, record.authorNo)
@@ -167,8 +228,9 @@ const pushToFollowers = (shard: ShardWindows, record: DeliveryBatch.RecordView):
 const refresh = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   announce(shard, record)
   const pulled = shard.pulled.byNo.get(record.authorNo)
-  if (pulled === undefined) pushToFollowers(shard, record)
-  else PulledAuthors.publish(pulled, record.hi, record.lo)
+  if (pulled !== undefined) return PulledAuthors.receive(shard.pulled, pulled, record.hi, record.lo)
+  pushToFollowers(shard, record)
+  PulledAuthors.noteUnknown(shard.pulled, record.authorNo, record.epoch)
 }
 
 /** Whether the reader follows the author. True while the window is loading, since the reader may follow them. */
@@ -189,26 +251,24 @@ const removeFrom = (
 
 /**
  * Removes a deleted post from the windows of the record's readers, and from the author's feed cache.
- *
- * A record without readers comes from a pulled author. It visits only people who are online, like a refresh. Other
- * windows may keep the id, if the post was pushed earlier. This is safe, since hydration leaves out deleted posts.
+ * Other windows may keep the id of a pulled post. This is safe, since hydration leaves out deleted posts.
  */
 const remove = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
-  const { authorNo, from, hi, lo, to, words } = record
+  const { authorNo, hi, lo } = record
   const pulled = shard.pulled.byNo.get(authorNo)
   if (pulled !== undefined) PulledAuthors.removePost(pulled, hi, lo)
-  for (const readerNo of from === to ? shard.sessions.frontsOf.keys() : words.subarray(from, to)) {
+  for (const readerNo of readersOf(shard, record)) {
     const resident = shard.byNo.get(readerNo)
     if (resident !== undefined) removeFrom(shard, resident, record)
   }
 }
 
-/** Records a live event about the edit for online readers of the post. It chooses readers as {@link remove} does. */
+/** Records a live event about the edit for online readers of the post. */
 const edit = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
-  const { authorNo, from, hi, lo, to, words } = record
+  const { authorNo, hi, lo } = record
   if (shard.sessions.frontsOf.size === 0) return
   const isPulled = shard.pulled.byNo.has(authorNo)
-  for (const readerNo of from === to ? shard.sessions.frontsOf.keys() : words.subarray(from, to)) {
+  for (const readerNo of readersOf(shard, record)) {
     if (!SessionState.isOnline(shard.sessions, readerNo)) continue
     const resident = shard.byNo.get(readerNo)
     if (resident?.followees === undefined || !followsAuthor(resident, authorNo)) continue

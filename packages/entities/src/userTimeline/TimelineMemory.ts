@@ -41,6 +41,7 @@ export const make = ({ now, runFork, settings }: Runtime) =>
   Effect.gen(function*() {
     const shards: TimelineMemory["shards"] = new Map()
     const pulled = PulledAuthors.make({
+      feedCacheBytesMax: settings.feedCacheBytesMax ?? PulledAuthors.defaults.feedCacheBytesMax,
       feedCacheEntriesMax: settings.windowEntriesMax,
       readFeedCache: yield* FeedCacheReader.make(settings.windowEntriesMax),
       now,

@@ -3,15 +3,16 @@
  * floor come from the database.
  */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as TimelinePage from "@rookery/domain/internal/timelines/TimelinePage"
-import { pagesFromDatabase, pagesFromMemory, windowHits } from "@rookery/observe/internal/Metrics"
+import { feedCacheHits, pagesFromDatabase, pagesFromMemory, windowHits } from "@rookery/observe/internal/Metrics"
 import { homeReads } from "@rookery/observe/internal/Vitals"
 import * as PageBatch from "@rookery/protocol/internal/PageBatch"
 import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect } from "effect"
 import * as FollowedTags from "../hashtags/FollowedTags.ts"
 import type { Runtime } from "../Runtime.ts"
-import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import * as FollowChanges from "./FollowChanges.ts"
 import * as Residency from "./Residency.ts"
 import type { ShardWindows } from "./ShardWindows.ts"
 import type { TimelineMemory } from "./TimelineMemory.ts"
@@ -28,19 +29,17 @@ const slowReadsMax = 64
 /** How often a read is retried if its window is dropped during the load. */
 const abandonedMax = 3
 
-/** Reads the page from memory. Returns undefined if a feed cache or a followed hashtag must be loaded first. */
+/** Reads the page from memory. Returns undefined if an evicted feed cache or a hashtag must be loaded first. */
 const fromMemory = (
   runner: Needs,
   resident: ResidentWindow,
   request: PageBatch.PageRequest
 ): TimelinePage.MemoryPage | undefined => {
+  if (UserTimelineState.evictedOf(resident, runner.pulled).length > 0) return undefined
   const sources = [resident.window]
-  for (const pulled of UserTimelineState.pulledOf(resident, runner.pulled)) {
-    if (!PulledAuthors.isReady(pulled)) return undefined
-    if (runner.now() - pulled.readAt > runner.settings.feedCacheMaxAgeMillis && pulled.loading === undefined) {
-      runner.runFork(Effect.ignore(PulledAuthors.refresh(runner.pulled, pulled)))
-    }
-    sources.push(pulled.feedCache!)
+  for (const { feedCache } of UserTimelineState.pulledOf(resident, runner.pulled)) {
+    if (feedCache !== undefined) sources.push(feedCache)
+    feedCacheHits.value++
   }
   if (resident.tags.length > 0 && !FollowedTags.addSources(runner.followedTags, resident.tags, sources)) {
     return undefined
@@ -48,15 +47,8 @@ const fromMemory = (
   return TimelinePage.read(sources, request)
 }
 
-const loadFeedCaches = (
-  runner: Needs,
-  resident: ResidentWindow
-): Effect.Effect<void, PulledAuthors.RefreshError> =>
-  Effect.forEach(
-    UserTimelineState.pulledOf(resident, runner.pulled).filter((pulled) => pulled.feedCache === undefined),
-    (pulled) => PulledAuthors.refresh(runner.pulled, pulled),
-    { concurrency: "unbounded", discard: true }
-  ).pipe(Effect.andThen(FollowedTags.ensureLoaded(runner.followedTags, resident.tags)))
+/** For a read whose sources were evicted again while it waited. */
+const nothingInMemory: TimelinePage.MemoryPage = { entries: [], complete: false, floor: Snowflake.idMax }
 
 /**
  * Reads the rest of a page from the database: the part below the floor, or the whole page if `minId` is below the
@@ -97,17 +89,18 @@ const readSlowly = (
   shard: ShardWindows,
   readHomePage: ReadHomePage,
   request: PageBatch.PageRequest
-): Effect.Effect<PageBatch.PageAnswer, UserTimelineState.LoadError | PulledAuthors.RefreshError> =>
+): Effect.Effect<PageBatch.PageAnswer, UserTimelineState.LoadError> =>
   Effect.gen(function*() {
     const resident = Residency.touch(runner, shard, request.readerNo, request.reader)
     yield* Residency.ready(resident)
-    yield* loadFeedCaches(runner, resident)
+    yield* FollowChanges.backfillEvicted(runner, shard, resident)
+    yield* FollowedTags.ensureLoaded(runner.followedTags, resident.tags)
     let page = fromMemory(runner, resident, request)
     if (page?.complete === false && resident.isPartial) {
       yield* Residency.extend(runner, shard, resident)
       page = fromMemory(runner, resident, request)
     }
-    if (page === undefined) return yield* Effect.fail(new Residency.LoadAbandoned())
+    page ??= nothingInMemory
     return ok(page.complete ? page.entries : yield* completeFrom(readHomePage, resident, request, page))
   })
 

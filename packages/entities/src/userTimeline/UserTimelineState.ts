@@ -43,6 +43,8 @@ export interface ResidentWindow {
   /** Pulled authors whom the reader follows, as of `pulledVersion` of the runner's table. */
   pulled: ReadonlyArray<PulledAuthor>
   pulledVersion: number
+  /** The window has the posts of all feed caches up to this number of `evictions` of the runner's table. */
+  evictionsCovered: number
   /** Hashtags that the reader follows. Their posts are not in `window`. */
   tags: ReadonlyArray<string>
   /** Ends with the load. Undefined once the window is loaded. */
@@ -84,6 +86,7 @@ export const make = (
   hiddenUntil: Number.POSITIVE_INFINITY,
   pulled: noAuthors,
   pulledVersion: -1,
+  evictionsCovered: 0,
   tags: noTags,
   loading: undefined,
   isPartial: false,
@@ -327,13 +330,26 @@ export const isInUnloadedPart = (resident: ResidentWindow, hi: number, lo: numbe
 export const pulledOf = (resident: ResidentWindow, table: PulledAuthors): ReadonlyArray<PulledAuthor> => {
   if (resident.pulledVersion !== table.version) {
     const followed: Array<PulledAuthor> = []
-    for (const pulled of table.byNo.values()) {
-      if (accepts(resident, pulled.authorNo)) followed.push(pulled)
+    const { followees } = resident
+    for (const no of followees !== undefined && followees.length < table.byNo.size ? followees : table.byNo.keys()) {
+      const pulled = table.byNo.get(no)
+      if (pulled !== undefined && accepts(resident, no)) followed.push(pulled)
     }
     resident.pulled = followed.length === 0 ? noAuthors : followed
     resident.pulledVersion = table.version
   }
   return resident.pulled
+}
+
+/** Returns the followees whose feed caches were evicted with posts that the window may lack. */
+export const evictedOf = (resident: ResidentWindow, table: PulledAuthors): ReadonlyArray<PulledAuthor> =>
+  resident.evictionsCovered === table.evictions
+    ? noAuthors
+    : pulledOf(resident, table).filter(({ evictedAt }) => evictedAt > resident.evictionsCovered)
+
+/** Read `evictions` before the load that has brought their posts. */
+export const coverEvictions = (resident: ResidentWindow, evictions: number): void => {
+  resident.evictionsCovered = Math.max(resident.evictionsCovered, evictions)
 }
 
 export const noteRead = (resident: ResidentWindow, now: number): void => {

@@ -3,7 +3,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { type Mode, modes, type Override, overrides } from "@rookery/domain/internal/timelines/FanoutMode"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { int8s, operations, type Sql } from "../db/Statement.ts"
+import { int4s, int8s, operations, type Sql } from "../db/Statement.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import * as PendingWork from "../PendingWork.ts"
 import { authorColumns, authorOf, type AuthorRow, headings, type ModeRow, type StoredAuthor } from "./AuthorRows.ts"
@@ -98,11 +98,19 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ([row]) => row && { row: authorOf(row), outboxId: row.outboxId ?? undefined }
     )
 
-  /** All authors that are not in mode `push`. Runners read them at the start and again from time to time. */
+  /** All authors that are not in mode `push`. Runners read them at the start. */
   const notInPushMode = Effect.map(
     sql<StoredAuthor>`SELECT ${author} FROM authors WHERE mode <> 0`,
     (rows) => rows.map(modeOf)
   )
+
+  /** The modes of the authors with these local numbers, in any order. */
+  const modesOf = (numbers: ReadonlyArray<number>): Sql<ReadonlyArray<ModeRow>> =>
+    Effect.map(
+      sql<StoredAuthor>`
+        SELECT ${author} FROM authors WHERE account = ANY(ARRAY(SELECT id FROM accounts WHERE no = ANY(${int4s(numbers)})))`,
+      (rows) => rows.map(modeOf)
+    )
 
   const importVersion = Effect.map(
     sql<{ mark: bigint }>`SELECT ${sql.literal(PendingWork.imports.sql)} AS mark`,
@@ -119,6 +127,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     followersOf,
     setMode,
     notInPushMode,
+    modesOf,
     importVersion
   })
 })

@@ -8,7 +8,7 @@ import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import { Clock, Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { boundsOf } from "../db/Paging.ts"
-import { type Stored, texts } from "../db/Statement.ts"
+import { int4s, int8s, type Stored, texts } from "../db/Statement.ts"
 import { isGroup } from "../groups/GroupSql.ts"
 import { tagUsages, type Usages } from "../hashtags/TagUsage.ts"
 import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
@@ -33,6 +33,11 @@ export interface TagQuery extends PublicTimelinePageQuery {
   readonly any: ReadonlyArray<string>
   readonly all: ReadonlyArray<string>
   readonly none: ReadonlyArray<string>
+}
+
+/** The newest public posts with a hashtag above `sinceId`. */
+export interface NewestOfTag extends Pick<PageQuery, "limit" | "sinceId"> {
+  readonly tag: string
 }
 
 interface IdRow {
@@ -79,6 +84,19 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         ${onlyVisible(sql, query.shownTo, "post_tags.post_id")}
       ${order("post_id", query)}`
   }
+
+  const newestOfTags = (wanted: ReadonlyArray<NewestOfTag>) =>
+    Effect.map(
+      sql<{ ids: ReadonlyArray<PostId> }>`
+        SELECT ARRAY(
+          SELECT post_id FROM post_tags t WHERE t.tag = i.tag AND ${sql.literal(isPublic("t"))} AND post_id > i.above
+          ORDER BY post_id DESC LIMIT i.most
+        ) AS ids
+        FROM unnest(${texts(wanted.map(({ tag }) => tag))}, ${int8s(wanted.map(({ sinceId }) => sinceId))},
+          ${int4s(wanted.map(({ limit }) => limit))}) WITH ORDINALITY AS i (tag, above, most, ord)
+        ORDER BY i.ord`,
+      (rows) => rows.map(({ ids }) => ids)
+    )
 
   const tagPage = (query: TagQuery) => {
     const { above, below } = boundsOf(query)
@@ -127,6 +145,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         newestFirst(query, tag === undefined ? publicPage(query) : singleTagPage(tag, query))
       )
     },
+    /** Returns a list for each request, in order, with the newest post first. */
+    newestOfTags: (wanted: ReadonlyArray<NewestOfTag>): Stored<ReadonlyArray<ReadonlyArray<PostId>>> =>
+      heavyRead(sql, "PublicTimelineStore.newestOfTags", newestOfTags(wanted)),
     /** Returns a page of posts that match several tags. */
     tagPage: (query: TagQuery): Stored<ReadonlyArray<PostId>> =>
       heavyRead(sql, "PublicTimelineStore.tagPage", newestFirst(query, tagPage(query))),

@@ -16,13 +16,9 @@ import { blockersMax, type WindowRows } from "./TimelineTypes.ts"
 import * as WindowEntries from "./WindowEntries.ts"
 import { type PackedWindow, windowOf } from "./WindowRows.ts"
 
-/**
- * Followees of `i.reader`, and the modes of those who are not pushed. There are few such authors, so Postgres hashes
- * them once for all readers.
- */
+/** Followees of `i.reader`. */
 const followed = `
-  SELECT string_agg(int4send(followee_no), '') AS nos, array_agg(followee) AS ids, count(*) AS count,
-    array_agg(followee) FILTER (WHERE followee IN (SELECT account FROM authors WHERE mode <> 0)) AS pulled
+  SELECT string_agg(int4send(followee_no), '') AS nos, array_agg(followee) AS ids, count(*) AS count
   FROM follows WHERE follower = i.reader AND active`
 
 /** Accounts that `i.reader` does not see in home, and the time until the first mute ends. */
@@ -54,7 +50,8 @@ const select = (
     )
     SELECT i.reader, i.since, a.no AS "readerNo", r.follow_version AS "followVersion", followed.nos AS followees,
       hidden.nos AS hidden, hidden.millis AS "hiddenMillis", found.*,
-      (SELECT json_agg(json_build_array(account::text, no, mode, epoch)) FROM authors WHERE account = ANY(followed.pulled)) AS modes,
+      (SELECT json_agg(json_build_array(account::text, no, mode, epoch)) FROM authors 
+        WHERE account = ANY(followed.ids) AND mode <> 0) AS modes,
       (SELECT array_agg(tag) FROM followed_tags WHERE account = i.reader) AS tags
     FROM i JOIN accounts a ON a.id = i.reader JOIN readers r ON r.account = i.reader
     CROSS JOIN LATERAL (${sql.literal(followed)}) followed
