@@ -278,7 +278,13 @@ const fanout = {
   }),
   feedCacheMegabytesMax: integer("FEED_CACHE_MEGABYTES_MAX", 0, 8_000, {
     fallback: 64,
-    doc: "Memory of one runner for the ids of pulled posts. An author takes up to 10 kB. Evicted ids are read from Postgres"
+    doc:
+      "Memory of one runner for the ids of pulled posts. An author takes up to 10 kB. Evicted ids are read from Postgres"
+  }),
+  recentIdsMegabytesMax: integer("RECENT_IDS_MEGABYTES_MAX", 0, 4_000, {
+    fallback: 64,
+    doc:
+      "Memory of one runner for the recent post ids of all authors, from which it builds the home timelines of rare readers. A post takes 12 bytes, and an account 8. 0 turns this off"
   }),
   deliveryLingerMillis: integer("DELIVERY_LINGER_MILLIS", 0, 2_000, {
     fallback: 500,

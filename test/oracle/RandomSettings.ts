@@ -28,3 +28,18 @@ export const make = (random: Seeded): RandomSettings => ({
     sweepMillis: 200
   }
 })
+
+/** Everybody with a follower is pulled. There is room for a few feed caches, and for 30 to 150 recent ids. */
+export const withManyStars = (random: Seeded): RandomSettings => {
+  const { entityIdleMillis, settings } = make(random)
+  return {
+    entityIdleMillis,
+    settings: {
+      ...settings,
+      threshold: { promoteAt: 1, demoteShare: 0.7 },
+      feedCacheBytesMax: random.pick([500, 1_500]),
+      recentIdsBytesMax: random.pick([500, 2_000]),
+      recentIdsDemandMin: 1
+    }
+  }
+}

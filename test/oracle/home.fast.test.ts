@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { feedCacheEvictions, windowsFromRecentIds } from "@rookery/observe/internal/Metrics"
 import * as Client from "@rookery/testkit/internal/Client"
 import * as FlakySnapshots from "@rookery/testkit/internal/FlakySnapshots"
 import * as Replay from "@rookery/testkit/internal/Replay"
@@ -48,11 +49,11 @@ const oneRunner = (seed: number) =>
     tell("one runner", seed, yield* Effect.provide(run, cluster))
   }).pipe(Effect.scoped, quietly)
 
-const fleet = (seed: number) =>
+const fleet = (seed: number, tune = RandomSettings.make) =>
   Effect.gen(function*() {
     const random = Seeded.make(seed)
     const snapshots = FlakySnapshots.layer({ random: random.fork(), failing: 0.05, forgotten: 0.1, outdated: 0.1 })
-    const tuned = RandomSettings.make(random)
+    const tuned = tune(random)
     const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
     const runners = yield* Fleet.make({ databaseUrl, snapshots, ...tuned }, 2)
     const run = Effect.gen(function*() {
@@ -85,4 +86,11 @@ describe("home timelines compared with the oracle (I7, I8)", () => {
   )
 
   it.live("several runners that join and leave while people write and read", () => fleet(firstSeed), millis + 180_000)
+
+  it.live("the same with most authors pulled, and hardly any memory for their ids (I12)", () =>
+    Effect.gen(function*() {
+      const before = [feedCacheEvictions, windowsFromRecentIds].map((counter) => [counter, counter.value])
+      yield* fleet(firstSeed + 1, RandomSettings.withManyStars)
+      for (const [counter, value] of before) assert.isAbove(counter.value, value, counter.name)
+    }), millis + 180_000)
 })

@@ -141,6 +141,7 @@ export const entities = (configuration: Configuration): Entities.Settings => ({
   threshold: thresholdOf(configuration),
   residentTimelinesMax: configuration.residentTimelinesMax,
   feedCacheBytesMax: configuration.feedCacheMegabytesMax * 1_048_576,
+  recentIdsBytesMax: configuration.recentIdsMegabytesMax * 1_048_576,
   lingerMillis: configuration.deliveryLingerMillis,
   graphBytesMax: configuration.graphMegabytesMax * 1_048_576,
   forYou: forYou(configuration),

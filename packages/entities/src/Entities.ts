@@ -28,6 +28,7 @@ import * as Runner from "./Runner.ts"
 import { SessionLive } from "./session/SessionLive.ts"
 import { defaults, type Settings } from "./Settings.ts"
 import * as Modes from "./timelines/Modes.ts"
+import * as RecentIdIndex from "./timelines/RecentIdIndex.ts"
 import { TimelineShardLive } from "./timelines/TimelineShardLive.ts"
 import * as Residency from "./userTimeline/Residency.ts"
 import * as SnapshotSaver from "./userTimeline/SnapshotSaver.ts"
@@ -74,6 +75,7 @@ export const layer = <R = never>(
       yield* AccountRemovals.start
       yield* SanctionWork.start(runner)
       yield* SnapshotSaver.start(runner)
+      yield* RecentIdIndex.start(runner.loader.recentIds)
       yield* Residency.keepCurrent(runner)
       yield* Residency.dropAwayPeople(runner, mustSave)
       yield* FollowedTags.listen(runner)

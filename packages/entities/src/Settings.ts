@@ -4,8 +4,9 @@ import * as Limits from "@rookery/domain/internal/Limits"
 import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
 import type * as RecentEngagement from "@rookery/graph/internal/forYou/RecentEngagement"
 import * as PulledAuthors from "./timelines/PulledAuthors.ts"
+import * as RecentIdIndex from "./timelines/RecentIdIndex.ts"
 
-export interface Settings extends Partial<RecentEngagement.Settings & PulledAuthors.Settings> {
+export interface Settings extends Partial<RecentEngagement.Settings & PulledAuthors.Settings & RecentIdIndex.Settings> {
   readonly threshold: FanoutMode.Threshold
   /** Maximum entries of a window, and of an author feed cache. */
   readonly windowEntriesMax: number
@@ -70,6 +71,7 @@ export interface Settings extends Partial<RecentEngagement.Settings & PulledAuth
 
 export const defaults: Required<Settings> = {
   ...PulledAuthors.defaults,
+  ...RecentIdIndex.defaults,
   forYou: Score.defaults,
   engagementBytesMax: 256 * 1024 * 1024,
   engagementMaxAgeMillis: 500,

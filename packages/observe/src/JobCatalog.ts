@@ -54,6 +54,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "notifications": "delivers notifications",
     "scheduled-posts": "publishes posts that are due",
     "author-modes": "loads whose posts are pulled",
+    "recent-ids": "fills the index of recent post ids while many rare readers come",
     "bulk-imports": "drops caches after an import",
     "followed-hashtags": "receives posts of followed hashtags",
     "outdated-windows": "reloads outdated home timelines",

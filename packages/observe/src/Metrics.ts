@@ -168,6 +168,11 @@ export const windowExtensions = counter(
   "rookery_window_extensions_total",
   "Home timelines whose older entries were loaded after their first page"
 )
+export const windowsFromRecentIds = counter(
+  "rookery_windows_from_recent_ids_total",
+  "Loads and extensions of home timelines that the index of recent post ids answered"
+)
+export const recentIdsBytes = gauge("rookery_recent_ids_bytes", "Memory in use by the index of recent post ids")
 export const windowHits = counter("rookery_window_hits_total", "Reads that found their home timeline in memory")
 export const windowEvictions = counter("rookery_window_evictions_total", "Home timelines dropped from memory")
 export const windowsOfAwayPeople = counter(

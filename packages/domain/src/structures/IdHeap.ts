@@ -19,8 +19,6 @@ export const reset = (heap: IdHeap, sources: number): void => {
   heap.size = 0
 }
 
-export const topHi = (heap: IdHeap): number => heap.words[0]!
-export const topLo = (heap: IdHeap): number => heap.words[1]!
 export const topSource = (heap: IdHeap): number => heap.words[2]!
 
 const precedes = (words: Uint32Array, place: number, hi: number, lo: number, source: number): boolean => {

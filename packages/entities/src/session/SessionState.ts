@@ -40,7 +40,12 @@ export interface SessionTable {
   readonly onChange?: ((person: number) => void) | undefined
 }
 
-export const make = (onChange?: SessionTable["onChange"]): SessionTable => ({ frontsOf: new Map(), feeds: new Map(), delivered: new Set(), onChange })
+export const make = (onChange?: SessionTable["onChange"]): SessionTable => ({
+  frontsOf: new Map(),
+  feeds: new Map(),
+  delivered: new Set(),
+  onChange
+})
 
 const frontsAt = (table: SessionTable, person: number): ReadonlyArray<string> => {
   const fronts = table.frontsOf.get(person)

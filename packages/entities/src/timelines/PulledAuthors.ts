@@ -212,7 +212,9 @@ export const refresh = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effe
         pulled.loading = undefined
         Deferred.doneUnsafe(loading, exit)
       })
-    const read = pulled.feedCache === undefined || pulled.readAt === 0 ? load(table, pulled) : renew(table, pulled, pulled.feedCache)
+    const read = pulled.feedCache === undefined || pulled.readAt === 0
+      ? load(table, pulled)
+      : renew(table, pulled, pulled.feedCache)
     table.runFork(Effect.ignore(Effect.onExit(read, finish)))
     return Deferred.await(loading)
   })

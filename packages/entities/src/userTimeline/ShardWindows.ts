@@ -112,7 +112,12 @@ export const noteLoaded = (shard: ShardWindows, resident: ResidentWindow): void 
 }
 
 /** Adds a followee to a loaded window, or removes one. */
-export const setFollow = (shard: ShardWindows, resident: ResidentWindow, authorNo: number, following: boolean): void => {
+export const setFollow = (
+  shard: ShardWindows,
+  resident: ResidentWindow,
+  authorNo: number,
+  following: boolean
+): void => {
   if (following) UserTimelineState.follow(resident, authorNo)
   else UserTimelineState.unfollow(resident, authorNo)
   trackOnline(shard, resident.readerNo)

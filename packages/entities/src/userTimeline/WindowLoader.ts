@@ -1,6 +1,6 @@
 /**
- * Loads windows from a snapshot and newer posts in the database. One query serves many readers. A snapshot with another
- * follow version is ignored.
+ * Loads windows from the index of recent ids, or else from a snapshot and newer posts in the database. One query serves
+ * many readers. A snapshot with another follow version is ignored.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { windowLoads } from "@rookery/observe/internal/Metrics"
@@ -11,12 +11,16 @@ import { SnapshotStore, type WindowSnapshot } from "@rookery/store/internal/time
 import { TimelineStore, type WindowRows } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
 import type { Settings } from "../Settings.ts"
+import * as RecentIdIndex from "../timelines/RecentIdIndex.ts"
 import type * as UserTimelineState from "./UserTimelineState.ts"
 
 /** Maximum readers in one query, for first loads and for whole windows, and number of parallel queries. */
 const readersMax = 256
 const wholeReadersMax = 64
 const queriesMax = 2
+
+/** Entries from the index cost little, so a first load takes this many times as many. That covers three full pages. */
+const indexedFactor = 2
 
 export interface Loaded extends UserTimelineState.Loaded {
   readonly followVersion: number
@@ -35,6 +39,7 @@ export interface WindowLoader {
   readonly loadWhole: (reader: AccountId) => Effect.Effect<WindowRows | undefined, StoreError>
   /** Loads the newest posts of authors, for the window of a new follower. */
   readonly newestOf: TimelineStore["Service"]["newestOf"]
+  readonly recentIds: RecentIdIndex.RecentIdIndex
 }
 
 interface Wanted {
@@ -58,6 +63,11 @@ export const make = (
   Effect.gen(function*() {
     const snapshots = yield* SnapshotStore
     const timelines = yield* TimelineStore
+    const recentIds = RecentIdIndex.make({
+      settings: { ...RecentIdIndex.defaults, ...settings },
+      store: timelines,
+      now: () => Date.now()
+    })
 
     const query = (entriesMax: number, wanted: ReadonlyArray<Wanted>) =>
       timelines.loadWindows(
@@ -68,17 +78,29 @@ export const make = (
 
     const readWindows = (entriesMax: number) => (wanted: ReadonlyArray<Wanted>) =>
       Effect.map(query(entriesMax, wanted), (rows) => {
+        for (const { followees } of rows) RecentIdIndex.noteLookups(recentIds, followees.length)
         const byReader = new Map(rows.map((row) => [row.reader, row]))
         return wanted.map(({ reader }) => byReader.get(reader))
       })
 
-    const readNewest = readWindows(Math.min(settings.firstLoadEntries, settings.windowEntriesMax))
+    const firstEntries = Math.min(settings.firstLoadEntries, settings.windowEntriesMax)
+    const readNewest = readWindows(firstEntries)
     const online = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
     const others = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
     const wholeWindows = yield* Batcher.make({
       batchMax: wholeReadersMax,
       send: readWindows(settings.windowEntriesMax)
     })
+
+    const indexed = yield* Batcher.make({
+      batchMax: readersMax,
+      inFlightMax: queriesMax,
+      send: (wanted: ReadonlyArray<RecentIdIndex.Wanted>) => RecentIdIndex.windowsOf(recentIds, wanted)
+    })
+    const fromIndex = (reader: AccountId, entriesMin: number): Effect.Effect<WindowRows | undefined, StoreError> => {
+      const entriesMax = Math.min(indexedFactor * entriesMin, settings.windowEntriesMax)
+      return RecentIdIndex.isFilled(recentIds) ? indexed.request({ reader, entriesMin, entriesMax }) : Effect.undefined
+    }
 
     // If the snapshot store is unavailable, the load reads everything from the database.
     const snapshotOf = (reader: AccountId) =>
@@ -87,12 +109,11 @@ export const make = (
         (error) => Effect.as(Effect.logDebug("no window snapshot", error), undefined)
       )
 
-    const load: WindowLoader["load"] = (reader, isOnline) =>
+    const fromDatabase: WindowLoader["load"] = (reader, isOnline) =>
       Effect.gen(function*() {
         const windows = isOnline ? online : others
         const snapshot = yield* snapshotOf(reader)
         const rows = yield* windows.request({ reader, snapshot })
-        windowLoads.value++
         if (rows === undefined) return undefined
         if (snapshot === undefined) return joined(rows, undefined)
         if (snapshot.followVersion === rows.followVersion) return joined(rows, snapshot)
@@ -101,8 +122,17 @@ export const make = (
       })
 
     return {
-      load,
-      loadWhole: (reader) => wholeWindows.request({ reader, snapshot: undefined }),
-      newestOf: timelines.newestOf
+      load: Effect.fnUntraced(function*(reader, isOnline) {
+        const rows = yield* fromIndex(reader, firstEntries)
+        const loaded = rows === undefined ? yield* fromDatabase(reader, isOnline) : joined(rows, undefined)
+        windowLoads.value++
+        return loaded
+      }),
+      loadWhole: Effect.fnUntraced(function*(reader) {
+        const rows = yield* fromIndex(reader, settings.windowEntriesMax)
+        return rows ?? (yield* wholeWindows.request({ reader, snapshot: undefined }))
+      }),
+      newestOf: timelines.newestOf,
+      recentIds
     }
   })

@@ -108,7 +108,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const modesOf = (numbers: ReadonlyArray<number>): Sql<ReadonlyArray<ModeRow>> =>
     Effect.map(
       sql<StoredAuthor>`
-        SELECT ${author} FROM authors WHERE account = ANY(ARRAY(SELECT id FROM accounts WHERE no = ANY(${int4s(numbers)})))`,
+        SELECT ${author} FROM authors WHERE account = ANY(ARRAY(SELECT id FROM accounts WHERE no = ANY(${
+          int4s(numbers)
+        })))`,
       (rows) => rows.map(modeOf)
     )
 

@@ -25,21 +25,22 @@ export interface NewestPosts {
   readonly floor: bigint
 }
 
+export const entryColumns = "id, author_no, visibility, parts, deleted_at"
+
+/** SQL that packs the rows `p` as in `view`, if they meet the condition. They need the `entryColumns`. */
+export const packedEntries = (condition = "true"): string => `coalesce(string_agg(
+  int8send(id) || int4send(CASE WHEN ${reachesFollowers("p")} THEN author_no ELSE -author_no END)
+    || CASE WHEN parts IS NULL THEN '' ELSE
+      coalesce((SELECT int8send(p.id) || int4send(no) FROM authors WHERE account = ${groupOf("p")}), '') END,
+  '' ORDER BY id DESC) FILTER (WHERE deleted_at IS NULL AND ${condition}), '')`
+
 /** Reads the newest `count` rows. Deleted posts count too, so that they cannot make the scan longer. */
 export const scan = (sql: SqlClient.SqlClient, count: number) =>
   Effect.map(
     sql<{ entries: Uint8Array; floor: bigint }>`
       SELECT CASE WHEN count(*) = ${count} THEN min(id) ELSE 0 END AS floor,
-        coalesce(string_agg(int8send(id) || int4send(CASE WHEN ${
-          sql.literal(reachesFollowers("p"))
-        } THEN author_no ELSE -author_no END)
-          || CASE WHEN parts IS NULL THEN '' ELSE
-            coalesce((SELECT int8send(p.id) || int4send(no) FROM authors WHERE account = ${
-              sql.literal(groupOf("p"))
-            }), '') END,
-          '' ORDER BY id DESC)
-          FILTER (WHERE deleted_at IS NULL), '') AS entries
-      FROM (SELECT id, author_no, visibility, parts, deleted_at FROM posts ORDER BY id DESC LIMIT ${count}) p`,
+        ${sql.literal(packedEntries())} AS entries
+      FROM (SELECT ${sql.literal(entryColumns)} FROM posts ORDER BY id DESC LIMIT ${count}) p`,
     ([row]): NewestPosts => {
       const { entries, floor } = row!
       const view = new DataView(entries.buffer, entries.byteOffset, entries.byteLength)

@@ -14,6 +14,7 @@ import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import { blockedBetween, inExclusiveListText, mutedText } from "../relations/RelationRules.ts"
 import { heavyRead } from "../replicas/Routing.ts"
+import * as RecentIdReads from "./RecentIdReads.ts"
 import type { AuthorPageRequest, AuthorQuery, HomeQuery } from "./TimelineTypes.ts"
 import { loadWindows } from "./WindowLoad.ts"
 
@@ -234,6 +235,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
      * floor. Leaves out unknown readers. At most 256 readers.
      */
     loadWindows: loadWindows(sql),
+    /** Reads the next `count` posts of all authors, downwards. Deleted ones count too, but are left out. */
+    idsBelow: (below: bigint, count: number): Stored<RecentIdReads.OlderIds> =>
+      heavyRead(sql, "TimelineStore.idsBelow", RecentIdReads.idsBelow(sql, below, count)),
+    /** Reads whom the readers follow and hide, and the recent changes of all posts. Leaves out unknown readers. */
+    readersAndChanges: (
+      readers: ReadonlyArray<AccountId>,
+      query: RecentIdReads.ChangesQuery
+    ): Stored<RecentIdReads.ReadersAndChanges> =>
+      heavyRead(sql, "TimelineStore.readersAndChanges", RecentIdReads.readersAndChanges(sql, readers, query)),
     /**
      * Reads a page of a home timeline with a lateral join, using the index on (author, id). Returns the newest first. A
      * short page is the end. `authorNo` is 0 for posts that are there only because of a hashtag.

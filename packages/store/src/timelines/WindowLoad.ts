@@ -34,6 +34,15 @@ const hidden = `
     ) reasons GROUP BY no
   ) h`
 
+/** All about the window of `i.reader` except for entries and modes. */
+export const readerColumns =
+  `i.reader, a.no AS "readerNo", r.follow_version AS "followVersion", followed.nos AS followees,
+  hidden.nos AS hidden, hidden.millis AS "hiddenMillis",
+  (SELECT array_agg(tag) FROM followed_tags WHERE account = i.reader) AS tags`
+
+export const readerJoins = `JOIN accounts a ON a.id = i.reader JOIN readers r ON r.account = i.reader
+  CROSS JOIN LATERAL (${followed}) followed CROSS JOIN LATERAL (${hidden}) hidden`
+
 type Readers = ReadonlyArray<{ readonly reader: AccountId; readonly since: bigint }>
 
 /** Reads the readers' rows. `found` joins their entries. */
@@ -48,14 +57,10 @@ const select = (
         int8s(readers.map((row) => row.since))
       }) AS asked (reader, since)
     )
-    SELECT i.reader, i.since, a.no AS "readerNo", r.follow_version AS "followVersion", followed.nos AS followees,
-      hidden.nos AS hidden, hidden.millis AS "hiddenMillis", found.*,
-      (SELECT json_agg(json_build_array(account::text, no, mode, epoch)) FROM authors 
-        WHERE account = ANY(followed.ids) AND mode <> 0) AS modes,
-      (SELECT array_agg(tag) FROM followed_tags WHERE account = i.reader) AS tags
-    FROM i JOIN accounts a ON a.id = i.reader JOIN readers r ON r.account = i.reader
-    CROSS JOIN LATERAL (${sql.literal(followed)}) followed
-    CROSS JOIN LATERAL (${sql.literal(hidden)}) hidden
+    SELECT ${sql.literal(readerColumns)}, i.since, found.*,
+      (SELECT json_agg(json_build_array(account::text, no, mode, epoch)) FROM authors
+        WHERE account = ANY(followed.ids) AND mode <> 0) AS modes
+    FROM i ${sql.literal(readerJoins)}
     ${found}`
 
 /** Reads of one window. The last one covers all time. */
