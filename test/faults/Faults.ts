@@ -61,6 +61,8 @@ export interface Round {
   /** Milliseconds during which people write and read. */
   readonly millis: number
   readonly fault: Fault
+  /** The members' `FANOUT_PUSH_THRESHOLD`, if it is not that of `env`. */
+  readonly promoteAt?: number
 }
 
 const people = 12
@@ -73,7 +75,10 @@ export const recoveryMillis = 30_000
 export const underFault = (fixture: Fixture, round: Round): Effect.Effect<Report, unknown, Needs> =>
   Effect.gen(function*() {
     const client = yield* Client.make({ attemptMillis: 5_000, patienceMillis: 40_000 })
-    const scenario = yield* Scenario.make(client, round.run, people, threshold)
+    const scenario = yield* Scenario.make(client, round.run, people, {
+      ...threshold,
+      promoteAt: round.promoteAt ?? threshold.promoteAt
+    })
     let begun = false
     const once = (random: Seeded) =>
       Effect.suspend(() => {

@@ -292,6 +292,75 @@ describe("ShardWindows", () => {
     }))
 })
 
+describe("live events of a pulled author", () => {
+  const { delete: deletion, edit, update } = EventBatch.kinds
+
+  const online = Effect.fnUntraced(function*(followers: ReadonlyArray<number>) {
+    const shard = makeShard()
+    pull(shard)
+    const queue = yield* SessionState.open(shard.sessions, "front")
+    const join = (no: number, followees?: ReadonlyArray<number>) => {
+      SessionState.connect(shard.sessions, no, "front")
+      return addReader(shard, no, followees)
+    }
+    for (const no of followers) join(no)
+    return { events: received(queue), join, shard }
+  })
+
+  it.effect("visit no strangers", () =>
+    Effect.gen(function*() {
+      const { events, join, shard } = yield* online([10, 11])
+      for (let no = 100; no < 600; no++) join(no, [])
+      const byNo = new CountedWindows(shard.byNo)
+      for (const kind of ["refresh", "edit", "remove"] as const) deliver({ ...shard, byNo }, kind, 100)
+      assert.deepStrictEqual(yield* events, [update, edit, deletion].map((kind) => [kind, 100, [10, 11]]))
+      assert.strictEqual(byNo.looks, 6)
+    }))
+
+  it.effect("follow changes of follows, connections and the mode, and leave nothing behind (I4, I12)", () =>
+    Effect.gen(function*() {
+      const { events, join, shard } = yield* online([10, 11])
+      ShardWindows.setFollow(shard, join(12, []), author, true)
+      ShardWindows.setFollow(shard, shard.byNo.get(10), author, false)
+      SessionState.disconnect(shard.sessions, 11, "front")
+      deliver(shard, "refresh", 100)
+      PulledAuthors.leave(shard.pulled, author, 1)
+      join(13)
+      pull(shard)
+      join(14)
+      deliver(shard, "refresh", 101)
+      assert.deepStrictEqual(yield* events, [[update, 100, [12]], [update, 101, [12, 13, 14]]])
+      SessionState.closeAll(shard.sessions)
+      assert.deepStrictEqual([shard.onlineFollowers.byAuthor.size, shard.onlineFollowers.followeesOf.size], [0, 0])
+    }))
+
+  it.effect("wait for a window that loads again, and reach those who still follow (I4, I9)", () =>
+    Effect.gen(function*() {
+      const { events, shard } = yield* online([10, 11])
+      for (const no of [10, 11]) {
+        ShardWindows.forget(shard, no)
+        ShardWindows.add(shard, UserTimelineState.make(no, BigInt(no), 8, 0))
+      }
+      deliver(shard, "refresh", 100)
+      for (const [no, followees] of [[10, Uint32Array.of(author, 10)], [11, Uint32Array.of(11)]]) {
+        const loaded = { followees, hidden: new Uint32Array(0), entries: [], floor: 0n, tags: [] }
+        UserTimelineState.mergeLoaded(shard.byNo.get(no), loaded)
+        ShardWindows.noteLoaded(shard, shard.byNo.get(no))
+      }
+      assert.deepStrictEqual(yield* events, [[update, 100, [10]]])
+    }))
+
+  it.effect("are sent for a post that arrives after thousands of newer ones (I9)", () =>
+    Effect.gen(function*() {
+      const { events, join, shard } = yield* online([])
+      join(10, [])
+      for (let post = 1_000; post < 6_000; post++) deliver(shard, "refresh", post)
+      join(11)
+      deliver(shard, "refresh", 100)
+      assert.deepStrictEqual(yield* events, [[update, 100, [11]]])
+    }))
+})
+
 describe("SessionTable", () => {
   it.effect("lists a person as online while one of their fronts has a channel", () =>
     Effect.gen(function*() {
