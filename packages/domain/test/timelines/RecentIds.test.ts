@@ -3,9 +3,10 @@ import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { inject } from "vitest"
 import * as EntryBytes from "../../src/timelines/EntryBytes.ts"
 import * as RecentIds from "../../src/timelines/RecentIds.ts"
+import type { Entry } from "../../src/timelines/TimelinePage.ts"
 
 const seed = inject("oracleSeed")
-const newestFirst = (entries) => entries.toSorted((a, b) => Number(b.id - a.id))
+const newestFirst = (entries: Array<Entry>) => entries.toSorted((a, b) => Number(b.id - a.id))
 
 describe("RecentIds", () => {
   it(`merges like a sorted list, after additions in any order, repeats and deletions (seed ${seed})`, () => {

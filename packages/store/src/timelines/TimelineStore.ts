@@ -18,6 +18,7 @@ import * as RecentIdReads from "./RecentIdReads.ts"
 import type { AuthorPageRequest, AuthorQuery, HomeQuery } from "./TimelineTypes.ts"
 import { loadWindows } from "./WindowLoad.ts"
 
+export type { Changes, Position } from "./RecentIdReads.ts"
 export * from "./TimelineTypes.ts"
 
 const direction = (upwards: boolean): string => upwards ? "ASC" : "DESC"
