@@ -1,15 +1,10 @@
 /** Creates, reads, edits and deletes statuses. */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import { AppId, PostId } from "@rookery/domain/internal/ids/Ids"
+import { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as ActivityTypes from "@rookery/domain/internal/posts/ActivityTypes"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
-import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { ScheduledPostStore } from "@rookery/store/internal/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { ApiError } from "../../http/Errors.ts"
@@ -25,42 +20,24 @@ import {
   route,
   withRateClass
 } from "../../http/Route.ts"
-import * as CustomInput from "../activities/CustomInput.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as FeedInput from "../feeds/FeedInput.ts"
-import * as GroupInput from "../groups/GroupInput.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
 import type { ListCache } from "../lists/ListCache.ts"
-import * as MediaInput from "../media/MediaInput.ts"
-import { pollOf } from "../polls/PollInput.ts"
-import * as QuoteInput from "../quotes/QuoteInput.ts"
 import * as ReplyInput from "../replies/ReplyInput.ts"
 import { withThread } from "../replies/Threads.ts"
 import { statusAnswer, viewerOf } from "../RouteSteps.ts"
 import type { AuthorPages } from "../timelines/AuthorPages.ts"
-import * as ClipsInPosts from "../video/ClipsInPosts.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
 import * as FormatInput from "./formatting/FormatInput.ts"
-import * as MentionChecks from "./MentionChecks.ts"
-import * as PartsInput from "./PartsInput.ts"
+import * as NewStatus from "./NewStatus.ts"
 import * as PostChanges from "./PostChanges.ts"
 import * as PostSchemas from "./PostSchemas.ts"
-import * as RequestKeys from "./RequestKeys.ts"
 import * as ScheduledStatusRoutes from "./ScheduledStatusRoutes.ts"
 import { editPost } from "./StatusEdit.ts"
 import * as StatusInput from "./StatusInput.ts"
 import type { Views } from "./Views.ts"
 
-interface Needs
-  extends
-    ClipsInPosts.Needs,
-    Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">,
-    Partial<Pick<Deps, "bus">>,
-    FeedInput.Needs,
-    GroupInput.Needs,
-    PostChanges.Needs,
-    QuoteInput.Needs
-{
+interface Needs extends NewStatus.Needs, Partial<Pick<Deps, "bus">>, PostChanges.Needs {
   readonly authorPages: AuthorPages
   readonly listCache: ListCache
   readonly posts: Pick<PostStore["Service"], "byRequestKey">
@@ -74,17 +51,6 @@ const decodeIds = Input.decoder(Schema.Struct({ id: Schema.optionalKey(Input.lis
 
 const decodeRemoval = Input.decoder(Schema.Struct({ delete_media: Schema.optionalKey(Input.Flag) }))
 
-/** Returns the post that a field names, or its original if it is a repost. 404 if the author may not see it, 403 if they may not react to it. */
-const originalOf = (deps: Needs, me: Account, field: bigint | "" | null | undefined) => {
-  const id = Input.idOf(field)
-  return id === undefined
-    ? Effect.undefined
-    : deps.reader.toActOn(me, id).pipe(
-      Effect.map((item) => item.inner ?? item),
-      Effect.tap((item) => deps.reader.checkAct(me, item))
-    )
-}
-
 const deletedBefore = new ApiError({ status: 410, error: "The post with this external_id was deleted" })
 
 /** Answers a repeated request with its post as it is now. */
@@ -97,48 +63,18 @@ const repeated = (deps: Needs, me: Account, id: PostId) =>
 const create = (deps: Needs) =>
   personal("POST", "/api/v1/statuses", "write:statuses", (request, me) =>
     Effect.gen(function*() {
-      const [ownAccount] = yield* deps.hydration.accounts([me.no])
-      const given = StatusInput.withDefaults(yield* StatusInput.decodeStatus(request.fields), ownAccount?.row)
-      const input = yield* GroupInput.withRoomForName(deps, me, given)
-      const app = AppId.make(request.identity!.appId)
-      const externalId = input.external_id || undefined
-      const requestKey = externalId === undefined ? RequestKeys.of(request) : ExternalIds.requestKey(app, externalId)
+      const asked = yield* NewStatus.readRequest(deps, request, me)
+      const { externalId, input, requestKey } = asked
       // This comes first: by now its time may have passed, its parent may be deleted and its pictures are in use.
       const earlier = externalId === undefined ? undefined : yield* deps.posts.byRequestKey(me.id, requestKey)
       if (earlier !== undefined) return yield* repeated(deps, me, earlier)
-      const media = (yield* MediaInput.idsOf(input)) ?? []
-      yield* ClipsInPosts.check(deps, me.id, media)
-      const needsNoText = media.length > 0 || Input.idOf(input.quoted_status_id) !== undefined ||
-        CustomInput.replacesText(input)
-      const text = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, needsNoText)
-      const quoted = yield* originalOf(deps, me, input.quoted_status_id)
-      const poll = yield* pollOf(input.poll, media.length > 0)
-      const parent = yield* originalOf(deps, me, input.in_reply_to_id)
-      const { parts: formatParts, ...format } = yield* FormatInput.of(deps.settings, input, text.text)
-      const mentions = PostText.namesOf({ text: text.text, format: format.format }, hostOf(deps.settings.publicUrl))
-      yield* MentionChecks.check(deps, { ...text, ...format })
-      const groupId = Input.idOf(input.group_id)
-      const placed = yield* GroupInput.ofNew(deps, me, { ...text, ...format, groupId, mentions, parent, quoted })
-      const quoting = yield* QuoteInput.ofPlaced(deps, me, input, quoted, placed, ownAccount?.row.defaultQuotePolicy)
-      const audience = Audience.from(quoting.visibility, placed.group !== undefined)
-      const replying = yield* ReplyInput.ofNew(deps, input, audience, parent !== undefined)
-      const feeds = yield* FeedInput.partsOf(deps, request.identity, input, quoting.visibility)
-      const looked = { ...feeds, ...formatParts, ...quoting.parts, ...replying, ...placed.parts, externalId }
-      const parts = yield* PartsInput.blobOf(input, looked)
-      yield* QuoteInput.checkMentions(quoting, placed.mentions)
-      const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
+
+      const content = yield* NewStatus.checkContent(deps, asked)
+      const audience = yield* NewStatus.decideAudience(deps, asked, content)
+      const draft = yield* NewStatus.buildDraft(asked, content, audience)
+      const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, content.mentions)
       if (refusal !== undefined) return refusal
-      const draft: PostDraft = {
-        ...text,
-        visibility: quoting.visibility,
-        media,
-        replyTo: parent?.rendered.id ?? null,
-        repostOf: null,
-        mentions: placed.mentions,
-        app,
-        ...(poll === null ? {} : { poll }),
-        ...(parts === undefined ? {} : { parts })
-      }
+
       if (input.scheduled_at) {
         yield* deps.reader.threads.check(me.id, draft)
         return yield* ScheduledStatusRoutes.create(deps, me, { draft, scheduledAt: input.scheduled_at, requestKey })

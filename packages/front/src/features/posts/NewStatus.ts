@@ -1,0 +1,113 @@
+/** The steps from a request to the draft of a new post, in the order in which `StatusRoutes.ts` takes them. */
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
+import { AppId } from "@rookery/domain/internal/ids/Ids"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
+import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
+import type { PostDraft } from "@rookery/domain/internal/posts/Post"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import { hostOf } from "../../http/Addresses.ts"
+import * as Input from "../../http/input/Input.ts"
+import type { Request } from "../../http/Route.ts"
+import * as CustomInput from "../activities/CustomInput.ts"
+import type { Account } from "../auth/Identity.ts"
+import * as FeedInput from "../feeds/FeedInput.ts"
+import * as GroupInput from "../groups/GroupInput.ts"
+import * as MediaInput from "../media/MediaInput.ts"
+import { pollOf } from "../polls/PollInput.ts"
+import * as QuoteInput from "../quotes/QuoteInput.ts"
+import * as ReplyInput from "../replies/ReplyInput.ts"
+import * as ClipsInPosts from "../video/ClipsInPosts.ts"
+import * as FormatInput from "./formatting/FormatInput.ts"
+import * as MentionChecks from "./MentionChecks.ts"
+import * as PartsInput from "./PartsInput.ts"
+import * as RequestKeys from "./RequestKeys.ts"
+import * as StatusInput from "./StatusInput.ts"
+
+export interface Needs
+  extends
+    ClipsInPosts.Needs,
+    Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">,
+    FeedInput.Needs,
+    GroupInput.Needs,
+    QuoteInput.Needs
+{}
+
+/** Decodes the fields, and fills in the author's preferences. */
+export const readRequest = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account) {
+  const preferences = (yield* deps.hydration.accounts([me.no]))[0]?.row
+  const given = StatusInput.withDefaults(yield* StatusInput.decodeStatus(request.fields), preferences)
+  const input = yield* GroupInput.withRoomForName(deps, me, given)
+  const app = AppId.make(request.identity!.appId)
+  const externalId = input.external_id || undefined
+  const requestKey = externalId === undefined ? RequestKeys.of(request) : ExternalIds.requestKey(app, externalId)
+  return { me, identity: request.identity, preferences, input, app, externalId, requestKey }
+})
+
+type Asked = Effect.Success<ReturnType<typeof readRequest>>
+
+/** Returns the post that a field names, or its original if it is a repost. 404 if the author may not see it, 403 if they may not react to it. */
+const originalOf = (deps: Needs, me: Account, field: bigint | "" | null | undefined) => {
+  const id = Input.idOf(field)
+  return id === undefined
+    ? Effect.undefined
+    : deps.reader.toActOn(me, id).pipe(
+      Effect.map((item) => item.inner ?? item),
+      Effect.tap((item) => deps.reader.checkAct(me, item))
+    )
+}
+
+/** Checks the text, the attachments and the poll, and finds the posts and names that the post refers to. */
+export const checkContent = Effect.fnUntraced(function*(deps: Needs, { input, me }: Asked) {
+  const media = (yield* MediaInput.idsOf(input)) ?? []
+  yield* ClipsInPosts.check(deps, me.id, media)
+  const needsNoText = media.length > 0 || Input.idOf(input.quoted_status_id) !== undefined ||
+    CustomInput.replacesText(input)
+  const text = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, needsNoText)
+  const quoted = yield* originalOf(deps, me, input.quoted_status_id)
+  const poll = yield* pollOf(input.poll, media.length > 0)
+  const parent = yield* originalOf(deps, me, input.in_reply_to_id)
+  const { parts, ...format } = yield* FormatInput.of(deps.settings, input, text.text)
+  const mentions = PostText.namesOf({ text: text.text, format: format.format }, hostOf(deps.settings.publicUrl))
+  yield* MentionChecks.check(deps, { ...text, ...format })
+  return { text, format, parts, media, poll, parent, quoted, mentions }
+})
+
+type Content = Effect.Success<ReturnType<typeof checkContent>>
+
+/** Decides the group and the visibility, which a quote may narrow. Who may reply, and the feeds, depend on these. */
+export const decideAudience = Effect.fnUntraced(function*(
+  deps: Needs,
+  { identity, input, me, preferences }: Asked,
+  { format, mentions, parent, quoted, text }: Content
+) {
+  const groupId = Input.idOf(input.group_id)
+  const placed = yield* GroupInput.ofNew(deps, me, { ...text, ...format, groupId, mentions, parent, quoted })
+  const quoting = yield* QuoteInput.ofPlaced(deps, me, input, quoted, placed, preferences?.defaultQuotePolicy)
+  const audience = Audience.from(quoting.visibility, placed.group !== undefined)
+  const replying = yield* ReplyInput.ofNew(deps, input, audience, parent !== undefined)
+  const feeds = yield* FeedInput.partsOf(deps, identity, input, quoting.visibility)
+  return { placed, quoting, replying, feeds }
+})
+
+export const buildDraft = Effect.fnUntraced(function*(
+  { app, externalId, input }: Asked,
+  { media, parent, parts: formatParts, poll, text }: Content,
+  { feeds, placed, quoting, replying }: Effect.Success<ReturnType<typeof decideAudience>>
+) {
+  const decided = { ...feeds, ...formatParts, ...quoting.parts, ...replying, ...placed.parts, externalId }
+  const parts = yield* PartsInput.blobOf(input, decided)
+  yield* QuoteInput.checkMentions(quoting, placed.mentions)
+  const draft: PostDraft = {
+    ...text,
+    visibility: quoting.visibility,
+    media,
+    replyTo: parent?.rendered.id ?? null,
+    repostOf: null,
+    mentions: placed.mentions,
+    app,
+    ...(poll === null ? {} : { poll }),
+    ...(parts === undefined ? {} : { parts })
+  }
+  return draft
+})
