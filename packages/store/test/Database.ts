@@ -10,6 +10,7 @@ import { AuthorStore } from "../src/author/AuthorStore.ts"
 import * as AllStores from "../src/db/AllStores.ts"
 import * as Client from "../src/db/Client.ts"
 import { migrate } from "../src/db/Migrate.ts"
+import { int8s } from "../src/db/Statement.ts"
 import { ModerationStore } from "../src/moderation/ModerationStore.ts"
 import { PostStore, type PublishResult, type PublishRow } from "../src/posts/PostStore.ts"
 import { FollowStore } from "../src/relations/FollowStore.ts"
@@ -146,3 +147,24 @@ export const withLookups = Effect.fnUntraced(function*(tables: ReadonlyArray<str
   const [[before], result, [after]] = yield* sql.withTransaction(Effect.all([scans, effect, scans]))
   return [result, after.count - before.count]
 })
+
+/** Runs `effect` in a transaction. Returns its result, and the buffers that it touched in tables and indexes. */
+export const withBuffers = Effect.fnUntraced(function*(effect) {
+  const sql = yield* SqlClient.SqlClient
+  const buffers = sql`
+    SELECT sum(pg_stat_get_xact_blocks_fetched(oid))::int AS count FROM pg_class
+    WHERE relnamespace = current_schema()::regnamespace`
+  const [[before], result, [after]] = yield* sql.withTransaction(Effect.all([buffers, effect, buffers]))
+  return [result, after.count - before.count]
+})
+
+/** Like `people`, in one statement. The rows have only `id`, `no` and `username`. */
+export const crowd = (count: number) =>
+  Effect.flatMap(SqlClient.SqlClient, (sql) => sql<AccountRow>`
+    WITH made AS (
+      INSERT INTO accounts (id, shard, username, username_key)
+      SELECT id, 1, 'fan' || id, 'fan' || id FROM unnest(${int8s(Array.from({ length: count }, newId))}) id
+      RETURNING id, no, username
+    ), writing AS (INSERT INTO authors (account, no) SELECT id, no FROM made),
+    reading AS (INSERT INTO readers (account) SELECT id FROM made)
+    TABLE made`)

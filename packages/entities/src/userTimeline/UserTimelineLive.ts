@@ -8,10 +8,10 @@ import { type CallError, NotFound, Refused, refused, Unavailable } from "@rooker
 import { type FollowFlags, UserTimeline } from "@rookery/protocol/internal/UserTimeline"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
-import { type EdgeRow, type FollowResult, FollowStore } from "@rookery/store/internal/relations/FollowStore"
+import type { EdgeRow, FollowResult, Reader } from "@rookery/store/internal/relations/FollowStore"
 import { type RelationChange, RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import { Effect, Latch, Semaphore } from "effect"
+import { Effect, Latch, Layer, Semaphore } from "effect"
 import { Entity } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"
 import type { GraphMemory } from "../graph/SharedFollows.ts"
@@ -22,6 +22,7 @@ import type { Runtime } from "../Runtime.ts"
 import * as StaleVersions from "../StaleVersions.ts"
 import { orUnavailable } from "../Unavailability.ts"
 import * as FollowChanges from "./FollowChanges.ts"
+import * as FollowCommits from "./FollowCommits.ts"
 import * as OwnWindow from "./OwnWindow.ts"
 import * as PendingFollowRequests from "./PendingFollowRequests.ts"
 import * as RelationWriter from "./RelationWriter.ts"
@@ -81,19 +82,18 @@ const deliverEdge = (
     yield* runner.finishOutboxRow(outboxId)
   }).pipe(Effect.timeout(runner.settings.claimMillis))
 
-export const UserTimelineLive = (runner: Needs) =>
+const actors = (runner: Needs, follows: FollowCommits.FollowCommits) =>
   UserTimeline.toLayer(
     Effect.gen(function*() {
       const { entityId } = yield* Entity.CurrentAddress
       const reader = AccountId.make(BigInt(entityId))
       const shardNo = runner.directory.shardOf(entityId)
-      const follows = yield* FollowStore
       const accounts = yield* AccountStore
       const relations = yield* RelationStore
       const bus = yield* Bus
       const turn = Semaphore.makeUnsafe(1)
       /** Each commit names this version, so Postgres refuses those of a former owner. */
-      let known: { readonly followVersion: number; readonly no: LocalNo } | undefined
+      let known: Reader | undefined
 
       const loadReader = Effect.gen(function*() {
         known ??= yield* follows.reader(reader)
@@ -106,8 +106,7 @@ export const UserTimelineLive = (runner: Needs) =>
       const commit = (followee: AccountId, following: boolean, flags: FollowFlags | undefined) =>
         Effect.gen(function*() {
           const { followVersion } = yield* loadReader
-          const claimMillis = runner.settings.claimMillis
-          const change = { follower: reader, followee, following, followVersion, claimMillis }
+          const change = { follower: reader, followee, following, followVersion }
           return yield* follows.set(flags === undefined ? change : { ...change, flags })
         }).pipe(
           // After an error, nobody knows whether the write happened. So the version is unknown too.
@@ -156,7 +155,7 @@ export const UserTimelineLive = (runner: Needs) =>
       ): Effect.Effect<void, RelationWriter.ChangeError> => {
         switch (result._tag) {
           case "Changed":
-            NotificationDelivery.wake(runner)
+            if (following) NotificationDelivery.wake(runner)
             return Effect.flatMap(
               deliverEdgeLater(result.edge, result.outboxId),
               (applied) =>
@@ -251,3 +250,6 @@ export const UserTimelineLive = (runner: Needs) =>
     }),
     { concurrency: "unbounded", disableFatalDefects: true }
   )
+
+export const UserTimelineLive = (runner: Needs) =>
+  Layer.unwrap(Effect.map(FollowCommits.make(runner.settings.claimMillis), (follows) => actors(runner, follows)))

@@ -12,6 +12,7 @@ import { TimelineStore, type WindowRows } from "@rookery/store/internal/timeline
 import { Effect, type Scope } from "effect"
 import type { Settings } from "../Settings.ts"
 import * as RecentIdIndex from "../timelines/RecentIdIndex.ts"
+import * as BackfillReads from "./BackfillReads.ts"
 import type * as UserTimelineState from "./UserTimelineState.ts"
 
 /** Maximum readers in one query, for first loads and for whole windows, and number of parallel queries. */
@@ -132,7 +133,7 @@ export const make = (
         const rows = yield* fromIndex(reader, settings.windowEntriesMax)
         return rows ?? (yield* wholeWindows.request({ reader, snapshot: undefined }))
       }),
-      newestOf: timelines.newestOf,
+      newestOf: yield* BackfillReads.make(timelines.newestOf),
       recentIds
     }
   })

@@ -1,4 +1,4 @@
-/** Starts or ends a follow edge. All statements that change edges use this. */
+/** Starts or ends follow edges. All statements that change edges use this. */
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import type { SqlClient } from "effect/sql"
 import { texts } from "../db/Statement.ts"
@@ -33,28 +33,36 @@ export const flagColumns = (
     ${languagesOf(flags)}::text[] AS languages`
 
 /**
- * Ends a statement that changes a follow edge. It writes the edge, both counters, both versions, the outbox row and the
- * notification. It also deletes the follow request, since a followee can unlock their account while a request waits.
- * The statement must start with a CTE `pair` of at most one row: follower, follower_no, shard, followee, followee_no
- * and the flags. Its reader row must be locked, and the edge must not have the wanted state yet.
+ * Ends a statement that changes follow edges. For each it writes the edge, both counters, both versions, the outbox row
+ * and the notification. It also deletes the follow request, since a followee can unlock their account while a request waits.
+ * The statement must start with a CTE `pairs`, with at most one row for a follower: follower, follower_no, shard,
+ * followee, followee_no, the flags, active and ord. Their reader rows must be locked, and no edge may have the wanted
+ * state yet. The edges of a followee get consecutive sequence numbers, in the order of `ord`.
  */
-export const edgeChange = (sql: SqlClient.SqlClient, following: boolean, claimMillis: number) => sql`
+export const edgeChanges = (sql: SqlClient.SqlClient, claimMillis: number) => sql`
     edge AS (
       INSERT INTO follows AS f
         (follower, followee, follower_no, followee_no, follower_shard, active, reblogs, notify, languages)
-      SELECT follower, followee, follower_no, followee_no, shard, ${following}, reblogs, notify, languages FROM pair
+      SELECT follower, followee, follower_no, followee_no, shard, active, reblogs, notify, languages FROM pairs ORDER BY ord
       ON CONFLICT (follower, followee) DO UPDATE SET active = excluded.active, version = f.version + 1,
         id = excluded.id, created_at = excluded.created_at, reblogs = excluded.reblogs, notify = excluded.notify,
         languages = excluded.languages
-      RETURNING f.follower, f.followee, f.follower_no, f.followee_no, f.follower_shard, f.active, f.version
+      RETURNING f.id, f.follower, f.followee, f.follower_no, f.followee_no, f.follower_shard, f.active, f.version
     ), reader AS (
       UPDATE readers SET follow_version = follow_version + 1,
         following = following + CASE WHEN edge.active THEN 1 ELSE -1 END
-      FROM edge WHERE account = edge.follower RETURNING follow_version
+      FROM edge WHERE account = edge.follower RETURNING edge.*, follow_version
+    ), followees AS MATERIALIZED (
+      SELECT e.* FROM (
+        SELECT followee, count(*) AS edges, sum(CASE WHEN active THEN 1 ELSE -1 END) AS gained
+        FROM edge GROUP BY followee ORDER BY followee
+      ) e, LATERAL (SELECT FROM authors WHERE account = e.followee FOR NO KEY UPDATE) locked
     ), author AS (
-      UPDATE authors SET edge_sequence = edge_sequence + 1,
-        followers = followers + CASE WHEN edge.active THEN 1 ELSE -1 END
-      FROM edge WHERE account = edge.followee RETURNING edge_sequence
+      UPDATE authors SET edge_sequence = edge_sequence + edges, followers = followers + gained
+      FROM followees WHERE account = followee RETURNING followee, edge_sequence - edges AS last_sequence
+    ), numbered AS MATERIALIZED (
+      SELECT reader.*, last_sequence + row_number() OVER (PARTITION BY followee ORDER BY id) AS edge_sequence
+      FROM reader JOIN author USING (followee)
     ), ${
       insertNotifications(
         sql,
@@ -83,11 +91,15 @@ export const edgeChange = (sql: SqlClient.SqlClient, following: boolean, claimMi
           'followee', followee::text, 'followeeNo', followee_no, 'active', active, 'version', version,
           'sequence', edge_sequence, 'followVersion', follow_version),
         clock_timestamp() + ${claimMillis}::int * interval '1 millisecond'
-      FROM edge, reader, author RETURNING id
+      FROM numbered ORDER BY id RETURNING id, owner
     )
-    SELECT follower_no AS "followerNo", follower_shard AS "followerShard", followee_no AS "followeeNo", version,
+    SELECT follower, follower_no AS "followerNo", follower_shard AS "followerShard", followee_no AS "followeeNo", version,
       edge_sequence AS sequence, follow_version AS "followVersion", told.id AS "outboxId"
-    FROM edge, reader, author, told`
+    FROM numbered JOIN told ON told.owner = follower`
+
+/** `edgeChanges` for a CTE `pair` with at most one row, and without `active` and `ord`. */
+export const edgeChange = (sql: SqlClient.SqlClient, following: boolean, claimMillis: number) =>
+  sql`pairs AS (SELECT *, ${following}::boolean AS active, 1 AS ord FROM pair), ${edgeChanges(sql, claimMillis)}`
 
 export const edgeOf = (follower: AccountId, followee: AccountId, active: boolean, row: ChangedRow): EdgeRow => ({
   follower,

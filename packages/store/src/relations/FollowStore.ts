@@ -1,6 +1,6 @@
 /**
- * Follow edges. Only the follower's UserTimeline actor writes them. One statement commits an edge with its counters,
- * versions and outbox row.
+ * Follow edges. Only the follower's UserTimeline actor writes them. One statement commits edges with their counters,
+ * versions and outbox rows.
  */
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
@@ -9,13 +9,13 @@ import { SqlClient, type SqlError } from "effect/sql"
 import { type CursorQuery, newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { isPrivateGroup } from "../groups/GroupSql.ts"
-import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { insertNotifications, notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"
 import { moderates } from "../posts/AudienceSql.ts"
-import { type ChangedRow, edgeChange, edgeOf, flagColumns, languagesOf } from "./EdgeChange.ts"
+import { flagColumns, languagesOf } from "./EdgeChange.ts"
+import * as FollowBatch from "./FollowBatch.ts"
 import { countedFollows } from "./RelationLimits.ts"
 import { blockedBetween } from "./RelationRules.ts"
-import type { EdgeRow, FollowFlags } from "./RelationTypes.ts"
+import type { FollowFlags } from "./RelationTypes.ts"
 
 export type { EdgeRow, FollowFlags } from "./RelationTypes.ts"
 
@@ -31,13 +31,18 @@ export type { CursorQuery } from "../db/Paging.ts"
  * - `Blocked`: one of them blocks the other.
  */
 export type FollowResult =
-  | { readonly _tag: "Changed"; readonly edge: EdgeRow; readonly outboxId: bigint }
+  | FollowBatch.Changed
   | { readonly _tag: "Same"; readonly followVersion: number }
   | { readonly _tag: "NotFound" }
   | { readonly _tag: "Full" }
   | { readonly _tag: "Requested" }
   | { readonly _tag: "Blocked" }
   | { readonly _tag: "Stale" }
+
+export interface Reader {
+  readonly followVersion: number
+  readonly no: LocalNo
+}
 
 export interface RelationRow {
   readonly id: AccountId
@@ -55,14 +60,7 @@ export interface PeopleQuery extends CursorQuery {
   readonly withoutPrivateGroups?: boolean
 }
 
-type Change = {
-  readonly follower: AccountId
-  readonly followee: AccountId
-  readonly following: boolean
-  readonly flags?: FollowFlags
-  readonly followVersion: number
-  readonly claimMillis: number
-}
+type Change = FollowBatch.Change
 
 /** Tells why nothing was written. Null columns belong to missing rows. */
 interface StateRow {
@@ -87,37 +85,7 @@ const refusalOf = (change: Change, state: StateRow | undefined): FollowResult =>
   return change.following && state.following >= Limits.followeesMax ? { _tag: "Full" } : { _tag: "Stale" }
 }
 
-/**
- * Condition: the account `a` needs the approval of `b` to follow it. An invitation to a group is one. Only the group's
- * datacenter can tell whether it still holds.
- */
-const mustAsk = `((b.locked OR ${isLimited("a.id")})
-  AND (b.remote OR NOT EXISTS (SELECT FROM group_invitations WHERE group_id = b.id AND account = a.id)))`
-
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
-  /**
-   * Locks the reader row, then the edge, then the author row. The reader row has the expected version once it is
-   * locked. So this statement's snapshot of the reader's edges is still valid.
-   */
-  const change = (input: Change) => sql<ChangedRow>`
-    WITH fence AS MATERIALIZED (
-      SELECT r.account, r.following FROM readers r
-      WHERE r.account = ${input.follower} AND r.follow_version = ${BigInt(input.followVersion)} FOR UPDATE
-    ), pair AS (
-      SELECT a.id AS follower, a.no AS follower_no, a.shard, b.id AS followee, b.no AS followee_no,
-        ${flagColumns(sql, input.flags ?? {})}
-      FROM fence JOIN accounts a ON a.id = fence.account JOIN accounts b ON b.id = ${input.followee}
-      WHERE a.id <> b.id AND a.disabled_at IS NULL
-        AND (NOT ${input.following} OR (b.disabled_at IS NULL AND NOT ${sql.literal(mustAsk)} AND NOT ${
-          blockedBetween(sql, "a.id", "b.id")
-        }
-          AND ${sql.literal(countedFollows("fence"))} < ${Limits.followeesMax}))
-        AND EXISTS (SELECT FROM follows f WHERE f.follower = a.id AND f.followee = b.id AND f.active) <> ${input.following}
-    ), invitation_used AS (
-      DELETE FROM group_invitations i USING pair
-      WHERE i.group_id = pair.followee AND i.account = pair.follower AND NOT is_remote(pair.followee)
-    ), ${edgeChange(sql, input.following, input.claimMillis)}`
-
   /**
    * Creates a follow request, if one is needed. Checks the reader's version too, since a block raises the versions
    * of both sides.
@@ -130,7 +98,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       INSERT INTO follow_requests AS q (account, target, account_no, target_no, reblogs, notify, languages)
       SELECT a.id, b.id, a.no, b.no, ${flagColumns(sql, input.flags ?? {})}
       FROM fence JOIN accounts a ON a.id = fence.account JOIN accounts b ON b.id = ${input.followee}
-      WHERE a.id <> b.id AND a.disabled_at IS NULL AND b.disabled_at IS NULL AND ${sql.literal(mustAsk)}
+      WHERE a.id <> b.id AND a.disabled_at IS NULL AND b.disabled_at IS NULL AND ${sql.literal(FollowBatch.mustAsk)}
         AND NOT ${blockedBetween(sql, "a.id", "b.id")}
         AND NOT EXISTS (SELECT FROM follows f WHERE f.follower = a.id AND f.followee = b.id AND f.active)
       ON CONFLICT DO NOTHING RETURNING account, target
@@ -190,21 +158,23 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
    * Writes one edge, both counters, both versions and the outbox row in one transaction. Refuses a stale
    * `followVersion`. An unfollow also withdraws a follow request. Flags apply to an existing edge or request too.
    */
-  const set = (input: Change): Effect.Effect<FollowResult, SqlError.SqlError> =>
-    Effect.flatMap(change(input), ([row]) =>
-      row === undefined ? refused(input) : Effect.succeed<FollowResult>({
-        _tag: "Changed",
-        edge: edgeOf(input.follower, input.followee, input.following, row),
-        outboxId: row.outboxId
-      }))
+  const set = (input: Change & { readonly claimMillis: number }): Effect.Effect<FollowResult, SqlError.SqlError> =>
+    Effect.flatMap(
+      FollowBatch.commit(sql, [input], input.claimMillis),
+      ([changed]) => changed === undefined ? refused(input) : Effect.succeed(changed)
+    )
 
-  /** Returns the reader's follow-set version, which commits must name. Undefined for an unknown account. */
-  const reader = (account: AccountId): Sql<{ readonly followVersion: number; readonly no: LocalNo } | undefined> =>
+  /** Returns the follow-set version of each reader, which commits must name. Undefined for an unknown account. */
+  const readers = (accounts: ReadonlyArray<AccountId>): Sql<ReadonlyArray<Reader | undefined>> =>
     Effect.map(
-      sql<{ followVersion: bigint; no: LocalNo }>`
-        SELECT r.follow_version AS "followVersion", a.no FROM readers r JOIN accounts a ON a.id = r.account
-        WHERE r.account = ${account}`,
-      ([row]) => row && { followVersion: Number(row.followVersion), no: row.no }
+      sql<{ followVersion: bigint | null; no: LocalNo }>`
+        SELECT (SELECT follow_version FROM readers WHERE account = i.id) AS "followVersion",
+          (SELECT no FROM accounts WHERE id = i.id)
+        FROM unnest(${int8s(accounts)}) WITH ORDINALITY AS i (id, ord) ORDER BY ord`,
+      (rows) =>
+        rows.map(({ followVersion, no }) =>
+          followVersion === null ? undefined : { followVersion: Number(followVersion), no }
+        )
     )
 
   /** Returns whom each account follows: ids in 8 bytes each, big-endian and ascending. At most 64 accounts. */
@@ -236,8 +206,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const shownFollowing = page("follower", "followee", `NOT ${isPrivateGroup("followee")}`)
 
   return operations("FollowStore", {
-    reader,
+    reader: (account: AccountId) => Effect.map(readers([account]), ([one]) => one),
+    readers,
     set,
+    /** The first half of `set`, for many followers in one transaction. Pass those without a result to `settleUnchanged`. */
+    setMany: (changes: ReadonlyArray<FollowBatch.Change>, claimMillis: number) =>
+      FollowBatch.commit(sql, changes, claimMillis),
+    /** The second half: writes or withdraws a request, or sets flags, and tells why the edge stays as it is. */
+    settleUnchanged: refused,
     followees,
     relations,
     /** Returns those of the groups that a person of this datacenter moderates or owns. */

@@ -5,6 +5,7 @@
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { hasRow } from "../db/Lookups.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int4s, int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import { isPrivateGroup } from "../groups/GroupSql.ts"
@@ -18,30 +19,54 @@ import { limitedReasons, type Reason, reasons, relationsIn, rowOf } from "./View
 export * from "./RelationTypes.ts"
 
 interface RelationRow extends Omit<FullRelation, "mutingUntil"> {
+  readonly ord: number
   readonly mutingUntil: Date | null
 }
 
+interface Pair {
+  readonly viewer: AccountId
+  readonly other: AccountId
+}
+
+const byViewer = "account = i.viewer AND target = a.id"
+const towardsViewer = "account = a.id AND target = i.viewer"
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
+  /** Returns relations in the order of the pairs: undefined for an unknown account. At most 1,000. */
+  const ofPairs = (pairs: ReadonlyArray<Pair>): Sql<ReadonlyArray<FullRelation | undefined>> =>
+    Effect.map(
+      sql<RelationRow>`
+        SELECT i.ord::int, a.id, a.disabled_at IS NOT NULL AS suspended, f.follower IS NOT NULL AS following,
+          coalesce(f.reblogs, q.reblogs, false) AS reblogs,
+          coalesce(f.notify, q.notify, false) AS notify, coalesce(f.languages, q.languages) AS languages,
+          (SELECT active FROM follows WHERE follower = a.id AND followee = i.viewer) IS TRUE AS "followedBy",
+          ${sql.literal(hasRow("blocks", byViewer))} AS blocking,
+          ${sql.literal(hasRow("blocks", towardsViewer))} AS "blockedBy",
+          m.account IS NOT NULL AS muting, coalesce(m.notifications, false) AS "mutingNotifications",
+          m.expires_at AS "mutingUntil", q.account IS NOT NULL AS requested,
+          ${sql.literal(hasRow("follow_requests", towardsViewer))} AS "requestedBy",
+          f.follower IS NOT NULL AND ${sql.literal(hasRow("endorsements", byViewer))} AS endorsed,
+          coalesce((SELECT note FROM account_notes WHERE ${sql.literal(byViewer)}), '') AS note
+        FROM unnest(${int8s(pairs.map(({ viewer }) => viewer))}, ${int8s(pairs.map(({ other }) => other))})
+          WITH ORDINALITY AS i (viewer, other, ord)
+        CROSS JOIN LATERAL (SELECT id, disabled_at FROM accounts WHERE id = i.other OFFSET 0) a
+        LEFT JOIN LATERAL (SELECT * FROM follows WHERE follower = i.viewer AND followee = a.id OFFSET 0) f ON f.active
+        LEFT JOIN LATERAL (SELECT * FROM follow_requests WHERE ${sql.literal(byViewer)} OFFSET 0) q ON true
+        LEFT JOIN LATERAL (SELECT * FROM mutes WHERE ${sql.literal(byViewer)} OFFSET 0) m ON ${
+          sql.literal(isMuteActive)
+        }`,
+      (rows) => {
+        const found: Array<FullRelation | undefined> = pairs.map(() => undefined)
+        for (const { ord, ...row } of rows) found[ord - 1] = { ...row, mutingUntil: row.mutingUntil?.getTime() ?? null }
+        return found
+      }
+    )
+
   /** Returns relations in any order, without unknown accounts. At most 1,000. */
   const between = (viewer: AccountId, others: ReadonlyArray<AccountId>): Sql<ReadonlyArray<FullRelation>> =>
     Effect.map(
-      sql<RelationRow>`
-        SELECT a.id, a.disabled_at IS NOT NULL AS suspended, f.follower IS NOT NULL AS following, coalesce(f.reblogs, q.reblogs, false) AS reblogs,
-          coalesce(f.notify, q.notify, false) AS notify, coalesce(f.languages, q.languages) AS languages,
-          EXISTS (SELECT FROM follows WHERE follower = a.id AND followee = ${viewer} AND active OFFSET 0) AS "followedBy",
-          EXISTS (SELECT FROM blocks WHERE account = ${viewer} AND target = a.id) AS blocking,
-          EXISTS (SELECT FROM blocks WHERE account = a.id AND target = ${viewer}) AS "blockedBy",
-          m.account IS NOT NULL AS muting, coalesce(m.notifications, false) AS "mutingNotifications",
-          m.expires_at AS "mutingUntil", q.account IS NOT NULL AS requested,
-          EXISTS (SELECT FROM follow_requests WHERE account = a.id AND target = ${viewer}) AS "requestedBy",
-          f.follower IS NOT NULL AND EXISTS (SELECT FROM endorsements WHERE account = ${viewer} AND target = a.id) AS endorsed,
-          coalesce((SELECT note FROM account_notes WHERE account = ${viewer} AND target = a.id), '') AS note
-        FROM accounts a
-        LEFT JOIN follows f ON f.follower = ${viewer} AND f.followee = a.id AND f.active
-        LEFT JOIN follow_requests q ON q.account = ${viewer} AND q.target = a.id
-        LEFT JOIN mutes m ON m.account = ${viewer} AND m.target = a.id AND ${sql.literal(isMuteActive)}
-        WHERE a.id = ANY(${int8s(others)})`,
-      (rows) => rows.map((row): FullRelation => ({ ...row, mutingUntil: row.mutingUntil?.getTime() ?? null }))
+      ofPairs(Array.from(new Set(others), (other) => ({ viewer, other }))),
+      (found) => found.filter((one) => one !== undefined)
     )
 
   /** Leaves out viewers without any block, mute or followed hashtag. At most 64 viewers. */
@@ -126,6 +151,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
      */
     change: (input: RelationWrite) => change(sql, input),
     between,
+    ofPairs,
     blocksAndMutes,
     blocksAndMutesAmong,
     /** An empty note deletes the note. */
