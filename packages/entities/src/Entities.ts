@@ -16,6 +16,7 @@ import * as FollowedTags from "./hashtags/FollowedTags.ts"
 import * as Invalidations from "./Invalidations.ts"
 import * as SanctionWork from "./moderation/SanctionWork.ts"
 import * as NotificationDelivery from "./notifications/NotificationDelivery.ts"
+import * as NotificationFanouts from "./notifications/NotificationFanouts.ts"
 import * as OutboxSweeper from "./outbox/OutboxSweeper.ts"
 import * as PollEndings from "./polls/PollEndings.ts"
 import * as VoteBatches from "./polls/VoteBatches.ts"
@@ -70,6 +71,7 @@ export const layer = <R = never>(
       yield* BulkImports.watch(runner)
       yield* OutboxSweeper.start(runner)
       yield* NotificationDelivery.start(runner)
+      yield* NotificationFanouts.start(runner)
       yield* ScheduledPosts.start(runner, replication)
       yield* PollEndings.start(runner)
       yield* AccountRemovals.start

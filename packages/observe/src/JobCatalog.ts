@@ -73,6 +73,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "runners-needed": "computes the autoscaling metric"
   },
   "One runner at a time": {
+    "notification-fanouts": "notifies large audiences of a post or an edit",
     "poll-endings": "notifies of ended polls",
     "account-removals": "deletes accounts on request",
     "sanctions": "ends sanctions, withholds and restores reactions, and deletes posts for other datacenters' staff",

@@ -18,6 +18,7 @@ const version = (query: string): WorkCheck.Condition => ({ sql: `(${query})`, is
 export const dueIn = (table: string, due: string): WorkCheck.Condition => anyRow(`${table} WHERE ${due} <= now()`)
 
 export const outboxRows = anyRow("outbox")
+export const notificationFanouts = anyRow("notification_fanouts")
 export const endedPolls = anyRow("polls WHERE notified_to IS NOT NULL AND expires_at <= now()")
 export const unmailedProblems = anyRow(unmailed)
 export const backfills = anyRow("backfills")

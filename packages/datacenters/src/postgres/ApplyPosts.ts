@@ -8,15 +8,11 @@ import * as Limits from "@rookery/domain/internal/Limits"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import * as IdLead from "@rookery/store/internal/clock/IdLead"
 import { bools, int8s } from "@rookery/store/internal/db/Statement"
-import { unlessSilenced } from "@rookery/store/internal/groups/GroupWrites"
-import {
-  insertNotifications,
-  notificationKind,
-  withdrawNotifications
-} from "@rookery/store/internal/notifications/NotificationWrites"
+import * as Fanouts from "@rookery/store/internal/notifications/Fanouts"
+import { notificationKind, withdrawNotifications } from "@rookery/store/internal/notifications/NotificationWrites"
 import { followUpClaimMillis, taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
 import { groupOf, reachesFollowers, stored } from "@rookery/store/internal/posts/AudienceSql"
-import { changeKinds, repostersOfEdit, tagsOfChanged } from "@rookery/store/internal/posts/PostChanges"
+import { changeKinds, tagsOfChanged } from "@rookery/store/internal/posts/PostChanges"
 import { deleteFromConversations, deleteReferences } from "@rookery/store/internal/posts/PostReferences"
 import { unprunedMatch } from "@rookery/store/internal/posts/PostRows"
 import { Clock, Effect } from "effect"
@@ -203,7 +199,7 @@ const notifyReposters = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Replic
     WITH ${inputOf(sql, changes)}, changed AS MATERIALIZED (
       SELECT p.id, p.author, p.parts FROM input i JOIN posts p ON ${sql.literal(unprunedMatch("p.id", "i.id"))}
       WHERE ${sql.literal(editedAt)} > coalesce(p.edited_at, '-infinity')
-    ), ${insertNotifications(sql, unlessSilenced(sql, "changed", repostersOfEdit(sql)))} SELECT`
+    ) ${sql.literal(Fanouts.notifyReposters)}`
 
 const update = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => sql`
     WITH ${inputOf(sql, changes)}, changed AS (

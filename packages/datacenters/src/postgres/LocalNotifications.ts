@@ -5,7 +5,8 @@
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { int8s } from "@rookery/store/internal/db/Statement"
-import { notifyMembers, unlessSilenced } from "@rookery/store/internal/groups/GroupWrites"
+import { namedMembers, unlessSilenced } from "@rookery/store/internal/groups/GroupWrites"
+import { notifySubscribers } from "@rookery/store/internal/notifications/Fanouts"
 import {
   announceTogether,
   createNotifications,
@@ -13,8 +14,8 @@ import {
   notificationKind
 } from "@rookery/store/internal/notifications/NotificationWrites"
 import { announcedOf, type ManyPayload } from "@rookery/store/internal/outbox/OutboxTask"
-import { notifyNamedPeople, notifySubscribers } from "@rookery/store/internal/posts/PostPublish"
 import { insertConversations } from "@rookery/store/internal/posts/PublishMentionsAndTags"
+import { notifyNamedPeople } from "@rookery/store/internal/posts/PublishSteps"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import type { ClaimedNotifications } from "../gossip/GossipTypes.ts"
@@ -40,11 +41,12 @@ const acceptedOf = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>): Sta
  */
 const ofPosts = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>, fresh: boolean) => {
   const notified = fresh
-    ? sql`${notifyNamedPeople(sql)} UNION ALL ${notifySubscribers(sql)} UNION ALL ${notifyMembers(sql)}`
+    ? sql`${notifyNamedPeople(sql)} UNION ALL ${namedMembers(sql)}`
     : notifyNamedPeople(sql)
   return posts.length === 0
     ? Effect.void
-    : sql`WITH ${acceptedOf(sql, posts)}, ${insertNotifications(sql, unlessSilenced(sql, "accepted", notified))} SELECT`
+    : sql`WITH ${acceptedOf(sql, posts)}, ${insertNotifications(sql, unlessSilenced(sql, "accepted", notified))}
+      ${sql.literal(fresh ? notifySubscribers : "SELECT")}`
 }
 
 const favourites = (sql: SqlClient.SqlClient) =>

@@ -106,6 +106,7 @@ import importantPosts from "./migrations/0129_important_posts.ts"
 import personalInvitations from "./migrations/0130_personal_invitations.ts"
 import likedReplies from "./migrations/0131_liked_replies.ts"
 import expiredPosts from "./migrations/0132_expired_posts.ts"
+import notificationFanouts from "./migrations/0133_notification_fanouts.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -213,7 +214,8 @@ const migrations = {
   "0129_important_posts": importantPosts,
   "0130_personal_invitations": personalInvitations,
   "0131_liked_replies": likedReplies,
-  "0132_expired_posts": expiredPosts
+  "0132_expired_posts": expiredPosts,
+  "0133_notification_fanouts": notificationFanouts
 }
 
 const table = "rookery_migrations"

@@ -3,7 +3,7 @@ import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { bools, int8s, storable, texts } from "../db/Statement.ts"
-import { notificationKind, notifiedMax } from "../notifications/NotificationWrites.ts"
+import { notificationKind } from "../notifications/NotificationWrites.ts"
 import { groupOf, isInPrivateGroup, isMember } from "../posts/AudienceSql.ts"
 import { unprunedMatch } from "../posts/PostRows.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
@@ -43,17 +43,12 @@ export const mentionedMembers = (sql: SqlClient.SqlClient, posts: string): State
       FROM ${sql.literal(posts)} a, jsonb_array_elements(a.parts::jsonb -> 'groupMentions') m
       WHERE ${sql.literal(isMember("(m ->> 'id')::bigint", group))}`
 
-/** Selects the members whom the posts in `accepted` concern: the mentioned and quoted ones, and those who subscribed. */
-export const notifyMembers = (sql: SqlClient.SqlClient): Statement.Fragment => sql`${mentionedMembers(sql, "accepted")}
+/** Selects the members whom the posts in `accepted` mention or quote. */
+export const namedMembers = (sql: SqlClient.SqlClient): Statement.Fragment => sql`${mentionedMembers(sql, "accepted")}
       UNION ALL
       SELECT q.author, ${notificationKind.quote}::int, a.author, a.id, false
       FROM accepted a JOIN posts q ON ${sql.literal(unprunedMatch("q.id", quoted))}
-      WHERE ${sql.literal(isInPrivateGroup("a"))} AND ${sql.literal(isMember("q.author", group))}
-      UNION ALL
-      SELECT f.follower, ${notificationKind.status}::int, a.author, a.id, false FROM accepted a CROSS JOIN LATERAL (
-        SELECT follower FROM follows WHERE followee = ${sql.literal(group)} AND active AND notify LIMIT ${notifiedMax}
-      ) f
-      WHERE a.answered IS NULL AND a.parts IS NOT NULL`
+      WHERE ${sql.literal(isInPrivateGroup("a"))} AND ${sql.literal(isMember("q.author", group))}`
 
 /** Leaves out the candidates of notifications who have silenced the group of their post, a row of the CTE `posts`. */
 export const unlessSilenced = (

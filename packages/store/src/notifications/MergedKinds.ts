@@ -10,7 +10,7 @@ import type { NotificationFilter } from "./NotificationTypes.ts"
 const { numberOf } = Notification
 
 /** The kinds that merge, the most personal first. */
-const merging = ["mention", "quote", "status", "update", "quoted_update"] as const
+export const merging = ["mention", "quote", "status", "update", "quoted_update"] as const
 const ranking = merging.map(numberOf)
 
 const rankOf = (kind: string): string => `array_position(ARRAY[${ranking.join(", ")}]::smallint[], ${kind})`

@@ -1,20 +1,17 @@
-/**
- * Groups of notifications. A group stands in the list once, at its newest notification. The query jumps from group to
- * group, so that even a group of a hundred thousand is a single step.
- */
+/** Groups of notifications. A group stands in the list once, at its newest notification. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import * as Notification from "@rookery/domain/internal/notifications/Notification"
-import { Effect } from "effect"
+import { Cache, Effect, Exit } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { idMax } from "../db/Paging.ts"
-import type { CursorQuery } from "../relations/FollowStore.ts"
+import type { Sql } from "../db/Statement.ts"
 import * as MergedKinds from "./MergedKinds.ts"
 import {
   columnsAbout,
   emojiColumn,
   importantColumn,
-  kindNumbers,
+  keyOf,
   matchesFilter,
   notificationOf,
   objectOf,
@@ -22,48 +19,69 @@ import {
   senderAllowedForOwner,
   type StoredNotification,
   subjectOf,
-  visibleCondition,
   visibleToOwner
 } from "./NotificationRows.ts"
 import { type NotificationFilter, type NotificationGroup, samplesMax } from "./NotificationTypes.ts"
+import * as PageSearch from "./PageSearch.ts"
+import * as Ranges from "./Ranges.ts"
 
 interface GroupRow {
+  readonly id: bigint
   readonly groupKey: string
   readonly kind: number
   readonly object: bigint
   readonly newestId: bigint
-  readonly count: bigint
+  /** At most one more than `exactMax`. It includes the `hidden` ones. */
+  readonly size: number
+  readonly hidden: number
   readonly sample: ReadonlyArray<AccountId>
   readonly pageMinId: bigint
-  readonly pageMaxId: bigint
   readonly pageNewestAt: Date
   readonly emoji: string | null
   readonly isImportant: boolean
 }
 
-const groupOf = ({ emoji, isImportant, ...row }: GroupRow): NotificationGroup => ({
-  ...row,
-  ...emoji && { emoji },
-  ...isImportant && { isImportant },
+const groupOf = (row: GroupRow, size: number): NotificationGroup => ({
+  groupKey: row.groupKey,
+  ...row.emoji && { emoji: row.emoji },
+  ...row.isImportant && { isImportant: true },
   kind: Notification.kinds[row.kind]!,
   object: objectOf(row.object),
   ...subjectOf(row.object),
-  count: Number(row.count),
+  newestId: row.newestId,
+  count: Math.max(size - row.hidden, 1),
+  sample: row.sample,
+  pageMinId: row.pageMinId,
+  pageMaxId: row.id,
   pageNewestAt: row.pageNewestAt.getTime()
 })
 
-/** The group key of the notification `n`. */
-const keyOf = (
-  sql: SqlClient.SqlClient,
-  grouped: ReadonlyArray<NotificationKind>
-): Statement.Fragment => sql`CASE WHEN n.group_key IS NOT NULL AND n.kind = ANY(${
-  kindNumbers(grouped)
-}) THEN n.group_key
-    ELSE 'ungrouped-' || n.id END`
+/** Each read counts groups up to this size. Larger ones are counted once in `sizeMillis`. */
+const exactMax = 1_000
+const sizeMillis = 10_000
+const sizesMax = 10_000
 
-/** `n` is in the group of `reps`. An ungrouped notification needs no lookup. */
-const inGroup = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment =>
-  sql`NOT starts_with(reps.key, 'ungrouped-') AND n.account = ${account} AND n.group_key = reps.key AND NOT n.dismissed`
+type LargeGroup = Ranges.Owner & { readonly groupKey: string }
+type SizeOf = (group: LargeGroup) => Sql<number>
+
+export const makeSizes = (sql: SqlClient.SqlClient): Effect.Effect<SizeOf> => {
+  const count: SizeOf = (large) =>
+    Effect.map(
+      sql<{ size: number }>`${Ranges.count(sql, large, sql`group_key = ${large.groupKey}`, null)}`,
+      ([row]) => row!.size
+    )
+  return Effect.map(
+    Cache.makeWith(count, { capacity: sizesMax, timeToLive: (exit) => Exit.isSuccess(exit) ? sizeMillis : 0 }),
+    (sizes): SizeOf => (large) => Cache.get(sizes, large)
+  )
+}
+
+const withSizes = (sizeOf: SizeOf, owner: Ranges.Owner) => (rows: ReadonlyArray<GroupRow>) =>
+  Effect.forEach(rows, (row) =>
+    Effect.map(
+      row.size > exactMax ? sizeOf({ ...owner, groupKey: row.groupKey }) : Effect.succeed(row.size),
+      (size) => groupOf(row, size)
+    ))
 
 /**
  * So many notifications of a group are checked for its count and its samples. A lookup for each of a hundred thousand
@@ -76,39 +94,33 @@ const checkedMax = 100
  * The samples and the count leave out people whom the owner blocked or muted, and those whom their policy filtered,
  * unless `includeFiltered`. The page begins at the id `from`. The statement must have `ownerOf`.
  */
-const described = (
-  sql: SqlClient.SqlClient,
-  account: AccountId,
-  from: Statement.Fragment,
-  includeFiltered: boolean
-): Statement.Fragment => {
-  const isIncluded = sql`(${includeFiltered} OR NOT n.filtered)`
+const described = (sql: SqlClient.SqlClient, owner: Ranges.Owner, from: Statement.Fragment): Statement.Fragment => {
+  // A notification that stands alone needs no lookups.
+  const inGroup = sql`NOT starts_with(reps.key, 'ungrouped-') AND group_key = reps.key`
+  const withOthers = "whole.size > 1 AND group_key = reps.key"
+  const oldest = Ranges.read(sql, owner, withOthers, { above: sql`${from} - 1`, oldestFirst: true, limit: 1 })
   return sql`
-    SELECT reps.key AS "groupKey", reps.kind, reps.object, whole."newestId", newest.sample,
-      greatest(whole.count - newest.hidden, 1) AS count,
-      whole."pageMinId", reps.id AS "pageMaxId", reps.created_at AS "pageNewestAt",
+    SELECT reps.id, reps.key AS "groupKey", reps.kind, reps.object, whole.size, newest.*,
+      coalesce((SELECT id FROM ${oldest} n), reps.id) AS "pageMinId", reps.created_at AS "pageNewestAt",
       ${sql.literal(emojiColumn("reps", "newest.sample[1]"))}, ${sql.literal(importantColumn("reps"))}
     FROM reps
+    CROSS JOIN LATERAL (${Ranges.count(sql, owner, inGroup, exactMax + 1)}) whole
     CROSS JOIN LATERAL (
-      SELECT coalesce(max(n.id) FILTER (WHERE ${isIncluded}), reps.id) AS "newestId",
-        count(*) FILTER (WHERE ${isIncluded}) AS count,
-        coalesce(min(n.id) FILTER (WHERE n.id >= ${from}), reps.id) AS "pageMinId"
-      FROM notifications n WHERE ${inGroup(sql, account)}
-    ) whole
-    CROSS JOIN LATERAL (
-      SELECT count(*) FILTER (WHERE NOT is_allowed) AS hidden, coalesce(
+      SELECT coalesce(max(id), reps.id) AS "newestId", count(*) FILTER (WHERE NOT is_allowed)::int AS hidden, coalesce(
         (array_agg(from_account ORDER BY id DESC) FILTER (WHERE is_allowed))${sql.literal(`[1:${samplesMax}]`)},
         ARRAY[reps.from_account]) AS sample
       FROM (
-        SELECT n.id, n.from_account, n.id = reps.id OR ${
-          sql.literal(senderAllowedForOwner)
-        } AS is_allowed FROM notifications n
-        WHERE whole.count > 1 AND ${inGroup(sql, account)} AND ${isIncluded}
-        ORDER BY n.id DESC LIMIT ${checkedMax}
+        SELECT n.id, n.from_account, n.id = reps.id OR ${sql.literal(senderAllowedForOwner)} AS is_allowed
+        FROM ${Ranges.read(sql, owner, withOthers, { limit: checkedMax })} n OFFSET 0
       ) checked
     ) newest
     ORDER BY reps.id DESC`
 }
+
+const ownerIn = ({ account, filter }: PageSearch.Search): Ranges.Owner => ({
+  account,
+  includeFiltered: filter.includeFiltered
+})
 
 /** How many groups the walk remembers, to pass their other notifications without a lookup. */
 const rememberedMax = 200
@@ -117,19 +129,16 @@ const rememberedMax = 200
  * CTEs that give `reps`: the newest notification of each group, its head, if that is within the bounds. The walk stops
  * at the first notification of each group and at its head. Only heads count for the page.
  */
-const walk = (
-  sql: SqlClient.SqlClient,
-  account: AccountId,
-  filter: NotificationFilter,
-  { after: above = 0n, before: below = idMax, limit, upwards = false }: CursorQuery,
-  grouped: ReadonlyArray<NotificationKind>
-) => {
+const walk = (sql: SqlClient.SqlClient, search: PageSearch.Search, isWithinBudget: Statement.Fragment) => {
+  const { account, filter, grouped } = search
+  const { after: above = 0n, before: below = idMax, limit, upwards = false } = search.query
   const key = keyOf(sql, grouped)
-  const matches = matchesFilter(sql, account, filter, visibleToOwner)
+  const matches = PageSearch.matches(sql, search)
   // From the top, the first notification of a group is its head.
   const newer = !upwards && below === idMax && limit <= rememberedMax ? sql`NULL` : sql`(
-      SELECT n.id FROM notifications n
-      WHERE ${matches} AND n.group_key = one.key AND n.id > one.id ORDER BY n.id DESC LIMIT 1)`
+      SELECT id FROM ${
+        Ranges.read(sql, ownerIn(search), "group_key = one.key", { above: sql`one.id`, where: matches, limit: 1 })
+      } n)`
   const [start, further] = upwards
     ? [above, sql`n.id > walk.id AND n.id < ${below}`]
     : [below, sql`n.id < walk.id AND n.id > ${above}`]
@@ -147,7 +156,8 @@ const walk = (
           SELECT one.*, coalesce(${newer}, one.id) AS head FROM (
             SELECT n.id, ${key} AS key, asked.kind, asked.object, n.from_account, n.created_at
             FROM notifications n ${MergedKinds.asAsked(sql, filter)}
-            WHERE ${further} AND ((${key}) <> ALL(walk.seen) OR n.id = ANY(walk.heads)) AND ${matches}
+            WHERE ${further} AND ${isWithinBudget}
+              AND ((${key}) <> ALL(walk.seen) OR n.id = ANY(walk.heads)) AND ${matches}
             ORDER BY n.id ${sql.literal(upwards ? "ASC" : "DESC")} LIMIT 1
           ) one OFFSET 0
         ) step
@@ -155,74 +165,65 @@ const walk = (
       ), reps AS MATERIALIZED (SELECT id, key, kind, object, from_account, created_at FROM walk WHERE id = head)`
 }
 
-export const groups = (
+/** `select` makes the rows from `reps`. */
+const find = <Row extends { readonly id: bigint }>(
   sql: SqlClient.SqlClient,
-  account: AccountId,
-  filter: NotificationFilter,
-  query: CursorQuery,
-  grouped: ReadonlyArray<NotificationKind>
-) => {
-  const { after: above = 0n, limit, upwards = false } = query
+  search: PageSearch.Search,
+  select: Statement.Fragment
+) => PageSearch.find<Row>(sql, search, { scan: (isWithin) => sql`${walk(sql, search, isWithin)} ${select}`, select })
+
+export const groups = (sql: SqlClient.SqlClient, sizeOf: SizeOf, search: PageSearch.Search) => {
+  const { after: above = 0n, limit, upwards = false } = search.query
   // Clients continue below `page_min_id`, so a page must not reach below a group that it leaves out.
   const bound = sql`${above < idMax ? above + 1n : idMax}::bigint`
   const lowest = upwards ? bound : sql`(SELECT CASE WHEN count(*) < ${limit} THEN ${bound} ELSE min(id) END FROM reps)`
-  return Effect.map(
-    sql<GroupRow>`${walk(sql, account, filter, query, grouped)} ${
-      described(sql, account, lowest, filter.includeFiltered)
-    }`,
-    (rows) => rows.map(groupOf)
-  )
+  const owner = ownerIn(search)
+  return Effect.flatMap(find<GroupRow>(sql, search, described(sql, owner, lowest)), withSizes(sizeOf, owner))
 }
 
-export const heads = (
-  sql: SqlClient.SqlClient,
-  account: AccountId,
-  filter: NotificationFilter,
-  query: CursorQuery,
-  grouped: ReadonlyArray<NotificationKind>
-) =>
+/** Selects the notifications in `reps`. */
+export const selectNotifications = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment => sql`
+  SELECT ${sql.literal(columnsAbout("reps"))} FROM reps CROSS JOIN ${PageSearch.byId(sql, account, "reps.id")} n
+  ORDER BY n.id DESC`
+
+export const heads = (sql: SqlClient.SqlClient, search: PageSearch.Search) =>
   Effect.map(
-    sql<StoredNotification>`
-      ${walk(sql, account, filter, query, grouped)}
-      SELECT ${sql.literal(columnsAbout("reps"))} FROM reps
-      CROSS JOIN LATERAL (SELECT * FROM notifications WHERE account = ${account} AND id = reps.id LIMIT 1) n
-      ORDER BY n.id DESC`,
+    find<StoredNotification>(sql, search, selectNotifications(sql, search.account)),
     (rows) => rows.map(notificationOf)
   )
 
-/** Condition: the notification `n` has this group key, alone or in a group. */
-const keyed = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string): Statement.Fragment => {
+/** The id in the group key of a notification that stands alone. */
+export const singleId = (groupKey: string): bigint | undefined => {
   const alone = /^ungrouped-([0-9]{1,18})$/.exec(groupKey)
-  return alone === null
-    ? sql`n.account = ${account} AND n.group_key = ${groupKey}`
-    : sql`n.account = ${account} AND n.id = ${BigInt(alone[1]!)}::bigint`
+  return alone === null ? undefined : BigInt(alone[1]!)
 }
 
-export const group = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string) =>
-  Effect.map(
-    sql<GroupRow>`
-      WITH ${ownerOf(sql, account)}, reps AS MATERIALIZED (
-        SELECT n.id, ${groupKey}::text AS key, n.kind, n.object, n.from_account, n.created_at FROM notifications n
-        WHERE ${keyed(sql, account, groupKey)} AND ${sql.literal(visibleCondition)} ORDER BY n.id DESC LIMIT 1
-      )
-      ${described(sql, account, sql`0`, true)}`,
-    ([row]) => row && groupOf(row)
-  )
+/** Selects the newest visible notifications with this group key. The statement must have `ownerOf`. */
+const newestWith = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string, limit: number) => {
+  const id = singleId(groupKey)
+  const where = sql.literal(visibleToOwner)
+  if (id !== undefined) return sql`SELECT * FROM notifications n WHERE account = ${account} AND id = ${id} AND ${where}`
+  const owner = { account, includeFiltered: true }
+  return sql`
+    SELECT n.* FROM (${PageSearch.withAllowedPost(sql, owner, [groupKey], {})} OFFSET 0) g,
+      LATERAL ${Ranges.read(sql, owner, "group_key = g.group_key", { where, limit })} n`
+}
+
+export const group = (sql: SqlClient.SqlClient, sizeOf: SizeOf, account: AccountId, groupKey: string) => {
+  const owner = { account, includeFiltered: true }
+  const rows = sql<GroupRow>`
+    WITH ${ownerOf(sql, account)}, reps AS MATERIALIZED (
+      SELECT *, ${groupKey}::text AS key FROM (${newestWith(sql, account, groupKey, 1)}) n
+    ) ${described(sql, owner, sql`0`)}`
+  return Effect.map(Effect.flatMap(rows, withSizes(sizeOf, owner)), ([one]) => one)
+}
 
 export const groupAccounts = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string, limit: number) =>
   Effect.map(
     sql<{ from: AccountId }>`
-      SELECT n.from_account AS "from" FROM notifications n
-      WHERE ${keyed(sql, account, groupKey)} AND ${sql.literal(visibleCondition)} ORDER BY n.id DESC LIMIT ${limit}`,
+      WITH ${ownerOf(sql, account)}
+      SELECT from_account AS "from" FROM (${newestWith(sql, account, groupKey, limit)}) n ORDER BY id DESC`,
     (rows) => rows.map((row) => row.from)
-  )
-
-export const dismissGroup = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string) =>
-  Effect.map(
-    sql`
-      UPDATE notifications n SET dismissed = true, withdrawn = false
-      WHERE ${keyed(sql, account, groupKey)} AND (n.withdrawn OR NOT n.dismissed) RETURNING 1`,
-    (rows) => rows.length > 0
   )
 
 /** Maximum number of unread notifications to read when counting their groups. */

@@ -133,9 +133,12 @@ export const visibleToOwner = `NOT n.dismissed AND ${allowedWith(knownOwner)}`
 /** `allowedCondition` for a notification whose post is that of a newer, allowed one. It needs `ownerOf`. */
 export const senderAllowedForOwner = allowedWith(knownOwner, "true")
 
+/** The part of `allowedCondition` that concerns the post of `n`. It needs `ownerOf`. */
+export const postAllowedForOwner = `(n.object < 0 OR ${hasObject(knownOwner)})`
+
 /** `n` is about no post, or about one that the viewer may see. */
-export const hasVisiblePost = (sql: SqlClient.SqlClient, to: ShownTo): Statement.Fragment =>
-  sql`(n.object <= 0 OR (true ${onlyVisible(sql, to, "n.object")}))`
+export const hasVisiblePost = (sql: SqlClient.SqlClient, to: ShownTo | undefined): Statement.Fragment =>
+  to === undefined ? sql`true` : sql`(n.object <= 0 OR (true ${onlyVisible(sql, to, "n.object")}))`
 
 /** `n` has another kind than `status`, or tells of an important post that its owner has not acknowledged. */
 export const isNoOrdinaryPost = `(n.kind <> ${status} OR ${awaits("n.object", "n.account")})`
@@ -150,3 +153,12 @@ export const matchesFilter = (
     AND (${filter.from ?? null}::bigint IS NULL OR n.from_account = ${filter.from ?? null}::bigint)
     AND (${filter.includeFiltered} OR NOT n.filtered) AND ${sql.literal(isVisible)}
     ${sql.literal(filter.withoutOrdinaryPosts === true ? `AND ${isNoOrdinaryPost}` : "")}`
+
+/** The group key of the notification `n`. */
+export const keyOf = (
+  sql: SqlClient.SqlClient,
+  grouped: ReadonlyArray<Notification.NotificationKind>
+): Statement.Fragment => sql`CASE WHEN n.group_key IS NOT NULL AND n.kind = ANY(${
+  kindNumbers(grouped)
+}) THEN n.group_key
+    ELSE 'ungrouped-' || n.id END`

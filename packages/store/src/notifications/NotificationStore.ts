@@ -9,29 +9,33 @@ import * as Notification from "@rookery/domain/internal/notifications/Notificati
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { uniqueLookup } from "../db/Lookups.ts"
-import { newestFirst, pageBy } from "../db/Paging.ts"
-import { int8s, operations, type Sql } from "../db/Statement.ts"
+import { pageBy } from "../db/Paging.ts"
+import { int8s, operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import * as Dismissals from "./Dismissals.ts"
 import * as MergedKinds from "./MergedKinds.ts"
 import * as NotificationGroups from "./NotificationGroups.ts"
 import {
   allowedCondition,
   columnsAbout,
-  hasVisiblePost,
   matchesFilter,
   notificationColumns,
   notificationOf,
+  ownerOf,
   type StoredNotification,
   visibleCondition
 } from "./NotificationRows.ts"
 import type { NotificationFilter, NotificationGroup, NotificationRow } from "./NotificationTypes.ts"
+import * as PageSearch from "./PageSearch.ts"
 
 export * from "./NotificationTypes.ts"
 
 const markerOf = Notification.markerTimelines.indexOf("notifications")
 
-export const make = Effect.map(SqlClient.SqlClient, (sql) => {
+export const make = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  const sizeOf = yield* NotificationGroups.makeSizes(sql)
   const columns = sql.literal(notificationColumns)
   const isVisible = sql.literal(visibleCondition)
 
@@ -40,19 +44,17 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     account: AccountId,
     filter: NotificationFilter,
     query: CursorQuery & WithShownTo
-  ): Sql<ReadonlyArray<NotificationRow>> =>
-    Effect.map(
-      sql<StoredNotification>`
+  ): Sql<ReadonlyArray<NotificationRow>> => {
+    const search = { account, filter, query, grouped: [] }
+    const found = PageSearch.find<StoredNotification>(sql, search, {
+      scan: (isWithinBudget) => sql`
+        WITH ${ownerOf(sql, account)}
         SELECT ${sql.literal(columnsAbout("asked"))} FROM notifications n ${MergedKinds.asAsked(sql, filter)}
-        WHERE ${matchesFilter(sql, account, filter)}
-          ${
-            query.shownTo === undefined
-              ? sql``
-              : sql`AND ${hasVisiblePost(sql, query.shownTo)}`
-          }
-          AND ${pageBy(sql, "n.id", query)}`,
-      (rows) => newestFirst(query, rows).map(notificationOf)
-    )
+        WHERE ${PageSearch.matches(sql, search)} AND ${isWithinBudget} AND ${pageBy(sql, "n.id", query)}`,
+      select: NotificationGroups.selectNotifications(sql, account)
+    })
+    return Effect.map(found, (rows) => rows.map(notificationOf))
+  }
 
   const one = (account: AccountId, id: bigint): Sql<NotificationRow | undefined> =>
     Effect.map(
@@ -103,11 +105,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       (rows) => rows.length > 0
     )
 
-  const clear = (account: AccountId) =>
-    Effect.asVoid(sql`
-      UPDATE notifications SET dismissed = true, withdrawn = false WHERE account = ${account} AND (withdrawn OR NOT dismissed)`)
-
-  return operations("NotificationStore", {
+  const store = operations("NotificationStore", {
     page,
     /**
      * Returns the groups whose newest notification is within the bounds, newest first. So no group is on two pages.
@@ -118,28 +116,26 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       filter: NotificationFilter,
       query: CursorQuery,
       grouped: ReadonlyArray<NotificationKind>
-    ): Sql<ReadonlyArray<NotificationGroup>> => NotificationGroups.groups(sql, account, filter, query, grouped),
+    ): Sql<ReadonlyArray<NotificationGroup>> =>
+      NotificationGroups.groups(sql, sizeOf, { account, filter, query, grouped }),
     /** Returns only the newest notification of each of these groups, which costs less. */
     heads: (
       account: AccountId,
       filter: NotificationFilter,
       query: CursorQuery,
       grouped: ReadonlyArray<NotificationKind>
-    ): Sql<ReadonlyArray<NotificationRow>> => NotificationGroups.heads(sql, account, filter, query, grouped),
+    ): Sql<ReadonlyArray<NotificationRow>> => NotificationGroups.heads(sql, { account, filter, query, grouped }),
     /** The id of the newest notification that the person has read, or 0. */
     marker: (account: AccountId): Sql<bigint> =>
       Effect.map(sql<{ id: bigint }>`SELECT ${readUpTo(account)} AS id`, ([row]) => row!.id),
     group: (account: AccountId, groupKey: string): Sql<NotificationGroup | undefined> =>
-      NotificationGroups.group(sql, account, groupKey),
+      NotificationGroups.group(sql, sizeOf, account, groupKey),
     /** Returns the people who caused a group, newest first. */
     groupAccounts: (account: AccountId, groupKey: string, limit: number): Sql<ReadonlyArray<AccountId>> =>
       NotificationGroups.groupAccounts(sql, account, groupKey, limit),
     one,
     byIds,
     dismiss,
-    dismissGroup: (account: AccountId, groupKey: string): Sql<boolean> =>
-      NotificationGroups.dismissGroup(sql, account, groupKey),
-    clear,
     unread,
     unreadGroups: (
       account: AccountId,
@@ -148,6 +144,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       limit: number
     ): Sql<number> => NotificationGroups.unreadGroups(sql, account, filter, readUpTo(account), grouped, limit)
   })
+  return {
+    ...store,
+    dismissGroup: (account: AccountId, groupKey: string): Stored<boolean> =>
+      Dismissals.dismissGroup(sql, account, groupKey, (slice) => operation("NotificationStore.dismissGroup", slice)),
+    clear: (account: AccountId): Stored<void> => Dismissals.clear(sql, account)
+  }
 })
 
 export class NotificationStore

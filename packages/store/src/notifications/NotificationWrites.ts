@@ -1,6 +1,7 @@
 /**
  * Notifications are created by the statement that causes them. Each cause selects candidates. The code here decides who
  * is really notified (blocks, mutes, policy), avoids duplicates, and writes the outbox row for the live event.
+ * Fanouts.ts has the causes whose audience has no limit.
  */
 import * as Notification from "@rookery/domain/internal/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
@@ -127,6 +128,3 @@ export const deleteNotifications = (sql: SqlClient.SqlClient, answered: Statemen
         sql.literal(matches)
       }
     )`
-
-/** Maximum number of people whom one statement notifies for one cause. */
-export const notifiedMax = 10_000

@@ -101,15 +101,19 @@ DECLARE
   best smallint;
 BEGIN
   IF NEW.kind = ANY (kinds) THEN
-    SELECT * INTO known FROM notifications
-    WHERE account = NEW.account AND kind = ANY (kinds) AND object = post AND from_account = NEW.from_account
-      AND NOT withdrawn
+    SELECT n.* INTO known FROM unnest(kinds) k, LATERAL (
+      SELECT * FROM notifications WHERE account = NEW.account AND kind = k AND object = post
+        AND from_account BETWEEN NEW.from_account AND NEW.from_account ORDER BY from_account LIMIT 1) n
+    WHERE NOT withdrawn
     ORDER BY kind <> NEW.kind LIMIT 1;
   ELSE
     IF NEW.kind = 12 THEN SELECT quoted INTO post FROM quotes WHERE post_id = NEW.object; END IF;
-    SELECT * INTO known FROM notifications
-    WHERE account = NEW.account AND kind IN (4, 5) AND object = post AND from_account = NEW.from_account
-      AND arrived = pg_current_xact_id() AND NOT filtered LIMIT 1;
+    SELECT n.* INTO known FROM unnest(ARRAY[4, 5]) k, LATERAL (
+      SELECT * FROM notifications WHERE account = NEW.account AND kind = k AND object = post
+        AND from_account BETWEEN NEW.from_account AND NEW.from_account ORDER BY from_account LIMIT 1) n
+    WHERE NOT filtered AND (arrived = pg_current_xact_id()
+        OR created_at >= (SELECT f.created_at FROM notification_fanouts f WHERE f.post_id = post AND f.kind = NEW.kind))
+    LIMIT 1;
   END IF;
   IF known.id IS NULL OR known.kind = NEW.kind THEN RETURN NEW; END IF;
   IF (NEW.filtered AND NOT known.filtered) OR NEW.kind = ANY (known.merged) THEN RETURN NULL; END IF;
@@ -234,3 +238,108 @@ BEGIN
   RETURN NULL;
 END $function$;
 CREATE TRIGGER notify_of_important_post AFTER INSERT ON important_posts FOR EACH ROW WHEN (NOT new.ended AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_important_post();
+
+-- Notifies the subscribers (6), reposters (5) or quoters (12) of a post, or queues a fan-out if the transaction has no room
+-- for them all. Another edit starts its fan-out again. Returns whether it wrote outbox rows.
+CREATE FUNCTION notify_audience(what integer, post bigint, sender bigint, of_group bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  work notification_fanouts := (post, what, sender, of_group, 9223372036854775807, now(), 0);
+  room integer := coalesce(nullif(current_setting('rookery.audience_room', true), '')::int, 200);
+  part record := audience_slice(work, room + 1);
+  must_wait boolean := cardinality(part.places) > room;
+BEGIN
+  IF part.places IS NULL THEN RETURN false; END IF;
+  IF what <> 6 AND NOT must_wait THEN
+    must_wait := EXISTS (SELECT FROM notification_fanouts WHERE post_id = post AND kind IN (5, what));
+  END IF;
+  IF must_wait THEN
+    INSERT INTO notification_fanouts VALUES (post, what, sender, of_group, part.places[1])
+    ON CONFLICT (post_id, kind) DO UPDATE SET next_place = excluded.next_place, created_at = now();
+    RETURN false;
+  END IF;
+  PERFORM set_config('rookery.audience_room', (room - cardinality(part.places))::text, true);
+  INSERT INTO outbox (owner, kind, payload, claimed_until)
+  SELECT n.account, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(n.id::text)), clock_timestamp()
+  FROM notify_slice(work, part.people, part.objects) n
+  CROSS JOIN LATERAL (SELECT no, shard FROM accounts WHERE id = n.account LIMIT 1) a;
+  RETURN FOUND;
+END $function$;
+
+-- The next people of a fan-out, by descending place, and what each is notified of. A quoter who may not see the post is null.
+CREATE FUNCTION audience_slice(work notification_fanouts, size integer, OUT places bigint[], OUT people bigint[], OUT objects bigint[])
+ RETURNS record
+ LANGUAGE plpgsql
+ STABLE
+ SET enable_sort TO 'off'
+ SET jit TO 'off'
+AS $function$
+BEGIN
+  IF work.kind = 6 THEN
+    SELECT array_agg(follower_no), array_agg(follower), array_agg(work.post_id) INTO places, people, objects FROM (
+      SELECT follower_no, follower FROM follows
+      WHERE followee = coalesce(work.group_id, work.author) AND active AND notify AND follower_no <= work.next_place
+      ORDER BY follower_no DESC LIMIT size) f;
+  ELSIF work.kind = 5 THEN
+    SELECT array_agg(wrapper), array_agg(account), array_agg(work.post_id) INTO places, people, objects FROM (
+      SELECT wrapper, account FROM reposts WHERE post_id = work.post_id AND wrapper <= work.next_place
+      ORDER BY wrapper DESC LIMIT size) r;
+  ELSE
+    SELECT array_agg(q.post_id), array_agg((
+      SELECT p.author FROM posts p
+      WHERE p.id = q.post_id AND p.deleted_at IS NULL AND NOT is_remote(q.post_id) AND (is_open(o.visibility)
+        OR EXISTS (SELECT FROM post_mentions m WHERE m.account = p.author AND m.post_id = o.id OFFSET 0)
+        OR EXISTS (SELECT FROM follows f WHERE f.follower = p.author AND f.active AND f.followee = CASE
+          WHEN is_in_private_group(o.visibility, o.parts) THEN (o.parts ->> 'group')::bigint
+          WHEN is_followers_only(o.visibility) THEN o.author END OFFSET 0))
+    )) INTO places, people
+    FROM post_by_id(work.post_id) o CROSS JOIN LATERAL (
+      SELECT post_id FROM quotes WHERE quoted = ANY (ARRAY[o.id]) AND NOT revoked AND post_id <= work.next_place
+      ORDER BY quoted DESC, post_id DESC LIMIT size) q;
+    objects := places;
+  END IF;
+END $function$;
+
+-- Writes the notifications of one slice, and returns the new ones. No policy applies, since people have asked for these.
+CREATE FUNCTION notify_slice(work notification_fanouts, people bigint[], objects bigint[])
+ RETURNS SETOF notifications
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  RETURN QUERY INSERT INTO notifications AS n (account, kind, object, from_account)
+  SELECT c.account, work.kind, c.object, work.author FROM unnest(people, objects) AS c (account, object)
+  WHERE hears(c.account, work.author) AND silences_group(c.account, work.group_id) IS NOT TRUE
+  ORDER BY c.account, c.object
+  ON CONFLICT (account, kind, object, from_account) DO UPDATE
+    SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false WHERE n.kind <> 6
+  RETURNING n.*;
+END $function$;
+
+-- Gives fan-outs their turns until "room" people are done, and returns the new notifications. That of a deleted post ends.
+-- Quoters wait for reposters, so that somebody who is both gets one notification.
+CREATE FUNCTION continue_notification_fanouts(room integer)
+ RETURNS SETOF notifications
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  work notification_fanouts;
+  part record;
+BEGIN
+  WHILE room > 0 LOOP
+    SELECT * INTO work FROM notification_fanouts f WHERE kind <> 12
+      OR NOT EXISTS (SELECT FROM notification_fanouts WHERE post_id = f.post_id AND kind = 5 OFFSET 0)
+    ORDER BY turn LIMIT 1 FOR UPDATE SKIP LOCKED;
+    EXIT WHEN NOT FOUND;
+    SELECT s.* INTO part FROM post_by_id(work.post_id) p, audience_slice(work, room + 1) s WHERE p.deleted_at IS NULL;
+    RETURN QUERY SELECT * FROM notify_slice(work, part.people[:room], part.objects[:room]);
+    IF cardinality(part.places) > room THEN
+      UPDATE notification_fanouts SET next_place = part.places[room + 1], turn = DEFAULT
+      WHERE post_id = work.post_id AND kind = work.kind;
+    ELSE
+      DELETE FROM notification_fanouts WHERE post_id = work.post_id AND kind = work.kind;
+    END IF;
+    room := room - coalesce(cardinality(part.places), 1);
+  END LOOP;
+END $function$;

@@ -7,6 +7,7 @@ import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { byteas, int2s, int8s, operation, operations, type Sql } from "../db/Statement.ts"
+import * as Fanouts from "../notifications/Fanouts.ts"
 import { removeRemainingReposts } from "../posts/PostChanges.ts"
 import { lastTaskKind, type OutboxRow, outboxRowOf, type StoredTask, taskKinds } from "./OutboxTask.ts"
 
@@ -145,6 +146,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** Claims only notification rows, which have no driver at first. */
       claimNotifications: (limit: number, claimMillis: number): Sql<ReadonlyArray<OutboxRow>> =>
         claim(limit, claimMillis, `kind = ${taskKinds.Notify}`),
+      /** Notifies the next people of large audiences. */
+      notifyNextSlice: Fanouts.nextSlice(sql),
       claimByIds,
       releaseClaims,
       splitForRetry,

@@ -45,7 +45,7 @@ export type OutboxTask =
     readonly shard: number
     readonly ids: ReadonlyArray<bigint>
   }
-  /** The notifications of one batch of likes, for any people. The row has no owner. */
+  /** The notifications of one batch of likes or one slice of an audience. The row has no owner. */
   | { readonly _tag: "NotifyMany"; readonly notifications: ReadonlyArray<Announced> }
 
 export interface OutboxRow {

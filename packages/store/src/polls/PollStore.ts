@@ -29,7 +29,7 @@ export interface Vote {
  */
 export type VoteResult = "Counted" | "Voted" | "Expired" | "NoChoice" | "Own" | "NotFound"
 
-/** Maximum polls in one call of `notifyEnded`, and maximum people notified of each. */
+/** Maximum polls in one call of `notifyEnded`, and maximum voters, whom these polls share. */
 const pollsAtOnce = 20
 const peopleAtOnce = 500
 
@@ -123,10 +123,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       WITH ended AS MATERIALIZED (
         SELECT post_id, author, ballot, notified_to FROM polls WHERE notified_to IS NOT NULL AND expires_at <= now()
         ORDER BY expires_at LIMIT ${pollsAtOnce} FOR UPDATE SKIP LOCKED
+      ), share AS (
+        SELECT ${peopleAtOnce}::int / greatest(count(*), 1) AS people FROM ended
       ), voters AS MATERIALIZED (
         SELECT e.post_id, e.author, v.account FROM ended e CROSS JOIN LATERAL (
           SELECT account FROM poll_votes WHERE post_id = e.post_id AND account > e.notified_to AND ballot = e.ballot
-          ORDER BY account LIMIT ${peopleAtOnce}
+          ORDER BY account LIMIT (SELECT people FROM share)
         ) v
       ), ${
         insertNotifications(
@@ -137,7 +139,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         UNION ALL SELECT author, ${notificationKind.poll}::int, author, post_id, false FROM ended WHERE notified_to = 0 AND NOT is_remote(author)`
         )
       }
-      UPDATE polls q SET notified_to = CASE WHEN done.people = ${BigInt(peopleAtOnce)} THEN done.last END
+      UPDATE polls q SET notified_to = CASE WHEN done.people = (SELECT people FROM share) THEN done.last END
       FROM (
         SELECT e.post_id, count(v.account) AS people, max(v.account) AS last FROM ended e LEFT JOIN voters v ON v.post_id = e.post_id GROUP BY e.post_id
       ) done WHERE q.post_id = done.post_id RETURNING q.post_id AS "postId"`,

@@ -13,7 +13,8 @@ import { unusedHours } from "../media/AttachmentStore.ts"
 import { changeText, states } from "../media/MediaRows.ts"
 import { isFree } from "../media/PublishMedia.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
-import { insertNotifications, notificationKind, notifiedMax } from "../notifications/NotificationWrites.ts"
+import { notifyReposters } from "../notifications/Fanouts.ts"
+import { insertNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import { changePoll } from "../polls/PollWrites.ts"
 import { isMessageOrInPrivateGroup, isPublic } from "./AudienceSql.ts"
@@ -62,20 +63,14 @@ const removalPayload =
 
 const postById = (sql: SqlClient.SqlClient, id: PostId) => Effect.map(postsOf(sql, [id]), ([post]) => post!)
 
-/** Selects this datacenter's people who reposted an edited post in `changed`, the latest first. */
-export const repostersOfEdit = (
-  sql: SqlClient.SqlClient
-) => sql`SELECT r.account, ${notificationKind.update}::int, changed.author, changed.id, false
-      FROM changed CROSS JOIN LATERAL (
-        SELECT account FROM reposts WHERE post_id = changed.id AND NOT is_remote(account)
-        ORDER BY wrapper DESC LIMIT ${notifiedMax}
-      ) r`
-
 /** Selects the people who are mentioned in the edited post. Those who were notified before are not notified again. */
 const mentionedInEdit = (sql: SqlClient.SqlClient) =>
   sql`SELECT n.account, ${notificationKind.mention}::int, changed.author, changed.id, ${
     sql.literal(isMessageOrInPrivateGroup("changed"))
   } FROM changed, named_people n`
+
+/** A column for the result of an edit. It reads the new mentions first, since the update merges into these. */
+const repostersNotified = `(${notifyReposters} WHERE (SELECT count(*) FROM fresh_notices) >= 0)`
 
 /** CTEs that update the rows of mentions and tags from `named_people` and the new text of `changed`. */
 const updateMentionsAndTags = (sql: SqlClient.SqlClient, tags: PgTypes.Parameter) => sql`unmentioned AS (
@@ -151,11 +146,11 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
           unlessSilenced(
             sql,
             "changed",
-            sql`${repostersOfEdit(sql)} UNION ALL ${mentionedInEdit(sql)} UNION ALL ${mentionedMembers(sql, "changed")}`
+            sql`${mentionedInEdit(sql)} UNION ALL ${mentionedMembers(sql, "changed")}`
           )
         )
       }
-      ${insertOutboxRow(sql, taskKinds.Edited, changeKinds.edit, editPayload)}`
+      ${insertOutboxRow(sql, taskKinds.Edited, changeKinds.edit, editPayload)}, ${sql.literal(repostersNotified)}`
     if (queued !== undefined) return { post: yield* postById(sql, id), outboxId: queued.outboxId }
     return change.media !== undefined && (yield* isAt(sql, id, version)) ? mediaUnavailable : undefined
   })

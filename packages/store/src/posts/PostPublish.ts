@@ -17,111 +17,21 @@ import * as Parts from "@rookery/domain/internal/posts/Parts"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
-import type { SqlClient, SqlError, Statement } from "effect/sql"
-import { authorColumns, authorOf, type StoredAuthor } from "../author/AuthorRows.ts"
+import type { SqlClient, SqlError } from "effect/sql"
+import { authorOf } from "../author/AuthorRows.ts"
 import { storable } from "../db/Statement.ts"
-import { isInGroup, notifyMembers, outsidersAmong, unlessSilenced } from "../groups/GroupWrites.ts"
-import { mediaOf, type StoredMedia } from "../media/MediaRows.ts"
+import { isInGroup, outsidersAmong } from "../groups/GroupWrites.ts"
+import { mediaOf } from "../media/MediaRows.ts"
 import { attachMedia, lockMedia } from "../media/PublishMedia.ts"
-import { insertNotifications, notificationKind, notifiedMax } from "../notifications/NotificationWrites.ts"
-import { taskKinds } from "../outbox/OutboxTask.ts"
 import { insertPolls } from "../polls/PollWrites.ts"
 import { forbiddenAmong, insertQuotes, isQuote } from "../quotes/QuoteWrites.ts"
 import { threadAdmits } from "../replies/ReplySql.ts"
-import { isMessageOrInPrivateGroup, isOpen, reachesFollowers } from "./AudienceSql.ts"
-import { mentionsOf, type StoredMentions, unprunedMatch } from "./PostRows.ts"
+import { mentionsOf } from "./PostRows.ts"
 import type { PublishResult, PublishRow } from "./PostTypes.ts"
 import { insertConversations, insertMentionsAndTags } from "./PublishMentionsAndTags.ts"
 import { refuse } from "./PublishRefusal.ts"
-import { appOf, columnsOf, mayReply, mayRepost, partsOf, target, textOf } from "./PublishRows.ts"
-
-interface PublishedRow extends StoredAuthor {
-  readonly ord: bigint
-  readonly outboxId: bigint
-  readonly replyTo: PostId | null
-  readonly replyToAuthor: AccountId | null
-  readonly repostOf: PostId | null
-  readonly mentions: StoredMentions
-  readonly media: StoredMedia
-  readonly mayHaveNotified: boolean
-}
-
-/** About the row `a` of `accepted`. Made once, since each batch needs them. */
-const conditions = {
-  isOpen: isOpen("a"),
-  // A private group's post has no rows in `named_people`.
-  isPrivateMention: isMessageOrInPrivateGroup("a"),
-  reachesFollowers: reachesFollowers("a")
-}
-
-/** Selects the people whom the posts in `accepted` concern: authors of reposted posts, and mentioned people. */
-export const notifyNamedPeople = (
-  sql: SqlClient.SqlClient
-): Statement.Fragment => sql`SELECT p.author, ${notificationKind.reblog}::int, a.author, a.wrapped, false
-      FROM accepted a JOIN posts p ON ${sql.literal(unprunedMatch("p.id", "a.wrapped"))}
-      UNION ALL
-      SELECT n.account, ${notificationKind.mention}::int, a.author, a.id, ${sql.literal(conditions.isPrivateMention)}
-      FROM named_people n JOIN accepted a ON a.id = n.post_id`
-
-/** Selects the people who subscribed to the authors of the posts in `accepted`. */
-export const notifySubscribers = (
-  sql: SqlClient.SqlClient
-): Statement.Fragment => sql`SELECT f.follower, ${notificationKind.status}::int, a.author, a.id, false FROM accepted a CROSS JOIN LATERAL (
-        SELECT follower FROM follows WHERE followee = a.author AND active AND notify LIMIT ${notifiedMax}
-      ) f
-      WHERE a.wrapped IS NULL AND ${sql.literal(conditions.reachesFollowers)}
-        AND (a.answered IS NULL OR a.answered_author = a.author)`
-
-/** The parts of the statement that decide which rows it accepts. Each is SQL. */
-interface Rules {
-  /** Condition on the author row `a`. */
-  readonly author: string
-  /** Joins the post `p` that the candidate `c` replies to. */
-  readonly parent: Statement.Fragment
-  readonly mayReply: string
-  /** Joins the post `p` that the candidate `c` reposts. */
-  readonly original: Statement.Fragment
-  readonly mayRepost: string
-  /** Whether to add rows to `quotes`. */
-  readonly hasQuotes: boolean
-  /** Whether all posts share one outbox row (db/migrations/0073_shared_fanouts.ts). */
-  readonly sharesOutboxRow: boolean
-}
-
-/** The CTE `reposted`, with a trailing comma. */
-const reposted = (sql: SqlClient.SqlClient, rules: Rules): Statement.Fragment => sql`
-    reposted AS MATERIALIZED (
-      SELECT c.ord, c.author, p.id FROM candidate c ${rules.original}
-      WHERE c.repost_of IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayRepost)}
-        AND NOT EXISTS (SELECT FROM reposts r WHERE r.account = c.author AND r.post_id = p.id)
-      ORDER BY p.id FOR SHARE OF p
-    ),`
-
-/** Adds replies and reposts to `accepted`. */
-const acceptedWithTarget = (sql: SqlClient.SqlClient, rules: Rules): Statement.Fragment => sql`
-      UNION ALL
-      SELECT c.*, p.id, p.author, NULL, coalesce(p.conversation, p.id) FROM candidate c ${rules.parent}
-      WHERE c.reply_to IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayReply)}
-        AND c.ord NOT IN (SELECT ord FROM lacking)
-      UNION ALL
-      SELECT c.*, NULL, NULL, r.id, NULL FROM candidate c
-      JOIN (SELECT min(ord) AS ord, id FROM reposted GROUP BY author, id) r ON r.ord = c.ord`
-
-/** CTEs after `accepted`, with a trailing comma. */
-const countTargets = `
-    wrapping AS (
-      INSERT INTO reposts (account, post_id, wrapper) SELECT author, wrapped, id FROM accepted WHERE wrapped IS NOT NULL
-    ), counted AS (
-      INSERT INTO post_counts AS n (post_id, reposts, replies)
-      SELECT coalesce(wrapped, answered) AS target, count(wrapped), count(answered) FROM accepted
-      WHERE named IS NOT NULL GROUP BY target ORDER BY target
-      ON CONFLICT (post_id) DO UPDATE SET reposts = n.reposts + excluded.reposts, replies = n.replies + excluded.replies
-    ),`
-
-/** For a shared outbox row: the post that it stands for, and what its payload gets for the others. */
-const oldestPost = "(SELECT * FROM accepted ORDER BY id LIMIT 1) oldest"
-const otherPosts = `|| (
-  SELECT jsonb_strip_nulls(jsonb_build_object('more', jsonb_agg(a.id))) FROM accepted a WHERE a.id <> oldest.id)`
+import { appOf, mayReply, mayRepost, partsOf, target, textOf } from "./PublishRows.ts"
+import * as Steps from "./PublishSteps.ts"
 
 const refersToOthers = ({ draft }: PublishRow): boolean =>
   draft.replyTo !== null || draft.repostOf !== null || (draft.mentions?.length ?? 0) > 0
@@ -132,73 +42,33 @@ const isMessage = ({ draft }: PublishRow): boolean => Audience.isMessage(Audienc
  * Postgres sets up every part of a statement each time, also those that get no rows. For a single post that takes
  * longer than the work. So the statement has only the parts that its batch needs.
  */
-const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules: Rules) => {
-  const columns = columnsOf(rows)
+const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules: Steps.Rules) => {
   const nothing = sql.literal("")
   const hasOthers = rows.some(refersToOthers)
   const hasGroups = rows.some(isInGroup)
-  const concerned = sql.join(" UNION ALL ", false)([
-    ...hasOthers ? [notifyNamedPeople(sql)] : [],
-    notifySubscribers(sql),
-    ...hasGroups ? [notifyMembers(sql)] : []
-  ])
-  const notified = hasGroups ? unlessSilenced(sql, "accepted", concerned) : concerned
-  return sql<PublishedRow>`
-    WITH input AS MATERIALIZED (
-      SELECT * FROM unnest(${columns.ids}, ${columns.authors}, ${columns.versions}, ${columns.keys},
-        ${columns.texts}, ${columns.spoilers}, ${columns.sensitive}, ${columns.visibility}, ${columns.languages},
-        ${columns.replies}, ${columns.reposts}, ${columns.apps}, ${columns.parts}, ${columns.claims}) WITH ORDINALITY
-      AS i (id, author, version, key, text, spoiler, sensitive, visibility, language, reply_to, repost_of, app, parts, claim, ord)
-    ), known AS MATERIALIZED (
-      SELECT DISTINCT i.author, coalesce(i.version, a.version) AS version FROM input i JOIN authors a ON a.account = i.author
-    ), fence AS MATERIALIZED (
-      SELECT a.account, a.no FROM known k
-      JOIN authors a ON a.account = k.author AND a.version = k.version AND ${sql.literal(rules.author)}
-      ORDER BY a.account FOR UPDATE OF a
-    ), candidate AS MATERIALIZED (
-      SELECT i.*, fence.no, coalesce(i.repost_of, i.reply_to) AS named,
-        row_number() OVER (PARTITION BY i.author, i.key ORDER BY i.ord) AS use
-      FROM fence JOIN input i ON i.author = fence.account
-      WHERE NOT EXISTS (SELECT FROM write_keys k WHERE k.account = i.author AND k.key = i.key)
-    ), ${lockMedia(sql, rows)}, ${hasOthers ? reposted(sql, rules) : nothing} accepted AS MATERIALIZED (
-      SELECT c.*, NULL::bigint AS answered, NULL::bigint AS answered_author, NULL::bigint AS wrapped, NULL::bigint AS thread
-      FROM candidate c WHERE c.named IS NULL AND c.use = 1 AND c.ord NOT IN (SELECT ord FROM lacking)
-      ${hasOthers ? acceptedWithTarget(sql, rules) : nothing}
-    ), ${insertMentionsAndTags(sql, rows)}, ${attachMedia(sql, rows)} ${insertPolls(sql, rows)} ${
-      rules.hasQuotes ? insertQuotes(sql) : sql``
-    } posted AS (
-      INSERT INTO posts (id, author, author_no, visibility, sensitive, reply_to, reply_to_author, repost_of, text, spoiler, language,
-        mentions, conversation, media, app, parts)
-      SELECT id, author, no, visibility, sensitive, answered, answered_author, wrapped, text, spoiler, language, n.mentions, thread,
-        m.media, app, parts::jsonb
-      FROM accepted LEFT JOIN named_of n ON n.post_id = accepted.id LEFT JOIN media_of m ON m.ord = accepted.ord
-    ), keyed AS (
-      INSERT INTO write_keys (account, key, post_id) SELECT author, key, id FROM accepted
-    ), ${hasOthers ? sql.literal(countTargets) : nothing} bumped AS (
-      UPDATE authors SET version = authors.version + 1, statuses = statuses + made.posts,
-        last_status_at = CASE WHEN made.open THEN now() ELSE last_status_at END
-      FROM (SELECT author, count(*) AS posts, bool_or(${sql.literal(conditions.isOpen)})
-        AS open FROM accepted a GROUP BY author) made
-      WHERE account = made.author RETURNING ${sql.literal(authorColumns)}
-    ), ${rows.some(isMessage) ? sql`${insertConversations(sql)},` : nothing} ${
-      insertNotifications(sql, notified)
-    }, told AS (
-      INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
-      SELECT author, ${taskKinds.Fanout}, id,
-        jsonb_build_object('replyTo', answered::text, 'repostOf', wrapped::text, 'visibility', visibility)
-          ${rules.sharesOutboxRow ? sql.literal(otherPosts) : nothing},
-        clock_timestamp() + claim * interval '1 millisecond'
-      FROM ${sql.literal(rules.sharesOutboxRow ? oldestPost : "accepted ORDER BY ord")} RETURNING id, post_id
-    )
-    SELECT a.ord, b.*, told.id AS "outboxId", a.answered AS "replyTo", a.answered_author AS "replyToAuthor",
-      a.wrapped AS "repostOf", n.mentions, m.media, EXISTS (SELECT FROM fresh_notices) AS "mayHaveNotified"
-    FROM accepted a LEFT JOIN named_of n ON n.post_id = a.id LEFT JOIN media_of m ON m.ord = a.ord 
-    JOIN told ON ${
-      sql.literal(rules.sharesOutboxRow ? "true" : "told.post_id = a.id")
-    } JOIN bumped b ON b.author = a.author`
+  const mayName = hasOthers || hasGroups
+  return sql<Steps.PublishedRow>`WITH
+    ${Steps.readInput(sql, rows)}
+    ${Steps.lockAuthors(sql, rules)}
+    ${Steps.skipRepeatedRequests(sql)}
+    ${lockMedia(sql, rows)},
+    ${hasOthers ? Steps.lockOriginals(sql, rules) : nothing}
+    ${Steps.accept(sql, rules, hasOthers)}
+    ${insertMentionsAndTags(sql, rows)},
+    ${attachMedia(sql, rows)}
+    ${insertPolls(sql, rows)}
+    ${rules.hasQuotes ? insertQuotes(sql) : nothing}
+    ${Steps.insertPosts(sql)}
+    ${hasOthers ? Steps.countTargets(sql) : nothing}
+    ${Steps.updateAuthors(sql)}
+    ${rows.some(isMessage) ? sql`${insertConversations(sql)},` : nothing}
+    ${mayName ? Steps.notifyNamed(sql, hasOthers, hasGroups) : nothing}
+    ${Steps.ringBells(sql)}
+    ${Steps.queueFanout(sql, rules)}
+    ${Steps.selectPublished(sql, rules, mayName)}`
 }
 
-const publishedOf = (input: PublishRow, row: PublishedRow): PublishResult => {
+const publishedOf = (input: PublishRow, row: Steps.PublishedRow): PublishResult => {
   const { draft } = input
   const post: Post = {
     id: input.id,

@@ -68,27 +68,10 @@ CREATE FUNCTION quoted_edited()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  PERFORM quote_notify(12, NEW.author, false, array_agg(q.author), array_agg(q.post_id)) FROM (
-    SELECT post_id, (SELECT author FROM posts p WHERE p.id = post_id AND p.deleted_at IS NULL) AS author FROM quotes
-    WHERE quoted = NEW.id AND NOT revoked AND NOT is_remote(post_id) ORDER BY post_id DESC LIMIT 10000
-  ) q WHERE q.author IS NOT NULL AND (is_open(NEW.visibility)
-  OR EXISTS (SELECT FROM post_mentions m WHERE m.account = q.author AND m.post_id = NEW.id)
-  OR (is_in_private_group(NEW.visibility, NEW.parts)
-    AND EXISTS (SELECT FROM follows f WHERE f.follower = q.author AND f.followee = (NEW.parts ->> 'group')::bigint AND f.active))
-  OR (is_followers_only(NEW.visibility)
-    AND EXISTS (SELECT FROM follows f WHERE f.follower = q.author AND f.followee = NEW.author AND f.active))) HAVING count(*) > 0;
+  PERFORM notify_audience(12, NEW.id, NEW.author, NULL);
   RETURN NULL;
 END $function$;
 CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at > old.edited_at OR old.edited_at IS NULL AND new.edited_at IS NOT NULL) EXECUTE FUNCTION quoted_edited();
-
--- Like quote_notify_each, for one sender.
-CREATE FUNCTION quote_notify(what integer, other bigint, private boolean, hearers bigint[], objects bigint[])
- RETURNS void
- LANGUAGE sql
-AS $function$
-  SELECT quote_notify_each(what, array_fill(other, ARRAY[cardinality(hearers)]),
-    array_fill(private, ARRAY[cardinality(hearers)]), hearers, objects)
-$function$;
 
 -- Writes notifications about quotes by each reader's policy, with the outbox rows.
 CREATE FUNCTION quote_notify_each(what integer, others bigint[], privates boolean[], hearers bigint[], objects bigint[])

@@ -14,11 +14,14 @@ export interface Definition {
   readonly table: string
   /** From `USING` on, exactly as `pg_get_indexdef` writes it: the archive copies an index under another name. */
   readonly shape: string
+  /** An index to drop once this one is complete. This one must serve the statements of earlier releases too. */
+  readonly replaces?: string
 }
 
-const isComplete = (sql: SqlClient.SqlClient, { name }: Definition): Sql<boolean> =>
+const isComplete = (sql: SqlClient.SqlClient, { name, replaces }: Definition): Sql<boolean> =>
   Effect.map(
-    sql`SELECT FROM pg_index WHERE indexrelid = to_regclass(${name}) AND indisvalid`,
+    sql`SELECT FROM pg_index WHERE indexrelid = to_regclass(${name}) AND indisvalid
+      AND to_regclass(${replaces ?? null}::text) IS NULL`,
     (rows) => rows.length > 0
   )
 
@@ -42,6 +45,7 @@ const inspect = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, { shape, t
 const finish = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, index: Definition) {
   for (const { name } of (yield* inspect(sql, index)).broken) yield* sql.unsafe(`DROP INDEX ${name}`)
   yield* sql.unsafe(`CREATE INDEX IF NOT EXISTS ${index.name} ON ${index.table} ${index.shape}`)
+  if (index.replaces !== undefined) yield* sql.unsafe(`DROP INDEX IF EXISTS ${index.replaces}`)
 })
 
 /** The first lock stops autovacuum, and no request waits for it. Writers wait for the second. */

@@ -4,6 +4,7 @@
  */
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
+import * as NotificationRanges from "../../notifications/Ranges.ts"
 import { reachesFollowersInCatalog } from "../../posts/AudienceSql.ts"
 import * as EarlyReplies from "../../posts/EarlyReplies.ts"
 import * as ReplyLookups from "../../replies/ReplyLookups.ts"
@@ -35,6 +36,13 @@ const all: ReadonlyArray<Change> = [
   IndexBuild.of({ name: "media_unmeasured", table: "media", shape: "USING btree (id) WHERE (bytes IS NULL)" }),
   IndexBuild.of(ReplyLookups.index),
   TableFill.of(TopReplies.table),
+  IndexBuild.of({
+    name: "follows_subscribed",
+    table: "follows",
+    shape: "USING btree (followee, follower_no) INCLUDE (follower) WHERE (active AND notify)",
+    replaces: "follows_notifying"
+  }),
+  ...NotificationRanges.indexes.map(IndexBuild.of),
   TableFill.of(EarlyReplies.table)
 ]
 

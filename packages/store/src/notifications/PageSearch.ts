@@ -1,0 +1,152 @@
+/**
+ * Finds a page of notifications in one of two ways. A *scan* reads them in order, and pays for each that it passes: the
+ * rest of a group, other kinds, dismissed ones, those of a deleted post. A *merge* reads the start of each group and
+ * kind, and pays for each group that the person has. Nobody knows beforehand which is cheaper, so they are tried in
+ * turn with a growing budget. For nearly everybody, the first scan is enough.
+ */
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { groupable, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import { Effect } from "effect"
+import type { SqlClient, SqlError, Statement } from "effect/sql"
+import { type CursorQuery, idMax, pageBy } from "../db/Paging.ts"
+import { texts } from "../db/Statement.ts"
+import type { WithShownTo } from "../posts/ShownTo.ts"
+import * as MergedKinds from "./MergedKinds.ts"
+import {
+  hasVisiblePost,
+  keyOf,
+  kindNumbers,
+  matchesFilter,
+  ownerOf,
+  postAllowedForOwner,
+  visibleToOwner
+} from "./NotificationRows.ts"
+import type { NotificationFilter } from "./NotificationTypes.ts"
+import * as Ranges from "./Ranges.ts"
+
+export interface Search {
+  readonly account: AccountId
+  readonly filter: NotificationFilter
+  readonly query: CursorQuery & WithShownTo
+  /** A group of these kinds is one entry, at its newest notification. */
+  readonly grouped: ReadonlyArray<NotificationKind>
+}
+
+/** Notifications that the first scan may pass, and the factor from one budget to the next. */
+const firstBudget = 400
+const growth = 4
+
+/** A merge pays about as much for a group as a scan for so many notifications. */
+const rowsPerGroup = 4
+
+/** Condition: the search wants the notification `n`. The statement must have `ownerOf`. */
+export const matches = (sql: SqlClient.SqlClient, { account, filter, query }: Search): Statement.Fragment =>
+  sql`${matchesFilter(sql, account, filter, visibleToOwner)} AND ${hasVisiblePost(sql, query.shownTo)}`
+
+/** Joins a notification that exists. Only the primary key has this order. */
+export const byId = (sql: SqlClient.SqlClient, account: AccountId, id: string): Statement.Fragment =>
+  sql`LATERAL (SELECT * FROM notifications WHERE account = ${account} AND id >= ${sql.literal(id)} ORDER BY id LIMIT 1)`
+
+const ofGroup = "group_key = g.group_key"
+
+/**
+ * Selects those of the groups that their post does not hide. The oldest notification `n` within the bounds decides,
+ * since muting a thread hides only later ones.
+ */
+export const withAllowedPost = (
+  sql: SqlClient.SqlClient,
+  owner: Ranges.Owner,
+  keys: ReadonlyArray<string>,
+  bounds: { readonly above?: bigint; readonly below?: bigint }
+): Statement.Fragment => sql`
+  SELECT n.group_key, n.kind FROM unnest(${texts(keys)}) g (group_key),
+    LATERAL ${Ranges.read(sql, owner, ofGroup, { ...bounds, oldestFirst: true, limit: 1 })} n
+  WHERE ${sql.literal(postAllowedForOwner)}`
+
+/**
+ * CTEs that give `reps (id, key, kind, object, from_account, created_at)`: the entries of the page. In `of_groups`,
+ * `waiting` has the next entry of each group. Each step takes the first of them, and puts its successor there.
+ */
+const merge = (sql: SqlClient.SqlClient, search: Search, keys: ReadonlyArray<string>) => {
+  const { account, filter, grouped, query } = search
+  const { after: above = 0n, before: below = idMax, limit, shownTo, upwards = false } = query
+  const owner = { account, includeFiltered: filter.includeFiltered }
+  const where = matches(sql, search)
+  const first = { above, below, oldestFirst: upwards, where, limit: 1 }
+  const next = { ...first, [upwards ? "above" : "below"]: sql`g.id` }
+  const ofKind = "group_key IS NULL AND kind = k.kind AND (merged IS NULL) = k.is_plain"
+  const isOneEntry = sql`g.kind = ANY(${kindNumbers(grouped)})`
+  return sql`
+    WITH RECURSIVE ${ownerOf(sql, account)}, wanted_groups AS MATERIALIZED (
+      ${withAllowedPost(sql, owner, keys, { above, below })}
+        AND n.kind = ANY(${kindNumbers(filter.kinds)}) AND ${hasVisiblePost(sql, shownTo)}
+    ), starts AS (
+      SELECT n.id FROM wanted_groups g, LATERAL ${Ranges.read(sql, owner, ofGroup, { above, where, limit: 1 })} n
+      WHERE ${isOneEntry}
+      UNION ALL
+      SELECT n.id FROM wanted_groups g, LATERAL ${Ranges.read(sql, owner, ofGroup, first)} n WHERE NOT ${isOneEntry}
+    ), of_groups (id, waiting) AS (
+      SELECT NULL::bigint, ARRAY(SELECT id FROM starts WHERE ${pageBy(sql, "id", query)})
+      UNION ALL
+      SELECT g.id, array_remove(waiting, g.id)
+        || ARRAY(SELECT id FROM ${Ranges.read(sql, owner, ofGroup, next)} n WHERE NOT ${isOneEntry})
+      FROM of_groups, ${byId(sql, account, `(SELECT ${upwards ? "min" : "max"}(one) FROM unnest(waiting) one)`)} g
+    ), entries AS (
+      (SELECT id FROM of_groups OFFSET 1 LIMIT ${limit})
+      UNION ALL
+      SELECT n.id FROM (
+        SELECT unnest(${kindNumbers(filter.kinds)}), true UNION SELECT unnest(${
+          kindNumbers(MergedKinds.merging)
+        }), false
+      ) k (kind, is_plain), LATERAL ${Ranges.read(sql, owner, ofKind, { ...first, limit })} n
+    ), reps AS MATERIALIZED (
+      SELECT n.id, ${keyOf(sql, grouped)} AS key, asked.kind, asked.object, n.from_account, n.created_at
+      FROM (SELECT id FROM entries WHERE ${pageBy(sql, "id", query)}) page
+      CROSS JOIN ${byId(sql, account, "page.id")} n ${MergedKinds.asAsked(sql, filter)}
+    )`
+}
+
+/** The groups for a merge. Undefined if there are more than `groupsMax`, or while an upgrade builds the indexes. */
+const groupsToMerge = (sql: SqlClient.SqlClient, { account, filter }: Search, groupsMax: number) => {
+  const limit = filter.kinds.some((kind) => groupable.includes(kind)) ? groupsMax + 1 : 0
+  return Effect.map(
+    sql<{ keys: ReadonlyArray<string> }>`
+      SELECT ARRAY(${Ranges.groupKeys(sql, account, limit)}) AS keys WHERE (
+        SELECT bool_and(EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass(name) AND indisvalid OFFSET 0))
+        FROM unnest(${texts(Ranges.indexes.map(({ name }) => name))}) name)`,
+    ([row]) => row !== undefined && row.keys.length <= groupsMax ? row.keys : undefined
+  )
+}
+
+/** Both select the same rows, with an `id`. */
+interface Statements {
+  /** A scan of the notifications `n` that meet the condition. */
+  readonly scan: (isWithinBudget: Statement.Fragment) => Statement.Fragment
+  /** Follows the CTEs `owner` and `reps`. */
+  readonly select: Statement.Fragment
+}
+
+/** Returns the page, newest first. The rounds end when the budget covers all the person's notifications, at the latest. */
+export const find = Effect.fnUntraced(function*<Row extends { readonly id: bigint }>(
+  sql: SqlClient.SqlClient,
+  search: Search,
+  { scan, select }: Statements
+): Effect.fn.Return<ReadonlyArray<Row>, SqlError.SqlError> {
+  const { account, query } = search
+  const isWithinBudget = query.upwards === true
+    ? sql`n.id < coalesce((TABLE edge), ${idMax})`
+    : sql`n.id > coalesce((TABLE edge), 0)`
+  for (let budget = firstBudget;; budget *= growth) {
+    // An empty page is one row of nulls.
+    const scanned = yield* sql<Row & { readonly isCut: boolean }>`
+      WITH edge AS MATERIALIZED (
+        SELECT id FROM notifications WHERE account = ${account} AND ${pageBy(sql, "id", { ...query, limit: 1 })}
+        OFFSET ${query.limit + budget})
+      SELECT * FROM (SELECT EXISTS (TABLE edge) AS "isCut") bounds LEFT JOIN (${scan(isWithinBudget)}) page ON true
+      ORDER BY page.id DESC`
+    const rows = scanned.filter(({ id }) => id !== null)
+    if (rows.length === query.limit || !scanned[0]!.isCut) return rows
+    const keys = yield* groupsToMerge(sql, search, budget / rowsPerGroup)
+    if (keys !== undefined) return yield* sql<Row>`${merge(sql, search, keys)} ${select}`
+  }
+})

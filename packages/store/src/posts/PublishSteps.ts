@@ -1,0 +1,192 @@
+/**
+ * The steps of the statement in PostPublish.ts, in its order. Each is one or more CTEs, followed by a comma unless it is
+ * the last. Media, polls, quotes and mentions have their steps in their own files.
+ */
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { SqlClient, Statement } from "effect/sql"
+import { authorColumns, type StoredAuthor } from "../author/AuthorRows.ts"
+import { uniqueLookup } from "../db/Lookups.ts"
+import { namedMembers, unlessSilenced } from "../groups/GroupWrites.ts"
+import type { StoredMedia } from "../media/MediaRows.ts"
+import { notifySubscribers } from "../notifications/Fanouts.ts"
+import { insertNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
+import { taskKinds } from "../outbox/OutboxTask.ts"
+import { isMessageOrInPrivateGroup, isOpen } from "./AudienceSql.ts"
+import { type StoredMentions, unprunedMatch } from "./PostRows.ts"
+import type { PublishRow } from "./PostTypes.ts"
+import { columnsOf } from "./PublishRows.ts"
+
+/** The parts of the statement that decide which rows it accepts. Each is SQL. */
+export interface Rules {
+  /** Condition on the author row `a`. */
+  readonly author: string
+  /** Joins the post `p` that the candidate `c` replies to. */
+  readonly parent: Statement.Fragment
+  readonly mayReply: string
+  /** Joins the post `p` that the candidate `c` reposts. */
+  readonly original: Statement.Fragment
+  readonly mayRepost: string
+  /** Whether to add rows to `quotes`. */
+  readonly hasQuotes: boolean
+  /** Whether all posts share one outbox row (db/migrations/0073_shared_fanouts.ts). */
+  readonly sharesOutboxRow: boolean
+}
+
+/** About the row `a` of `accepted`. Made once, since each batch needs them. */
+const conditions = {
+  isOpen: isOpen("a"),
+  // A private group's post has no rows in `named_people`.
+  isPrivateMention: isMessageOrInPrivateGroup("a")
+}
+
+/** `input`: the drafts, with their position from 1 as `ord`. */
+export const readInput = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>): Statement.Fragment => {
+  const columns = columnsOf(rows)
+  return sql`
+    input AS MATERIALIZED (
+      SELECT * FROM unnest(${columns.ids}, ${columns.authors}, ${columns.versions}, ${columns.keys},
+        ${columns.texts}, ${columns.spoilers}, ${columns.sensitive}, ${columns.visibility}, ${columns.languages},
+        ${columns.replies}, ${columns.reposts}, ${columns.apps}, ${columns.parts}, ${columns.claims}) WITH ORDINALITY
+      AS i (id, author, version, key, text, spoiler, sensitive, visibility, language, reply_to, repost_of, app, parts, claim, ord)
+    ),`
+}
+
+/** `fence`: the authors who have the expected version, locked. */
+export const lockAuthors = (sql: SqlClient.SqlClient, rules: Rules): Statement.Fragment => sql`
+    known AS MATERIALIZED (
+      SELECT DISTINCT i.author, coalesce(i.version, a.version) AS version FROM input i JOIN authors a ON a.account = i.author
+    ), fence AS MATERIALIZED (
+      SELECT a.account, a.no FROM known k
+      JOIN authors a ON a.account = k.author AND a.version = k.version AND ${sql.literal(rules.author)}
+      ORDER BY a.account FOR UPDATE OF a
+    ),`
+
+/** `candidate`: their drafts with a new request key. Of several with the same key, the first has `use` 1. */
+export const skipRepeatedRequests = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
+    candidate AS MATERIALIZED (
+      SELECT i.*, fence.no, coalesce(i.repost_of, i.reply_to) AS named,
+        row_number() OVER (PARTITION BY i.author, i.key ORDER BY i.ord) AS use
+      FROM fence JOIN input i ON i.author = fence.account
+      WHERE NOT EXISTS (SELECT FROM write_keys k WHERE k.account = i.author AND k.key = i.key)
+    ),`
+
+const earlierRepost = uniqueLookup("reposts", { account: "c.author", post_id: "p.id" })
+
+/** `reposted`: the originals that may be reposted, locked against their deletion. */
+export const lockOriginals = (sql: SqlClient.SqlClient, rules: Rules): Statement.Fragment => sql`
+    reposted AS MATERIALIZED (
+      SELECT c.ord, c.author, p.id FROM candidate c ${rules.original}
+      WHERE c.repost_of IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayRepost)}
+        AND NOT EXISTS ${sql.literal(earlierRepost)}
+      ORDER BY p.id FOR SHARE OF p
+    ),`
+
+/** Adds replies and reposts to `accepted`. */
+const acceptedWithTarget = (sql: SqlClient.SqlClient, rules: Rules): Statement.Fragment => sql`
+      UNION ALL
+      SELECT c.*, p.id, p.author, NULL, coalesce(p.conversation, p.id) FROM candidate c ${rules.parent}
+      WHERE c.reply_to IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayReply)}
+        AND c.ord NOT IN (SELECT ord FROM lacking)
+      UNION ALL
+      SELECT c.*, NULL, NULL, r.id, NULL FROM candidate c
+      JOIN (SELECT min(ord) AS ord, id FROM reposted GROUP BY author, id) r ON r.ord = c.ord`
+
+/** `accepted`: the drafts that become posts, with their parent (`answered`) or original (`wrapped`). */
+export const accept = (sql: SqlClient.SqlClient, rules: Rules, hasOthers: boolean): Statement.Fragment => sql`
+    accepted AS MATERIALIZED (
+      SELECT c.*, NULL::bigint AS answered, NULL::bigint AS answered_author, NULL::bigint AS wrapped, NULL::bigint AS thread
+      FROM candidate c WHERE c.named IS NULL AND c.use = 1 AND c.ord NOT IN (SELECT ord FROM lacking)
+      ${hasOthers ? acceptedWithTarget(sql, rules) : sql.literal("")}
+    ),`
+
+/** Writes the posts and their request keys. */
+export const insertPosts = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
+    posted AS (
+      INSERT INTO posts (id, author, author_no, visibility, sensitive, reply_to, reply_to_author, repost_of, text, spoiler, language,
+        mentions, conversation, media, app, parts)
+      SELECT id, author, no, visibility, sensitive, answered, answered_author, wrapped, text, spoiler, language, n.mentions, thread,
+        m.media, app, parts::jsonb
+      FROM accepted LEFT JOIN named_of n ON n.post_id = accepted.id LEFT JOIN media_of m ON m.ord = accepted.ord
+    ), keyed AS (
+      INSERT INTO write_keys (account, key, post_id) SELECT author, key, id FROM accepted
+    ),`
+
+/** Records reposts, and counts them and the replies. */
+export const countTargets = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
+    wrapping AS (
+      INSERT INTO reposts (account, post_id, wrapper) SELECT author, wrapped, id FROM accepted WHERE wrapped IS NOT NULL
+    ), counted AS (
+      INSERT INTO post_counts AS n (post_id, reposts, replies)
+      SELECT coalesce(wrapped, answered) AS target, count(wrapped), count(answered) FROM accepted
+      WHERE named IS NOT NULL GROUP BY target ORDER BY target
+      ON CONFLICT (post_id) DO UPDATE SET reposts = n.reposts + excluded.reposts, replies = n.replies + excluded.replies
+    ),`
+
+/** `bumped`: the authors with their new version and counters. */
+export const updateAuthors = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
+    bumped AS (
+      UPDATE authors SET version = authors.version + 1, statuses = statuses + made.posts,
+        last_status_at = CASE WHEN made.open THEN now() ELSE last_status_at END
+      FROM (SELECT author, count(*) AS posts, bool_or(${sql.literal(conditions.isOpen)})
+        AS open FROM accepted a GROUP BY author) made
+      WHERE account = made.author RETURNING ${sql.literal(authorColumns)}
+    ),`
+
+/** Selects the people whom the posts in `accepted` concern: authors of reposted posts, and mentioned people. */
+export const notifyNamedPeople = (
+  sql: SqlClient.SqlClient
+): Statement.Fragment => sql`SELECT p.author, ${notificationKind.reblog}::int, a.author, a.wrapped, false
+      FROM accepted a JOIN posts p ON ${sql.literal(unprunedMatch("p.id", "a.wrapped"))}
+      UNION ALL
+      SELECT n.account, ${notificationKind.mention}::int, a.author, a.id, ${sql.literal(conditions.isPrivateMention)}
+      FROM named_people n JOIN accepted a ON a.id = n.post_id`
+
+/** `fresh_notices`: the notifications of those people, and of the members whom posts in groups name. */
+export const notifyNamed = (sql: SqlClient.SqlClient, hasOthers: boolean, hasGroups: boolean): Statement.Fragment => {
+  const named = sql.join(" UNION ALL ", false)([
+    ...hasOthers ? [notifyNamedPeople(sql)] : [],
+    ...hasGroups ? [namedMembers(sql)] : []
+  ])
+  return sql`${insertNotifications(sql, hasGroups ? unlessSilenced(sql, "accepted", named) : named)},`
+}
+
+/** `rung`: whether subscribers were notified at once. */
+export const ringBells = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
+    rung AS (${sql.literal(notifySubscribers)}),`
+
+/** For a shared outbox row: the post that it stands for, and what its payload gets for the others. */
+const oldestPost = "(SELECT * FROM accepted ORDER BY id LIMIT 1) oldest"
+const otherPosts = `|| (
+  SELECT jsonb_strip_nulls(jsonb_build_object('more', jsonb_agg(a.id))) FROM accepted a WHERE a.id <> oldest.id)`
+
+/** `told`: the outbox rows from which followers get the posts. */
+export const queueFanout = (sql: SqlClient.SqlClient, rules: Rules): Statement.Fragment => sql`
+    told AS (
+      INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
+      SELECT author, ${taskKinds.Fanout}, id,
+        jsonb_build_object('replyTo', answered::text, 'repostOf', wrapped::text, 'visibility', visibility)
+          ${sql.literal(rules.sharesOutboxRow ? otherPosts : "")},
+        clock_timestamp() + claim * interval '1 millisecond'
+      FROM ${sql.literal(rules.sharesOutboxRow ? oldestPost : "accepted ORDER BY ord")} RETURNING id, post_id
+    )`
+
+export interface PublishedRow extends StoredAuthor {
+  readonly ord: bigint
+  readonly outboxId: bigint
+  readonly replyTo: PostId | null
+  readonly replyToAuthor: AccountId | null
+  readonly repostOf: PostId | null
+  readonly mentions: StoredMentions
+  readonly media: StoredMedia
+  readonly mayHaveNotified: boolean
+}
+
+/** Selects a `PublishedRow` for each post. `mayName` tells whether the statement has `notifyNamed`. */
+export const selectPublished = (sql: SqlClient.SqlClient, rules: Rules, mayName: boolean): Statement.Fragment => sql`
+    SELECT a.ord, b.*, told.id AS "outboxId", a.answered AS "replyTo", a.answered_author AS "replyToAuthor",
+      a.wrapped AS "repostOf", n.mentions, m.media,
+      (TABLE rung) ${sql.literal(mayName ? "OR EXISTS (SELECT FROM fresh_notices)" : "")} AS "mayHaveNotified"
+    FROM accepted a LEFT JOIN named_of n ON n.post_id = a.id LEFT JOIN media_of m ON m.ord = a.ord
+    JOIN told ON ${
+      sql.literal(rules.sharesOutboxRow ? "true" : "told.post_id = a.id")
+    } JOIN bumped b ON b.author = a.author`

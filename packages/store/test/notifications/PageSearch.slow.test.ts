@@ -1,0 +1,111 @@
+import { assert, inject, layer } from "@effect/vitest"
+import { groupable, kinds } from "@rookery/domain/internal/notifications/Notification"
+import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { int8s } from "../../src/db/Statement.ts"
+import { keyOf, matchesFilter } from "../../src/notifications/NotificationRows.ts"
+import { NotificationStore } from "../../src/notifications/NotificationStore.ts"
+import { PostStore } from "../../src/posts/PostStore.ts"
+import { crowd, layer as database, people, post, suspend, withBuffers } from "../Database.ts"
+
+const all = { kinds, from: undefined, includeFiltered: false }
+const newest = { before: undefined, after: undefined, limit: 40 }
+const keyFor = ({ id }) => `favourite-${id}-1`
+
+const likes = (liked, fans, isFiltered = false) =>
+  Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
+    INSERT INTO notifications (account, kind, object, from_account, group_key, filtered)
+    SELECT ${liked.author}, 0, ${liked.id}, unnest(${int8s(fans.map(({ id }) => id))}), ${keyFor(liked)}, ${isFiltered}
+    ON CONFLICT DO NOTHING`)
+
+/** The buffers of each read, in each state of a viral post. */
+const costs = Effect.fnUntraced(function*(fans) {
+  const [store, sql, [star]] = [yield* NotificationStore, yield* SqlClient.SqlClient, yield* people(1)]
+  const viral = yield* post(star)
+  const reads = {
+    list: store.page(star.id, all, newest),
+    mentions: store.page(star.id, { ...all, kinds: ["mention"] }, newest),
+    groups: store.groups(star.id, all, newest, groupable),
+    upwards: store.groups(star.id, all, { ...newest, upwards: true }, groupable),
+    unread: store.heads(star.id, all, newest, groupable),
+    accounts: store.groupAccounts(star.id, keyFor(viral), 80)
+  }
+  const found = {}
+  const measure = Effect.fnUntraced(function*(state, lengths) {
+    yield* sql`VACUUM notifications`
+    assert.deepStrictEqual((yield* Effect.all(Object.values(reads))).map((rows) => rows.length), lengths, state)
+    for (const [name, read] of Object.entries(reads)) found[`${state}: ${name}`] = (yield* withBuffers(read))[1]
+  })
+  yield* post(fans[0], { mentions: [star.username] })
+  yield* likes(yield* post(star), fans.slice(0, 3))
+  yield* measure("quiet", [4, 1, 2, 2, 2, 0])
+  yield* likes(viral, fans)
+  yield* measure("viral", [40, 1, 3, 3, 3, 80])
+  assert.deepStrictEqual((yield* reads.groups).map(({ count }) => count), [fans.length, 3, 1])
+  yield* (yield* PostStore).remove(viral.id)
+  yield* measure("deleted", [4, 1, 2, 2, 2, 0])
+  const other = yield* post(star)
+  yield* likes(other, fans, true)
+  yield* measure("filtered", [4, 1, 2, 2, 2, 0])
+  yield* store.dismissGroup(star.id, keyFor(other))
+  assert.isUndefined(yield* store.group(star.id, keyFor(other)))
+  yield* store.clear(star.id)
+  const slices = yield* sql`
+    SELECT count(*)::int AS size, bool_and(dismissed) AS done FROM notifications WHERE account = ${star.id} GROUP BY xmin::text`
+  assert.isTrue(slices.every(({ done, size }) => done && size <= 1_000))
+  yield* measure("cleared", [0, 0, 0, 0, 0, 0])
+  return found
+})
+
+layer(database, { excludeTestServices: true })("a star's notifications", (it) => {
+  it.effect("cost about the same at ten times the crowd, and are cleared in slices", () =>
+    Effect.gen(function*() {
+      const fans = yield* crowd(12_000)
+      const [small, large] = [yield* costs(fans.slice(0, 1_200)), yield* costs(fans)]
+      for (const name of Object.keys(small)) assert.isAtMost(large[name], 2 * small[name] + 20, name)
+    }), 120_000)
+
+  it.effect("are paged like a plain reading of all rows (I7)", () =>
+    Effect.gen(function*() {
+      const random = Seeded.make(inject("oracleSeed"))
+      const [store, sql] = [yield* NotificationStore, yield* SqlClient.SqlClient]
+      const [[star], fans] = [yield* people(1), yield* crowd(1_500)]
+      const [deleted, muted, ...others] = yield* Effect.replicateEffect(post(star), 6)
+      for (let round = 0; round < 3; round++) {
+        for (const fan of Seeded.shuffled(random, fans).slice(0, 8)) {
+          for (const one of [muted, ...others]) if (random.chance(0.4)) yield* likes(one, [fan], random.chance(0.3))
+          const quote = random.chance(0.5) ? { parts: JSON.stringify({ quote: String(others[0].id) }) } : {}
+          if (random.chance(0.5)) yield* post(fan, { mentions: [star.username], ...quote })
+        }
+        yield* likes(deleted, fans.slice(0, 500 * (round + 1)))
+        if (round === 1) yield* sql`INSERT INTO conversation_mutes (account, thread) VALUES (${star.id}, ${muted.id})`
+      }
+      yield* (yield* PostStore).remove(deleted.id)
+      const [first, second] = yield* store.page(star.id, all, newest)
+      yield* Effect.all([store.dismiss(star.id, first.id), suspend({ id: second.from })])
+
+      const check = Effect.fnUntraced(function*(filter, grouped, upwards) {
+        const wanted = yield* sql`
+          SELECT max(id) AS id FROM (
+            SELECT id, ${keyOf(sql, grouped)} AS key FROM notifications n WHERE ${matchesFilter(sql, star.id, filter)}
+          ) n GROUP BY key ORDER BY 1 DESC`
+        const left = wanted.map(({ id }) => id)
+        let query = { ...newest, limit: 7, upwards }
+        for (let ids; ids?.length !== 0;) {
+          const page = grouped.length === 0 ? store.page : store.heads
+          ids = (yield* page(star.id, filter, query, grouped)).map(({ id }) => id)
+          assert.deepStrictEqual(ids, upwards ? left.splice(-7) : left.splice(0, 7))
+          query = upwards ? { ...query, after: ids[0] } : { ...query, before: ids.at(-1) }
+        }
+      })
+      for (const filter of [all, { ...all, includeFiltered: true }, { ...all, kinds: ["quote"] }]) {
+        for (const grouped of [[], groupable]) {
+          for (const upwards of [false, true]) yield* check(filter, grouped, upwards)
+        }
+      }
+      // As during an upgrade.
+      yield* sql`DROP INDEX notifications_single, notifications_of_group`
+      yield* check(all, groupable, false)
+    }), 120_000)
+})
