@@ -3,7 +3,7 @@ import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { standInPrefix } from "@rookery/domain/internal/posts/ExternalIds"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
-import { int8s, operation, texts } from "../db/Statement.ts"
+import { int8s, operation, type Sql, texts } from "../db/Statement.ts"
 import * as ErasedImports from "../erasure/ErasedImports.ts"
 import * as PostErasure from "../erasure/PostErasure.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
@@ -23,6 +23,18 @@ const drain = (name: string, step: Step): Effect.Effect<void, StoreError> =>
     }
     return yield* new StoreError({ operation: name, cause: new Error(`not finished after ${stepsMax} steps`) })
   })
+
+/**
+ * A step that continues where its last run ended. From the start it would pass the index entries of all rows that it has
+ * deleted. `run` returns the positions of its rows. Create a new one for each account.
+ */
+const continuing = (run: (from: bigint) => Sql<ReadonlyArray<{ readonly position: bigint }>>): Step => {
+  let from = 0n
+  return Effect.map(Effect.suspend(() => run(from)), (rows) => {
+    for (const { position } of rows) if (position > from) from = position
+    return rows.length
+  })
+}
 
 /** Writes an outbox row that makes all fronts drop their copies of the posts or accounts that `changed` selects. */
 const announce = (
@@ -76,21 +88,21 @@ const following = (sql: SqlClient.SqlClient, id: AccountId) =>
     (rows) => rows.length
   )
 
-const followers = (sql: SqlClient.SqlClient, id: AccountId) =>
-  Effect.map(
-    sql<{ account: AccountId }>`
-      WITH part AS MATERIALIZED (
-        SELECT follower FROM follows WHERE followee = ${id} AND active AND NOT is_remote(follower) ORDER BY id DESC LIMIT ${rowsPerStep}
-      ), locked AS MATERIALIZED (
-        SELECT account FROM readers JOIN part ON account = follower ORDER BY account FOR UPDATE OF readers
-      ), ended AS (
-        DELETE FROM follows f USING locked WHERE f.followee = ${id} AND f.follower = locked.account AND f.active
-        RETURNING f.follower
-      ), announced AS (${announce(sql, id, "accounts", sql`SELECT follower FROM ended`)})
+const followers = (sql: SqlClient.SqlClient, id: AccountId): Step =>
+  continuing((from) => sql`
+    WITH part AS MATERIALIZED (
+      SELECT follower, followee, id FROM follows WHERE followee = ${id} AND active AND id > ${from} AND NOT is_remote(follower)
+      ORDER BY id LIMIT ${rowsPerStep}
+    ), locked AS MATERIALIZED (
+      SELECT part.* FROM readers JOIN part ON account = follower ORDER BY account FOR UPDATE OF readers
+    ), ended AS (
+      DELETE FROM follows f USING locked l WHERE (f.follower, f.followee, f.id) = (l.follower, l.followee, l.id) AND f.active
+      RETURNING f.follower
+    ), counted AS (
       UPDATE readers SET following = following - 1, follow_version = follow_version + 1
-      FROM ended WHERE account = ended.follower RETURNING account`,
-    (rows) => rows.length
-  )
+      FROM ended WHERE account = ended.follower
+    ), announced AS (${announce(sql, id, "accounts", sql`SELECT follower FROM ended`)})
+    SELECT id AS position FROM part`)
 
 /** Deletes likes or bookmarks and adjusts their counters. */
 const likesOrBookmarks = (sql: SqlClient.SqlClient, name: "likes" | "bookmarks", id: AccountId) =>
@@ -153,7 +165,8 @@ const postTexts = (sql: SqlClient.SqlClient, id: AccountId): Step => {
   let after = 0n
   return Effect.gen(function*() {
     const rows = yield* sql<{ id: PostId }>`
-      SELECT id FROM posts WHERE author = ${id} AND deleted_at IS NOT NULL AND id > ${after} ORDER BY id LIMIT ${rowsPerStep}`
+      SELECT id FROM posts WHERE author = ANY(${int8s([id])}) AND deleted_at IS NOT NULL AND id > ${after}
+      ORDER BY author, id LIMIT ${rowsPerStep}`
     if (rows.length === 0) return 0
     const ids = rows.map((row) => row.id)
     yield* ErasedImports.remember(sql, id, sql`SELECT unnest(${texts(ids.map((post) => `${standInPrefix}${post}`))})`)
@@ -178,17 +191,20 @@ const requestKeys = (sql: SqlClient.SqlClient, id: AccountId): Step => {
   )
 }
 
-/** Deletes rows that name the account in `column`. The condition `which` lets Postgres use a partial index. */
-const rowsOfAccount = (sql: SqlClient.SqlClient, id: AccountId, table: string, column: string, which = "true"): Step =>
-  Effect.map(
-    sql`
-      DELETE FROM ${sql.literal(table)} WHERE ctid = ANY(ARRAY(
-        SELECT ctid FROM ${sql.literal(table)} WHERE ${sql.literal(column)} = ${id} AND ${
-          sql.literal(which)
-        } LIMIT ${rowsPerStep}
-      )) RETURNING 1`,
-    (rows) => rows.length
-  )
+/**
+ * `column` names the account. `order` is the next column of its index, if it has one. The condition `which` lets Postgres
+ * use a partial index.
+ */
+type Rows = readonly [table: string, column: string, order?: string | undefined, which?: string]
+
+const rowsOfAccount = (sql: SqlClient.SqlClient, id: AccountId, rows: Rows): Step => {
+  const [table, column, order = column, which = "true"] = rows
+  return continuing((from) => sql`
+    DELETE FROM ${sql(table)} WHERE ctid = ANY(ARRAY(
+      SELECT ctid FROM ${sql(table)} WHERE ${sql(column)} = ${id} AND ${sql.literal(which)} AND ${sql(order)} >= ${from}
+      ORDER BY ${sql(order)} LIMIT ${rowsPerStep}
+    )) RETURNING ${sql(order)} AS position`)
+}
 
 const conversations = (sql: SqlClient.SqlClient, id: AccountId): Step =>
   Effect.map(
@@ -202,27 +218,27 @@ const conversations = (sql: SqlClient.SqlClient, id: AccountId): Step =>
   )
 
 /** Tables that can have many rows of one account. Rows in other tables go with the account row. */
-const manyOf: ReadonlyArray<readonly [table: string, column: string, which?: string]> = [
-  ["follows", "follower"],
-  ["follows", "followee", "active"],
-  ["follows", "followee", "NOT active"],
+const manyOf: ReadonlyArray<Rows> = [
+  ["follows", "follower", "followee"],
+  ["follows", "followee", "id", "active"],
+  ["follows", "followee", undefined, "NOT active"],
   ["pins", "account"],
   ["announcement_reactions", "account"],
-  ["post_mentions", "account"],
-  ["private_mentions", "account"],
-  ["conversations", "account"],
-  ["notifications", "account"],
+  ["post_mentions", "account", "post_id"],
+  ["private_mentions", "account", "author"],
+  ["conversations", "account", "thread"],
+  ["notifications", "account", "id"],
   ["blocks", "account"],
-  ["blocks", "target"],
+  ["blocks", "target", "account"],
   ["mutes", "account"],
   ["mutes", "target"],
   ["follow_requests", "account"],
-  ["follow_requests", "target"],
+  ["follow_requests", "target", "id"],
   ["endorsements", "account"],
   ["endorsements", "target"],
   ["account_notes", "account"],
   ["account_notes", "target"],
-  ["list_members", "account"]
+  ["list_members", "account", "owner"]
 ]
 
 const rest = (name: string, sql: SqlClient.SqlClient, id: AccountId) =>
@@ -230,7 +246,7 @@ const rest = (name: string, sql: SqlClient.SqlClient, id: AccountId) =>
     yield* drain(name, postTexts(sql, id))
     yield* drain(name, requestKeys(sql, id))
     yield* drain(name, conversations(sql, id))
-    for (const rows of manyOf) yield* drain(name, rowsOfAccount(sql, id, ...rows))
+    for (const rows of manyOf) yield* drain(name, rowsOfAccount(sql, id, rows))
     const gone = yield* operation(name, sql`DELETE FROM accounts WHERE id = ${id} RETURNING 1`)
     return gone.length > 0
   })

@@ -21,7 +21,7 @@ import { sweepPending } from "../logIn/PendingLogins.ts"
 import { sweepMails } from "../mail/MailStore.ts"
 import { sweepLeftovers } from "../moderation/Leftovers.ts"
 import { eraseEvidence, releaseCopies } from "../moderation/reports/EvidenceSweep.ts"
-import { removeReposts } from "../posts/PostChanges.ts"
+import { removeReposts, repostsPerStep } from "../posts/PostChanges.ts"
 import { sweepRefused } from "../posts/ScheduledPostStore.ts"
 import * as AppDevices from "../push/AppDevices.ts"
 import { convertLetters } from "../search/SearchLetters.ts"
@@ -95,17 +95,16 @@ const sweepKeys = (sql: SqlClient.SqlClient) =>
     )
   )
 
-/** Deletes reposts of recently deleted posts, if that deletion was interrupted. */
-const sweepReposts = (sql: SqlClient.SqlClient) =>
-  operation(
+/** Deletes the reposts of a recently deleted post, if it had many or its deletion was interrupted. */
+const sweepReposts = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
+  const [post] = yield* operation(
     "sweep.reposts",
-    Effect.gen(function*() {
-      const posts = yield* sql<{ id: PostId }>`
-        SELECT p.id FROM posts p WHERE p.deleted_at > now() - interval '2 days'
-          AND EXISTS (SELECT FROM reposts r WHERE r.post_id = p.id AND NOT is_remote(r.account)) LIMIT 1`
-      return posts.length === 0 ? 0 : yield* removeReposts(sql, posts[0]!.id, rowsPerStep)
-    })
+    sql<{ id: PostId }>`
+      SELECT p.id FROM posts p WHERE p.deleted_at > now() - interval '2 days' AND p.repost_of IS NULL
+        AND EXISTS (SELECT FROM reposts r WHERE r.post_id = p.id AND NOT is_remote(r.account)) LIMIT 1`
   )
+  return post === undefined ? 0 : yield* drain(operation("sweep.reposts", removeReposts(sql, post.id, repostsPerStep)))
+})
 
 /** How long a deleted post keeps its poll, since its author may want to edit and publish it again. */
 const redraftHours = 1

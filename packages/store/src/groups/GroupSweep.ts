@@ -33,7 +33,7 @@ const sweepAmong = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, slice: 
     SELECT p.id FROM (${deleted} OFFSET 0) g CROSS JOIN LATERAL (
       SELECT id FROM posts p WHERE ${
         sql.literal(groupOf("p"))
-      } = g.account AND deleted_at IS NULL AND NOT is_remote(id) OFFSET 0
+      } = g.account AND deleted_at IS NULL AND NOT is_remote(id) ORDER BY id DESC LIMIT ${postsPerStep}
     ) p LIMIT ${postsPerStep}`
   for (const { id } of posts) yield* Effect.andThen(remove(sql, id), removeReposts(sql, id, repostsMax))
   const pictures = yield* sql`
