@@ -6,6 +6,7 @@ import { textLocations } from "../archive/Reader.ts"
 import * as DeletionPause from "../clock/DeletionPause.ts"
 import { int8s, operation, type Sql, type Stored } from "../db/Statement.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
+import { isDeletedAmong } from "../posts/PostRows.ts"
 import { removeFromIndex } from "../search/SearchRows.ts"
 
 const postsPerStep = 500
@@ -23,9 +24,7 @@ export const hashOfTag = (tag: string): string => `('#' || md5(${tag}))`
 
 /** Safe to repeat. It leaves out posts that are not deleted. The archive's job then rewrites their chunks. */
 export const erase = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) {
-  const deleted = sql`deleted AS MATERIALIZED (SELECT id FROM posts WHERE id = ANY(${
-    int8s(ids)
-  }) AND deleted_at IS NOT NULL)`
+  const deleted = sql`deleted AS MATERIALIZED (SELECT id FROM posts WHERE ${isDeletedAmong(sql, ids)})`
   const these = sql.literal("ANY(ARRAY(TABLE deleted))")
   yield* Effect.repeat(
     sql`WITH ${deleted} DELETE FROM poll_votes WHERE ctid = ANY(ARRAY(
@@ -47,7 +46,7 @@ export const erase = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, ids: 
       UPDATE posts p SET text = '', spoiler = '', media = NULL, mentions = NULL, language = NULL, app = NULL,
         parts = lasting_parts(parts),
         content = CASE WHEN content = ${textLocations.archived} THEN ${textLocations.inRow} ELSE content END
-      WHERE id = ANY(${int8s(ids)}) AND deleted_at IS NOT NULL AND ${sql.literal(hasContent)} RETURNING id
+      WHERE ${isDeletedAmong(sql, ids)} AND ${sql.literal(hasContent)} RETURNING id
     ), unedited AS (
       DELETE FROM post_edits WHERE post_id = ${these}
     ), unpolled AS (

@@ -6,6 +6,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
+import { uniqueLookup } from "../db/Lookups.ts"
 import { int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { isOpen, isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
@@ -219,11 +220,14 @@ const backedByEstablished = (
 
 type Pairs = ReadonlyArray<readonly [accountNo: number, postId: bigint]>
 
+const engagementIn = (sql: SqlClient.SqlClient, table: string) =>
+  sql.literal(uniqueLookup(table, { account: "a.id", post_id: "e.post" }))
+
 const engagers = (sql: SqlClient.SqlClient, pairs: Pairs) => sql<Engager>`
   SELECT a.id, a.no, a.username, a.display_name AS "displayName", e.post AS "postId", ARRAY(
-    SELECT 1 FROM likes l WHERE l.account = a.id AND l.post_id = e.post
-    UNION ALL SELECT 1 FROM remote_likes l WHERE l.account = a.id AND l.post_id = e.post AND l.active
-    UNION ALL SELECT 2 FROM reposts r WHERE r.account = a.id AND r.post_id = e.post AND NOT r.private
+    SELECT 1 FROM ${engagementIn(sql, "likes")} l
+    UNION ALL SELECT 1 FROM ${engagementIn(sql, "remote_likes")} l WHERE l.active
+    UNION ALL SELECT 2 FROM ${engagementIn(sql, "reposts")} r WHERE NOT r.private
     UNION ALL SELECT 3 WHERE EXISTS (
       SELECT FROM posts p
       WHERE p.reply_to = e.post AND p.id > e.post AND p.author = a.id AND p.deleted_at IS NULL

@@ -69,8 +69,9 @@ interface Packed {
   readonly packed: Uint8Array | null
 }
 
+/** If the planner knew the limit, it might read and sort all rows, since an average account has fewer. */
 const pack = (column: string, from: string): string =>
-  `(SELECT string_agg(int4send(${column}), '') FROM (SELECT ${column} FROM ${from} LIMIT ${graphListMax}) f)`
+  `(SELECT string_agg(int4send(${column}), '') FROM (SELECT ${column} FROM ${from} LIMIT (SELECT ${graphListMax})) f)`
 
 const columns: Readonly<Record<GraphListKind, string>> = {
   followees: pack("followee_no", "follows WHERE follower = a.id AND active ORDER BY id DESC"),

@@ -15,7 +15,7 @@ import { allFollowers } from "../accounts/FollowerSql.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
-import { groupOf } from "../posts/AudienceSql.ts"
+import { groupOf, isMember } from "../posts/AudienceSql.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import { beginningsOf } from "../search/SearchWords.ts"
@@ -219,7 +219,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     membersAmong: (group: AccountId, people: ReadonlyArray<AccountId>): Sql<ReadonlyArray<AccountId>> =>
       Effect.map(
         sql<{ id: AccountId }>`
-          SELECT follower AS id FROM follows WHERE follower = ANY(${int8s(people)}) AND followee = ${group} AND active`,
+          SELECT DISTINCT person AS id FROM unnest(${int8s(people)}) person, (SELECT ${group}::bigint AS id) g
+          WHERE ${sql.literal(isMember("person", "g.id"))}`,
         idsOf
       ),
     /** The moderators and owners. */

@@ -28,7 +28,7 @@ export const outsidersAmong = (
       WHERE NOT EXISTS (SELECT FROM write_keys k WHERE k.account = c.author AND k.key = c.key)
         AND NOT (${sql.literal(isMember("c.author", "c.target"))}
           AND (c.is_reply OR ${sql.literal(mayStartThread("c.author", "c.target"))})
-          AND EXISTS (SELECT FROM authors WHERE account = c.target AND NOT disabled))`,
+          AND EXISTS (SELECT FROM authors WHERE account = c.target AND NOT disabled OFFSET 0))`,
     (found) => found.map(({ ord }) => rows[Number(ord) - 1]!)
   )
 

@@ -127,8 +127,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         SELECT ${peopleAtOnce}::int / greatest(count(*), 1) AS people FROM ended
       ), voters AS MATERIALIZED (
         SELECT e.post_id, e.author, v.account FROM ended e CROSS JOIN LATERAL (
-          SELECT account FROM poll_votes WHERE post_id = e.post_id AND account > e.notified_to AND ballot = e.ballot
-          ORDER BY account LIMIT (SELECT people FROM share)
+          SELECT account FROM poll_votes WHERE post_id = ANY(ARRAY[e.post_id]) AND account > e.notified_to AND ballot = e.ballot
+          ORDER BY post_id, account LIMIT (SELECT people FROM share)
         ) v
       ), ${
         insertNotifications(

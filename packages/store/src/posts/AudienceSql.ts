@@ -7,6 +7,7 @@
  * out if the statement has only one. `post` must also have `parts`, as jsonb or as text.
  */
 import { visibilityNumber } from "@rookery/domain/internal/posts/Post"
+import { hasRow } from "../db/Lookups.ts"
 
 /** Values for the column. */
 export const stored = {
@@ -50,7 +51,7 @@ export const reachesFollowers = (post: string): string => `(${isOpenToFollowers(
 export const reachesFollowersInCatalog = `${isOpenToFollowers()} AND (((parts ->> 'group'::text))::bigint IS NULL)`
 
 const follows = (account: string, followee: string): string =>
-  `EXISTS (SELECT FROM follows WHERE follower = ${account} AND followee = ${followee} AND active)`
+  hasRow("follows", `follower = ${account} AND followee = ${followee} AND active`)
 
 /** The members of a group are the followers of its account. */
 export const isMember = (account: string, group: string): string => follows(account, group)
@@ -68,5 +69,5 @@ export const isInAudience = (
   post: string
 ): string => `(${isOpen(post)} OR CASE WHEN ${isInGroup(post)} THEN ${isMember(account, groupOf(post))}
     ELSE ${post}.author = ${account}
-      OR EXISTS (SELECT FROM post_mentions named WHERE named.account = ${account} AND named.post_id = ${post}.id)
+      OR ${hasRow("post_mentions named", `named.account = ${account} AND named.post_id = ${post}.id`)}
       OR (${isFollowersOnly(post)} AND ${follows(account, `${post}.author`)}) END)`

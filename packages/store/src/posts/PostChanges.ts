@@ -19,7 +19,7 @@ import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import { changePoll } from "../polls/PollWrites.ts"
 import { isMessageOrInPrivateGroup, isPublic } from "./AudienceSql.ts"
 import { deleteReferences } from "./PostReferences.ts"
-import { pollOptionsOf, postsOf, unprunedMatch } from "./PostRows.ts"
+import { isDeletedAmong, pollOptionsOf, postsOf, unprunedMatch } from "./PostRows.ts"
 import type { EditChange } from "./PostTypes.ts"
 import { mentionsOf } from "./PublishMentionsAndTags.ts"
 
@@ -175,6 +175,12 @@ const isAt = (sql: SqlClient.SqlClient, id: PostId, version: number) =>
     (rows) => rows.length > 0
   )
 
+/** A CTE for the reposts in `changed`. It names the keys of both indexes, since the planner may take either. */
+const deleteReposts = `unwrapped AS (
+  DELETE FROM reposts r USING changed
+  WHERE r.account = changed.author AND r.post_id = changed.repost_of AND r.wrapper = changed.id
+)`
+
 /**
  * Sets the tombstone and updates the counters: the author's posts, and the replies or reposts of the other post. A
  * concurrent repost waits for the lock on the post, so none can be created after this.
@@ -192,9 +198,7 @@ export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo) 
         RETURNING p.id, p.author, p.reply_to, p.repost_of, p.visibility
       ), unposted AS (
         UPDATE authors SET statuses = statuses - 1 FROM changed WHERE account = changed.author
-      ), unwrapped AS (
-        DELETE FROM reposts r USING changed WHERE r.account = changed.author AND r.post_id = changed.repost_of
-      ), counted AS (
+      ), ${sql.literal(deleteReposts)}, counted AS (
         UPDATE post_counts n SET replies = n.replies - (changed.reply_to IS NOT NULL)::int,
           reposts = n.reposts - (changed.repost_of IS NOT NULL)::int
         FROM changed WHERE n.post_id = coalesce(changed.repost_of, changed.reply_to)
@@ -235,9 +239,7 @@ export const removeReposts = (sql: SqlClient.SqlClient, id: PostId, limit: numbe
         RETURNING p.id, p.author, p.reply_to, p.repost_of, p.visibility
       ), unposted AS (
         UPDATE authors SET statuses = statuses - 1 FROM changed WHERE account = changed.author
-      ), unwrapped AS (
-        DELETE FROM reposts r USING changed WHERE r.account = changed.author AND r.post_id = ${id}
-      ), counted AS (
+      ), ${sql.literal(deleteReposts)}, counted AS (
         UPDATE post_counts SET reposts = reposts - (SELECT count(*) FROM changed) WHERE post_id = ${id}
       )
       ${insertOutboxRow(sql, taskKinds.Removed, changeKinds.delete, removalPayload, 0)}`,
@@ -251,7 +253,7 @@ export const removeReposts = (sql: SqlClient.SqlClient, id: PostId, limit: numbe
 export const removeRemainingReposts = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>): Sql<void> =>
   Effect.gen(function*() {
     const posts = yield* sql<{ id: PostId }>`
-      SELECT p.id FROM posts p WHERE p.id = ANY(${int8s(ids)}) AND p.deleted_at IS NOT NULL
-        AND EXISTS (SELECT FROM reposts r WHERE r.post_id = p.id AND NOT is_remote(r.account))`
+      SELECT p.id FROM posts p WHERE ${isDeletedAmong(sql, ids)}
+        AND EXISTS (SELECT FROM reposts r WHERE r.post_id = p.id AND NOT is_remote(r.account) OFFSET 0)`
     for (const { id } of posts) yield* removeReposts(sql, id, repostsPerStep)
   })

@@ -170,3 +170,7 @@ export const forPage = (
  */
 export const unprunedMatch = (column: string, value: string): string =>
   `${column} = ANY(array_append(NULL::bigint[], ${value}))`
+
+/** Condition for a row of `posts`. With `IS NOT NULL`, the planner may read the index of all deleted posts instead. */
+export const isDeletedAmong = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>): Statement.Fragment =>
+  sql`id = ANY(${int8s(ids)}) AND num_nonnulls(deleted_at) = 1`

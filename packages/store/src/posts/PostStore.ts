@@ -11,7 +11,7 @@ import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { editAnywhere } from "../archive/EditArchived.ts"
 import { history } from "../archive/History.ts"
-import { hasRow } from "../db/Lookups.ts"
+import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operation, operations, type Sql } from "../db/Statement.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
@@ -52,10 +52,10 @@ const allLikes = `SELECT post_id, account AS id, id AS cursor, emoji FROM likes
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const idsOf = <A>(rows: ReadonlyArray<{ readonly id: A }>): ReadonlyArray<A> => rows.map((row) => row.id)
 
-  /**
-   * Returns what each viewer did with each post. Leaves out pairs without any action. At most 2,000 pairs. Without
-   * `OFFSET 0`, a plan that was made for a small table would go on reading all of it into a hash.
-   */
+  const viewersRowIn = (table: string) =>
+    sql.literal(uniqueLookup(table, { account: "i.viewer", post_id: 'i."postId"' }))
+
+  /** Returns what each viewer did with each post. Leaves out pairs without any action. At most 2,000 pairs. */
   const viewerStates = (
     pairs: ReadonlyArray<{ readonly viewer: AccountId; readonly postId: PostId }>
   ) =>
@@ -63,9 +63,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       sql<ViewerStateRow>`
     SELECT *, ${sql.literal(ReactionSql.ownEmojiOf("m.viewer", 'm."postId"'))} AS emoji FROM (
       SELECT i.viewer, i."postId",
-        EXISTS (SELECT FROM likes l WHERE l.account = i.viewer AND l.post_id = i."postId" OFFSET 0) AS liked,
-        EXISTS (SELECT FROM reposts r WHERE r.account = i.viewer AND r.post_id = i."postId" OFFSET 0) AS reposted,
-        EXISTS (SELECT FROM bookmarks b WHERE b.account = i.viewer AND b.post_id = i."postId" OFFSET 0) AS bookmarked,
+        EXISTS ${viewersRowIn("likes")} AS liked,
+        EXISTS ${viewersRowIn("reposts")} AS reposted,
+        EXISTS ${viewersRowIn("bookmarks")} AS bookmarked,
         CASE WHEN ${sql.literal(hasRow("conversation_mutes", "account = i.viewer"))} THEN EXISTS (
           SELECT FROM ${sql.literal(postWith('i."postId"', "coalesce(conversation, id) AS thread"))} p
           JOIN conversation_mutes q ON q.account = i.viewer AND q.thread = p.thread
@@ -207,7 +207,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** Returns the post by which `account` reposted `id`. */
       repostBy: (account: AccountId, id: PostId): Sql<PostId | undefined> =>
         Effect.map(
-          sql<{ id: PostId }>`SELECT wrapper AS id FROM reposts WHERE account = ${account} AND post_id = ${id}`,
+          sql<{ id: PostId }>`
+            SELECT r.wrapper AS id FROM (SELECT ${account}::bigint AS viewer, ${id}::bigint AS "postId") i,
+              LATERAL ${viewersRowIn("reposts")} r`,
           ([row]) => row?.id
         ),
       viewerStates,

@@ -69,8 +69,8 @@ export const insertConversations = (sql: SqlClient.SqlClient): Statement.Fragmen
       FROM talk t CROSS JOIN LATERAL unnest(t.people) AS who (account)
       WHERE CASE WHEN who.account = t.author THEN NOT is_remote(t.author) ELSE hears(who.account, t.author) END
         AND NOT EXISTS (
-          SELECT FROM conversation_posts c JOIN conversations v ON v.id = c.conversation
-          WHERE c.post_id = t.post_id AND v.account = who.account)
+          SELECT FROM conversation_posts c
+          WHERE c.post_id = t.post_id AND (SELECT account FROM conversations WHERE id = c.conversation) = who.account OFFSET 0)
     ), talked AS (
       INSERT INTO conversations AS v (account, thread, people, last_post, unread)
       SELECT account, thread, people, max(post_id), (array_agg(author <> account ORDER BY post_id DESC))[1]

@@ -5,6 +5,7 @@ import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
+import { uniqueLookup } from "../db/Lookups.ts"
 import { isFree, mediaColumns } from "../media/PublishMedia.ts"
 import { threadAdmits } from "../replies/ReplySql.ts"
 import { postsOf as readPosts } from "./PostRows.ts"
@@ -41,7 +42,9 @@ const explain = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>) => {
     LEFT JOIN authors w ON w.account = c.author AND NOT w.disabled
     LEFT JOIN (posts t JOIN posts p ON p.id = coalesce(t.repost_of, t.id) AND p.deleted_at IS NULL
       JOIN authors o ON o.account = p.author AND NOT o.disabled) ON t.id = c.named AND t.deleted_at IS NULL
-    LEFT JOIN reposts r ON r.account = c.author AND r.post_id = p.id AND c.repost_of IS NOT NULL
+    LEFT JOIN LATERAL ${
+      sql.literal(uniqueLookup("reposts", { account: "c.author", post_id: "p.id" }))
+    } r ON c.repost_of IS NOT NULL
     ORDER BY c.ord`
 }
 

@@ -8,9 +8,14 @@ export const bare = (emoji: string): string => `replace(${emoji}, chr(65039), ''
 const emojiIn = (table: string, account: string, post: string, partial?: string): string =>
   `(SELECT l.emoji FROM ${uniqueLookup(table, { account, post_id: post }, partial)} l)`
 
+/**
+ * Not `IS NOT NULL`: if the statistics have seen no reaction, the planner would take the partial indexes to be empty, and
+ * read all of the wrong one.
+ */
+const hasEmoji = "length(emoji) > 0"
+
 /** The emoji of a like by somebody of this datacenter. NULL if there is none, which a small index tells. */
-export const ownEmojiOf = (account: string, post: string): string =>
-  emojiIn("likes", account, post, "emoji IS NOT NULL")
+export const ownEmojiOf = (account: string, post: string): string => emojiIn("likes", account, post, hasEmoji)
 
 /** The same for anybody's like of a post of this datacenter. */
 export const emojiOf = (account: string, post: string): string =>

@@ -119,7 +119,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         SELECT ${streamEventKinds.update}::int, p.id, p.arrived, 0
         FROM tags CROSS JOIN s JOIN post_tags t ON t.tag = tags.tag AND ${sql.literal(isPublic("t"))}
           AND t.post_id >= ${floor}
-        JOIN posts p ON p.id = t.post_id AND p.deleted_at IS NULL AND ${range("p.arrived")}
+        JOIN LATERAL (SELECT id, arrived, deleted_at FROM posts WHERE id = t.post_id OFFSET 0) p
+          ON p.deleted_at IS NULL AND ${range("p.arrived")}
         UNION ALL
         SELECT c.kind, c.post_id, c.arrived, extract(epoch FROM c.created_at) * 1000
         FROM tags CROSS JOIN s JOIN post_changes c ON ${range("c.arrived")} AND (c.tags && ARRAY[tags.tag, ${

@@ -103,17 +103,16 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     // A sparse datacenter stores only the followed hashtags of others' posts. Their owners know which ones they lack.
     const hasAllTags = sql.literal(query.none.length === 0 ? "" : `AND ${Share.isIn("unasked", "t.post_id")}`)
     return sql<IdRow>`
-      SELECT DISTINCT t.post_id AS id FROM post_tags t
-      WHERE t.tag = ANY(${texts(query.any)}) AND ${sql.literal(isPublic("t"))} AND t.post_id > ${above}
-        AND t.post_id < ${below} ${hasAllTags}
-        ${withMedia(query, "t.post_id")} ${withOrigin(query, "t.post_id")} ${
-          onlyVisible(sql, query.shownTo, "t.post_id")
-        }
-        AND NOT EXISTS (
-          SELECT FROM unnest(${texts(query.all)}) AS w (tag)
-          WHERE NOT EXISTS (SELECT FROM post_tags o WHERE o.post_id = t.post_id AND o.tag = w.tag))
-        AND NOT EXISTS (SELECT FROM post_tags o WHERE o.post_id = t.post_id AND o.tag = ANY(${texts(query.none)}))
-      ${order("id", query)}`
+      SELECT DISTINCT id FROM unnest(${texts(query.any)}) AS wanted (tag) CROSS JOIN LATERAL (
+        SELECT t.post_id AS id FROM post_tags t
+        WHERE t.tag = wanted.tag AND ${sql.literal(isPublic("t"))} AND t.post_id > ${above} AND t.post_id < ${below}
+          ${hasAllTags} ${withMedia(query, "t.post_id")} ${withOrigin(query, "t.post_id")}
+          AND (
+            SELECT array_agg(o.tag) @> ${texts(query.all)} AND NOT array_agg(o.tag) && ${texts(query.none)}
+            FROM post_tags o WHERE o.post_id = t.post_id)
+          ${onlyVisible(sql, query.shownTo, "t.post_id")}
+        ${order("id", query)}
+      ) pages ${order("id", query)}`
   }
 
   const authorTagPage = (author: AccountId, tag: string, query: AuthorQuery) => {
