@@ -90,7 +90,7 @@ describe("sparse datacenters", () => {
             (one) => idsOf(one.descendants)
           )
         yield* becomes("the thread", replies(""), [...many, theirs.id, direct.id])
-        assert.deepStrictEqual(yield* replies(`page_size=2&cursor=${many[203]}-${many[203]}`), [many[204], theirs.id])
+        assert.deepStrictEqual(yield* replies(`page_size=2&cursor=0-${many[203]}`), [many[204], theirs.id])
         assert.deepStrictEqual(yield* replies(`cursor=${theirs.id}-${theirs.id}`), [direct.id])
       }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
     180_000

@@ -12,6 +12,7 @@ import { seriousProblems } from "./Accessibility.ts"
 import { describeFiles } from "./Files.ts"
 import { listsThreads } from "./replies/ListsThreads.ts"
 import { limitsReplies, locksThread } from "./replies/ReplySteps.ts"
+import { readsTopReplies } from "./replies/TopReplies.ts"
 import { callAs, postWith, runSql, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
 let clips: Clips
@@ -73,17 +74,21 @@ describe("a long thread", () => {
     const texts = Array.from({ length: 205 }, (_, i) => `Reply ${i + 1}`)
     const { close, page } = await visitAs(site(), "sam", path)
     await page.locator(".reply-box").waitFor()
-    await soon(async () => assert.deepStrictEqual(await shown(page), texts.slice(0, 200)))
-    await page.getByText("Reply 200", { exact: true }).scrollIntoViewIfNeeded()
+    await soon(async () => assert.deepStrictEqual(await shown(page), texts.slice(0, 60)))
+    await page.getByText("Reply 60", { exact: true }).scrollIntoViewIfNeeded()
     await soon(async () => assert.deepStrictEqual(await shown(page), texts))
     assert.strictEqual(await page.locator(".thread-gap").count(), 0)
     await close()
 
     const plain = await visit(site(), path, { javaScriptEnabled: false })
-    assert.deepStrictEqual(await shown(plain.page), texts.slice(0, 200))
+    assert.deepStrictEqual(await shown(plain.page), texts.slice(0, 60))
     assert.include(await plain.page.locator(".thread-gap").innerText(), "only some of the replies")
     await plain.close()
   })
+
+  it("begins with the top replies, folds side discussions, and has one's new reply under the box", async () => {
+    assert.deepStrictEqual(await readsTopReplies(site()), [])
+  }, 180_000)
 
   it("says that it begins earlier, not that a post was deleted", async () => {
     const to = await write("ada", "Count with me")

@@ -3,6 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import type { Post } from "../src/api/Api.ts"
 import { directionOf, directionOfField, directionOfHtml, withDirections } from "../src/posts/Direction.ts"
 import { type Column, columnsOf } from "../src/posts/Thread.ts"
+import { downTo, previewOf } from "../src/replies/Folding.ts"
 import { missedDuringBreak } from "../src/timelines/Away.ts"
 import { fold } from "../src/timelines/Folds.ts"
 import { rowsOf } from "../src/timelines/Rows.ts"
@@ -56,6 +57,16 @@ describe("the replies to an opened post", () => {
     ["branch where several people answer", "bob2>1 cy3>2 di4>2", "1 (2 (3) (4))"],
     ["include those whose parent is gone", "bob3>2", "1 (3)"]
   ])("%s", (_, replies, expected) => assert.strictEqual(outline(columnsOf(post("ada1"), posts(replies))), expected))
+
+  it.each([
+    ["not at all in a small branch", "bob2>1 cy3>2 di4>3", "2 3 4"],
+    ["down to the author's nearest answer", "bob2>1 cy3>2 ada4>3 ada5>2", "2 5"],
+    ["without a gap above that answer", "bob2>1 cy3>2 di4>2 ada5>4", "2 4 5"],
+    ["down to the first if that answer is deep", "bob2>1 cy3>2 di4>3 ada5>4", "2"]
+  ])("are folded %s", (_, replies, expected) => {
+    const preview = previewOf(posts(replies), post("ada1").account.id)
+    assert.strictEqual(downTo(posts(replies), ({ id }) => preview.has(id)).map(({ id }) => id).join(" "), expected)
+  })
 
   it("are nested only a few levels deep, however deep the thread branches", () => {
     const levels = Array.from({ length: 10_000 }, (_, i) => {

@@ -5,9 +5,9 @@ import { choose, follow, isAccessible, press, send, textBox } from "../PageSteps
 import { makeCall } from "../Seed.ts"
 import { arriveInHome, callAs, postWith, type Site, soon, until, visit, visitAs } from "../Site.ts"
 
-const phone = { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true } as const
+export const phone = { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true } as const
 
-const beginsWith = (page: Page, ...texts: ReadonlyArray<string>) =>
+export const beginsWith = (page: Page, ...texts: ReadonlyArray<string>) =>
   soon(async () => {
     const shown = await page.locator("main .post-text:visible, main .more-replies:visible").allInnerTexts()
     assert.deepStrictEqual(shown.slice(0, texts.length).map((text) => text.trim()), texts)

@@ -172,9 +172,16 @@ export const addBelowParent = (queries: QueryClient, name: TimelineName, reply: 
   return true
 }
 
+const added = new Set<string>()
+const addedMax = 1_000
+
+/** Ids of the replies that were last written here, or that came live. */
+export const addedReplies: ReadonlySet<string> = added
+
 /** Adds a reply to all loaded threads that show the post which it answers. */
 export const addReply = (queries: QueryClient, reply: Post): void => {
   if (!reply.inReplyToId) return
+  RecentKeys.isRepeat(added, reply.id, addedMax)
   for (const [key, thread] of queries.getQueriesData<Thread>({ queryKey: ["posts", "thread"] })) {
     if (thread === undefined) continue
     const id = key[2]

@@ -3,6 +3,7 @@
  * browser starts with their results. Keys of timelines begin with `posts`, so that `Cache.ts` finds the posts in them.
  */
 import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
+import type { Order } from "../replies/Order.ts"
 import type { Api, Post, Thread } from "./Api.ts"
 import { isMissing } from "./Errors.ts"
 import { type Cursor, type MayBePartial, nextOf, type Page, readObject, readPage } from "./Pages.ts"
@@ -86,8 +87,8 @@ export const timelineQuery = (api: Api, name: TimelineName) =>
 export const postQuery = (api: Api, id: string) =>
   queryOptions({ queryKey: ["posts", "one", id], queryFn: () => api.v1.statuses.$select(id).fetch() })
 
-/** Replies in one page. All that are loaded are in the document. */
-const repliesPageSize = 200
+/** Replies in one page. A short one has room for the leading ones. All that are loaded are in the document. */
+const repliesPageSizes = { short: 60, usual: 200 }
 
 /** Which replies a page of a thread lacks. */
 interface Gaps {
@@ -95,17 +96,23 @@ interface Gaps {
   readonly hasHiddenReplies?: true
 }
 
-const readThread = async (api: Api, id: string, cursor?: Cursor) => {
-  const answer = await api.v1.statuses.$select(id).context.fetch.$raw({ pageSize: repliesPageSize, ...cursor } as never)
+const readThread = async (api: Api, id: string, pageSize: number, params: Cursor) => {
+  const answer = await api.v1.statuses.$select(id).context.fetch.$raw({ pageSize, ...params } as never)
   const thread: Thread & MayBePartial & Gaps = await readObject(Promise.resolve(answer))
   return { ...thread, next: nextOf(answer.headers.get("link")) }
 }
 
-/** The posts above a post, and the first page of its replies. */
-export const threadQuery = (api: Api, id: string, withHidden = false) =>
+/** The posts above a post, and the first page of its replies. With an `order`, that page is short. */
+export const threadQuery = (api: Api, id: string, withHidden = false, order?: Order) =>
   queryOptions({
-    queryKey: ["posts", "thread", id, ...withHidden ? ["with hidden"] : []],
-    queryFn: () => readThread(api, id, withHidden ? { with_hidden: "true" } : undefined)
+    queryKey: ["posts", "thread", id, ...withHidden ? ["with hidden"] : [], ...order ? [order] : []],
+    queryFn: () =>
+      readThread(api, id, order ? repliesPageSizes.short : repliesPageSizes.usual, {
+        ...withHidden && { with_hidden: "true" },
+        ...order === "top" && { order }
+      }),
+    // Back must not change the order under the reader.
+    ...order === "top" && { staleTime: Infinity }
   })
 
 /** The replies from `next` on. The first page needs no request. It has only those that the viewer writes meanwhile. */
@@ -115,7 +122,12 @@ export const laterRepliesQuery = (api: Api, id: string, next: Cursor | undefined
     queryKey: ["posts", "later-replies", id, next],
     queryFn: async ({ pageParam }): Promise<typeof first> => {
       if (pageParam === undefined) return first
-      const { ancestors: _ancestors, descendants, ...page } = await readThread(api, id, pageParam)
+      const { ancestors: _ancestors, descendants, ...page } = await readThread(
+        api,
+        id,
+        repliesPageSizes.usual,
+        pageParam
+      )
       return { ...page, items: descendants }
     },
     initialData: { pages: [first], pageParams: [undefined] },

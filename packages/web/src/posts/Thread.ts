@@ -7,7 +7,7 @@ export interface Reply {
 }
 
 /**
- * Returns the replies to `root`, oldest first. Those of the root's author come first, since a thread often continues
+ * Returns the replies to `root`, in the given order. Those of the root's author come first, since a thread often continues
  * there. A reply whose parent is missing, because it was deleted or hidden, stands directly below the root.
  */
 export const treeOf = (root: Post, descendants: ReadonlyArray<Post>): ReadonlyArray<Reply> => {
@@ -36,13 +36,16 @@ export interface Column {
 const byAuthorOf = (post: Post, replies: ReadonlyArray<Reply>): Reply | undefined =>
   replies.find((reply) => reply.post.account.id === post.account.id)
 
-/** A column goes on with the author's own next post. If `mayTakeTurns`, it also goes on with an only reply. */
-const follow = (first: Reply, mayTakeTurns: boolean) => {
+/**
+ * A column goes on with a post that is `kept` in it, or else with the author's own next post. If `mayTakeTurns`, it
+ * also goes on with an only reply.
+ */
+const follow = (first: Reply, mayTakeTurns: boolean, kept?: ReadonlySet<string>) => {
   const posts: Array<Post> = []
   const branches: Array<ReadonlyArray<Reply>> = []
   for (let at: Reply | undefined = first; at !== undefined;) {
     const { post, replies }: Reply = at
-    const next: Reply | undefined = byAuthorOf(post, replies) ??
+    const next: Reply | undefined = replies.find((reply) => kept?.has(reply.post.id)) ?? byAuthorOf(post, replies) ??
       (mayTakeTurns && replies.length === 1 ? replies[0] : undefined)
     posts.push(post)
     branches.push(replies.filter((reply) => reply !== next))
@@ -66,11 +69,18 @@ const sideBySide = (replies: ReadonlyArray<Reply>): ReadonlyArray<Column> => {
   return columns
 }
 
-const columnOf = (first: Reply, depth: number): Column => {
-  const { others, posts } = follow(first, depth > 0)
+const columnOf = (first: Reply, depth: number, kept?: ReadonlySet<string>): Column => {
+  const { others, posts } = follow(first, depth > 0, kept)
   return { posts, branches: depth < depthMax ? others.map((reply) => columnOf(reply, depth + 1)) : sideBySide(others) }
 }
 
 /** Returns the column that begins with `root`: its author's thread. All other replies are branches. */
 export const columnsOf = (root: Post, descendants: ReadonlyArray<Post>): Column =>
   columnOf({ post: root, replies: treeOf(root, descendants) }, 0)
+
+/** Returns the column of a branch of `root`, from some of its posts. The first of them begins it. */
+export const branchOf = (root: Post, posts: ReadonlyArray<Post>, kept?: ReadonlySet<string>): Column =>
+  columnOf(treeOf(root, posts).find(({ post }) => post === posts[0])!, 1, kept)
+
+/** In the order of reading. */
+export const postsOf = ({ branches, posts }: Column): Array<Post> => [...posts, ...branches.flatMap(postsOf)]

@@ -1,13 +1,12 @@
 /** One post with everything before it and all replies, the author's own thread first. */
 import { ancestorsMax } from "@rookery/domain/internal/posts/Replies"
-import { keepPreviousData, useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-query"
+import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { findPost } from "../api/Cache.ts"
+import { addedReplies, findPost } from "../api/Cache.ts"
 import { isMissing } from "../api/Errors.ts"
-import { itemsOf } from "../api/Pages.ts"
-import { laterRepliesQuery, postQuery, threadQuery } from "../api/Queries.ts"
+import { postQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { groupOf } from "../groups/Group.ts"
 import { Missing } from "../navigation/MissingPage.tsx"
@@ -17,37 +16,67 @@ import { ListEnd } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { isServer } from "../Platform.ts"
+import { Branches, Joined, type ThreadState } from "../replies/Branches.tsx"
+import { isLong, type Order, orderOf, orders } from "../replies/Order.ts"
 import { rulesOf } from "../replies/Rules.ts"
+import { useReplies } from "../replies/useReplies.ts"
 import { useWords } from "../words/Words.ts"
-import { nameOf } from "./Addresses.ts"
+import { nameOf, pathOfPost } from "./Addresses.ts"
 import { PostView } from "./PostView.tsx"
 import { type Column, columnsOf } from "./Thread.ts"
 
 const WriteBox = lazy(() => import("../write/WriteBox.tsx"))
 
-/** Posts that answer one another, joined by a line. `above` is the id of the post that the first stands under. */
-const Joined = ({ above, posts }: { readonly posts: ReadonlyArray<Post>; readonly above: string }): ReactNode =>
-  posts.map((post, i) => (
-    <PostView
-      key={post.id}
-      post={post}
-      isAnswer={post.inReplyToId === (posts[i - 1]?.id ?? above)}
-      isJoined={i < posts.length - 1}
-    />
-  ))
+/** Replies at any depth from which branches are folded. */
+const foldsFrom = 20
 
-/** The replies that branch off a column. Those to another post than `above` name the post that they answer. */
-const Branches = ({ above, column }: { readonly column: Column; readonly above: string }): ReactNode =>
-  column.branches.length > 0 && (
-    <ol className="branches">
-      {column.branches.map((branch) => (
-        <li key={branch.posts[0]!.id}>
-          <Joined posts={branch.posts} above={above} />
-          <Branches column={branch} above={branch.posts.at(-1)!.id} />
-        </li>
+interface OrderSwitchProps {
+  readonly post: Post
+  readonly order: Order
+  readonly onChange: (order: Order) => void
+}
+
+/** Links, so that it works without scripts. With them, the page keeps its place. */
+const OrderSwitch = ({ onChange, order, post }: OrderSwitchProps): ReactNode => {
+  const { replyOrder } = useWords()
+  return (
+    <nav className="tabs" aria-label={replyOrder.title}>
+      {orders.map((one) => (
+        <a
+          key={one}
+          href={pathOfPost(post) + (one === "top" ? "" : `?order=${one}`)}
+          aria-current={one === order || undefined}
+          onClick={(event) => {
+            event.preventDefault()
+            onChange(one)
+          }}
+        >
+          {replyOrder[one]}
+        </a>
       ))}
-    </ol>
+    </nav>
   )
+}
+
+/** Returns the author's own thread, the branches that the reader has begun on this page, and the others. */
+const useArranged = (post: Post, replies: ReadonlyArray<Post>, keepsOrder: boolean) => {
+  const me = useMe()
+  const [addedBefore] = useState(() => new Set(addedReplies))
+  const isNew = ({ account, id, inReplyToId }: Post): boolean =>
+    account.id === me?.id && inReplyToId === post.id && addedReplies.has(id) && !addedBefore.has(id)
+  const { branches, posts } = columnsOf(post, replies)
+  const places = new Map(replies.map((reply, i) => [reply, i]))
+  const placeOf = (column: Column): number => places.get(column.posts[0]!)!
+  const { others = [], written = [] } = Object.groupBy(
+    keepsOrder ? branches.toSorted((a, b) => placeOf(a) - placeOf(b)) : branches,
+    (column) => isNew(column.posts[0]!) ? "written" : "others"
+  )
+  return {
+    own: posts.slice(1),
+    written: written.toSorted((a, b) => b.posts[0]!.createdAt.localeCompare(a.posts[0]!.createdAt)),
+    others
+  }
+}
 
 interface MainPostProps {
   readonly post: Post
@@ -81,27 +110,30 @@ const MainPost = ({ isJoined, post, threadCount }: MainPostProps): ReactNode => 
   )
 }
 
-const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
+const Loaded = ({ post, query }: Pick<PageProps, "query"> & { readonly post: Post }): ReactNode => {
   const words = useWords()
-  const api = useApi()
   const [withHidden, setWithHidden] = useState(false)
-  const { data, isError, refetch } = useQuery({
-    ...threadQuery(api, post.id, withHidden),
-    placeholderData: keepPreviousData
-  })
-  const later = useInfiniteQuery(laterRepliesQuery(api, post.id, data?.next))
+  // A thread that becomes long while it is open keeps its order.
+  const [order, setOrder] = useState(orderOf(post, query))
+  const hasSwitch = isLong(post) || order === "top"
+  const { first: { data, isError, refetch }, later, pages, replies } = useReplies(post.id, withHidden, order)
+  const { others, own, written } = useArranged(post, replies, hasSwitch)
   // A reply waits for the posts above it, which would push it down.
   if (data === undefined && !isError && post.inReplyToId) return <Loading />
-  const { ancestors = [], descendants = [] } = data ?? {}
-  const pages = [{ ...data, items: descendants, next: undefined }, ...later.data.pages]
-  const replies = itemsOf({ pages })
+  const { ancestors = [] } = data ?? {}
   // A page without scripts cannot load more.
   const lacksReplies = later.hasNextPage ? isServer : pages.some(({ truncated }) => truncated)
   const hasHidden = pages.some(({ hasHiddenReplies }) => hasHiddenReplies)
   const lacksEarlier = data !== undefined &&
     [...ancestors, post].some(({ inReplyToId }, i) => inReplyToId && inReplyToId !== ancestors[i - 1]?.id)
   const earlierNote = ancestors.length >= ancestorsMax ? words.beginsEarlier : words.earlierMissing
-  const column = columnsOf(post, replies)
+  const thread: ThreadState = {
+    root: post,
+    withHidden,
+    isComplete: !later.hasNextPage,
+    // An only branch pushes nothing down.
+    folds: replies.length >= foldsFrom && (others.length > 1 || post.repliesCount > 1)
+  }
   return (
     <>
       <PartialNote of={pages} />
@@ -109,12 +141,14 @@ const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
       <div className="ancestors">{ancestors.map((one) => <PostView key={one.id} post={one} isAnswer isJoined />)}</div>
       <MainPost
         post={post}
-        isJoined={column.posts.length > 1}
+        isJoined={own.length > 0 && written.length === 0}
         threadCount={later.hasNextPage || lacksReplies ? undefined : replies.filter(groupOf).length}
       />
       <div className="replies">
-        <Joined posts={column.posts.slice(1)} above={post.id} />
-        <Branches column={column} above={post.id} />
+        <Branches columns={written} thread={{ ...thread, folds: false }} />
+        <Joined posts={own} above={post.id} />
+        {hasSwitch && <OrderSwitch post={post} order={order} onChange={setOrder} />}
+        <Branches columns={others} thread={thread} />
       </div>
       {data === undefined && (isError ? <Failed onRetry={() => void refetch()} /> : <Loading />)}
       {later.hasNextPage && <ListEnd query={later} />}
@@ -132,7 +166,7 @@ const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
   )
 }
 
-export default function ThreadPage({ params }: PageProps): ReactNode {
+export default function ThreadPage({ params, query }: PageProps): ReactNode {
   const words = useWords()
   const queries = useQueryClient()
   const id = params["id"]!
@@ -143,7 +177,7 @@ export default function ThreadPage({ params }: PageProps): ReactNode {
     <>
       <PageHeader title={data === undefined ? words.posts : nameOf((data.reblog ?? data).account)} hasBack />
       {data !== undefined
-        ? <Loaded post={data.reblog ?? data} />
+        ? <Loaded post={data.reblog ?? data} query={query} />
         : error === null
         ? <Loading />
         : <Failed onRetry={() => void refetch()} />}

@@ -23,6 +23,7 @@ import type { Match } from "../navigation/Page.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
 import { plainText } from "../posts/PlainText.ts"
 import { emojiIn, type Reaction, reactionsQuery } from "../posts/Reactions.ts"
+import { orderOf } from "../replies/Order.ts"
 import { editsQuery } from "../write/Queries.ts"
 import type { Head } from "./Document.ts"
 import type { ServerFacts } from "./Renderer.ts"
@@ -65,13 +66,13 @@ const pictureOf = (post: Post): NonNullable<Head["image"]> => {
   }
 }
 
-const preparePost = async ({ api, params, queries, server }: Context): Promise<Prepared> => {
+const preparePost = async ({ api, params, queries, query, server }: Context): Promise<Prepared> => {
   const post = await queries.fetchQuery(postQuery(api, params["id"]!))
   const shown = post.reblog ?? post
   const path = pathOfPost(shown)
   // Each post has one address. Old or mistyped names lead to it.
   if (params["name"] !== shown.account.acct || post !== shown) return moved(path)
-  await queries.prefetchQuery(threadQuery(api, shown.id))
+  await queries.prefetchQuery(threadQuery(api, shown.id, false, orderOf(shown, query)))
   return found({
     kind: "article",
     title: `${titleOf(shown.account)}: ${headlineOf(shown, 60)}`,

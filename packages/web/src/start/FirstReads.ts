@@ -8,6 +8,7 @@ import { accountQuery, instanceQuery, pinnedQuery, postQuery, threadQuery, timel
 import type { SignedIn } from "../auth/Accounts.ts"
 import { announcementsQuery } from "../community/Queries.ts"
 import type { Match, PageProps } from "../navigation/Page.ts"
+import { orderOf } from "../replies/Order.ts"
 import { openingQuery } from "../timelines/Opening.ts"
 import type { Session } from "./Session.ts"
 
@@ -27,9 +28,10 @@ const pages: Readonly<Record<string, Read>> = {
       queries.fetchQuery(readMarkerQuery(api)),
       queries.fetchQuery(notificationPolicyQuery(api))
     ]),
-  post: async ({ api, params, queries }) => {
+  post: async ({ api, params, queries, query }) => {
     const post = await queries.fetchQuery(postQuery(api, params["id"]!))
-    return queries.fetchQuery(threadQuery(api, (post.reblog ?? post).id))
+    const shown = post.reblog ?? post
+    return queries.fetchQuery(threadQuery(api, shown.id, false, orderOf(shown, query)))
   },
   profile: async ({ api, params, queries, query }) => {
     const { group, id, suspended } = await queries.fetchQuery(accountQuery(api, params["name"]!))

@@ -135,6 +135,7 @@ export const de: Required<Words> = {
   earlierMissing: "Ein früherer Beitrag wurde gelöscht oder ist für dich nicht sichtbar.",
   beginsEarlier: "Diese Unterhaltung beginnt früher. Öffne den ersten Beitrag, um zu lesen, was davor kam.",
   repliesMissing: "Diese Seite zeigt nur einen Teil der Antworten. Öffne eine Antwort, um zu lesen, was darauf folgt.",
+  replyOrder: { title: "Antworten sortieren", top: "Top-Antworten", oldest: "Älteste zuerst" },
   replyRules: {
     blocked:
       "Wegen einer Blockierung zwischen dir und der Person, die den Thread begonnen hat, kannst du hier nicht antworten.",

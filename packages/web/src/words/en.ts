@@ -123,6 +123,7 @@ export const en = {
   earlierMissing: "An earlier post was deleted or isn’t visible to you.",
   beginsEarlier: "This conversation begins earlier. Open the first post to read what came before.",
   repliesMissing: "This page shows only some of the replies. Open a reply to read the answers to it.",
+  replyOrder: { title: "Sort replies", top: "Top replies", oldest: "Oldest first" },
   replyRules: {
     blocked: "You can’t reply in this thread because of a block between you and its author.",
     locked: "The group’s moderators have locked this thread.",

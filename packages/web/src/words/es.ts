@@ -136,6 +136,7 @@ export const es: Required<Words> = {
   earlierMissing: "Una publicación anterior se eliminó o no puedes verla.",
   beginsEarlier: "Esta conversación empieza antes. Abre la primera publicación para leer lo anterior.",
   repliesMissing: "Esta página muestra solo una parte de las respuestas. Abre una para leer lo que le contestaron.",
+  replyOrder: { title: "Ordenar respuestas", top: "Destacadas", oldest: "Más antiguas" },
   replyRules: {
     blocked: "No puedes responder en este hilo porque hay un bloqueo entre tú y quien lo inició.",
     locked: "Los moderadores del grupo han cerrado este hilo.",

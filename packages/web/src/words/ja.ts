@@ -129,6 +129,7 @@ export const ja: Required<Words> = {
   earlierMissing: "前の投稿は削除されたか、表示できません。",
   beginsEarlier: "この会話はもっと前から続いています。最初の投稿を開くと、その前を読めます。",
   repliesMissing: "このページには返信の一部だけが表示されています。返信を開くと、その続きを読めます。",
+  replyOrder: { title: "返信の並び順", top: "注目の返信", oldest: "古い順" },
   replyRules: {
     blocked: "スレッドの投稿者との間にブロックがあるため、返信できません。",
     locked: "グループのモデレーターがこのスレッドをロックしました。",
