@@ -24,6 +24,7 @@ import type { Bench } from "./harness/Bench.ts"
 import * as Machine from "./harness/Machine.ts"
 import { help, parse, UsageError } from "./harness/Options.ts"
 import { publish } from "./harness/Output.ts"
+import { hotDay } from "./hotDay/HotDay.ts"
 import { hotPost } from "./hotPost/HotPost.ts"
 import { importData } from "./import/Import.ts"
 import { largeAuthor } from "./largeAuthor/LargeAuthor.ts"
@@ -65,6 +66,7 @@ const single: ReadonlyArray<Bench> = [
   notify,
   stream,
   hotPost,
+  hotDay,
   cells,
   gossip,
   archive,

@@ -5,6 +5,7 @@ import { writeFileSync } from "node:fs"
 import { get } from "node:http"
 import { basename, join } from "node:path"
 import { json } from "node:stream/consumers"
+import { makeDue, type Outcome } from "../../jobs/Rounds.ts"
 import { connect } from "../clients/Query.ts"
 import type { BenchOptions } from "../harness/Bench.ts"
 import type { Table } from "../harness/Table.ts"
@@ -13,19 +14,9 @@ import type { Data } from "./Data.ts"
 import * as Server from "./Server.ts"
 import * as Statements from "./Statements.ts"
 
-/** How a round ended. */
-export type Outcome = "done" | "failed" | "listens"
-
 /** The first round may make up for the time in which no server ran. */
 const rounds = 3
 const idleSeconds = 30
-
-/** These jobs would find that it is too early. */
-const makeDue: Readonly<Record<string, string>> = {
-  trends: "UPDATE trend_progress SET computed_at = now() - interval '1 day'",
-  "for-you-tuning": "DELETE FROM for_you_tuning",
-  "activity-mail-search": "UPDATE mail_search SET due_at = now()"
-}
 
 export const measure = Effect.fnUntraced(function*(data: Data, checkout: string | undefined, options: BenchOptions) {
   const { folder } = yield* data.copyFor(checkout)

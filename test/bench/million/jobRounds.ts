@@ -5,19 +5,11 @@
 import type * as JobStates from "@rookery/observe/internal/JobStates"
 import { createServer } from "node:http"
 import { dirname, join } from "node:path"
-import { setTimeout } from "node:timers/promises"
 import { pathToFileURL } from "node:url"
-import type { Outcome } from "./Jobs.ts"
+import { outcomeOf, runOne } from "../../jobs/Rounds.ts"
 
 /** Their round never ends. */
 const watchers = new Set(["database-lock", "postgres-primary"])
-
-const isPaused = ({ due, dueAt }: JobStates.State): boolean => dueAt === Infinity && !due.isOpen()
-
-const outcomeOf = async (state: JobStates.State): Promise<Outcome> => {
-  while (state.failures === 0 && !isPaused(state) && !(state.isIdle && state.dueAt < Infinity)) await setTimeout(2)
-  return state.failures > 0 ? "failed" : isPaused(state) ? "done" : "listens"
-}
 
 const answer = async (name: string): Promise<unknown> => {
   // The module of the checkout that runs, which may be another one.
@@ -29,11 +21,7 @@ const answer = async (name: string): Promise<unknown> => {
     await Promise.all(all.map(outcomeOf))
     return all.map((one) => one.name)
   }
-  const state = all.find((one) => one.name === name)!
-  const before = await outcomeOf(state)
-  if (before !== "done") return before
-  state.due.openUnsafe()
-  return outcomeOf(state)
+  return runOne(all.find((one) => one.name === name)!)
 }
 
 const socket = process.env["ROOKERY_BENCH_JOBS"]

@@ -32,6 +32,3 @@ export const send = async (...request: Parameters<typeof open>): Promise<Answer>
     body: text !== "" && headers.get("content-type")?.includes("json") === true ? JSON.parse(text) : text
   }
 }
-
-/** Returns a row until the server has done all that follows from the requests. */
-export const unfinishedWork = "SELECT 1 FROM outbox UNION ALL SELECT 1 FROM account_removals LIMIT 1"

@@ -30,7 +30,7 @@ export const hotDay = (names: Names): ReadonlyArray<string> => {
   const message = { author: friend.id, text: "'Message ' || n", isPrivate: true, mentions: star.id }
   return [
     `INSERT INTO groups (account, private, joining) VALUES (${group.id}, false, 'open'), (${privateGroup.id}, true, 'approval')`,
-    `UPDATE accounts SET hide_collections = true WHERE id = ${privateGroup.id}`,
+    `UPDATE accounts SET locked = true, hide_collections = true WHERE id = ${privateGroup.id}`,
     `INSERT INTO group_roles SELECT account, ${moderator.id}, 'owner' FROM groups`,
     "INSERT INTO notification_policies (account, not_following) SELECT account, 2 FROM groups",
     ...[group, privateGroup].flatMap((
