@@ -1,0 +1,36 @@
+/** The staff looks at the hot objects, and acts on them. */
+import { hashtag } from "@rookery/testkit/internal/hot/Names"
+import type { Cast } from "../Cast.ts"
+import { below } from "./Reading.ts"
+
+export const insights = async ({ moderator, names }: Cast) => {
+  await moderator.reads(...below("x/admin/", "overview", "figures", "for_you", `cluster/posts/${names.viral}`))
+  for (const kind of ["tags", "statuses"]) {
+    const [{ id }] = await moderator(`GET v1/admin/trends/${kind}`)
+    for (const verb of ["reject", "approve"]) await moderator(`POST v1/admin/trends/${kind}/${id}/${verb}`)
+  }
+  await moderator("POST x/admin/keywords", { keyword: hashtag })
+}
+
+export const reports = async ({ fan, moderator, names, star }: Cast) => {
+  const { id } = await fan("POST v1/reports", { account_id: star.id, status_ids: [names.viral] })
+  for (const version of ["v1", "x"]) {
+    await moderator.reads(...below(`${version}/admin/`, "reports", `reports/${id}`, "accounts", `accounts/${star.id}`))
+    for (const verb of ["resolve", "reopen"]) await moderator(`POST ${version}/admin/reports/${id}/${verb}`)
+  }
+}
+
+export const sanctions = async ({ fan, moderator, names, otherFan, runJobs, star }: Cast) => {
+  const undoing = { sensitive: "unsensitive", silence: "unsilence", disable: "enable", suspend: "unsuspend" }
+  for (const [type, undo] of Object.entries(undoing)) {
+    await moderator(`POST v1/admin/accounts/${star.id}/action`, { type, status_ids: [names.viral] })
+    await fan("GET v1/timelines/home")
+    await moderator(`POST v1/admin/accounts/${star.id}/${undo}`)
+  }
+  // This fan has reacted with an emoji.
+  for (const verb of ["suspend", "unsuspend"]) {
+    await moderator(`POST x/admin/accounts/${otherFan(9).id}/${verb}`)
+    await runJobs("sanctions")
+  }
+  await moderator.reads(`x/admin/accounts/${star.id}/sanctions`, "x/admin/log", "v2/admin/accounts")
+}
