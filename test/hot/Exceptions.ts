@@ -16,6 +16,7 @@ const bounded = [
   allow("its next pages", readMax + 1, "/context?page_size=4096", "AS branch"),
   allow("a page counts up to 1,001 notifications of each group", 5_005, "(group_key = reps.key)"),
   allow("a runner loads the recent post ids in pages", 10_000, "AS generation", "AS floor FROM"),
+  allow("finished outbox rows are deleted together", 20_000, "DELETE FROM outbox o", "Cond: (id = ANY"),
   allow("a slice of members, with three follows each", 2_000, "UPDATE readers r SET private_groups"),
   allow("trends rank the newest posts", 100_000, "SELECT post_id, likes, reposts FROM post_counts"),
   allow("trends rank the newest hashtags", 100_000, "recent AS MATERIALIZED ( SELECT post_id, tag, author"),
@@ -53,11 +54,20 @@ const ofServer = [
   ),
   allow("keywords are checked in the changes since the last post", Infinity, "true AS is_new", "on post_changes"),
   allow("a claim passes the rows that others have claimed", Infinity, "on outbox", "(claimed_until <= "),
+  allow("a claim may sort the backlog", Infinity, "WITH oldest AS", "Scan on outbox_notices"),
   allow("the backlog is counted", Infinity, 'AS "lowestFanout"')
 ]
 
 /** These do grow with a crowd. */
 const growing = [
+  allow(
+    "statistics without any reaction make the wrong index look empty",
+    Infinity,
+    "reactions_of_post",
+    "Filter: (account = "
+  ),
+  allow("the first read passes the dead entries of cleared notifications", 100, "without rows", "on notifications"),
+  allow("a removal passes the dead entries of its followers once", 100, "without rows", 'DELETE FROM "follows"'),
   allow("the size of a large group of notifications is cached", Infinity, "\nSELECT count(*)::int AS size"),
   allow(
     "no index has the notifications from one sender",
@@ -66,7 +76,7 @@ const growing = [
     "?account_id=",
     "on notifications"
   ),
-  allow("an author who pushes loads all followers", 10_000, "packed.chunk FROM authors"),
+  allow("an author's actor keeps all followers in memory", Infinity, "packed.chunk FROM authors"),
   allow("the staff's view of a delivery counts followers by shard", Infinity, "SELECT follower_shard::int AS shard"),
   allow("a search reads all matches of a period, within a time limit", Infinity, "FROM post_search WHERE words @@"),
   allow("no index has the posts with two hashtags", Infinity, "all[]=", "on post_tags"),

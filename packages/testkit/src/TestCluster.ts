@@ -34,7 +34,7 @@ import type { SqlClient } from "effect/sql"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { shardsPerGroup } from "./AccountShard.ts"
+import { shardsPerGroup } from "./databases/AccountShard.ts"
 import * as ReusedDatabases from "./databases/ReusedDatabases.ts"
 import * as TestDatabase from "./TestDatabase.ts"
 

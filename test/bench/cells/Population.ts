@@ -2,7 +2,7 @@
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Import from "@rookery/store/internal/graph/BulkImport"
-import { shardOf } from "@rookery/testkit/internal/AccountShard"
+import { shardOf } from "@rookery/testkit/internal/databases/AccountShard"
 import { Array as Arrays, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { insertTokens, usernameOf } from "../cluster/LoadGraph.ts"

@@ -11,6 +11,9 @@ const period = `floor(extract(epoch FROM now()) / ${Notification.groupHours * 3_
 /** Old enough for a mail. */
 const at = "now() - interval '1 hour'"
 
+/** In microseconds. Runners read the last seconds of the log again and again, which must not have a whole day in them. */
+const loggedAt = "(extract(epoch FROM clock_timestamp() - interval '5 minutes') * 1e6)::bigint"
+
 const notify = "INSERT INTO notifications (account, kind, object, from_account, group_key, created_at)"
 
 export const follows = (count: number, follower: string, followee: string, hasBell = "false"): string => `
@@ -25,7 +28,7 @@ export const follows = (count: number, follower: string, followee: string, hasBe
 export const likes = (count: number, account: string, post: string, emoji = "NULL"): string => `
   WITH made AS (
     INSERT INTO likes (account, post_id, emoji) SELECT ${account}, ${post}, ${emoji} FROM ${times(count)} RETURNING *
-  ), logged AS (INSERT INTO engagements (account, post_id, kind) SELECT account, post_id, 1 FROM made)
+  ), logged AS (INSERT INTO engagements (at, account, post_id, kind) SELECT ${loggedAt}, account, post_id, 1 FROM made)
   ${notify} SELECT p.author, ${notificationKind.favourite}, p.id, account, 'favourite-' || p.id || '-' || ${period}, ${at}
   FROM made JOIN posts p ON p.id = post_id WHERE p.author <> account`
 
@@ -76,8 +79,8 @@ export const posts = (count: number, given: Posts): string => {
     reposted AS (INSERT INTO reposts SELECT author, repost_of, id FROM joined WHERE repost_of IS NOT NULL),
     quoting AS (INSERT INTO quotes SELECT id, quoted, true FROM joined WHERE quoted IS NOT NULL),
     logged AS (
-      INSERT INTO engagements (account, post_id, kind)
-      SELECT author, coalesce(repost_of, reply_to), CASE WHEN repost_of IS NULL THEN 3 ELSE 2 END FROM joined
+      INSERT INTO engagements (at, account, post_id, kind)
+      SELECT ${loggedAt}, author, coalesce(repost_of, reply_to), CASE WHEN repost_of IS NULL THEN 3 ELSE 2 END FROM joined
       WHERE coalesce(repost_of, reply_to) IS NOT NULL AND NOT ${isMessageOrInPrivateGroup()}
     )
     ${notify} SELECT coalesce(mentioned, other), CASE WHEN mentioned IS NOT NULL THEN ${notificationKind.mention}
