@@ -17,6 +17,7 @@ const bounded = [
   allow("a page counts up to 1,001 notifications of each group", 5_005, "(group_key = reps.key)"),
   allow("a runner loads the recent post ids in pages", 10_000, "AS generation", "AS floor FROM"),
   allow("finished outbox rows are deleted together", 20_000, "DELETE FROM outbox o", "Cond: (id = ANY"),
+  allow("a slice of the search index", 4_000, 'AS "pollOptions"', "post_search"),
   allow("a slice of members, with three follows each", 2_000, "UPDATE readers r SET private_groups"),
   allow("trends rank the newest posts", 100_000, "SELECT post_id, likes, reposts FROM post_counts"),
   allow("trends rank the newest hashtags", 100_000, "recent AS MATERIALIZED ( SELECT post_id, tag, author"),
@@ -55,6 +56,7 @@ const ofServer = [
   allow("keywords are checked in the changes since the last post", Infinity, "true AS is_new", "on post_changes"),
   allow("a claim passes the rows that others have claimed", Infinity, "on outbox", "(claimed_until <= "),
   allow("a claim may sort the backlog", Infinity, "WITH oldest AS", "Scan on outbox_notices"),
+  allow("the indexer may sort its backlog", Infinity, "ORDER BY post_changes.arrived"),
   allow("the backlog is counted", Infinity, 'AS "lowestFanout"')
 ]
 
@@ -67,6 +69,7 @@ const growing = [
     "Filter: (account = "
   ),
   allow("the first read passes the dead entries of cleared notifications", 100, "without rows", "on notifications"),
+  allow("housekeeping passes the dead entries of reposts once", 100, "without rows", "using reposts_of_post"),
   allow("a removal passes the dead entries of its followers once", 100, "without rows", 'DELETE FROM "follows"'),
   allow("the size of a large group of notifications is cached", Infinity, "\nSELECT count(*)::int AS size"),
   allow(

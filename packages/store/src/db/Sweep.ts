@@ -21,7 +21,7 @@ import { sweepPending } from "../logIn/PendingLogins.ts"
 import { sweepMails } from "../mail/MailStore.ts"
 import { sweepLeftovers } from "../moderation/Leftovers.ts"
 import { eraseEvidence, releaseCopies } from "../moderation/reports/EvidenceSweep.ts"
-import { removeReposts, repostsPerStep } from "../posts/PostChanges.ts"
+import { hasLocalReposts, removeReposts, repostsPerStep } from "../posts/PostChanges.ts"
 import { sweepRefused } from "../posts/ScheduledPostStore.ts"
 import * as AppDevices from "../push/AppDevices.ts"
 import { convertLetters } from "../search/SearchLetters.ts"
@@ -101,7 +101,7 @@ const sweepReposts = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
     "sweep.reposts",
     sql<{ id: PostId }>`
       SELECT p.id FROM posts p WHERE p.deleted_at > now() - interval '2 days' AND p.repost_of IS NULL
-        AND EXISTS (SELECT FROM reposts r WHERE r.post_id = p.id AND NOT is_remote(r.account)) LIMIT 1`
+        AND ${sql.literal(hasLocalReposts)} LIMIT 1`
   )
   return post === undefined ? 0 : yield* drain(operation("sweep.reposts", removeReposts(sql, post.id, repostsPerStep)))
 })

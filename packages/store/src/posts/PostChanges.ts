@@ -246,6 +246,10 @@ export const removeReposts = (sql: SqlClient.SqlClient, id: PostId, limit: numbe
     (rows) => rows.length
   )
 
+/** Condition for the post `p`. The order keeps the planner from reading the whole primary key. */
+export const hasLocalReposts = `(
+  SELECT true FROM reposts r WHERE r.post_id = p.id AND NOT is_remote(r.account) ORDER BY r.wrapper LIMIT 1)`
+
 /**
  * Deletes the reposts that the deleted ones among these posts still have. `remove` cannot do that in its transaction:
  * it would lock authors after a post.
@@ -254,6 +258,6 @@ export const removeRemainingReposts = (sql: SqlClient.SqlClient, ids: ReadonlyAr
   Effect.gen(function*() {
     const posts = yield* sql<{ id: PostId }>`
       SELECT p.id FROM posts p WHERE ${isDeletedAmong(sql, ids)}
-        AND EXISTS (SELECT FROM reposts r WHERE r.post_id = p.id AND NOT is_remote(r.account) OFFSET 0)`
+        AND ${sql.literal(hasLocalReposts)}`
     for (const { id } of posts) yield* removeReposts(sql, id, repostsPerStep)
   })

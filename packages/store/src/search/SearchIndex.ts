@@ -87,7 +87,7 @@ const changedPosts = (sql: SqlClient.SqlClient, { changesFrom, hasChanges, oldes
     const changes = yield* sql<{ id: bigint; arrived: string }>`
       SELECT post_id AS id, arrived::text AS arrived FROM post_changes
       WHERE arrived >= ${changesFrom}::text::xid8 AND arrived < ${oldestOpen}::text::xid8
-      ORDER BY arrived LIMIT ${stepMax}`
+      ORDER BY post_changes.arrived LIMIT ${stepMax}`
     const isFull = changes.length === stepMax
     const rows = yield* rowsOf(sql, [...new Set(changes.map((one) => one.id))])
     return { rows, isFull, changesTo: isFull ? changes[stepMax - 1]!.arrived : oldestOpen }
