@@ -40,6 +40,7 @@ import { relations } from "./relations/Relations.ts"
 import { replicas } from "./replicas/Replicas.ts"
 import { restart } from "./restart/Restart.ts"
 import { scale } from "./scale/Scale.ts"
+import { stars } from "./stars/Stars.ts"
 import { start as startTime } from "./start/Start.ts"
 import { stream } from "./stream/Stream.ts"
 import { runSurgeChild, surgeChild } from "./surge/Generator.ts"
@@ -56,6 +57,7 @@ const single: ReadonlyArray<Bench> = [
   feed,
   clients,
   million,
+  stars,
   memory,
   redis,
   lists,

@@ -6,7 +6,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import * as Measure from "../bench/figures/Measure.ts"
 import { pagesOf, publishedFile } from "../bench/figures/Pages.ts"
-import { pick } from "../bench/figures/Results.ts"
+import { carryOver, pick } from "../bench/figures/Results.ts"
 import { runs } from "../bench/figures/Runs.ts"
 import { temporaryFolder } from "../bench/harness/TemporaryFolder.ts"
 
@@ -50,6 +50,30 @@ it("results of different machines or versions are not mixed", () => {
   for (const other of [{ version: "1.1" }, { machine: { ...machine, cpu: "EPYC" } }]) {
     assert.throws(() => pick(runs, { gossip: result, web: { ...result, ...other } }), "cannot be mixed")
   }
+})
+
+it("a run that is not repeated keeps its figures and names their origin, unless its arguments have changed", () => {
+  const run = (name, figures = {}) => ({ command: runs[name].command, figures })
+  const earlier = {
+    origin: "version 1",
+    runs: {
+      clients: run("clients", { reads: { value: 77 } }),
+      web: run("web"),
+      gossip: { command: "other", figures: {} }
+    }
+  }
+  const second = carryOver(runs, { origin: "version 2", runs: { web: run("web") } }, earlier)
+  assert.deepStrictEqual(second.runs, { clients: { ...earlier.runs.clients, origin: "version 1" }, web: run("web") })
+  const pages = pagesOf(carryOver(runs, { origin: "version 3", runs: {} }, second), read)
+  for (const path of ["README.md", "docs/operations/benchmarks.md"]) {
+    assert.include(pages[path], "| home timelines per second | 77 |")
+    assert.include(pages[path], "Measured with version 1.")
+  }
+})
+
+it("the published rate is the highest whose p99 held, however many late answers a higher one got", () => {
+  const steps = [500, 750].map((rate) => ({ rate, perSecond: rate, failures: {}, isSustained: rate === 500 }))
+  assert.strictEqual(runs.million.figures.rate.of({ checkouts: [{ visits: [{ steps }] }] }), 500)
 })
 
 it.live("runs go on after one that fails or hangs, and its earlier result is gone", () =>

@@ -45,17 +45,20 @@ export const openLog = ({ out }: BenchOptions) =>
 
 /**
  * Prepares the cluster without members, so that the bench can load its data first. `env` has settings for all members.
+ * `folder` may have data already.
  */
-export const make = Effect.fnUntraced(function*(options: BenchOptions, env: Readonly<Record<string, string>> = {}) {
-  const path = yield* temporaryFolder
-  const probeFolder = join(path, "probe")
-  const cluster = yield* LocalCluster.make({
-    folder: join(path, "servers"),
-    env: { ...settings, ...env, ...Probing.environment(probeFolder) },
-    onLine: yield* openLog(options)
-  })
-  return { ...cluster, probeFolder } satisfies BenchCluster
-})
+export const make = Effect.fnUntraced(
+  function*(options: BenchOptions, env: Readonly<Record<string, string>> = {}, folder?: string) {
+    const path = yield* temporaryFolder
+    const probeFolder = join(path, "probe")
+    const cluster = yield* LocalCluster.make({
+      folder: folder ?? join(path, "servers"),
+      env: { ...settings, ...env, ...Probing.environment(probeFolder) },
+      onLine: yield* openLog(options)
+    })
+    return { ...cluster, probeFolder } satisfies BenchCluster
+  }
+)
 
 export const startRunners = (
   cluster: LocalCluster.LocalCluster,

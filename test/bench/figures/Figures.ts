@@ -1,6 +1,6 @@
 /** Measures all published figures on this version and this machine, and writes them into the manual. */
 import { ensureBuilt } from "@rookery/web/internal/Build"
-import { Effect } from "effect"
+import { Effect, Record } from "effect"
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join, resolve } from "node:path"
 import type { Bench, BenchOptions, Report } from "../harness/Bench.ts"
@@ -9,7 +9,7 @@ import { parse, UsageError } from "../harness/Options.ts"
 import * as Table from "../harness/Table.ts"
 import * as Measure from "./Measure.ts"
 import { pagesOf, publishedFile } from "./Pages.ts"
-import { commonOrigin, pick } from "./Results.ts"
+import { carryOver, commonOrigin, pick, type Published } from "./Results.ts"
 import type { Run, Runs } from "./Run.ts"
 import * as AllRuns from "./Runs.ts"
 
@@ -29,6 +29,7 @@ const jobOf = (name: string, run: Run<never>, isTrial: boolean, { more }: BenchO
   )
   // A trial loads less data, which must not take the place of the kept.
   if (keep !== undefined && run.loadingSeconds !== undefined && !isTrial) args.push("--keep", resolve(keep))
+  if (more.has("checkout")) args.push("--checkout", resolve(more.get("checkout")!))
   return { name, command, args, secondsMax: patience * (run.seconds + (run.loadingSeconds ?? 0)) }
 }
 
@@ -87,7 +88,9 @@ const run = Effect.fnUntraced(function*(options: BenchOptions, benches: Readonly
   const ended = yield* Measure.measure(due, { script: join(root, "scripts/bootstrap.mjs"), root, version, folder })
   const results = Measure.kept(jobs, folder)
   if (Object.keys(results).length === 0) throw new UsageError(`${folder} has no results, so the pages stay as they are`)
-  const { problems, published } = pick(runs, results)
+  const { problems, published: measured } = pick(runs, results)
+  const untouched = Record.filter(runs, (_, name) => !chosen.includes(name))
+  const published = carryOver(untouched, measured, JSON.parse(read(publishedFile)) as Published)
   write(isTrial ? folder : root, {
     [publishedFile]: `${JSON.stringify(published, undefined, 2)}\n`,
     ...pagesOf(published, read)
@@ -97,12 +100,12 @@ const run = Effect.fnUntraced(function*(options: BenchOptions, benches: Readonly
     title: "Runs",
     columns: ["run", "result", "seconds", "expected"],
     rows: names.map((name) => {
-      const { outcome = name in results ? "kept" : "not measured", seconds = "" } =
+      const { outcome = name in published.runs ? "kept" : "not measured", seconds = "" } =
         ended.find((one) => one.name === name) ?? {}
       return [name, outcome, seconds, runs[name]!.seconds]
     })
   }
-  const missing = names.filter((name) => !(name in results) && (chosen.includes(name) || !needsData(name)))
+  const missing = names.filter((name) => !(name in published.runs) && (chosen.includes(name) || !needsData(name)))
   if (missing.length > 0) problems.push(`measure the rest with --only ${missing.join(",")}`)
   if (problems.length === 0) return { tables: [table], charts: [], goals: [], data: published } satisfies Report
   console.log(`\n${Table.render(table)}`)
@@ -114,8 +117,9 @@ export const figures = (benches: ReadonlyArray<Bench>, root: string): Bench => (
   name: "figures",
   about: "measures all published figures, and writes them into the manual and the README",
   options: {
-    only: `runs to repeat, while the others keep their results: ${names.join(", ")}; or none, to only write (all)`,
-    keep: "folder that keeps the loaded data of a million people for later runs",
+    only: `runs to repeat, while the others keep their figures: ${names.join(", ")}; or none, to only write (all)`,
+    keep: "folder that keeps the loaded data of million and stars for later runs",
+    checkout: "passed on to the chosen runs, which then also print the figures of that checkout",
     data: "folder with the public data sets that benchmarks.md names. Without it, their runs are left out",
     size: "full, or trial: the shortest form of each run, whose pages go to the output folder instead (full)"
   },

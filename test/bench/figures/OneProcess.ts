@@ -3,6 +3,7 @@ import type { Effect } from "effect"
 import type { Phase } from "../clients/Phases.ts"
 import type { ClientsData } from "../clients/Report.ts"
 import type { MillionData } from "../million/Report.ts"
+import { highestSustained, p99MillisMax } from "../million/Run.ts"
 import type * as FirstPost from "../web/FirstPost.ts"
 import { type Figure, one, type Run, type Unit, unit } from "./Run.ts"
 
@@ -13,7 +14,7 @@ const besideBare = (what: string, as: Unit, name: string, of: (phase: Phase) => 
   what,
   unit: as,
   of: ([own]) => of(phaseOf(own, name)),
-  baseline: { what: "bare", of: ([, bare]) => of(phaseOf(bare, name)) }
+  baseline: { what: "bare", of: (servers) => of(phaseOf(servers.at(-1), name)) }
 })
 
 const rate = ({ perSecond }: Phase): number => perSecond
@@ -31,7 +32,8 @@ export const clients = {
     "2,000 people each follow 100 others and have 50 posts. 32 connections read pages of 20 posts, or 64 write, " +
     "each waiting for its response.\nLone writes come 8 a second, and their CPU time includes Postgres and all " +
     "background work. The bare server is `node:http` with an SQL join for each timeline\nand one batched statement " +
-    "for posts or likes. It has no rules, search, notifications or delivery. Memory excludes Postgres.",
+    "for posts or likes, which writes Rookery's tables with their counters and notifications. It has no rules, search " +
+    "or delivery. Memory excludes Postgres.",
   command: `clients ${clientsParts} --seconds 8 --warm 8`,
   trial: `clients ${clientsParts} --scale 0.25 --seconds 1 --warm 1`,
   seconds: 320,
@@ -94,24 +96,25 @@ export const million = {
     "home, notifications, a thread, a like, sometimes a post.\n1 % of the people make 30 % of them. The database has " +
     `${databaseSize}. What the system does not keep of it in its file cache, which does not count as memory, comes ` +
     "from disk. Only the newest 3 % of the posts are searchable.\nThe rate rises until p99 is over 100 ms twice in a " +
-    "row. The bare server has pull queries and two more indexes. It checks tokens, blocks and replies, and has no " +
+    "row. Then one is tried between the highest that held and the next.\n" +
+    "The bare server has pull queries and two more indexes. It checks tokens, blocks and replies, and has no " +
     "cache, streams, search, groups or filters.",
   command: "million --parts visits,bare --rates 125,250,375,500,750,1000,1250 --seconds 15 --warm 30",
   trial: "million --parts visits,bare --scale 0.005 --rates 20 --seconds 2 --warm 1",
-  seconds: 400,
+  seconds: 500,
   loadingSeconds: 900,
   figures: {
     median: ofVisits("median latency at 125 requests a second", unit("ms"), ({ steps }) => steps[0]!.latency.p50),
     p99: ofVisits("its p99", unit("ms"), ({ steps }) => steps[0]!.latency.p99),
     cpu: ofVisits("CPU time of such a request, with Postgres", unit("ms"), ({ steps }) => cpuMillis(steps[0]!)),
     rate: ofVisits(
-      "requests per second: the most that it answered without a failure",
-      unit(),
-      (visits) => busiestStep(visits).perSecond
+      `requests per second: the highest rate with p99 under ${p99MillisMax} ms and no failure`,
+      unit("", 3),
+      ({ steps }) => highestSustained(steps)?.rate ?? 0
     ),
-    busyP99: ofVisits("their p99", unit("ms"), (visits) => busiestStep(visits).latency.p99),
+    busyP99: ofVisits("their p99", unit("ms"), ({ steps }) => highestSustained(steps)?.latency.p99 ?? Number.NaN),
     serverCpu: ofVisits(
-      "CPU time of such a request in the server",
+      "CPU time of a request in the server, at the highest rate without a failure",
       unit("ms"),
       (visits) => busiestStep(visits).micros["server"]! / 1_000
     ),

@@ -16,6 +16,12 @@ const rowOf = (published: Published, run: string, name: string, { baseline, unit
   return [what, rounded(picked?.value, unit), baseline === undefined ? "" : rounded(picked?.baseline, unit)] as const
 }
 
+/** A paragraph for each origin of these runs that is not the page's. */
+const otherOrigins = (published: Published, names: ReadonlyArray<string>): Array<string> =>
+  Array.from(Map.groupBy(names, (run) => published.runs[run]?.origin)).flatMap(([origin, own]) =>
+    origin === undefined ? [] : [`${own.length === names.length ? "Measured" : "Partly measured"} with ${origin}.`]
+  )
+
 const sectionOf = (published: Published, title: string, names: ReadonlyArray<string>): string => {
   const rows = names.flatMap((run) =>
     Object.entries(all[run]!.figures).map(([name, figure]) => {
@@ -28,6 +34,7 @@ const sectionOf = (published: Published, title: string, names: ReadonlyArray<str
     `## ${title}`,
     names.map((run) => all[run]!.method).join("\n").trim(),
     markdownTable(["", "Rookery", "baseline"].slice(0, width), rows.map((row) => row.slice(0, width))),
+    ...otherOrigins(published, names),
     ["```sh", ...names.map((run) => `npm run bench -- ${published.runs[run]?.command ?? all[run]!.command}`), "```"]
       .join("\n")
   ].join("\n\n")
@@ -56,10 +63,13 @@ const ofFrequent: ReadonlyArray<FigureName<"clients">> = ["reads", "posts", "lik
 const ofRare: ReadonlyArray<FigureName<"million">> = ["median", "p99", "cpu", "rate", "memory"]
 
 const besideBare = (published: Published, title: string, run: string, names: ReadonlyArray<string>): string =>
-  markdownTable(
-    [title, "Rookery", "a bare server"],
-    names.map((name) => rowOf(published, run, name, all[run]!.figures[name]!))
-  )
+  [
+    markdownTable(
+      [title, "Rookery", "a bare server"],
+      names.map((name) => rowOf(published, run, name, all[run]!.figures[name]!))
+    ),
+    ...otherOrigins(published, [run])
+  ].join("\n\n")
 
 const readme = (published: Published): string =>
   [
@@ -68,6 +78,7 @@ const readme = (published: Published): string =>
     }\nThe bare server has only HTTP and SQL: a query for each timeline, and no search or delivery.`,
     besideBare(published, "one process, 2,000 people who read all the time", "clients", ofFrequent),
     besideBare(published, "one process, a million people who come rarely", "million", ofRare),
+    besideBare(published, "one process, rare readers who follow 200 accounts", "stars", ["cold"]),
     "[Benchmarks](docs/operations/benchmarks.md) has the methods, and the figures of clusters."
   ].join("\n\n")
 

@@ -17,11 +17,18 @@ export interface Picked {
   readonly baseline?: Value | undefined
 }
 
+interface PublishedRun {
+  readonly command: string
+  readonly figures: Record<string, Picked>
+  /** Only if it differs from that of the newest runs. */
+  readonly origin?: string | undefined
+}
+
 /** All that the pages need. It is checked in, so that their texts can change without measuring again. */
 export interface Published {
   /** The version and the machine. Undefined if nothing was measured. */
   readonly origin?: string | undefined
-  readonly runs: Readonly<Record<string, { readonly command: string; readonly figures: Record<string, Picked> }>>
+  readonly runs: Readonly<Record<string, PublishedRun>>
 }
 
 const originOf = ({ machine, version }: Pick<Result, "machine" | "version">): string =>
@@ -34,6 +41,16 @@ export const commonOrigin = (results: Readonly<Record<string, Pick<Result, "mach
   if (groups.length <= 1) return groups[0]?.[0]
   const lines = groups.map(([origin, own]) => `\n  ${own.map(([name]) => name).join(", ")}: ${origin}`)
   throw new UsageError(`results of different machines or versions cannot be mixed: measure all again${lines.join("")}`)
+}
+
+/** Adds the `earlier` figures of those of `runs` that `published` lacks, unless their arguments have changed. */
+export const carryOver = (runs: Runs, published: Published, earlier: Published): Published => {
+  const carried = Object.entries(earlier.runs)
+    .filter(([name, { command }]) => runs[name]?.command === command)
+    .map(([name, { origin = earlier.origin, ...run }]) =>
+      [name, origin === published.origin ? run : { ...run, origin }] as const
+    )
+  return { ...published, runs: { ...Object.fromEntries(carried), ...published.runs } }
 }
 
 /** `problems` names the figures that a result does not have. Throws `UsageError` for results of different origins. */

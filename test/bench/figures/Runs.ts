@@ -1,5 +1,5 @@
 /**
- * All published figures, and the runs that measure them. Together they must end within 20 minutes on two slow cores, so
+ * All published figures, and the runs that measure them. Together they must end within 30 minutes on two slow cores, so
  * a figure belongs here only if it helps somebody to choose or to size a server.
  */
 import * as Cells from "../cells/Report.ts"
@@ -11,6 +11,7 @@ import type { GossipData } from "../gossip/Gossip.ts"
 import { judged, type MemoryData } from "../memory/Report.ts"
 import { clients, million, web } from "./OneProcess.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
+import { stars } from "./Stars.ts"
 
 const fanout = {
   section: "Delivery and memory",
@@ -167,6 +168,7 @@ const replayOf = (file: string, what: string, method = ""): Run<ForYouData> => (
 export const runs = {
   clients,
   million,
+  stars,
   web,
   fanout,
   memory,

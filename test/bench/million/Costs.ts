@@ -10,7 +10,7 @@ import type { Counts } from "./Statements.ts"
 import * as Visits from "./Visits.ts"
 
 /** Visits of each phase, at full scale. */
-const visits = { warm: 900, counted: 300, warmer: 1_100, timed: 1_500 }
+const visits = { warm: Visits.warmCount, counted: 300, warmer: 1_100, timed: 1_500 }
 const atOnce = 16
 
 const totals = `
@@ -18,13 +18,10 @@ const totals = `
     sum(shared_blks_read)::float8 AS read
   FROM pg_stat_statements(false) WHERE dbid = (SELECT oid FROM pg_database WHERE datname = 'postgres')`
 
-/** Background work counts for the request during which it ends. Trends run only at the start, and no load is shed. */
+/** Background work counts for the request during which it ends. */
 export const measure = Effect.fnUntraced(function*(data: Data, checkout: string | undefined, options: BenchOptions) {
   const { earlierRuns, folder } = yield* data.copyFor(checkout)
-  const server = yield* Server.start(folder, checkout, options, {
-    TRENDS_MILLIS: "600000",
-    REQUEST_WAIT_MILLIS_MAX: "0"
-  }, true)
+  const server = yield* Server.start(folder, checkout, options, Server.steadySettings, true)
   const planOf = (place: number) => ({
     port: server.port,
     people: data.people,

@@ -53,6 +53,10 @@ const read = (file: string): unknown => existsSync(file) ? JSON.parse(readFileSy
 const shell = (script: string, ...args: ReadonlyArray<string>) =>
   Effect.promise((signal) => promisify(execFile)("sh", ["-c", script, "sh", ...args], { signal }))
 
+/** Replaces `to`. It waits for the disk, which would otherwise be busy during the run. */
+export const copyFolder = (from: string, to: string) =>
+  shell(`rm -rf "$2" && cp -a "$1" "$2" && sync -f "$2"`, from, to)
+
 const load = Effect.fnUntraced(function*(folder: string, people: People.People, { checkout, seed, set }: DataPlan) {
   rmSync(folder, { recursive: true, force: true })
   yield* Effect.scoped(Embedded.postgresFor(checkout, folder))
@@ -70,7 +74,7 @@ const upgrade = Effect.fnUntraced(function*(folder: string, checkout: string | u
 }, Effect.scoped)
 
 export const prepare = Effect.fnUntraced(function*(plan: DataPlan) {
-  const people = People.make(plan.people, plan.seed)
+  const people = (plan.set.makePeople ?? People.make)(plan.people, plan.seed)
   const [source, description] = [join(plan.folder, "loaded"), join(plan.folder, "loaded.json")]
   mkdirSync(plan.folder, { recursive: true })
   if (!existsSync(description)) {
@@ -104,7 +108,8 @@ export const prepare = Effect.fnUntraced(function*(plan: DataPlan) {
     let copy = read(`${folder}.json`) as Copy | undefined
     if (copy === undefined || state !== undefined || !migrations.startsWith(copy.migrations)) {
       yield* say(`copying the database to ${folder}`)
-      yield* shell(`rm -rf "$2.json" "$2" && cp -a "$1" "$2" && sync -f "$2"`, source, folder)
+      rmSync(`${folder}.json`, { force: true })
+      yield* copyFolder(source, folder)
       copy = { migrations: loaded.migrations, runs: 0 }
     }
     writeFileSync(`${folder}.json`, JSON.stringify({ migrations, runs: copy.runs + 1 } satisfies Copy))

@@ -1,4 +1,6 @@
 /** The data sets of `million`. Days count back from the load. */
+import type { People } from "./People.ts"
+
 export interface DataSet {
   readonly people: number
   readonly postsPerPerson: number
@@ -7,6 +9,8 @@ export interface DataSet {
   readonly signUpDays: { readonly from: number; readonly to: number }
   /** Adds what `OldServer.ts` has. */
   readonly isOld: boolean
+  /** By default that of `People.ts`. */
+  readonly makePeople?: (count: number, seed: number) => People
 }
 
 export const dataSets: Readonly<Record<string, DataSet>> = {

@@ -17,10 +17,12 @@ import { millionReport } from "./Report.ts"
 import * as Run from "./Run.ts"
 import * as Upgrade from "./Upgrade.ts"
 
-const allParts = ["visits", "bare", "costs", "jobs", "nightly", "answers", "upgrade"] as const
+const allParts = ["load", "visits", "bare", "long", "costs", "jobs", "nightly", "answers", "upgrade"] as const
 const full = { rates: [250, 500, 750, 1_000, 1_250, 1_500], warm: 20, rounds: 1 }
 /** With fewer, the graph has no room for 20 follows each. */
 const peopleMin = 1_000
+
+const noRuns = (name: string): Run.Runs => ({ name, visits: [], long: [], costs: [], jobs: [], nightly: [] })
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const other = otherCheckout(options)
@@ -46,26 +48,29 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
     checkout: other,
     folder
   })
-  const all = [undefined, ...other === undefined ? [] : [other]].map((checkout) => {
-    const runs: Run.Runs = { name: basename(checkout ?? "this checkout"), visits: [], costs: [], jobs: [], nightly: [] }
-    return { plan: { ...load, checkout }, runs }
-  })
+  const all = [undefined, ...other === undefined ? [] : [other]].map((checkout) => ({
+    plan: { ...load, checkout },
+    runs: noRuns(basename(checkout ?? "this checkout"))
+  }))
+  if (parts.includes("load")) yield* Effect.forEach(all, ({ plan }) => data.copyFor(plan.checkout))
   const comparisons: Array<Table> = []
   if (other !== undefined && parts.includes("upgrade")) {
     comparisons.push(yield* Upgrade.measure(data, all[1]!.plan, options))
   }
   if (other !== undefined && parts.includes("answers")) comparisons.push(yield* Answers.compare(data, other, options))
-  const bare: Run.Runs = { name: "bare server", visits: [], costs: [], jobs: [], nightly: [] }
+  const [bare, barePlan] = [noRuns("bare server"), { ...all[0]!.plan, isBare: true }]
   for (let round = 0; round < rounds; round++) {
     // The checkouts alternate in running first, so slow changes of the machine affect both.
     for (const { plan, runs } of round % 2 === 0 ? all : all.toReversed()) {
       yield* say(`round ${round + 1}: ${runs.name}`)
       if (parts.includes("visits")) runs.visits.push(yield* Run.visits(data, plan, options))
+      if (parts.includes("long")) runs.long.push(yield* Run.longVisits(data, plan, options))
       if (parts.includes("costs")) runs.costs.push(yield* Costs.measure(data, plan.checkout, options))
       if (parts.includes("jobs")) runs.jobs.push(yield* Jobs.measure(data, plan.checkout, options))
       if (parts.includes("nightly")) runs.nightly.push(yield* Run.nightly(data, plan, options))
     }
-    if (parts.includes("bare")) bare.visits.push(yield* Run.visits(data, { ...all[0]!.plan, isBare: true }, options))
+    if (parts.includes("bare")) bare.visits.push(yield* Run.visits(data, barePlan, options))
+    if (parts.includes("long")) bare.long.push(yield* Run.longVisits(data, barePlan, options))
   }
   return millionReport(people, data.ageHours, [...all.map(({ runs }) => runs), bare], comparisons)
 })
@@ -80,8 +85,8 @@ export const million: Bench = {
     months: "empty partitions to add to the young set (0)",
     rounds: `runs of each checkout (${full.rounds})`,
     rates: `requests a second; a run ends when two in a row are too high (${full.rates.join(",")})`,
-    warm: `seconds of warming up at the first rate (${full.warm})`,
-    keep: "folder that keeps the data for two days: 8 GB, and as much for each checkout"
+    warm: `seconds of warming up at the first rate, after 5,000 quick visits (${full.warm})`,
+    keep: "folder that keeps the data for two days: 8 GB, and as much for each checkout; the part load only fills it"
   },
   run: (options) => Effect.scoped(measure(options))
 }

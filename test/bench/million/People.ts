@@ -12,8 +12,10 @@ export interface People {
   readonly count: number
   /** Draws the index of somebody who posts or visits. */
   readonly anyActive: (random: Seeded.Seeded) => number
-  /** Draws somebody to follow. Of a million people, the first gets 170,000 followers, 17 over 10,000, and the last 7. */
-  readonly anyFollowed: (random: Seeded.Seeded) => number
+  /** Draws how many others somebody follows. */
+  readonly followCount: (random: Seeded.Seeded, person: number) => number
+  /** Draws somebody to follow, for a person who has `place` followees so far. */
+  readonly anyFollowed: (random: Seeded.Seeded, person: number, place: number) => number
 }
 
 export const make = (count: number, seed: number): People => {
@@ -26,23 +28,23 @@ export const make = (count: number, seed: number): People => {
       const [from, to] = classes[random.weighted(activity)]
       return at(from + random.next() * (to - from))
     },
+    // Everybody follows somebody, most follow few, and some follow hundreds.
+    followCount: (random) => 1 + Math.round(-Math.log(1 - random.next()) * (followsPerPerson - 1)),
+    // Of a million people, the first gets 170,000 followers, 17 over 10,000, and the last 7.
     anyFollowed: (random) => at(random.next() ** 3)
   }
 }
 
-/** Everybody follows somebody, most follow few, and some follow hundreds. Each person's followees are sorted. */
-export const graphOf = ({ anyFollowed, count }: People, random: Seeded.Seeded): FollowGraph => {
+/** Each person's followees are sorted. */
+export const graphOf = ({ anyFollowed, count, followCount }: People, random: Seeded.Seeded): FollowGraph => {
   const starts = new Uint32Array(count + 1)
-  for (let i = 0; i < count; i++) {
-    const wanted = 1 + Math.round(-Math.log(1 - random.next()) * (followsPerPerson - 1))
-    starts[i + 1] = starts[i]! + Math.min(wanted, count >> 2)
-  }
+  for (let i = 0; i < count; i++) starts[i + 1] = starts[i]! + Math.min(followCount(random, i), count >> 2)
   const followees = new Uint32Array(starts[count]!)
   const lastFollower = new Int32Array(count).fill(-1)
   for (let i = 0; i < count; i++) {
     lastFollower[i] = i
     for (let edge = starts[i]!; edge < starts[i + 1]!;) {
-      const followee = anyFollowed(random)
+      const followee = anyFollowed(random, i, edge - starts[i]!)
       if (lastFollower[followee] === i) continue
       lastFollower[followee] = i
       followees[edge++] = followee

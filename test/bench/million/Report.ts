@@ -4,7 +4,8 @@ import { format, type Table } from "../harness/Table.ts"
 import * as Costs from "./Costs.ts"
 import * as Jobs from "./Jobs.ts"
 import { indexedShare } from "./Load.ts"
-import { p99MillisMax, type Runs, type Step, totalOf } from "./Run.ts"
+import * as LongVisits from "./LongVisits.ts"
+import { highestSustained, p99MillisMax, type Runs, type Step, totalOf } from "./Run.ts"
 import { kinds } from "./Visits.ts"
 
 const goals = { rate: 1_000, megabytes: 6_000, startSeconds: 10 }
@@ -14,7 +15,7 @@ type Run = Runs["visits"][number]
 const sum = (values: Readonly<Record<string, number>>): number => Object.values(values).reduce((a, b) => a + b, 0)
 const listed = (values: Readonly<Record<string, number>>): string =>
   Object.entries(values).map(([name, value]) => `${name}: ${format(value)}`).join(", ")
-const rateOf = ({ steps }: Run): number => Math.max(0, ...steps.map((step) => step.isSustained ? step.rate : 0))
+const rateOf = ({ steps }: Run): number => highestSustained(steps)?.rate ?? 0
 const megabytesOf = ({ steps }: Run): number => Math.max(...steps.map(({ megabytes }) => totalOf(megabytes)))
 
 const tablesOf = (all: ReadonlyArray<Runs>): Array<Table> => {
@@ -35,7 +36,7 @@ const tablesOf = (all: ReadonlyArray<Runs>): Array<Table> => {
     columns: [
       "",
       "offered/s",
-      "answered/s",
+      "answered in time/s",
       "server µs",
       "Postgres µs",
       "queries",
@@ -125,7 +126,13 @@ export const millionReport = (
   checkouts: ReadonlyArray<Runs>,
   comparisons: ReadonlyArray<Table> = []
 ): Report<MillionData> => ({
-  tables: [...tablesOf(checkouts), Costs.tableOf(checkouts), Jobs.tableOf(checkouts), ...comparisons].filter((
+  tables: [
+    ...tablesOf(checkouts),
+    LongVisits.tableOf(checkouts),
+    Costs.tableOf(checkouts),
+    Jobs.tableOf(checkouts),
+    ...comparisons
+  ].filter((
     { rows }
   ) => rows.length > 0),
   charts: [],

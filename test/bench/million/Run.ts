@@ -9,6 +9,7 @@ import { format } from "../harness/Table.ts"
 import type { Costs } from "./Costs.ts"
 import type { Data } from "./Data.ts"
 import type { Jobs } from "./Jobs.ts"
+import * as LongVisits from "./LongVisits.ts"
 import * as Server from "./Server.ts"
 import * as Statements from "./Statements.ts"
 import * as Visits from "./Visits.ts"
@@ -16,6 +17,11 @@ import * as Visits from "./Visits.ts"
 export const p99MillisMax = 100
 /** A run ends after this many rates in a row that the server did not sustain. */
 const missesMax = 2
+/** At the first rate, after an overload. */
+const recoverySeconds = 3
+/** Few enough that no load is shed. */
+const warmAtOnce = 4
+const longVisitCount = 500
 const nightlySecondsMax = 3_600
 
 export interface RunPlan {
@@ -63,24 +69,47 @@ const step = Effect.fnUntraced(function*(server: Server.Server, plan: Visits.Vis
   } satisfies Step
 })
 
-export const visits = Effect.fnUntraced(function*(data: Data, plan: RunPlan, options: BenchOptions) {
+/** The highest rate at which p99 held and nothing failed. `steps` are in the order of their rates. */
+export const highestSustained = (steps: ReadonlyArray<Step>): Step | undefined =>
+  steps.findLast(({ isSustained }) => isSustained)
+
+const startWarm = Effect.fnUntraced(function*(data: Data, plan: RunPlan, options: BenchOptions) {
   const { earlierRuns, folder } = yield* data.copyFor(plan.checkout)
   const server: Server.Server = yield* plan.isBare === true
     ? Server.startBare(folder)
     : Server.start(folder, plan.checkout, options)
   yield* say(`the first home timeline after ${format(server.startSeconds)} s`)
   // Other people come in each run, since a person's first visit of the day writes more than later ones.
-  const planOf = (place: number, rate: number, seconds: number): Visits.VisitPlan => {
-    const seed = options.seed + 1_000 * (earlierRuns + 1) + 2 * place
-    return { port: server.port, people: data.people, rate, seconds, seed }
-  }
-  yield* server.profiled("start", Visits.run(planOf(0, plan.rates[0]!, plan.warmSeconds)))
+  let seed = options.seed + 1_000 * (earlierRuns + 1)
+  const visitors = () => ({ port: server.port, people: data.people, seed: seed += 2 })
+  const planOf = (rate: number, seconds: number): Visits.VisitPlan => ({ ...visitors(), rate, seconds })
+  const warmVisits = Math.ceil(Visits.warmCount * options.scale)
+  yield* server.profiled("start", Visits.inTurn(visitors(), warmVisits, warmAtOnce))
+  // Meanwhile, what the quick visits have left in the caches expires.
+  yield* Visits.run(planOf(plan.rates[0]!, plan.warmSeconds))
+  return { planOf, server, visitors }
+})
+
+export const visits = Effect.fnUntraced(function*(data: Data, plan: RunPlan, options: BenchOptions) {
+  const { planOf, server } = yield* startWarm(data, plan, options)
   const steps: Array<Step> = []
   for (const rate of plan.rates) {
-    steps.push(yield* step(server, planOf(steps.length + 1, rate, options.seconds)))
+    steps.push(yield* step(server, planOf(rate, options.seconds)))
     if (steps.length >= missesMax && !steps.slice(-missesMax).some(({ isSustained }) => isSustained)) break
   }
+  const held = highestSustained(steps)
+  const missed = held && steps[steps.indexOf(held) + 1]
+  if (held !== undefined && missed !== undefined) {
+    yield* Visits.run(planOf(plan.rates[0]!, recoverySeconds))
+    const between = yield* step(server, planOf(Math.round((held.rate + missed.rate) / 2), options.seconds))
+    steps.splice(steps.indexOf(missed), 0, between)
+  }
   return { startSeconds: server.startSeconds, steps }
+}, Effect.scoped)
+
+export const longVisits = Effect.fnUntraced(function*(data: Data, plan: RunPlan, options: BenchOptions) {
+  const { server, visitors } = yield* startWarm(data, plan, options)
+  return yield* LongVisits.measure(server, data.people, Math.ceil(longVisitCount * options.scale), visitors().seed)
 }, Effect.scoped)
 
 /** Computes influence and communities on an idle server, and removes them again. The other jobs count too. */
@@ -120,6 +149,7 @@ export const nightly = Effect.fnUntraced(function*(data: Data, { checkout }: Run
 export interface Runs {
   readonly name: string
   readonly visits: Array<Effect.Success<ReturnType<typeof visits>>>
+  readonly long: Array<LongVisits.LongVisit>
   readonly costs: Array<Costs>
   readonly jobs: Array<Jobs>
   readonly nightly: Array<Effect.Success<ReturnType<typeof nightly>>>

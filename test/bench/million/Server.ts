@@ -15,7 +15,9 @@ import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import { tokenOf } from "../load/Tokens.ts"
 import * as Probing from "../memory/Probing.ts"
 import { launch } from "../neighbours/Server.ts"
+import { homeQueries, type HomeQuery } from "./bare/HomeQueries.ts"
 import { indexes } from "./bare/Routes.ts"
+import * as Statements from "./Statements.ts"
 
 /** Reads a file of a process. Empty if the process has ended. */
 const readProc = (pid: number | string, name: string): string => {
@@ -53,6 +55,20 @@ const slowestStatements = `
   SELECT calls::float8, total_exec_time + total_plan_time AS millis, (shared_blks_hit + shared_blks_read)::float8 AS blocks,
     shared_blks_read::float8 AS "blocksRead", query FROM pg_stat_statements ORDER BY 2 DESC LIMIT 60`
 
+export const usualSettings = {
+  RATE_LIMITS: "off",
+  RATE_LIMIT_EXEMPT: "127.0.0.1",
+  // Otherwise the server would make up for the last night at once.
+  GRAPH_RUN_AT: "off",
+  // A real server has archived its old months long ago, and does not begin with all of them at once.
+  ARCHIVE_AFTER_DAYS: "0",
+  // A checkout would build it during the start. A release has it built.
+  WEB_APP: "false"
+}
+
+/** For measuring costs: trends run only at the start, and no load is shed. */
+export const steadySettings = { TRENDS_MILLIS: "600000", REQUEST_WAIT_MILLIS_MAX: "0" }
+
 export const start = Effect.fnUntraced(function*(
   folder: string,
   checkout: string | undefined,
@@ -63,21 +79,11 @@ export const start = Effect.fnUntraced(function*(
   const [port, opsPort, probeFolder] = [yield* findFreePort, yield* findFreePort, yield* temporaryFolder]
   const data = join(folder, "postgres/data")
   rmSync(join(folder, "snapshots.bin"), { force: true })
-  writeFileSync(
-    join(data, "postgresql.auto.conf"),
-    countsStatements ? "shared_preload_libraries = pg_stat_statements\npg_stat_statements.track_planning = on\n" : ""
-  )
+  Statements.configure(folder, countsStatements)
   const begun = performance.now()
   const { pid } = yield* launch({ dataDir: folder, port }, options, {
     OPS_PORT: `${opsPort}`,
-    RATE_LIMITS: "off",
-    RATE_LIMIT_EXEMPT: "127.0.0.1",
-    // Otherwise the server would make up for the last night at once.
-    GRAPH_RUN_AT: "off",
-    // A real server has archived its old months long ago, and does not begin with all of them at once.
-    ARCHIVE_AFTER_DAYS: "0",
-    // A checkout would build it during the start. A release has it built.
-    WEB_APP: "false",
+    ...usualSettings,
     ...settings,
     ...options.isProfiled ? Probing.environment(probeFolder) : {}
   }, checkout)
@@ -92,9 +98,9 @@ export const start = Effect.fnUntraced(function*(
 
   const [postgresPid, , , postgresPort] = readFileSync(join(data, "postmaster.pid"), "utf8").split("\n")
   const password = yield* Effect.promise(() => readPassword(join(folder, "postgres")))
-  const urlOf = (database: string) => `postgres://${USER}:${password}@127.0.0.1:${postgresPort}/${database}`
-  const statistics = <A extends object>(text: string) => query<A>(urlOf("template1"), text)
-  if (countsStatements) yield* statistics("CREATE EXTENSION IF NOT EXISTS pg_stat_statements")
+  const postgresUrl = `postgres://${USER}:${password}@127.0.0.1:${postgresPort}/postgres`
+  const statisticsUrl = yield* Statements.install(postgresUrl)
+  const statistics = <A extends object>(text: string) => query<A>(statisticsUrl, text)
 
   /** Writes the statements since the last call, those that took longest first. */
   const writeStatements = Effect.fnUntraced(function*(name: string) {
@@ -106,9 +112,9 @@ export const start = Effect.fnUntraced(function*(
     port,
     operations: operationsAt(opsPort),
     startSeconds,
-    postgresUrl: urlOf("postgres"),
+    postgresUrl,
     /** The database that has `pg_stat_statements`. */
-    statisticsUrl: urlOf("template1"),
+    statisticsUrl,
     ...usageOf(pid, Number(postgresPid)),
     /** With `--profile`, writes a CPU profile and the statements. */
     profiled: <A, E, R>(name: string, effect: Effect.Effect<A, E, R>): Effect.Effect<A, unknown, R> =>
@@ -118,33 +124,37 @@ export const start = Effect.fnUntraced(function*(
   }
 })
 
-export type Server = Omit<Effect.Success<ReturnType<typeof start>>, "postgresUrl" | "statisticsUrl">
+export type Server = Effect.Success<ReturnType<typeof start>>
 
 /** Starts the bare server instead, with the same settings of Postgres. Its indexes last until the scope closes. */
-export const startBare = Effect.fnUntraced(function*(folder: string) {
-  const data = join(folder, "postgres/data")
-  writeFileSync(join(data, "postgresql.auto.conf"), "")
-  const { socketUrl } = yield* EmbeddedPostgres.start({ folder: join(folder, "postgres") })
-  for (const [name, definition] of Object.entries(indexes)) {
-    yield* Effect.acquireRelease(
-      query(socketUrl, `CREATE INDEX IF NOT EXISTS ${name} ON ${definition}`),
-      () => Effect.orDie(query(socketUrl, `DROP INDEX ${name}`))
+export const startBare = Effect.fnUntraced(
+  function*(folder: string, home: HomeQuery = homeQueries.lookups, countsStatements: boolean = false) {
+    const data = join(folder, "postgres/data")
+    Statements.configure(folder, countsStatements)
+    const { socketUrl } = yield* EmbeddedPostgres.start({ folder: join(folder, "postgres") })
+    for (const [name, definition] of Object.entries({ ...indexes, ...home.indexes })) {
+      yield* Effect.acquireRelease(
+        query(socketUrl, `CREATE INDEX IF NOT EXISTS ${name} ON ${definition}`),
+        () => Effect.orDie(query(socketUrl, `DROP INDEX ${name}`))
+      )
+    }
+    yield* query(socketUrl, "CHECKPOINT")
+    const begun = performance.now()
+    const { pid, port } = yield* ChildServer.start(
+      "the bare server",
+      { url: socketUrl, homeQuery: home.text },
+      {},
+      join(import.meta.dirname, "bare/main.ts")
     )
+    const server: Server = {
+      port,
+      operations: Effect.succeed(new Map()),
+      startSeconds: (performance.now() - begun) / 1_000,
+      postgresUrl: socketUrl,
+      statisticsUrl: yield* Statements.install(socketUrl),
+      ...usageOf(pid, Number.parseInt(readFileSync(join(data, "postmaster.pid"), "utf8"))),
+      profiled: (_, effect) => effect
+    }
+    return server
   }
-  yield* query(socketUrl, "CHECKPOINT")
-  const begun = performance.now()
-  const { pid, port } = yield* ChildServer.start(
-    "the bare server",
-    socketUrl,
-    {},
-    join(import.meta.dirname, "bare/main.ts")
-  )
-  const server: Server = {
-    port,
-    operations: Effect.succeed(new Map()),
-    startSeconds: (performance.now() - begun) / 1_000,
-    ...usageOf(pid, Number.parseInt(readFileSync(join(data, "postmaster.pid"), "utf8"))),
-    profiled: (_, effect) => effect
-  }
-  return server
-})
+)

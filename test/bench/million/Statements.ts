@@ -1,6 +1,8 @@
 /** Counts the statements of a server and their buffers, with `pg_stat_statements`. */
 import { Effect } from "effect"
-import { connect } from "../clients/Query.ts"
+import { writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { connect, query } from "../clients/Query.ts"
 
 export interface Counts {
   statements: number
@@ -12,6 +14,19 @@ export interface Counted {
   readonly total: Counts
   /** The ten with the most buffers. */
   readonly heaviest: ReadonlyArray<Counts & { readonly query: string }>
+}
+
+/** Switches counting on or off for the next start of Postgres in a data folder. */
+export const configure = (folder: string, isOn: boolean): void =>
+  writeFileSync(
+    join(folder, "postgres/data/postgresql.auto.conf"),
+    isOn ? "shared_preload_libraries = pg_stat_statements\npg_stat_statements.track_planning = on\n" : ""
+  )
+
+/** Returns the URL of another database of that server, from which the counts can be read without adding to them. */
+export const install = (postgresUrl: string) => {
+  const url = Object.assign(new URL(postgresUrl), { pathname: "template1" }).href
+  return Effect.as(query(url, "CREATE EXTENSION IF NOT EXISTS pg_stat_statements"), url)
 }
 
 const each = `

@@ -8,11 +8,15 @@ import * as Words from "../archive/Words.ts"
 import * as Histogram from "../harness/Histogram.ts"
 import * as HttpConnection from "../load/HttpConnection.ts"
 import { paced } from "../load/Paced.ts"
+import { homePath, type Status } from "../load/Scripts.ts"
 import { tokenOf } from "../load/Tokens.ts"
 import type { People } from "./People.ts"
 
 export const kinds = ["home", "notifications", "thread", "like", "post"] as const
 export type Kind = (typeof kinds)[number]
+
+/** Visits before a measurement at full scale, so that V8 has compiled their code. */
+export const warmCount = 5_000
 
 const postingShare = 0.1
 const replyShare = 0.2
@@ -29,11 +33,6 @@ export interface VisitPlan {
   readonly seed: number
 }
 
-interface Status {
-  readonly id: string
-  readonly reblog: Status | null
-}
-
 interface Visitors extends Pick<VisitPlan, "people" | "port" | "seed"> {
   /** Runs after each request, and before the next one of its visit. */
   readonly onAnswer?: (kind: Kind) => Promise<void>
@@ -47,6 +46,8 @@ const visitors = Effect.fnUntraced(function*({ onAnswer, people, port, seed }: V
   const byKind = Record.fromIterableWith(kinds, (kind) => [kind, Histogram.make()])
   /** Counts by kind and status. */
   const failures: Record<string, number> = {}
+  /** When each successful answer came. */
+  const answeredAt: Array<number> = []
 
   /** The first request counts from the time at which the visit was due. */
   const visit = async (connection: HttpConnection.HttpConnection, dueAt: number): Promise<void> => {
@@ -56,13 +57,16 @@ const visitors = Effect.fnUntraced(function*({ onAnswer, people, port, seed }: V
         const [method, json] = body === undefined ? ["GET", ""] : ["POST", JSON.stringify(body)]
         connection.send(HttpConnection.request(method, path, `127.0.0.1:${port}`, token, json), (answer) => {
           for (const histogram of [all, byKind[kind]!]) Histogram.record(histogram, performance.now() - from)
-          if (answer?.status === 200) return resolve(answer.body)
+          if (answer?.status === 200) {
+            answeredAt.push(performance.now())
+            return resolve(answer.body)
+          }
           const failure = `${kind} ${answer?.status ?? "without an answer"}`
           failures[failure] = (failures[failure] ?? 0) + 1
           resolve(undefined)
         })
       }).then((answer) => onAnswer?.(kind).then(() => answer) ?? answer)
-    const home = await send("home", "/api/v1/timelines/home?limit=20", undefined, dueAt)
+    const home = await send("home", homePath, undefined, dueAt)
     const posts = (JSON.parse(home?.toString() ?? "[]") as Array<Status>).map((status) => (status.reblog ?? status).id)
     await send("notifications", "/api/v2/notifications?limit=20")
     if (posts.length > 0) {
@@ -74,7 +78,7 @@ const visitors = Effect.fnUntraced(function*({ onAnswer, people, port, seed }: V
     await send("post", "/api/v1/statuses", { status: Words.text(random), in_reply_to_id: parent })
   }
 
-  return { all, byKind, connections, failures, visit }
+  return { all, answeredAt, byKind, connections, failures, visit }
 })
 
 /** Makes `count` visits, each as soon as one of the `atOnce` others has ended. Returns the number of requests. */
@@ -93,9 +97,9 @@ export const inTurn = Effect.fnUntraced(function*(plan: Visitors, count: number,
 
 export const run = Effect.fnUntraced(function*(plan: VisitPlan) {
   const { rate, seconds, seed } = plan
-  const { all, byKind, connections, failures, visit } = yield* visitors(plan)
+  const { all, answeredAt, byKind, connections, failures, visit } = yield* visitors(plan)
   let open = 0
-  const { unsent } = yield* paced({
+  const { to, unsent } = yield* paced({
     rate: rate / requestsPerVisit,
     warmSeconds: 0,
     seconds,
@@ -113,7 +117,8 @@ export const run = Effect.fnUntraced(function*(plan: VisitPlan) {
   if (unsent + open > 0) failures["visits that did not end"] = unsent + open
   return {
     rate,
-    perSecond: all.count / seconds,
+    /** Without failures, and without the answers that came after the end, while the queue drained. */
+    perSecond: answeredAt.filter((at) => at <= to).length / seconds,
     failures,
     latency: Histogram.summary(all),
     byKind: Record.map(byKind, Histogram.summary)

@@ -7,42 +7,32 @@ import * as Notification from "@rookery/domain/internal/notifications/Notificati
 import * as TimelineRules from "@rookery/domain/internal/timelines/TimelineRules"
 import { idMax } from "@rookery/store/internal/db/Paging"
 import * as Content from "./Content.ts"
+import { pageSize, viewer } from "./HomeQueries.ts"
 
 export interface Request {
   readonly query: Content.Query
+  readonly homeQuery: string
   readonly tokenHash: string
   /** The id in the path. */
   readonly id: bigint
+  readonly parameters: URLSearchParams
   readonly body: string
 }
 
 type Route = (request: Request) => Promise<string | undefined>
 
-const pageSize = 20
 const groupMillis = Notification.groupHours * 3_600_000
 const machine = 901
-const viewer = "(SELECT account AS viewer FROM oauth_tokens WHERE token_hash = $1 AND revoked_at IS NULL) token"
-const isLive = "deleted_at IS NULL AND parts ->> 'group' IS NULL"
 
-/** What the bare server has beyond Rookery's schema, by name. */
+/** What the bare server has beyond Rookery's schema and the indexes of its query for Home, by name. */
 export const indexes: Readonly<Record<string, string>> = {
-  bare_home: `posts (author, id DESC) INCLUDE (visibility, reply_to_author, repost_of) WHERE ${isLive}`,
   bare_notifications:
     "notifications (account, id) INCLUDE (kind, object, from_account, created_at) WHERE NOT dismissed AND NOT filtered"
 }
 
-const homeEntries = `
-  WITH reader AS MATERIALIZED (
-    SELECT viewer, viewer || ARRAY(SELECT followee FROM follows WHERE follower = viewer AND active) AS followed FROM ${viewer}
-  )
-  SELECT viewer, p.* FROM reader, unnest(followed) source, LATERAL (
-    SELECT id, repost_of AS "repostOf" FROM posts WHERE author = source AND id < $2 AND ${isLive}
-      AND (source = viewer OR visibility <= 2 AND coalesce(reply_to_author, viewer) = ANY(followed))
-    ORDER BY id DESC LIMIT ${pageSize + 4}
-  ) p ORDER BY id DESC LIMIT ${pageSize + 4 + TimelineRules.repostDistance}`
-
-const home: Route = async ({ query, tokenHash }) => {
-  const entries = await query(homeEntries, tokenHash, Snowflake.floorAt(Date.now() + 60_000))
+const home: Route = async ({ homeQuery, parameters, query, tokenHash }) => {
+  const maxId = BigInt(parameters.get("max_id") ?? Snowflake.floorAt(Date.now() + 60_000))
+  const entries = await query(homeQuery, tokenHash, maxId, BigInt(parameters.get("since_id") ?? 0))
   const page = TimelineRules.withoutRepeats(entries, entries.length, (entry) => entry).slice(0, pageSize)
   const ids = page.map(({ id }) => id)
   return (await Content.read(query, page[0]?.viewer, [...ids, ...page.flatMap(({ repostOf }) => repostOf ?? [])]))

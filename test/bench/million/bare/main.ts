@@ -10,20 +10,28 @@ import * as ChildServer from "../../harness/ChildServer.ts"
 import type { Query } from "./Content.ts"
 import { routes } from "./Routes.ts"
 
-const answer = async (query: Query, request: IncomingMessage): Promise<string | undefined> => {
-  const words = request.url!.split("?")[0]!.split("/")
+interface Plan {
+  readonly url: string
+  readonly homeQuery: string
+}
+
+const answer = async (query: Query, homeQuery: string, request: IncomingMessage): Promise<string | undefined> => {
+  const [path, search] = request.url!.split("?")
+  const words = path!.split("/")
   return routes[words.at(-1)!]!({
     query,
+    homeQuery,
+    parameters: new URLSearchParams(search),
     tokenHash: hash("sha256", request.headers.authorization!.slice("Bearer ".length)),
     id: words.length === 6 ? BigInt(words[4]!) : 0n,
     body: request.method === "POST" ? await text(request) : ""
   })
 }
 
-const listen = (sql: SqlClient.SqlClient, onListening: (port: number) => void): void => {
+const listen = (sql: SqlClient.SqlClient, homeQuery: string, onListening: (port: number) => void): void => {
   const query: Query = (statement, ...values) => Effect.runPromise(sql.unsafe(statement, values))
   const server = createServer({ keepAliveTimeout: 65_000 }, (request, response) => {
-    void answer(query, request).catch(console.error).then((json) => {
+    void answer(query, homeQuery, request).catch(console.error).then((json) => {
       const headers = { "content-type": "application/json", "content-length": json?.length ?? 0 }
       response.writeHead(json === undefined ? 500 : 200, headers).end(json ?? "", "latin1")
     })
@@ -31,8 +39,8 @@ const listen = (sql: SqlClient.SqlClient, onListening: (port: number) => void): 
   server.listen(0, "127.0.0.1", () => onListening((server.address() as AddressInfo).port))
 }
 
-await ChildServer.serve((url: string, onListening) =>
-  void SqlClient.SqlClient.useSync((sql) => listen(sql, onListening)).pipe(
+await ChildServer.serve(({ homeQuery, url }: Plan, onListening) =>
+  void SqlClient.SqlClient.useSync((sql) => listen(sql, homeQuery, onListening)).pipe(
     Effect.andThen(Effect.never),
     Effect.provide(Client.layer({ url: Redacted.make(url), maxConnections: 10, applicationName: "bare server" })),
     Effect.runPromise
