@@ -71,6 +71,13 @@ layer(database, { excludeTestServices: true })("large audiences", (it) => {
       assert.deepStrictEqual(yield* sent(star), { "4+6": 1, 6: 10_098 })
     }), 120_000)
 
+  it.effect("a post without subscribers or mentions does not open the table of notifications", () =>
+    Effect.gen(function*() {
+      const [sql, [author]] = [yield* SqlClient.SqlClient, yield* people(1)]
+      const locks = sql`SELECT FROM pg_locks WHERE pid = pg_backend_pid() AND relation = 'notifications'::regclass`
+      assert.isEmpty(yield* sql.withTransaction(Effect.andThen(post(author), locks)))
+    }))
+
   it.effect("the posts of a commit share its limit, and two workers share the rest", () =>
     Effect.gen(function*() {
       const [authors, fans] = [yield* crowd(30), yield* crowd(50)]
