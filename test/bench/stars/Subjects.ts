@@ -36,7 +36,10 @@ export interface Variant {
 }
 
 export const withIndex: Variant = { name: "this checkout" }
-export const withoutIndex: Variant = { name: "RECENT_IDS_MB=0", settings: { RECENT_IDS_MB: "0" } }
+export const withoutIndex: Variant = { name: "without recent ids", settings: { RECENT_IDS_MEGABYTES_MAX: "0" } }
+
+/** One check of a home timeline costs as much as dozens of reads, and would fall into some blocks and not others. */
+const steadySettings = { ...Server.steadySettings, HOME_CHECK_MILLIS: "86400000" }
 
 const setModes = Effect.fnUntraced(function*(folder: string, { stars }: Fandom, mode: "push" | "pull") {
   const sql = yield* connect((yield* EmbeddedPostgres.start({ folder: join(folder, "postgres") })).socketUrl)
@@ -89,7 +92,7 @@ export const oneProcess = (setup: Setup, variant: Variant) =>
         folder,
         variant.other?.checkout,
         setup.options,
-        { ...Server.steadySettings, ...variant.settings },
+        { ...steadySettings, ...variant.settings },
         true
       )
   )
@@ -104,7 +107,7 @@ export const cluster = (setup: Setup, variant: Variant, runners: number) =>
     variant,
     Effect.fnUntraced(function*(folder) {
       Statements.configure(folder, true)
-      const settings = { ...Server.usualSettings, ...Server.steadySettings, ...variant.settings }
+      const settings = { ...Server.usualSettings, ...steadySettings, ...variant.settings }
       const made = yield* BenchCluster.make(setup.options, settings, folder)
       yield* BenchCluster.startRunners(made, runners)
       const front = yield* made.startFront()
