@@ -35,7 +35,9 @@ const sweepAmong = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, slice: 
         sql.literal(groupOf("p"))
       } = g.account AND deleted_at IS NULL AND NOT is_remote(id) ORDER BY id DESC LIMIT ${postsPerStep}
     ) p LIMIT ${postsPerStep}`
-  for (const { id } of posts) yield* Effect.andThen(remove(sql, id), removeReposts(sql, id, repostsMax))
+  for (const { id } of posts) {
+    yield* Effect.andThen(remove(sql, id, undefined, false), removeReposts(sql, id, repostsMax))
+  }
   const pictures = yield* sql`
     WITH deleted AS MATERIALIZED (${deleted}), unruled AS (
       UPDATE groups SET rules = '' WHERE account = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(account) AND rules <> ''

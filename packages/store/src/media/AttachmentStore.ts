@@ -73,6 +73,10 @@ export interface Access {
   readonly group: AccountId | null
   /** It is in no post, and may get into one at any moment. */
   readonly isUnused: boolean
+  readonly post?: PostId | null
+  /** The local number of its post's group, private or not. */
+  readonly groupNo?: LocalNo | null
+  readonly isOfProfile?: boolean
 }
 
 export interface AttachedFile {
@@ -152,11 +156,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     Effect.map(
       sql<Access & { id: MediaId }>`
         SELECT m.id, coalesce(a.no, ${noOwner}::int) AS no, m.post_id IS NULL AND m.purpose = ${purposes.post} AS "isUnused",
-          CASE WHEN m.post_id IS NULL THEN m.group_id
-            ELSE (SELECT ${sql.literal(groupOf("p"))} FROM posts p
-              WHERE p.id = m.post_id AND ${sql.literal(isInPrivateGroup("p"))}) END AS "group"
-        FROM media m LEFT JOIN accounts a ON a.id = m.account
+          m.post_id AS post, g.no AS "groupNo", m.purpose IN (${purposes.avatar}, ${purposes.header}) AS "isOfProfile",
+          CASE WHEN m.post_id IS NULL THEN m.group_id WHEN p.is_private THEN p.group_id END AS "group"
+        FROM media m LEFT JOIN accounts a ON a.id = m.account LEFT JOIN LATERAL (
+          SELECT ${sql.literal(groupOf("p"))} AS group_id, ${sql.literal(isInPrivateGroup("p"))} AS is_private
+          FROM posts p WHERE p.id = m.post_id OFFSET 0
+        ) p ON true LEFT JOIN accounts g ON g.id = p.group_id
         WHERE m.id = ANY(${int8s(ids)}) AND (a.no IS NOT NULL OR m.purpose = ${purposes.card})
+          AND (p.group_id IS NULL OR g.no IS NOT NULL)
           AND m.state <> ${states.expired} AND (m.state <> ${states.detached}
           OR m.expires_at > now() + ${unusedHours}::int * interval '1 hour' - ${detachedMinutes}::int * interval '1 minute')`,
       (rows) => new Map(rows.map(({ id, ...rest }) => [id, rest]))
@@ -189,7 +196,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       AND state = ${states.stored} FOR UPDATE`
 
   /**
-   * Sets or removes a profile picture; the previous one expires. Returns false if the account has no such picture.
+   * Sets or removes a profile picture; a replaced one expires after a day, and all at once with a removal.
+   * Returns false if the account has no such picture.
    * Updating the account row locks it before the old picture expires. So if two requests come together, the later one
    * replaces the earlier one's picture.
    */
@@ -203,7 +211,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       const changed = yield* sql`
         UPDATE accounts SET ${sql.literal(which)} = ${picture?.key ?? null} WHERE id = ${account} RETURNING 1`
       if (!found(changed)) return false
-      const id = picture?.id ?? 0n
+      if (picture === null) {
+        yield* sql`
+          UPDATE media SET state = ${states.expired}, expires_at = now()
+          WHERE account = ${account} AND purpose = ${purposes[which]} AND state = ${states.stored}`
+        return true
+      }
+      const { id } = picture
       yield* sql`
         UPDATE media SET expires_at = CASE WHEN id <> ${id} THEN ${unused} END
         WHERE account = ${account} AND purpose = ${purposes[which]} AND (expires_at IS NULL OR id = ${id})`

@@ -184,10 +184,11 @@ const deleteReposts = `unwrapped AS (
 /**
  * Sets the tombstone and updates the counters: the author's posts, and the replies or reposts of the other post. A
  * concurrent repost waits for the lock on the post, so none can be created after this.
+ *
+ * With `keepsMedia`, the author can use its attachments for a new post.
  */
-export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo) =>
+export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo, keepsMedia = audit === undefined) =>
   Effect.gen(function*() {
-    // The author cannot reuse the pictures of a post that a moderator deleted.
     const isModerated = audit !== undefined
     const [queued] = yield* sql<OutboxId>`
       WITH owner AS MATERIALIZED (
@@ -206,9 +207,9 @@ export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo) 
         DELETE FROM pins USING changed WHERE pins.account = changed.author AND pins.post_id = changed.id
       ), unshown AS (
         UPDATE media m SET post_id = NULL, expires_at = now() + ${
-          isModerated ? 0 : unusedHours
+          keepsMedia ? unusedHours : 0
         }::int * interval '1 hour',
-          state = ${isModerated ? states.expired : states.detached}::smallint
+          state = ${keepsMedia ? states.detached : states.expired}::smallint
         FROM changed WHERE m.post_id = changed.id
       ), audited AS (
         INSERT INTO moderation_log (actor, action, account, post_id, reason)

@@ -80,10 +80,10 @@ const postOf = ({ draft, id, media, scheduledAt }: Row): ScheduledPost => ({
 const columns = `s.id, s.draft, s.scheduled_at AS "scheduledAt",
   (SELECT jsonb_agg(m.shown ORDER BY array_position(s.media, m.id)) FROM media m WHERE m.id = ANY(s.media)) AS media`
 
-/** Frees the pictures of the rows in `gone (media)`. They expire like all unused ones. */
-const freeMedia = (
-  sql: SqlClient.SqlClient
-): Statement.Fragment => sql`UPDATE media m SET state = ${states.stored}, expires_at = now() + ${unusedHours}::int * interval '1 hour'
+/** Frees the pictures of the rows in `gone (media)`. They end like those of a deleted post. */
+const freeMedia = (sql: SqlClient.SqlClient, keepsMedia = true): Statement.Fragment => sql`
+    UPDATE media m SET state = ${keepsMedia ? states.detached : states.expired},
+      expires_at = now() + ${keepsMedia ? unusedHours : 0}::int * interval '1 hour'
     FROM gone WHERE m.id = ANY(gone.media) AND m.state = ${states.scheduled}`
 
 /** Deletes posts that were refused long ago. Returns how many. */
@@ -182,11 +182,11 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
   const page = (account: AccountId, query: CursorQuery) =>
     Effect.map(where(account, sql`NOT begun AND ${pageBy(sql, "id", query)}`), (posts) => newestFirst(query, posts))
 
-  const remove = (account: AccountId, id: bigint) =>
+  const remove = (account: AccountId, id: bigint, keepsMedia: boolean = true) =>
     Effect.map(
       sql`
         WITH gone AS (DELETE FROM scheduled_posts WHERE account = ${account} AND id = ${id} AND NOT begun RETURNING media),
-          freed AS (${freeMedia(sql)})
+          freed AS (${freeMedia(sql, keepsMedia)})
         SELECT 1 AS one FROM gone`,
       (rows) => rows.length > 0
     )
@@ -258,7 +258,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
      * Returns false in the same cases. The pictures stay available for a day, so that the author can use them in
      * another post.
      */
-    remove: (account: AccountId, id: bigint): Sql<boolean> => authors.remove(account, id),
+    remove: (account: AccountId, id: bigint, keepsMedia?: boolean): Sql<boolean> =>
+      authors.remove(account, id, keepsMedia),
     /** Milliseconds until the next post is due; 0 or less if one is due now. Undefined if there is none. */
     untilNext: runners.untilNext,
     /** Claims posts that are due, for `claimMillis`. Afterwards another runner may try them. */

@@ -56,7 +56,7 @@ export const posts = async ({ ann, bob, cat, dan, eve, fay, members, servers, vi
   await cat("GET v1/scheduled_statuses")
   await cat(`GET v1/scheduled_statuses/${later.id}`)
   await cat.vary("v1/scheduled_statuses", paging)
-  await cat(`DELETE v1/scheduled_statuses/${later.id}`)
+  await cat(`DELETE v1/scheduled_statuses/${later.id}?delete_media=true`)
 }
 
 export const threads = async ({ ann, bob, cat, dan, eve, fay, members, visitors }: Cast) => {

@@ -1,11 +1,13 @@
 /**
  * Decides which pictures are served. A picture's key does not contain its owner, so the owner comes from the picture's
- * row and is cached. Pictures of suspended accounts are refused. Most answers cost two look-ups in memory.
+ * row and is cached. Pictures of suspended or deleted accounts and groups are refused.
+ * Most answers cost two look-ups in memory.
  *
  * An owner in the key would save the look-up, but tell everybody whose picture it is. A refusal is a 404 with
  * `no-store`, since a suspension can end. It precedes `If-None-Match`, so that revalidating caches notice it.
  */
-import type { AccountId, LocalNo, MediaId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, MediaId } from "@rookery/domain/internal/ids/Ids"
+import * as Media from "@rookery/domain/internal/media/Media"
 import { type Access, type AttachmentStore, noOwner } from "@rookery/store/internal/media/AttachmentStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
@@ -22,14 +24,17 @@ export interface MediaAccess {
   readonly listener?: Listener
 }
 
-/** Size limit of the owner cache. An entry takes some 190 bytes. */
+/** Size limit of the owner cache. An entry takes some 240 bytes. */
 const bytesMax = 8 * 1024 * 1024
-const entryBytes = 64
+const entryBytes = 112
 
-/** How long an owner is cached. A picture may be served for this long after its post was deleted. */
+/** How long an owner is cached. A deleted picture is served for this long if the invalidation is lost. */
 const ownerMillis = 60_000
 /** How long it is cached that a picture has no owner. */
 const noOwnerMillis = 5_000
+
+/** Posts whose cached pictures are known. With more, the cache begins anew. */
+const postsMax = 30_000
 
 const batchMax = 200
 const loadsMax = 2
@@ -53,33 +58,52 @@ export const make = (
    */
   { isRemote }: Pick<RemotePosts, "isRemote">
 ): Effect.Effect<MediaAccess> =>
-  Effect.map(
-    LoadingCache.make<MediaId, Access>({
+  Effect.gen(function*() {
+    // Every way of deleting announces the post, but not its pictures.
+    const byPost = new Map<string, Array<MediaId>>()
+    const remember = (found: ReadonlyMap<MediaId, Access>): void => {
+      if (byPost.size > postsMax) {
+        byPost.clear()
+        owners.clear()
+      }
+      for (const [id, { post }] of found) {
+        const known = byPost.get(String(post)) ?? []
+        if (post && !known.includes(id)) byPost.set(String(post), [...known, id])
+      }
+    }
+    const owners = yield* LoadingCache.make<MediaId, Access>({
       bytesMax,
       sizeOf: () => entryBytes,
       millis: ownerMillis,
       missingMillis: () => noOwnerMillis,
       batchMax,
       loadsMax,
-      load: loaderOf(attachments)
-    }),
-    (owners) => {
-      const isOwnerActive = (no: LocalNo) =>
-        no === noOwner
-          ? Effect.succeed(true)
-          : Effect.map(accounts([no]), ([owner]) => owner !== undefined && owner.row.disabledAt === null)
-      const readersOf: NonNullable<MediaAccess["readersOf"]> = (id) =>
-        isRemote(id) ? Effect.succeed(true) : Effect.flatMap(owners.all([id]), ([access]) => {
-          if (access === undefined) return Effect.succeed(false)
-          // Its next post may be one of a private group.
-          if (access.isUnused) owners.invalidate(id)
-          return Effect.map(isOwnerActive(access.no), (isActive) => isActive && (access.group ?? true))
-        })
-      const listener: Listener = {
-        PostChanged: ({ mediaIds }) => mediaIds?.forEach((id) => owners.invalidate(BigInt(id) as MediaId)),
-        // Entries expire within a minute, and pictures keep loading while Postgres is unavailable.
-        clear: () => {}
-      }
-      return { listener, readersOf, isAllowed: (id) => Effect.map(readersOf(id), (readers) => readers === true) }
+      load: (ids) => Effect.tap(loaderOf(attachments)(ids), (found) => Effect.sync(() => remember(found)))
+    })
+    const readersOf: NonNullable<MediaAccess["readersOf"]> = Effect.fnUntraced(function*(id) {
+      if (isRemote(id)) return true
+      const [access] = yield* owners.all([id])
+      if (access === undefined) return false
+      const { group, groupNo = null, isOfProfile, isUnused, no } = access
+      // Its next post may be one of a private group.
+      if (isUnused) owners.invalidate(id)
+      if (no === noOwner) return true
+      const found = yield* accounts(groupNo === null ? [no] : [no, groupNo])
+      if (found.some((one) => one?.row.disabledAt !== null)) return false
+      const { avatar, header } = found[0]!.row
+      if (!isOfProfile || [avatar, header].some((key) => key && Media.idOf(key) === id)) return group ?? true
+      // Only its row tells whether it was replaced or removed.
+      owners.invalidate(id)
+      return (yield* owners.all([id]))[0] !== undefined
+    })
+    const listener: Listener = {
+      PostChanged: ({ likes, mediaIds, postIds }) => {
+        mediaIds?.forEach((id) => owners.invalidate(BigInt(id) as MediaId))
+        if (likes !== undefined) return
+        for (const post of postIds) byPost.get(post)?.forEach((id) => owners.invalidate(id))
+      },
+      // Entries expire within a minute, and pictures keep loading while Postgres is unavailable.
+      clear: () => {}
     }
-  )
+    return { listener, readersOf, isAllowed: (id) => Effect.map(readersOf(id), (readers) => readers === true) }
+  })

@@ -128,10 +128,13 @@ const reschedule = (deps: Needs) =>
       return yield* answer(deps, yield* deps.scheduledPosts.reschedule(me.id, id, timeOf(deps, scheduled_at)))
     }))
 
+const decodeRemoval = Input.decoder(Schema.Struct({ delete_media: Input.maybe(Input.Flag) }))
+
 const remove = (deps: Needs) =>
   personal("DELETE", "/api/v1/scheduled_statuses/:id", "write:statuses", (request, me) =>
     Effect.gen(function*() {
-      const isRemoved = yield* deps.scheduledPosts.remove(me.id, yield* idOf(request))
+      const keepsMedia = (yield* decodeRemoval(request.fields)).delete_media !== true
+      const isRemoved = yield* deps.scheduledPosts.remove(me.id, yield* idOf(request), keepsMedia)
       return isRemoved ? Answer.json({}) : yield* Effect.fail(notFound())
     }))
 
@@ -148,5 +151,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     answer: PostSchemas.ScheduledStatus,
     errors: { 403: "The author is no longer in the post's group", 404: "The post or its group is gone" }
   }),
-  documented(remove(deps), { summary: "Cancel a scheduled post", answer: Output.empty })
+  documented(remove(deps), {
+    summary: "Cancel a scheduled post",
+    input: decodeRemoval,
+    fields: { delete_media: "As for a published post" },
+    answer: Output.empty
+  })
 ]

@@ -130,7 +130,8 @@ const ScheduledRow = (
   })
   const cancel = (): void =>
     ask({ text: words.cancelQuestion, yes: words.delete, no: words.keep }, () => {
-      api.v1.scheduledStatuses.$select(id).remove().then(
+      // masto sends parameters, but has no type for this one.
+      api.v1.scheduledStatuses.$select(id).remove({ deleteMedia: true } as never).then(
         onChange,
         (error: unknown) => say(explainFailure(error, locale.words))
       )

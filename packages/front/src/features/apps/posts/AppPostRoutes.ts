@@ -148,8 +148,8 @@ const batches: ReadonlyArray<Batch & { readonly action: Action }> = [{
   action: "delete",
   method: "POST",
   path: "/delete",
-  summary: "Delete many posts of the app",
-  change: Schema.Struct(names)
+  summary: "Delete many posts of the app, each as `DELETE /api/v1/statuses/:id` does",
+  change: Schema.Struct({ ...names, delete_media: Schema.optionalKey(Input.Flag) })
 }]
 
 const write = (appPosts: AppPosts, { action, change, method, path, summary }: (typeof batches)[number]): Route => {
