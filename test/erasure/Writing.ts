@@ -80,7 +80,7 @@ export const account = async ({ bob, olga, pushService }: Cast, by: Actor): Prom
   await post(by, word, { scheduled_at: new Date(Date.now() + 100 * 86_400_000).toISOString() })
   const { id } = await by("POST x/groups", { ...names, username: "zqname_club", rules: word, visibility: "private" })
   await by(`PATCH x/groups/${id}`, { ...names, rules: `${word}2` })
-  await olga(`POST v1/admin/accounts/${idOf(by)}/action`, { type: "none", text: "No ads" })
+  await olga(`POST v1/admin/accounts/${idOf(by)}/action`, { type: "none", text: "No ads, zqname" })
   await by(`POST x/sanctions/${(await by("GET x/sanctions"))[0].id}/appeal`, { text: word })
   return id
 }

@@ -15,6 +15,7 @@ import * as Stage from "../datacenters/everyRoute/Stage.ts"
 import * as Cast from "../datacenters/everyRoute/story/Cast.ts"
 import { setup } from "../datacenters/everyRoute/story/SignUp.ts"
 import * as Surroundings from "../datacenters/everyRoute/Surroundings.ts"
+import * as Tables from "./Tables.ts"
 import * as TextFields from "./TextFields.ts"
 import * as Traces from "./Traces.ts"
 import * as Writing from "./Writing.ts"
@@ -104,6 +105,9 @@ const play = async (site: Effect.Success<typeof start>) => {
   }
 
   await setup(cast)
+  // To the address with which the account begins, and to the one that it changes to.
+  const people = ["zqself", "zqself2"].map((name) => ({ email: `${name}@rookery.example`, name }))
+  await olga("POST x/admin/personal_invitations", { people })
   const leaver = await join(actor("zqname"), 0, { email: "zqself@rookery.example", reason: "zqself" })
   for (const fan of [bob, cat]) for (const one of [ann, leaver]) await fan(`POST v1/accounts/${Cast.idOf(one)}/follow`)
   const posts = await Writing.posts(cast, ann, "zqpost")
@@ -122,6 +126,8 @@ const play = async (site: Effect.Success<typeof start>) => {
   assert.deepStrictEqual([...unmarked], [], "these texts got no marker")
   const usualPlaces = ["Redis", "media", "media store", "polls", "post_edits", "post_search", "posts", "tags"]
   assert.includeMembers(Traces.placesOf(await contents(), "zqpost"), usualPlaces)
+  const marked = Traces.placesOf(await contents(), "zq")
+  assert.deepStrictEqual(Tables.erased.filter((table) => !marked.includes(table)), [], "these tables got no marker")
   const before = await servers.inAll(keptPosts)
 
   // The third cell is cut off for a day, during which the posts and an account are deleted.

@@ -33,7 +33,7 @@ it("a list becomes links, and an unconfirmed person is let in", async () => {
   await choose(page)
   await page.getByRole("row", { name: "Cem Öz" }).getByText("No such group: Class 9z").waitFor()
   await page.getByRole("row", { name: "Bob Lund" }).getByText("No valid email address").waitFor()
-  await page.getByText("Columns that aren’t used: Geburtstag").waitFor()
+  assert.strictEqual(await page.getByLabel("Geburtstag").inputValue(), "ignored")
   assert.deepStrictEqual(await seriousProblems(page), [])
   await look(page, "preview", choose)
 
@@ -44,7 +44,7 @@ it("a list becomes links, and an unconfirmed person is let in", async () => {
   await look(page, "invited")
   await press(page, "Check list")
   await page.getByRole("heading", { name: "To invite: 0" }).waitFor()
-  assert.strictEqual(await page.getByText(/no heading row|groups stay as they were/).count(), 0)
+  assert.strictEqual(await page.getByText(/groups stay as they were/).count(), 0)
 
   // What a server with mail says after its mail server has refused the address.
   await page.route("**/personal_invitations/preview", async (route) => {
@@ -54,7 +54,7 @@ it("a list becomes links, and an unconfirmed person is let in", async () => {
   })
   await page.getByLabel("People, one on each line").fill("formula@school.example, Fay, Class 5b")
   await press(page, "Check list")
-  await page.getByText("This list has no heading row").waitFor()
+  assert.strictEqual(await page.getByLabel("Column 3").inputValue(), "groups")
   const fay = page.getByRole("row", { name: "Fay" })
   await fay.getByText("The groups stay as they were").waitFor()
   await fay.getByText("Email not delivered").waitFor()
@@ -87,6 +87,61 @@ it("a list becomes links, and an unconfirmed person is let in", async () => {
   await press(page, "Send password link")
   await press(page.getByRole("dialog"), "Send password link")
   await page.getByText("This server can’t send email.").waitFor()
+  await finish()
+}, 240_000)
+
+it("an admin chooses columns and groups, and a link on a shared tablet waits for its person", async () => {
+  const [ada, sister] = site().seeded.people.keys()
+  await runSql(site(), (sql) => sql`UPDATE accounts SET admin = true WHERE username = ${ada}`)
+  await runSql(site(), (sql) => sql`UPDATE accounts SET email = 'lea@school.example' WHERE username = ${sister}`)
+  const group = { username: "choir", display_name: "Choir", visibility: "private" }
+  await makeCall(site().url)("POST", "/api/x/groups", site().seeded.people.get(ada)!.token, group)
+  const { page, problems } = await visitAs(site(), ada, "/admin/invitations")
+  await page.getByRole("main").getByRole("link", { name: "Invite from a list" }).last().click()
+  // A list renders only what is on the screen.
+  await page.setViewportSize({ width: 1_280, height: 2_000 })
+  const sent: Array<string | null> = []
+  page.on("request", (request) => sent.push(request.postData()))
+  const rows = ["Tom", "Ida", "Lea"].map((name) => `${name} Birk,Tiger42,${name}@school.example,${name}@home.example`)
+  const choose = async (on: Page) => {
+    await on.locator("main textarea").fill(["Naam,Password,School,Home", ...rows].join("\n"))
+    await on.locator("main .button-main:visible").click()
+    await on.locator("main .field-error").waitFor()
+    await on.getByLabel("School", { exact: true }).selectOption("email")
+    await on.getByLabel("Naam", { exact: true }).selectOption("name")
+    await on.getByLabel("@choir").check()
+    await on.locator(".form > .choice input").check()
+    await on.getByRole("row", { name: "Lea Birk" }).getByText("@choir").waitFor()
+  }
+  await choose(page)
+  assert.deepStrictEqual(await seriousProblems(page), [])
+  await look(page, "choices", choose)
+  await page.locator("table + *").getByRole("button", { name: "Invite 3 people" }).click()
+  await page.getByRole("heading", { name: "Invited: 3" }).waitFor()
+  const entry = (name: string) => page.locator(".entry", { hasText: name })
+  const linkOf = async (name: string) => new URL(await entry(name).locator(".entry-link").innerText()).pathname
+  const [toms, idas] = [await linkOf("Tom Birk"), await linkOf("Ida Birk")]
+  assert.notMatch(sent.join(), /Tiger42|home\.example/)
+
+  const { page: tablet } = await visitAs(site(), sister, "/")
+  await tablet.goto(idas)
+  await tablet.getByText("This invitation is for Ida Birk").waitFor()
+  assert.notInclude(await tablet.content(), "ida@")
+  await look(tablet, "tablet")
+  await press(tablet, `It’s for me: join as @${sister}`)
+  await press(tablet.getByRole("dialog"), "Join")
+  await tablet.waitForURL("**/groups/@choir")
+  await page.reload()
+  await entry("Ida Birk").getByText(`Used by @${sister}`).waitFor()
+  await look(page, "used")
+  await press(page, "Invite again")
+  assert.notStrictEqual(await linkOf("Ida Birk"), idas)
+
+  // She is in the group by now, and must not be led there in his place.
+  await tablet.goto(toms)
+  await press(tablet, "Log out and continue")
+  await tablet.getByText("Your profile will show the name Tom Birk.").waitFor()
+  assert.deepStrictEqual(problems, [])
   await finish()
 }, 240_000)
 

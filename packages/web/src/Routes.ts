@@ -34,7 +34,7 @@ const routes: ReadonlyArray<Route> = [
   open("signed-in", "/signed-in", () => import("./logIn/SignedInPage.tsx")),
   open("groups", "/groups", () => import("./groups/GroupsPage.tsx")),
   open("group", "/groups/@:name", () => import("./groups/GroupPage.tsx")),
-  open("join", "/join", () => import("./groups/JoinPage.tsx")),
+  open("join", "/join", () => import("./groups/join/JoinPage.tsx")),
   personal("new-group", "/groups/new", () => import("./groups/NewGroupPage.tsx")),
   personal("manage-group", "/groups/@:name/manage", () => import("./groups/manage/ManagePage.tsx")),
   personal("quotes", "/@:name/:id/quotes", () => import("./posts/ReactionsPage.tsx").then(({ quotes }) => quotes)),

@@ -4,6 +4,9 @@
 export const listMax = 1_000
 export const perDayMax = 5_000
 
+/** Most invitations to groups that one list gives to people who have an account. */
+export const memberInvitationsMax = 2_000
+
 /** Most characters of a person's name, and of the text that names their groups. */
 export const nameMax = 100
 export const groupsTextMax = 1_000

@@ -24,6 +24,8 @@ export interface Shape {
   readonly isRow?: (cells: ReadonlyArray<string>) => boolean
   /** Its cells hold any text, so quoted ones must stay exactly as they are. The caller drops decoration. */
   readonly hasFreeText?: boolean
+  /** Those to choose from, in order of preference. Default: `SEPARATORS`. */
+  readonly separators?: ReadonlyArray<Separator>
 }
 
 /** In order of preference. */
@@ -42,8 +44,8 @@ export const isDecoration = (text: string): boolean =>
 
 const hasContent = (line: string): boolean => /^\s*[^\s#%]/.test(line)
 
-const separatorOf = (head: ReadonlyArray<string>, { isHeader, isRow }: Shape): Separator => {
-  const merits = SEPARATORS.map((separator) => {
+const separatorOf = (head: ReadonlyArray<string>, { isHeader, isRow, separators = SEPARATORS }: Shape): Separator => {
+  const merits = separators.map((separator) => {
     const all = rowsOfLines(head, separator)
     const rows = all.filter(({ isComment }) => !isComment).map(({ cells }) => cells)
     const expected = [Number(rows.some(isHeader)), rows.filter((cells) => isRow?.(cells)).length]
@@ -55,7 +57,7 @@ const separatorOf = (head: ReadonlyArray<string>, { isHeader, isRow }: Shape): S
   })
   const compare = (one: Array<number>, other: Array<number>): number =>
     other.map((merit, at) => merit - one[at]!).find((difference) => difference !== 0) ?? 0
-  return SEPARATORS[merits.indexOf(merits.toSorted(compare)[0]!)]!
+  return separators[merits.indexOf(merits.toSorted(compare)[0]!)]!
 }
 
 /**

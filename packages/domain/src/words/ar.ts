@@ -397,9 +397,18 @@ export const ar: Texts = {
 
   invitationMail: {
     subject: ({ server }) => `دعوتك إلى ${isolated(server)}`,
-    body: ({ link, server, username }, until) => `${username === "" ? "مرحبًا" : `مرحبًا ${isolated(username)}`}،
+    body: (
+      { groups, inviter, link, server, username },
+      until
+    ) => `${username === "" ? "مرحبًا" : `مرحبًا ${isolated(username)}`}،
 
-أنت مدعو للانضمام إلى ${isolated(server)}. أنشئ حسابك بهذا الرابط:
+${
+  inviter
+    ? `تلقيت دعوة من ${isolated(inviter)} للانضمام إلى ${isolated(server)}.`
+    : `أنت مدعو للانضمام إلى ${isolated(server)}.`
+}${groups ? ` ستنضم إلى ${isolated(groups)}.` : ""}
+
+أنشئ حسابك بهذا الرابط:
 
 ${link}
 

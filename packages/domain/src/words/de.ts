@@ -425,9 +425,13 @@ export const de: Texts = {
 
   invitationMail: {
     subject: ({ server }) => `Deine Einladung zu ${server}`,
-    body: ({ link, server, username }, until) => `${username === "" ? "Hallo" : `Hallo ${username}`},
+    body: ({ groups, inviter, link, server, username }, until) => `${username === "" ? "Hallo" : `Hallo ${username}`},
 
-du bist zu ${server} eingeladen. Mit diesem Link erstellst du dein Konto:
+${inviter ? `${inviter} lädt dich zu ${server} ein.` : `du bist zu ${server} eingeladen.`}${
+  groups ? ` Du wirst Mitglied von ${groups}.` : ""
+}
+
+Mit diesem Link erstellst du dein Konto:
 
 ${link}
 

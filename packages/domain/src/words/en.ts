@@ -30,6 +30,12 @@ export const signUpModes = {
   limited: "The environment variable REGISTRATIONS_OPEN rules out the first two."
 }
 
+interface InvitationFacts extends MailFacts {
+  readonly inviter?: string | undefined
+  /** Their names as one text. */
+  readonly groups?: string
+}
+
 /** Who may read. The setup page asks it, and the owner's checklist shows the answer. */
 export const readers = {
   question: "Who can read this server?",
@@ -435,9 +441,16 @@ export const en = {
 
   invitationMail: {
     subject: ({ server }: MailFacts) => `Your invitation to ${server}`,
-    body: ({ link, server, username }: MailFacts, until: string) => `${username === "" ? "Hello" : `Hello ${username}`},
+    body: (
+      { groups, inviter, link, server, username }: InvitationFacts,
+      until: string
+    ) => `${username === "" ? "Hello" : `Hello ${username}`},
 
-You are invited to join ${server}. Create your account with this link:
+${inviter ? `${inviter} invites you to ${server}.` : `You are invited to join ${server}.`}${
+  groups ? ` You will join ${groups}.` : ""
+}
+
+Create your account with this link:
 
 ${link}
 

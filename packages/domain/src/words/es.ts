@@ -421,9 +421,13 @@ export const es: Texts = {
 
   invitationMail: {
     subject: ({ server }) => `Tu invitación a ${server}`,
-    body: ({ link, server, username }, until) => `${username === "" ? "Hola" : `Hola, ${username}`}:
+    body: ({ groups, inviter, link, server, username }, until) => `${username === "" ? "Hola" : `Hola, ${username}`}:
 
-Te han invitado a unirte a ${server}. Crea tu cuenta con este enlace:
+${inviter ? `${inviter} te invita a ${server}.` : `Te han invitado a unirte a ${server}.`}${
+  groups ? ` Te unirás a ${groups}.` : ""
+}
+
+Crea tu cuenta con este enlace:
 
 ${link}
 

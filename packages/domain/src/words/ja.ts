@@ -407,9 +407,16 @@ export const ja: Texts = {
 
   invitationMail: {
     subject: ({ server }) => `${server}への招待`,
-    body: ({ link, server, username }, until) => `${username === "" ? "こんにちは。" : `${username}さん`}
+    body: (
+      { groups, inviter, link, server, username },
+      until
+    ) => `${username === "" ? "こんにちは。" : `${username}さん`}
 
-${server}に招待されています。次のリンクからアカウントを作成してください。
+${inviter ? `${inviter}さんから${server}に招待されています。` : `${server}に招待されています。`}${
+  groups ? `${groups}に参加します。` : ""
+}
+
+次のリンクからアカウントを作成してください。
 
 ${link}
 

@@ -389,9 +389,11 @@ export const zh: Texts = {
 
   invitationMail: {
     subject: ({ server }) => `邀请你加入 ${server}`,
-    body: ({ link, server, username }, until) => `${username === "" ? "你好" : `${username}，你好`}：
+    body: ({ groups, inviter, link, server, username }, until) => `${username === "" ? "你好" : `${username}，你好`}：
 
-你受邀加入 ${server}。请通过此链接创建账号：
+${inviter ? `${inviter} 邀请你加入 ${server}。` : `你受邀加入 ${server}。`}${groups ? `你将加入群组 ${groups}。` : ""}
+
+请通过此链接创建账号：
 
 ${link}
 

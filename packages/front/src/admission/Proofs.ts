@@ -6,11 +6,12 @@ import type { Allowance } from "@rookery/domain/internal/admission/RequestLimits
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
 import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
-import { Effect } from "effect"
+import { Effect, Record } from "effect"
 import type { ApiError } from "../http/Errors.ts"
 
 export interface Proof {
-  readonly kind: "account" | "invitation" | "unchecked"
+  /** With an invitation, a complete sign-up is an `invitation`, and any step before it an `attempt`. */
+  readonly kind: "account" | "attempt" | "invitation" | "unchecked"
   readonly id: bigint
   /** Requests that it covers: this one, and earlier ones that were needed to get here. */
   readonly steps: number
@@ -36,32 +37,39 @@ export const isOfStaff = (invitation: Invitation | undefined): invitation is Inv
 
 const expectedMax = 100
 
-/** Fails with 429 for a sign-up that is over the limits of both the invitation and the address. */
-export const ofInvitation = (
-  request: Provable,
-  invitation: Invitation | undefined,
-  steps = 1
-): Effect.Effect<void, ApiError> => {
-  if (request.prove === undefined || !isOfStaff(invitation)) return Effect.void
-  const people = Math.min(expectedMax, (invitation.maxUses ?? Infinity) - invitation.uses)
-  return request.prove({ kind: "invitation", id: invitation.id, steps, people })
-}
+const invited =
+  (kind: "attempt" | "invitation") =>
+  (request: Provable, invitation: Invitation | undefined, steps = 1): Effect.Effect<void, ApiError> => {
+    if (request.prove === undefined || !isOfStaff(invitation)) return Effect.void
+    const people = Math.min(expectedMax, (invitation.maxUses ?? Infinity) - invitation.uses)
+    return request.prove({ kind, id: invitation.id, steps, people })
+  }
+
+/** For a step that makes no account, such as a form with a mistake. It takes nothing from people elsewhere. */
+export const ofInvitation = invited("attempt")
+
+/** For a correct form. Fails with 429 if it is over the limits of both the invitation and the address. */
+export const ofSignUp = invited("invitation")
 
 const allowances = {
   account: { limit: 75, windowSeconds: 300 },
   // Links leak.
   invitation: { limit: 300, windowSeconds: 1_800 },
+  // For each invitation and address.
+  attempt: { limit: 300, windowSeconds: 1_800 },
   // Bounds the hashes of somebody who has many accounts.
   address: { limit: 3_000, windowSeconds: 300 }
 } satisfies Record<string, Allowance>
 
 /** Returns a function that counts a proof, and says whether it is within its limits. */
 export const makeCount = (rateLimits: RateLimits["Service"]) => {
-  const limiterOf = (name: keyof typeof allowances) =>
-    rateLimits.limiter({ name: `proofs of an ${name}`, ...allowances[name] })
-  const limiters = { account: limiterOf("account"), invitation: limiterOf("invitation"), address: limiterOf("address") }
+  const limiters = Record.map(
+    allowances,
+    (allowance, name) => rateLimits.limiter({ name: `proofs of an ${name}`, ...allowance })
+  )
   return Effect.fnUntraced(function*({ id, kind }: Proof, address: string) {
-    if (kind !== "unchecked" && !(yield* limiters[kind].take(String(id))).isAllowed) return false
+    const key = kind === "attempt" ? `${id} ${address}` : String(id)
+    if (kind !== "unchecked" && !(yield* limiters[kind].take(key)).isAllowed) return false
     return (yield* limiters.address.take(address)).isAllowed
   })
 }

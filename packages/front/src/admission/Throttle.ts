@@ -239,7 +239,7 @@ const makeRefunds = (
     prove: Effect.fnUntraced(function*(counted, proof) {
       const { client: { address, isLimited }, rateClass } = counted
       if (!isLimited) return
-      if (proof.people !== undefined) crowds.see(address, `${proof.kind} ${proof.id}`, proof.people)
+      if (proof.people !== undefined) crowds.see(address, `invitation ${proof.id}`, proof.people)
       if (refundable(counted) === undefined) return
       countProof ??= Proofs.makeCount(rateLimits)
       if (yield* countProof(proof, address)) return yield* refund(counted, proof.steps)

@@ -91,14 +91,20 @@ it.live(
 )
 
 it.live(
-  "one account, and one invitation, each have a rate of their own",
+  "one account, and one invitation, each have a rate of their own, of which empty forms take nothing",
   () =>
     withFront((client) =>
       Effect.gen(function*() {
         const code = yield* invitationOf(client)
         const browser = browserAt(client)
         const { action, fields } = filledIn(yield* browser.visit(`/sign-up?invite_code=${code}`), { username: "" })
-        assert.deepStrictEqual(yield* tally(310, () => browser.visit(action, fields), 4), { 422: 305, 429: 5 })
+        const empty = (count: number) => tally(count, () => browser.visit(action, fields))
+        assert.deepStrictEqual(yield* empty(310), { 422: 310 })
+        assert.deepStrictEqual(yield* tally(8, (n) => signUp(client, `pupil${n}`, code)), { 303: 8 })
+        assert.deepStrictEqual(yield* empty(70), { 422: 65, 429: 5 })
+        const apply = yield* makeApply(client)
+        const elsewhere = (n: number) => apply(n < 8 ? "" : `guest${n}`, { invite_code: code }, "203.0.113.9")
+        assert.deepStrictEqual(yield* tally(16, elsewhere), { 200: 8, 422: 8 })
 
         const other = browserAt(client, { "x-forwarded-for": "203.0.113.8", origin: "https://rookery.example" })
         yield* other.submit(yield* other.visit("/log-in"), { username: "olga", password })

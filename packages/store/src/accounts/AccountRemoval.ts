@@ -5,6 +5,7 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { int8s, operation, type Sql, texts } from "../db/Statement.ts"
 import * as ErasedImports from "../erasure/ErasedImports.ts"
+import * as InvitationErasure from "../erasure/InvitationErasure.ts"
 import * as PostErasure from "../erasure/PostErasure.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { remove, removeReposts } from "../posts/PostChanges.ts"
@@ -247,6 +248,7 @@ const rest = (name: string, sql: SqlClient.SqlClient, id: AccountId) =>
     yield* drain(name, requestKeys(sql, id))
     yield* drain(name, conversations(sql, id))
     for (const rows of manyOf) yield* drain(name, rowsOfAccount(sql, id, rows))
+    yield* operation(name, InvitationErasure.erase(sql, id))
     const gone = yield* operation(name, sql`DELETE FROM accounts WHERE id = ${id} RETURNING 1`)
     return gone.length > 0
   })

@@ -107,6 +107,7 @@ import personalInvitations from "./migrations/0130_personal_invitations.ts"
 import likedReplies from "./migrations/0131_liked_replies.ts"
 import expiredPosts from "./migrations/0132_expired_posts.ts"
 import notificationFanouts from "./migrations/0133_notification_fanouts.ts"
+import invitationUsers from "./migrations/0134_invitation_users.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -215,7 +216,8 @@ const migrations = {
   "0130_personal_invitations": personalInvitations,
   "0131_liked_replies": likedReplies,
   "0132_expired_posts": expiredPosts,
-  "0133_notification_fanouts": notificationFanouts
+  "0133_notification_fanouts": notificationFanouts,
+  "0134_invitation_users": invitationUsers
 }
 
 const table = "rookery_migrations"

@@ -1448,7 +1448,8 @@ CREATE TABLE personal_invitations (
   email text NOT NULL,
   email_key text NOT NULL,
   name text NOT NULL,
-  is_mailed boolean NOT NULL
+  is_mailed boolean NOT NULL,
+  used_by_other boolean
 );
 ALTER TABLE personal_invitations ADD CONSTRAINT personal_invitations_pkey PRIMARY KEY (invitation);
 CREATE INDEX personal_invitations_email ON personal_invitations USING btree (email_key);

@@ -68,6 +68,12 @@ const written: ReadonlyArray<Probe> = [
   ["past_chunks", "archived text", false, ofDeletedPosts("past_loose", "id")],
   ["media", "attachment or picture", false, media],
   ["groups", "rules", false, "groups WHERE account = $1 AND rules <> ''"],
+  [
+    "personal_invitations",
+    "address and name",
+    false,
+    "personal_invitations JOIN invitation_uses USING (invitation) WHERE account = $1"
+  ],
   ["gossip_outbox", "not sent yet", false, "gossip_outbox WHERE key = $1"],
   [
     "report_evidence",

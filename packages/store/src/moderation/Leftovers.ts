@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { inSlice } from "../db/Slices.ts"
+import * as InvitationErasure from "../erasure/InvitationErasure.ts"
 
 /** Only its own datacenter can tell a deleted account from one that has not arrived yet. */
 const accountIsDeleted = "NOT is_remote(t.account) AND NOT EXISTS (SELECT FROM accounts WHERE id = t.account)"
@@ -20,7 +21,8 @@ const conditions = {
   group_roles: accountIsDeleted,
   group_reports: reportIsDeleted,
   invitation_groups: isDeleted("invitations", "invitation"),
-  invitations: accountIsDeleted,
+  invitations: `${accountIsDeleted} OR ${InvitationErasure.isLeftOver}`,
+  invitation_uses: isDeleted("invitations", "invitation"),
   personal_invitations: isDeleted("invitations", "invitation"),
   sanctions: accountIsDeleted,
   appeals: isDeleted("sanctions", "sanction"),

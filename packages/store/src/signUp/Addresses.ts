@@ -10,6 +10,7 @@ import type { SqlClient, SqlError } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"
 import * as EmailSql from "../accounts/EmailSql.ts"
 import { operation, operations, type Sql, storable, type Stored } from "../db/Statement.ts"
+import * as InvitationErasure from "../erasure/InvitationErasure.ts"
 import { mailsMax } from "../mail/MailStore.ts"
 import { waitsForSql } from "./Applications.ts"
 
@@ -79,6 +80,7 @@ export const make = (sql: SqlClient.SqlClient) => {
 
   /** Links that went to the old address must not give access any more. */
   const setAddress = Effect.fnUntraced(function*(account: AccountId, email: string, isConfirmed: boolean) {
+    yield* InvitationErasure.eraseForOldAddress(sql, account, email)
     yield* sql`UPDATE accounts SET email = ${email} WHERE id = ${account}`
     yield* sql`
       DELETE FROM account_keys WHERE account = ${account}

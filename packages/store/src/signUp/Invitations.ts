@@ -34,8 +34,19 @@ export interface Invitation {
   readonly expiresAt: Date | null
   /** `suspended` is about its maker, who may also be frozen. So is a join link that its group does not honour. */
   readonly state: "valid" | "revoked" | "expired" | "used_up" | "suspended"
-  /** Only a personal invitation has one. If `isMailed`, nobody but that mailbox has been shown its code. */
-  readonly invitee?: { readonly email: string; readonly name: string; readonly isMailed: boolean } | null
+  /** Only a personal invitation has one. */
+  readonly invitee?: Invitee | null
+  /** The account of this datacenter that has the invitee's address. */
+  readonly addressee?: AccountId | null
+  /** The account that has used a personal invitation, or has made it needless. */
+  readonly acceptedBy?: AccountId | null
+}
+
+interface Invitee {
+  readonly email: string
+  readonly name: string
+  /** If so, nobody but that mailbox has been shown the code. */
+  readonly isMailed: boolean
 }
 
 export interface NewInvitation extends Pick<Invitation, "account" | "code" | "maxUses" | "note"> {
@@ -62,21 +73,35 @@ export interface InvitationUse {
 /** With `audit`, the action is one of the staff and goes into the log. */
 export type Invitations = ReturnType<typeof make>
 
+/**
+ * Joins the open account with the address of `p`, as `addressee`. It `is_settled` once it is in all groups of the
+ * invitation `i`, however it came. The invitation then counts as used.
+ */
+export const joinAddressee = `LEFT JOIN LATERAL (
+  SELECT m.id, NOT i.revoked AND i.expires_at > now() AND NOT EXISTS (
+    SELECT FROM invitation_groups g WHERE g.invitation = i.id
+      AND NOT EXISTS (SELECT FROM follows WHERE follower = m.id AND followee = g.group_id AND active)) AS is_settled
+  FROM accounts m WHERE m.email IN (p.email, p.email_key) AND m.disabled_at IS NULL LIMIT 1) addressee ON true`
+
 const invitations = `
   SELECT i.id, i.code, i.datacenter, i.account, a.username, i.note, c.uses, i.max_uses AS "maxUses",
     i.group_id AS "group", coalesce((SELECT role FROM account_roles WHERE account = i.account), 'none') AS "makerRole",
     ARRAY(SELECT group_id FROM invitation_groups WHERE invitation = i.id ORDER BY 1) AS groups,
     i.created_at AS "createdAt", i.expires_at AS "expiresAt", CASE
-      WHEN i.revoked THEN 'revoked' WHEN c.uses >= i.max_uses THEN 'used_up' WHEN i.expires_at <= now() THEN 'expired'
+      WHEN i.revoked THEN 'revoked' WHEN c.uses >= i.max_uses OR addressee.is_settled THEN 'used_up'
+      WHEN i.expires_at <= now() THEN 'expired'
       WHEN a.disabled_at IS NOT NULL OR ${isLockedOut("i.account")} THEN 'suspended'
       WHEN i.group_id IS NOT NULL AND NOT (EXISTS (SELECT FROM accounts WHERE id = i.group_id) AND ${
         admitsTo("i.group_id")
       })
       THEN 'suspended' ELSE 'valid' END AS state,
     CASE WHEN p.invitation IS NOT NULL
-      THEN jsonb_build_object('email', p.email, 'name', p.name, 'isMailed', p.is_mailed) END AS invitee
-  FROM invitations i LEFT JOIN accounts a ON a.id = i.account LEFT JOIN personal_invitations p ON p.invitation = i.id,
-    LATERAL (SELECT count(*)::int AS uses FROM invitation_uses WHERE invitation = i.id) c`
+      THEN jsonb_build_object('email', p.email, 'name', p.name, 'isMailed', p.is_mailed) END AS invitee,
+    addressee.id AS addressee, CASE WHEN p.invitation IS NOT NULL AND c.uses > 0 THEN c.account
+      WHEN addressee.is_settled THEN addressee.id END AS "acceptedBy"
+  FROM invitations i LEFT JOIN accounts a ON a.id = i.account LEFT JOIN personal_invitations p ON p.invitation = i.id
+    ${joinAddressee},
+    LATERAL (SELECT count(*)::int AS uses, min(account) AS account FROM invitation_uses WHERE invitation = i.id) c`
 
 const codes = Secrets.columns.invitation
 

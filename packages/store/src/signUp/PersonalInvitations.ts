@@ -1,6 +1,7 @@
 /** Invitations for one person each. They are rows of `invitations` with one use, and a row that says for whom. */
 import { formsOf, keyOf } from "@rookery/domain/internal/accounts/EmailSpellings"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { Query } from "@rookery/domain/internal/signUp/ListedMembers"
 import { keptDays, perDayMax } from "@rookery/domain/internal/signUp/PersonalInvitations"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
@@ -9,7 +10,8 @@ import { int8s, operations, type Sql, storable, texts } from "../db/Statement.ts
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as Secrets from "../secrets/Secrets.ts"
-import { type Invitation, type InvitedGroup, personalNote, select } from "./Invitations.ts"
+import { type Invitation, type InvitedGroup, joinAddressee, personalNote, select } from "./Invitations.ts"
+import * as ListedMembers from "./ListedMembers.ts"
 
 export interface Batch {
   readonly account: AccountId
@@ -31,12 +33,12 @@ const mailSpacing = "interval '100 milliseconds'"
 const folded = (text: string): string => `lower(normalize(${text}, NFKC) COLLATE pg_c_utf8)`
 
 export const make = (sql: SqlClient.SqlClient) => {
-  /** Those that still work, or whose account exists. Oldest first. */
+  /** Those that still work, or whose person has an account. Oldest first. */
   const toAddresses = (emails: ReadonlyArray<string>): Sql<ReadonlyArray<Invitation>> =>
     Effect.map(
       select(
         sql,
-        sql`p.email_key = ANY(${texts(emails.map(keyOf))}) AND (c.uses = 0 OR EXISTS (
+        sql`p.email_key = ANY(${texts(emails.map(keyOf))}) AND (c.uses = 0 OR p.used_by_other IS NOT TRUE AND EXISTS (
           SELECT FROM invitation_uses u JOIN accounts m ON m.id = u.account AND NOT m.gone WHERE u.invitation = i.id
         )) ORDER BY i.id`
       ),
@@ -103,6 +105,10 @@ export const make = (sql: SqlClient.SqlClient) => {
         sql<{ email: string }>`SELECT email FROM accounts WHERE email = ANY(${texts(emails.flatMap(formsOf))})`,
         (rows) => rows.map(({ email }) => email)
       ),
+    listedMembers: (query: Query) => ListedMembers.find(sql, query),
+    /** Records that an existing account with another address has used it. Its person can then be invited again. */
+    markUsedByOther: (id: bigint) =>
+      Effect.asVoid(sql`UPDATE personal_invitations SET used_by_other = true WHERE invitation = ${id}`),
     /** Returns those of the canonical hashes of addresses that are blocked. */
     blockedHashes: (hashes: ReadonlyArray<string>): Sql<ReadonlyArray<string>> =>
       Effect.map(
@@ -125,6 +131,18 @@ export const make = (sql: SqlClient.SqlClient) => {
       ) found WHERE place <= 2`
   })
 }
+
+/**
+ * Stores a use for at most `rows` whose person has come in another way, so that other datacenters learn of it, and they
+ * stay closed. Returns a row for each.
+ */
+export const closeNeedless = (sql: SqlClient.SqlClient, rows: number): Sql<ReadonlyArray<unknown>> => sql`
+  INSERT INTO invitation_uses
+  SELECT i.id, addressee.id FROM personal_invitations p JOIN invitations i ON i.id = p.invitation ${
+    sql.literal(joinAddressee)
+  }
+  WHERE i.expires_at > now() AND NOT EXISTS (SELECT FROM invitation_uses WHERE invitation = i.id) AND addressee.is_settled
+  LIMIT ${rows} ON CONFLICT DO NOTHING RETURNING 1`
 
 /** Deletes at most `rows` that have expired long ago, in the datacenter that made them. Returns a row for each. */
 export const sweep = (sql: SqlClient.SqlClient, rows: number): Sql<ReadonlyArray<unknown>> => sql`

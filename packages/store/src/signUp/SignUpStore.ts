@@ -51,6 +51,7 @@ export const sweepSignUps = (sql: SqlClient.SqlClient, rows: number): Effect.Eff
           SELECT ctid FROM email_domain_refusals WHERE day < current_date - ${EmailBlocks.historyDays}::int
           LIMIT ${rows} FOR UPDATE SKIP LOCKED
         )) RETURNING 1`,
+      PersonalInvitations.closeNeedless(sql, rows),
       PersonalInvitations.sweep(sql, rows),
       // A day later, so that a renewal in another datacenter has arrived.
       sql`

@@ -64,6 +64,7 @@ export const joinLinks = async ({ actor, ann, bob, cat, join, members }: Cast) =
   const path = `x/groups/${id}`
   const { link: { code } } = await bob(`POST ${path}/link`)
   await members(`GET x/join/${code}`)
+  await members(`GET x/join/${code}/invitee`)
   await cat(`POST x/join/${code}`)
   await cat("GET x/groups/mine")
   await join(actor("tom"), 0, { invite_code: code })

@@ -45,7 +45,9 @@ export const setup = async (cast: Cast) => {
   await twin("POST v1/accounts", { ...form, email: emailOf("bob") }, refused)
 }
 
-export const invitations = async ({ actor, bob, cat, join, max, servers, staff, visitors }: Cast) => {
+export const invitations = async (
+  { actor, bob, cat, join, mailedLink, max, members, servers, staff, visitors }: Cast
+) => {
   await bob("GET x/invitations/permission")
   const invitation = await bob("POST x/invitations", { max_uses: 3, note: "For the class" })
   await bob("GET x/invitations")
@@ -78,6 +80,15 @@ export const invitations = async ({ actor, bob, cat, join, max, servers, staff, 
   await max("POST x/admin/personal_invitations/preview", { people })
   await max("POST x/admin/personal_invitations", { people, expires_in: 86_400, locale: "en" })
   await max("POST x/admin/personal_invitations", { people })
+  const { id: form } = await max("POST x/groups", { username: "form5b", visibility: "private" })
+  const pupil = { email: emailOf("pupil"), name: "A pupil" }
+  const withMembers = { people: [...people, pupil], group_ids: [form], invite_members: true }
+  await max("POST x/admin/personal_invitations/preview", withMembers)
+  await max("POST x/admin/personal_invitations", withMembers)
+  const link = await mailedLink(pupil.email, "/invite/")
+  await members(`GET x/join/${link.split("/").at(-1)}/invitee`)
+  await max("POST x/admin/personal_invitations/preview", withMembers)
+  await max(`GET x/groups/${form}/invitations`)
   await staff("GET x/admin/personal_invitations")
   await max.vary("x/admin/personal_invitations", paging)
 }

@@ -15,6 +15,7 @@ import type { Account } from "../auth/Identity.ts"
 import * as LevelGates from "../LevelGates.ts"
 import { checkSecondFactor } from "../moderation/AdminAccess.ts"
 import { anyAccount } from "../RouteSteps.ts"
+import * as Addressee from "../signUp/invitations/Addressee.ts"
 import * as InvitationLink from "../signUp/invitations/InvitationLink.ts"
 import * as Joining from "../signUp/Joining.ts"
 import * as GroupAccess from "./GroupAccess.ts"
@@ -119,13 +120,36 @@ const join = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Acco
     return yield* Effect.fail(withCode(forbidden(Refusals.texts.banned), "group_banned"))
   }
   const wanted = memberships.filter(({ state }) => state !== "member" && state !== "banned")
-  // The use stays taken whatever follows, since some of the groups may have admitted the person by then.
-  if (wanted.length > 0) yield* Joining.withInvitation(deps, invitation, me.id, Effect.succeed(me))
+  if (wanted.length > 0) {
+    yield* Addressee.check(deps, invitation, me.id)
+    // The use stays taken whatever follows, since some of the groups may have admitted the person by then.
+    yield* Joining.withInvitation(deps, invitation, me.id, Effect.succeed(me))
+    if (invitation.invitee && invitation.addressee !== me.id) {
+      yield* deps.joining.store.personal.markUsedByOther(invitation.id)
+    }
+  }
   for (const { group } of wanted) {
     yield* InvitedGroups.admit(deps, me.id, group)
     yield* MembershipChanges.accepted(deps, me, group)
   }
   return yield* answer
+})
+
+const InviteeAnswer = Output.object({
+  invitee: Output.orNull(Output.object({
+    name: Output.about(Output.Text, "May be empty"),
+    account: Output.about(
+      Output.oneOf(Addressee.owners),
+      "Whose account has its address. With `other` I cannot use it. With `unknown`, ask before using it up"
+    )
+  }))
+})
+
+const inviteeOf = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account) {
+  const { invitation } = yield* invitationIn(deps, request, me)
+  if (!invitation.invitee || invitation.state !== "valid") return Answer.json({ invitee: null })
+  const account = yield* Addressee.ownerOf(deps, invitation, me.id)
+  return Answer.json({ invitee: { name: invitation.invitee.name, account } })
 })
 
 const invalid = { 403: "The invitation is not valid, or has no group" }
@@ -167,11 +191,15 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     { summary: "The groups of a join link or an invitation", answer: Output.list(GroupSchemas.Group), errors: invalid }
   ),
   documented(
+    personal("GET", `${joinPath}/invitee`, "read:follows", (request, me) => inviteeOf(deps, request, me)),
+    { summary: "Whom an invitation is for, if it is personal and valid", answer: InviteeAnswer, errors: invalid }
+  ),
+  documented(
     withRateClass("follow", personal("POST", joinPath, "write:follows", (request, me) => join(deps, request, me))),
     {
       summary: "Join the groups of a join link or an invitation, except those that have banned me",
       answer: Output.list(GroupSchemas.Group),
-      errors: invalid
+      errors: { 403: "The invitation is not valid, has no group, or is for another account" }
     }
   )
 ]

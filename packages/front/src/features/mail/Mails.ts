@@ -2,6 +2,7 @@
 import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import * as Problems from "@rookery/domain/internal/health/Problems"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { plainName } from "@rookery/domain/internal/signUp/PersonalInvitations"
 import { type AccessChange, english, type MailKind, wordsIn } from "@rookery/domain/internal/words/Words"
 import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { ProblemStore } from "@rookery/store/internal/health/ProblemStore"
@@ -30,7 +31,7 @@ export interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> 
     readonly addresses: Pick<SignUpStore["Service"]["addresses"], "createLinkKey">
     readonly applications: Pick<SignUpStore["Service"]["applications"], "mailStaff">
     /** Without it, personal invitations are dropped. */
-    readonly invitations?: Pick<SignUpStore["Service"]["invitations"], "byId">
+    readonly invitations?: Pick<SignUpStore["Service"]["invitations"], "byId" | "groupsOf">
   }
 }
 
@@ -106,12 +107,27 @@ const aboutProblems: Writer = ({ problems, settings }, { about, language, login,
     return { to: recipient ?? "", server: facts.server, subject: subject(facts), text: `${body(facts)}\n` }
   })
 
-const personalInvitation: Writer = ({ settings, signUps }, { about, language }) =>
-  Effect.map(signUps.invitations?.byId(about ?? 0n) ?? Effect.undefined, (found) => {
+/** Anybody can choose any display name, so the username stands beside it. */
+const nameOf = ({ displayName, username }: { readonly displayName: string; readonly username: string }): string =>
+  displayName === "" ? `@${username}` : `${plainName(displayName)} (@${username})`
+
+const personalInvitation: Writer = ({ accounts, settings, signUps: { invitations } }, { about, language }) =>
+  Effect.gen(function*() {
+    const found = invitations && (yield* invitations.byId(about ?? 0n))
     if (found?.state !== "valid" || !found.invitee) return undefined
+    const [maker] = yield* accounts.byIds([found.account])
+    const groups = (yield* invitations!.groupsOf(found.id)).map((one) =>
+      plainName(one.displayName) || `@${one.username}`
+    )
     const { invitationMail: { body, subject }, language: { code } } = wordsIn(language)
     const link = InvitationLink.urlOf(settings, found.code)
-    const facts = { server: settings.title, username: found.invitee.name, link }
+    const facts = {
+      server: settings.title,
+      username: found.invitee.name,
+      link,
+      inviter: maker && nameOf(maker),
+      groups: new Intl.ListFormat(code).format(groups)
+    }
     const until = found.expiresAt!.toLocaleString(code, { dateStyle: "long", timeStyle: "short", timeZone: "UTC" })
     const text = `${body(facts, `${until} UTC`)}\n`
     return { to: found.invitee.email, server: facts.server, subject: subject(facts), text }

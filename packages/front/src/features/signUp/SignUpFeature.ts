@@ -12,7 +12,7 @@ import * as ApprovalRoutes from "./ApprovalRoutes.ts"
 import * as BlockRoutes from "./BlockRoutes.ts"
 import * as Cells from "./Cells.ts"
 import * as InvitationRoutes from "./invitations/InvitationRoutes.ts"
-import * as InviteeChecks from "./invitations/InviteeChecks.ts"
+import * as MemberLookup from "./invitations/MemberLookup.ts"
 import * as PersonalInvitationRoutes from "./invitations/PersonalInvitationRoutes.ts"
 import * as MemberHelpRoutes from "./MemberHelpRoutes.ts"
 import * as NetworkAccess from "./NetworkAccess.ts"
@@ -37,7 +37,7 @@ export const make = (
         ...AddressRoutes.routes(needs, change),
         ...StatusRoutes.routes(needs, change, hasWebApp),
         ...InvitationRoutes.routes(needs, hasWebApp),
-        ...PersonalInvitationRoutes.routes(needs, yield* InviteeChecks.make(needs)),
+        ...PersonalInvitationRoutes.routes({ ...needs, memberLookup: yield* MemberLookup.make(deps.joining) }),
         ...yield* MemberHelpRoutes.make(needs),
         ...ApprovalRoutes.routes(needs),
         ...BlockRoutes.routes(needs, domainBlocks)

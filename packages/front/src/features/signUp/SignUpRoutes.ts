@@ -25,6 +25,7 @@ import { blank, type Detail, passwordProblem } from "../logIn/passwords/NewPassw
 import * as PasswordRules from "../logIn/passwords/PasswordRules.ts"
 import * as Passwords from "../logIn/passwords/Passwords.ts"
 import * as Cells from "./Cells.ts"
+import * as Addressee from "./invitations/Addressee.ts"
 import * as Joining from "./Joining.ts"
 
 export interface Needs extends Pick<Deps, "accounts" | "directory" | "registry" | "settings"> {
@@ -153,15 +154,19 @@ const check = (deps: Needs, isReserved: IsReserved, request: Request, input: Sig
   Effect.gen(function*() {
     const { email, inviteCode, isVouchedFor, username } = input
     const terms = yield* Joining.termsFor(deps, { address: request.address(), inviteCode, isVouchedFor })
-    // Before the fields, since people who are invited also choose names that are taken.
-    yield* Proofs.ofInvitation(request, terms.invitation)
     const details = problems(input, isReserved, PasswordRules.wordsOf(deps.settings))
     const verdict = deps.joining === undefined || email === "" || details["email"] !== undefined
       ? "Admitted"
       : yield* Joining.judgeEmail(deps.joining, email, request.address())
     if (verdict === "Blocked") details["email"] = [emailDetails.blocked]
     yield* addTaken(deps, details, username, email)
-    if (Object.keys(details).length > 0) return yield* Effect.fail(refusal(details))
+    if (Object.keys(details).length > 0) {
+      // People who are invited also choose names that are taken.
+      yield* Proofs.ofInvitation(request, terms.invitation)
+      return yield* Effect.fail(refusal(details))
+    }
+    if (terms.invitation !== undefined) yield* Addressee.check(deps, terms.invitation)
+    yield* Proofs.ofSignUp(request, terms.invitation)
     return { ...terms, needsApproval: terms.needsApproval || verdict === "NeedsApproval" }
   })
 

@@ -1,7 +1,21 @@
 /** Describes invitations, applications, addresses and blocks. */
 import { problems } from "@rookery/domain/internal/signUp/PersonalInvitations"
 import { severities } from "@rookery/domain/internal/signUp/SignUp"
-import { about, Count, entity, Flag, Id, list, object, oneOf, orNull, Text, Time, Url } from "../../http/Output.ts"
+import {
+  about,
+  Count,
+  entity,
+  Flag,
+  Id,
+  list,
+  object,
+  oneOf,
+  optional,
+  orNull,
+  Text,
+  Time,
+  Url
+} from "../../http/Output.ts"
 import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
 
 export const Invitation = entity("Invitation", "A link with which people can sign up", () => ({
@@ -27,6 +41,12 @@ export const PersonalInvitation = entity("PersonalInvitation", "An invitation fo
   id: Id,
   email: Text,
   name: Text,
+  group_ids: list(Id),
+  accepted_by: optional(object({
+    id: Id,
+    username: Text,
+    other_address: about(Flag, "No account has the invited address, so this may be somebody else")
+  })),
   state: oneOf(["valid", "revoked", "expired", "used_up", "suspended"]),
   url: about(orNull(Url), "Only while it is valid, and if no mail with it was or will be delivered"),
   undelivered: about(Flag, "The server sends mail, but could not deliver this valid one. Pass `url` on"),
@@ -48,6 +68,10 @@ export const InviteeReport = entity("InviteeReport", "What inviting a list of pe
         moderated: about(Flag, "If the caller does not moderate it, inviting to it is logged")
       })),
       groups_ignored: about(Flag, "The row names a group that the earlier invitation lacks, and does not get"),
+      member: about(
+        orNull(object({ id: Id, username: Text, refused: about(Flag, "They cannot be invited to one of the groups") })),
+        "With `invite_members`, the account of a row with groups. `groups` has those to which it is invited"
+      ),
       problem: about(orNull(oneOf(problems)), "Why this row gets no new invitation"),
       problem_group: about(orNull(Text), "The group that the problem is about"),
       invitation: about(orNull(PersonalInvitation), "The new one, or with the problem `invited` the earlier one")

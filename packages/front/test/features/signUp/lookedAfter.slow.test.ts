@@ -46,6 +46,7 @@ it.live("a list is judged row by row, invites nobody twice, and its mailed links
         ["blocked_email", "a@mx.spam.example", "", ""],
         ["blocked_email", at("mal.lory+1"), "", ""],
         ["invalid_name", at("dan"), "J\uFFFDrgen", ""],
+        ["invalid_name", at("don"), "\x1B[32mDon", ""],
         ["unknown_group", at("eve"), "", "@tom"],
         ["ambiguous_group", at("fay"), "", "chess"],
         ["too_many_groups", at("gus"), "", Array.from({ length: 21 }, (_, n) => n).join()]
@@ -70,6 +71,7 @@ it.live("a list is judged row by row, invites nobody twice, and its mailed links
       assert.deepStrictEqual(problemsOf(again).slice(0, 2), ["invited", "invited"])
       const [toAda, toBob] = [yield* mailTo(mails, at("ada")), yield* mailTo(mails, at("bob"))]
       assert.include(toAda.text, "Hallo <b>Ada</b> Bcc: x,")
+      assert.match(toAda.text, /@olga lädt dich zu .+ ein\. Du wirst Mitglied von Chess, advanced und Class 5b\./)
       const code = codeIn(pathIn(toAda))
       const lists = yield* Effect.forEach(
         [path, "/api/x/invitations", "/api/x/admin/invitations", "/api/x/admin/log"],

@@ -1,128 +1,136 @@
 /** Invites the people of a list: paste or choose it, check each row, and send. */
-import * as PeopleList from "@rookery/domain/internal/signUp/PeopleList"
+import type { Meaning } from "@rookery/domain/internal/signUp/list/Headings"
+import * as PeopleList from "@rookery/domain/internal/signUp/list/PeopleList"
 import * as Personal from "@rookery/domain/internal/signUp/PersonalInvitations"
 import { TableError } from "@rookery/domain/internal/tables/Records"
-import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
-import { MastoHttpError } from "masto"
+import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useRef, useState } from "react"
-import { listQuery, useAdmin } from "../../api/Admin.ts"
-import { PagedList } from "../../parts/LongList.tsx"
-import { prohibitionOf, reasonOf } from "../../parts/ReasonOf.ts"
-import { Empty } from "../../parts/States.tsx"
-import * as Times from "../../words/Times.ts"
+import { useAdmin } from "../../api/Admin.ts"
+import { codeOf, explainFailure } from "../../parts/ExplainFailure.ts"
 import { useLocale } from "../../words/Words.ts"
-import { LinkButtons } from "../LinkButtons.tsx"
-import { Entry, ExpiryField, useChange } from "../Parts.tsx"
+import { ExpiryField } from "../Parts.tsx"
 import { useSignUpTexts } from "../Texts.ts"
+import { type ChosenGroup, ColumnChoices, GroupChoices } from "./Choices.tsx"
+import { InvitedPeople } from "./InvitedPeople.tsx"
 import { ListField } from "./ListField.tsx"
-import { type Outcome, path, type PersonalInvitation, type Report } from "./Report.ts"
+import { type Outcome, path, type Report } from "./Report.ts"
 import { ReportView } from "./ReportView.tsx"
 
-const Invited = ({ email, expiresAt, id, name, state, undelivered, url }: PersonalInvitation): ReactNode => {
-  const { code } = useLocale()
-  const { invitations: texts, list, until } = useSignUpTexts()
-  const change = useChange()
-  const states = { ...texts.states, used_up: list.accepted, valid: until(Times.full(Date.parse(expiresAt), code)) }
-  return (
-    <Entry
-      title={name || email}
-      text={undelivered ? list.undelivered : undefined}
-      link={url ?? undefined}
-      facts={[name !== "" && email, states[state]]}
-    >
-      {url !== null && <LinkButtons title={name || email} url={url} />}
-      {state === "valid" && (
-        <button
-          type="button"
-          className="button button-danger"
-          onClick={() => void change("POST", `invitations/${id}/revoke`)}
-        >
-          {texts.revoke}
-        </button>
-      )}
-    </Entry>
-  )
+interface Draft {
+  readonly text: string
+  /** Those that the admin has chosen, for columns with these headings. They outlast a correction of the rows. */
+  readonly columns?: { readonly headings: string; readonly meanings: ReadonlyArray<Meaning> }
+  readonly groups: ReadonlyArray<ChosenGroup>
+  readonly inviteMembers: boolean
 }
 
-const InvitedPeople = (): ReactNode => {
-  const { invitations, list: texts } = useSignUpTexts()
-  const query = useInfiniteQuery({ ...listQuery<PersonalInvitation>(useAdmin(), path, {}), staleTime: 0 })
-  return (
-    <section>
-      <h2 className="section-title">{texts.earlier}</h2>
-      <PagedList query={query} empty={<Empty title={invitations.empty} />}>
-        {(invitation) => <Invited key={invitation.id} {...invitation} />}
-      </PagedList>
-    </section>
-  )
+/** Without a header, the first row stands for it. */
+const headingsOf = ({ columns }: PeopleList.PeopleList): string =>
+  columns.map(({ example, heading }) => heading || example).join("\n")
+
+const listOf = ({ columns, text }: Draft): PeopleList.PeopleList => {
+  const guessed = PeopleList.read(text)
+  return columns?.headings === headingsOf(guessed) ? PeopleList.read(text, columns.meanings) : guessed
 }
 
-export default function InviteListSection(): ReactNode {
-  const { code, words: { notDone } } = useLocale()
+interface Progress {
+  readonly list?: PeopleList.PeopleList | undefined
+  readonly outcome?: Outcome | undefined
+  readonly problem?: string
+  readonly isBusy?: boolean
+}
+
+const useList = () => {
+  const { words } = useLocale()
   const { list: texts } = useSignUpTexts()
   const call = useAdmin()
   const queries = useQueryClient()
-  const [text, setText] = useState("")
-  const [outcome, setOutcome] = useState<Outcome>()
-  const [problem, setProblem] = useState<string>()
-  const [isBusy, setBusy] = useState(false)
-  /** An answer about an earlier text must not offer to send that one. */
-  const latest = useRef(text)
+  const [draft, setDraft] = useState<Draft>({ text: "", groups: [], inviteMembers: false })
+  const [progress, setProgress] = useState<Progress>({})
+  /** An answer about an earlier draft must not offer to send this one. */
+  const latest = useRef(draft)
 
   const explain = (error: unknown): string => {
     if (error instanceof TableError) return error.problem === "quote" ? texts.openQuote(error.line) : texts.tooLong
-    if (error instanceof PeopleList.SeveralAddressColumns) return `${texts.severalColumns} ${error.columns.join(", ")}`
-    if (error instanceof MastoHttpError && error.statusCode === 413) return texts.tooLong
-    return reasonOf(error) ?? prohibitionOf(error) ?? notDone
+    return codeOf(error) === "too_large" ? texts.tooLong : explainFailure(error, words)
   }
   /** With `terms`, it sends the invitations. */
-  const submit = async (typed: string, terms?: object): Promise<void> => {
-    setProblem(undefined)
-    setBusy(true)
+  const submit = async (change: Partial<Draft>, terms?: object): Promise<void> => {
+    const next = { ...latest.current, ...change }
+    setDraft(latest.current = next)
+    let list: PeopleList.PeopleList | undefined
     try {
-      const list = PeopleList.read(typed)
-      if (list.people.length + list.unread.length === 0) return setProblem(texts.nobody)
-      if (list.people.length + list.unread.length > Personal.listMax) return setProblem(texts.tooLong)
-      const people = list.people.map(({ email, groups, name }) => ({ email, groups, name }))
-      const { data } = await call("POST", terms ? path : `${path}/preview`, { people, ...terms })
-      if (terms || latest.current === typed) setOutcome({ list, report: data as Report, isSent: terms !== undefined })
-      if (terms) await queries.invalidateQueries({ queryKey: ["admin"] })
+      list = listOf(next)
+      const count = list.people.length + list.unread.length
+      if (count === 0) return setProgress({ problem: texts.nobody })
+      if (count > Personal.listMax) return setProgress({ problem: texts.tooLong })
+      if (PeopleList.lacksAddresses(list)) return setProgress({ list, problem: texts.chooseAddresses })
+      setProgress(({ outcome }) => ({ list, outcome, isBusy: true }))
+      const { data } = await call("POST", terms ? path : `${path}/preview`, {
+        people: list.people.map(({ email, groups, name }) => ({ email, groups, name })),
+        groupIds: next.groups.map(({ id }) => id),
+        inviteMembers: next.inviteMembers,
+        ...terms
+      })
+      const outcome = { list, report: data as Report, isSent: terms !== undefined }
+      if (terms) {
+        setProgress({ outcome })
+        await queries.invalidateQueries({ queryKey: ["admin"] })
+      } else if (latest.current === next) setProgress({ list, outcome })
     } catch (error) {
-      setProblem(explain(error))
-    } finally {
-      setBusy(false)
+      if (terms || latest.current === next) setProgress({ list, problem: explain(error) })
     }
   }
-  const change = (typed: string): void => {
-    setText(latest.current = typed)
-    setOutcome(undefined)
-    setProblem(undefined)
+  const type = (text: string): void => {
+    setDraft(latest.current = { ...latest.current, text })
+    setProgress({})
   }
+  return { ...progress, draft, submit, type, refuse: (problem: string) => setProgress({ problem }) }
+}
+
+export default function InviteListSection(): ReactNode {
+  const { code } = useLocale()
+  const { list: texts } = useSignUpTexts()
+  const { draft, isBusy, list, outcome, problem, refuse, submit, type } = useList()
   const send = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    void submit(text, { expiresIn: new FormData(event.currentTarget).get("expires_in"), locale: code })
+    void submit({}, { expiresIn: new FormData(event.currentTarget).get("expires_in"), locale: code })
   }
-
+  const hasMembers = outcome?.report.people.some((row) => row.problem === "member") === true
   return (
     <>
       <section className="setting form">
         <p className="quiet">{texts.intro}</p>
-        <ListField
-          text={text}
-          onType={change}
-          onFile={(read) => (change(read), void submit(read))}
-          onProblem={setProblem}
-        >
+        <ListField text={draft.text} onType={type} onFile={(text) => void submit({ text })} onProblem={refuse}>
           <button
             type="button"
             className={outcome === undefined ? "button button-main" : "button"}
             disabled={isBusy}
-            onClick={() => void submit(text)}
+            onClick={() => void submit({})}
           >
             {texts.check}
           </button>
         </ListField>
         {problem !== undefined && <p role="alert" className="field-error">{problem}</p>}
+        {list !== undefined && (
+          <>
+            <ColumnChoices
+              columns={list.columns}
+              onChange={(meanings) => void submit({ columns: { headings: headingsOf(list), meanings } })}
+            />
+            <GroupChoices chosen={draft.groups} onChange={(groups) => void submit({ groups })} />
+            {(hasMembers || draft.inviteMembers) && (
+              <label className="choice">
+                <input
+                  type="checkbox"
+                  checked={draft.inviteMembers}
+                  onChange={({ target }) => void submit({ inviteMembers: target.checked })}
+                />
+                <span>{texts.inviteMembers}</span>
+              </label>
+            )}
+          </>
+        )}
       </section>
       {outcome !== undefined && (
         <ReportView key={String(outcome.isSent)} {...outcome}>
@@ -136,7 +144,7 @@ export default function InviteListSection(): ReactNode {
           )}
         </ReportView>
       )}
-      {outcome?.isSent !== false && <InvitedPeople />}
+      {list === undefined && <InvitedPeople />}
     </>
   )
 }

@@ -1,5 +1,5 @@
 /** What the server says about a list of people, and the file of their links. */
-import type { PeopleList } from "@rookery/domain/internal/signUp/PeopleList"
+import type { PeopleList } from "@rookery/domain/internal/signUp/list/PeopleList"
 import type { Problem } from "@rookery/domain/internal/signUp/PersonalInvitations"
 import { lineOf } from "@rookery/domain/internal/tables/CsvWriter"
 
@@ -10,6 +10,8 @@ export interface PersonalInvitation {
   readonly email: string
   readonly name: string
   readonly state: "expired" | "revoked" | "suspended" | "used_up" | "valid"
+  readonly groupIds: ReadonlyArray<string>
+  readonly acceptedBy?: { readonly username: string; readonly otherAddress: boolean }
   readonly url: string | null
   readonly undelivered: boolean
   readonly expiresAt: string
@@ -22,6 +24,7 @@ export interface Judged {
     { readonly id: string; readonly username: string; readonly displayName: string; readonly moderated: boolean }
   >
   readonly groupsIgnored: boolean
+  readonly member?: { readonly username: string; readonly refused: boolean } | null
   readonly problem: Problem | null
   readonly problemGroup: string | null
   readonly invitation: PersonalInvitation | null

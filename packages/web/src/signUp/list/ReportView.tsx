@@ -12,11 +12,15 @@ const lineLengthMax = 120
 const needsCorrection = ({ problem }: Judged): boolean => problem !== null && !["invited", "member"].includes(problem)
 
 const needsLook = (row: Judged): boolean =>
-  needsCorrection(row) || row.groupsIgnored || row.invitation?.undelivered === true
+  needsCorrection(row) || row.groupsIgnored || row.member?.refused === true || row.invitation?.undelivered === true
+
+/** Members are invited only to groups. */
+const isReady = ({ groups, problem }: Judged): boolean =>
+  problem === null || (problem === "member" && groups.length > 0)
 
 const Row = ({ isSent, line, row }: { readonly isSent: boolean; readonly line: number; readonly row: Judged }) => {
   const { list: texts } = useSignUpTexts()
-  const { email, groups, groupsIgnored, invitation, name, problem, problemGroup } = row
+  const { email, groups, groupsIgnored, invitation, member, name, problem, problemGroup } = row
   return (
     <tr>
       <td>
@@ -31,11 +35,13 @@ const Row = ({ isSent, line, row }: { readonly isSent: boolean; readonly line: n
         ))}
       </td>
       <td className={needsCorrection(row) ? "field-error" : undefined}>
-        {problem === null
+        {problem === null || isReady(row)
           ? <span className="tag tag-accent">{isSent ? texts.invited : texts.ready}</span>
           : needsCorrection(row)
           ? texts.problems[problem]
           : <span className="tag">{texts.problems[problem]}</span>} {problemGroup !== null && <bdi>{problemGroup}</bdi>}
+        {member && isReady(row) && <p className="quiet">{texts.asMember(`@${member.username}`)}</p>}
+        {member?.refused && <p className="field-error">{texts.memberRefused}</p>}
         {invitation?.undelivered && <p className="field-error">{texts.undelivered}</p>}
         {groupsIgnored && <p className="field-error">{texts.groupsIgnored}</p>}
       </td>
@@ -61,9 +67,11 @@ export const ReportView = ({ children, isSent, list, report }: Props): ReactNode
   const { columns } = useTexts("admin", admin)
   const id = useId()
   const heading = useRef<HTMLHeadingElement>(null)
-  useEffect(() => heading.current?.focus(), [])
+  // The choices above a preview must stay in view.
+  useEffect(() => heading.current?.focus({ preventScroll: !isSent }), [isSent])
   const rows = report.people.map((row, at) => ({ row, at, line: list.people[at]!.line }))
-  const ready = report.people.filter(({ problem }) => problem === null)
+  const ready = report.people.filter(isReady)
+  const newcomers = ready.filter(({ problem }) => problem === null).length
   const wrong = report.people.filter(needsCorrection).length + list.unread.length
   const links = report.people.flatMap(({ invitation }) => invitation?.url ? [invitation] : [])
   const foreign = new Set(
@@ -77,17 +85,12 @@ export const ReportView = ({ children, isSent, list, report }: Props): ReactNode
           {(isSent ? texts.wereInvited : texts.toInvite)(ready.length)}
         </h2>
         {wrong > 0 && <p className="field-error">{texts.skipped(wrong)}</p>}
-        {ready.length > 0 && (
+        {newcomers > 0 && (
           <p>{!report.sendsMail ? texts.withoutMail : isSent ? texts.mailsOnTheWay : texts.withMail}</p>
         )}
-        {!isSent && list.isByPosition && <p className="quiet">{texts.byPosition}</p>}
-        {!isSent && list.ignored.length > 0 && <p className="quiet">{texts.ignored} {listOf(list.ignored)}</p>}
         {!isSent && foreign.size > 0 && (
           <p className="quiet">{texts.foreignGroups} {listOf([...foreign].map((name) => `@${name}`))}</p>
         )}
-        {!isSent && ready.length > 0 && (ready.length > report.leftToday
-          ? <p className="field-error">{texts.leftToday(report.leftToday)}</p>
-          : children(ready.length))}
         {links.length > 0 && (
           <p className="form-actions">
             <button type="button" className="button button-accent" onClick={() => download(links)}>
@@ -109,6 +112,13 @@ export const ReportView = ({ children, isSent, list, report }: Props): ReactNode
         {rows.toSorted((a, b) => Number(needsLook(b.row)) - Number(needsLook(a.row)))
           .map(({ at, line, row }) => <Row key={at} row={row} line={line} isSent={isSent} />)}
       </Table>
+      {!isSent && ready.length > 0 && (
+        <div className="setting">
+          {newcomers > report.leftToday
+            ? <p className="field-error">{texts.leftToday(report.leftToday)}</p>
+            : children(ready.length)}
+        </div>
+      )}
     </section>
   )
 }

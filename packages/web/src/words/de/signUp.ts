@@ -53,7 +53,22 @@ export const signUp = {
     nobody: "In dieser Liste steht niemand.",
     tooLong: "Diese Liste ist zu lang. Teile sie in Teile mit höchstens 1.000 Personen.",
     openQuote: counted("de", { other: "Ein Anführungszeichen in Zeile # ist nicht geschlossen." }),
-    severalColumns: "Mehrere Spalten enthalten Adressen. Gib nur der richtigen die Überschrift „E-Mail“:",
+    chooseAddresses: "Wähle die Spalte mit den E-Mail-Adressen.",
+    columns: "Was in den Spalten steht",
+    column: counted("de", { other: "Spalte #" }),
+    meanings: {
+      email: "E-Mail-Adresse",
+      name: "Name",
+      given: "Vorname",
+      family: "Nachname",
+      groups: "Gruppen",
+      ignored: "Weglassen"
+    },
+    groupsForAll: "Gruppen für alle auf der Liste",
+    findGroup: "Gruppe suchen",
+    inviteMembers: "Auch Personen, die schon ein Konto haben, in ihre Gruppen einladen",
+    asMember: (name: string) => `Nur in die Gruppen, als ${name}`,
+    memberRefused: "Kann nicht in jede Gruppe eingeladen werden: ausgeschlossen, blockiert oder nicht aktiv.",
     toInvite: counted("de", { other: "Einzuladen: #" }),
     wereInvited: counted("de", { other: "Eingeladen: #" }),
     skipped: counted("de", {
@@ -64,13 +79,10 @@ export const signUp = {
     mailsOnTheWay: "Die E-Mails sind unterwegs.",
     withoutMail:
       "Dieser Server sendet keine E-Mails, deshalb bekommst du die Links zum Weitergeben. Jeder gilt einmal.",
-    byPosition:
-      "Diese Liste hat keine Kopfzeile. Ihre Spalten werden deshalb in dieser Reihenfolge gelesen: E-Mail-Adresse, Name, Gruppen. Der Name darf auch vorn stehen.",
     undelivered:
       "E-Mail nicht zugestellt. Gib den Link selbst weiter, oder widerrufe die Einladung und lade die Person neu ein.",
     groupsIgnored:
       "Die Gruppen bleiben, wie sie waren. Um sie zu ändern, widerrufe die Einladung und lade die Person neu ein.",
-    ignored: "Nicht verwendete Spalten:",
     foreignGroups: "Du moderierst diese Gruppen nicht. Im Protokoll wird stehen, dass du in sie eingeladen hast:",
     leftToday: counted("de", {
       other: "Das übersteigt das Tageslimit des Servers. Zurzeit noch mögliche Einladungen: #"
@@ -83,6 +95,9 @@ export const signUp = {
     ready: "Bereit",
     invited: "Eingeladen",
     accepted: "Angenommen",
+    acceptedBy: (name: string) => `Angenommen von ${name}`,
+    usedBy: (name: string) => `Verwendet von ${name}, mit einer anderen Adresse`,
+    inviteAgain: "Erneut einladen",
     earlier: "Persönliche Einladungen",
     unread: "Diese Zeile ist nicht lesbar. Prüfe ihre Spalten und Anführungszeichen",
     problems: {

@@ -53,7 +53,22 @@ export const signUp = {
     nobody: "This list has no people.",
     tooLong: "This list is too long. Split it into parts of at most 1,000 people.",
     openQuote: counted("en", { other: "A quotation mark in line # isn’t closed." }),
-    severalColumns: "Several columns have addresses. Give only the right one the heading “Email”:",
+    chooseAddresses: "Choose the column with the email addresses.",
+    columns: "What each column contains",
+    column: counted("en", { other: "Column #" }),
+    meanings: {
+      email: "Email address",
+      name: "Name",
+      given: "First name",
+      family: "Last name",
+      groups: "Groups",
+      ignored: "Leave out"
+    },
+    groupsForAll: "Groups for everybody on the list",
+    findGroup: "Find a group",
+    inviteMembers: "Also invite people who already have an account to their groups",
+    asMember: (name: string) => `To the groups only, as ${name}`,
+    memberRefused: "Can’t be invited to every group: banned, blocked or not active.",
     toInvite: counted("en", { other: "To invite: #" }),
     wereInvited: counted("en", { other: "Invited: #" }),
     skipped: counted("en", {
@@ -62,12 +77,9 @@ export const signUp = {
     withMail: "Each gets an email with a link that works once.",
     mailsOnTheWay: "The emails are on their way.",
     withoutMail: "This server sends no email, so you get the links to pass on. Each works once.",
-    byPosition:
-      "This list has no heading row, so its columns are read in this order: email address, name, groups. The name may also come first.",
     undelivered:
       "Email not delivered. Pass the link on yourself, or revoke the invitation and invite this person again.",
     groupsIgnored: "The groups stay as they were. To change them, revoke the invitation and invite this person again.",
-    ignored: "Columns that aren’t used:",
     foreignGroups: "You don’t moderate these groups, so the log will show that you invited people to them:",
     leftToday: counted("en", { other: "This is above the server’s daily limit. Invitations left for now: #" }),
     send: counted("en", { one: "Invite # person", other: "Invite # people" }),
@@ -78,6 +90,9 @@ export const signUp = {
     ready: "Ready",
     invited: "Invited",
     accepted: "Accepted",
+    acceptedBy: (name: string) => `Accepted by ${name}`,
+    usedBy: (name: string) => `Used by ${name}, who has another address`,
+    inviteAgain: "Invite again",
     earlier: "Personal invitations",
     unread: "This line can’t be read. Check its columns and quotation marks",
     problems: {

@@ -53,7 +53,23 @@ export const signUp = {
     nobody: "Esta lista no tiene personas.",
     tooLong: "Esta lista es demasiado larga. Divídela en partes de 1000 personas como máximo.",
     openQuote: counted("es", { other: "Hay unas comillas sin cerrar en la línea #." }),
-    severalColumns: "Varias columnas tienen direcciones. Pon el título «Correo» solo a la correcta:",
+    chooseAddresses: "Elige la columna con las direcciones de correo.",
+    columns: "Qué contiene cada columna",
+    column: counted("es", { other: "Columna #" }),
+    meanings: {
+      email: "Correo",
+      name: "Nombre completo",
+      given: "Nombre",
+      family: "Apellidos",
+      groups: "Grupos",
+      ignored: "Omitir"
+    },
+    groupsForAll: "Grupos para toda la lista",
+    findGroup: "Buscar un grupo",
+    inviteMembers: "Invitar también a sus grupos a quienes ya tienen cuenta",
+    asMember: (name: string) => `Solo a los grupos, como ${name}`,
+    memberRefused:
+      "No se le puede invitar a todos los grupos: hay una expulsión o un bloqueo, o su cuenta no está activa.",
     toInvite: counted("es", { other: "Por invitar: #" }),
     wereInvited: counted("es", { other: "Invitados: #" }),
     skipped: counted("es", {
@@ -63,11 +79,8 @@ export const signUp = {
     withMail: "Cada persona recibe un correo con un enlace de un solo uso.",
     mailsOnTheWay: "Los correos están en camino.",
     withoutMail: "Este servidor no envía correo, así que recibes los enlaces para repartirlos. Cada uno sirve una vez.",
-    byPosition:
-      "Esta lista no tiene fila de encabezados, así que sus columnas se leen en este orden: correo, nombre, grupos. El nombre también puede ir primero.",
     undelivered: "Correo no entregado. Pásale tú el enlace, o revoca la invitación y vuelve a invitar a esta persona.",
     groupsIgnored: "Los grupos no cambian. Para cambiarlos, revoca la invitación y vuelve a invitar a esta persona.",
-    ignored: "Columnas que no se usan:",
     foreignGroups: "No moderas estos grupos, así que el registro mostrará que invitaste a ellos:",
     leftToday: counted("es", { other: "Supera el límite diario del servidor. Invitaciones disponibles por ahora: #" }),
     send: counted("es", { one: "Invitar a # persona", other: "Invitar a # personas" }),
@@ -78,6 +91,9 @@ export const signUp = {
     ready: "Lista",
     invited: "Invitada",
     accepted: "Aceptada",
+    acceptedBy: (name: string) => `Aceptada por ${name}`,
+    usedBy: (name: string) => `Usada por ${name}, que tiene otra dirección`,
+    inviteAgain: "Volver a invitar",
     earlier: "Invitaciones personales",
     unread: "No se puede leer esta línea. Revisa sus columnas y comillas",
     problems: {

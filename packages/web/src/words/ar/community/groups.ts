@@ -153,6 +153,14 @@ export const groups: AreaTexts["groups"] = {
     invalid: "لم يعد هذا الرابط يعمل",
     invalidHint: "اطلب رابطًا جديدًا من مشرفي المجموعة."
   },
+  personal: {
+    isFor: (name) => `هذه الدعوة موجّهة إلى ${isolated(name)}`,
+    forOther: "هذه الدعوة لعنوان بريد إلكتروني آخر",
+    loggedInAs: (name) => `أنت مسجّل الدخول بالحساب ${isolated(name)}. إن كانت الدعوة لك والحساب لغيرك فسجّل الخروج أولًا.`,
+    logOut: "تسجيل الخروج والمتابعة",
+    isMine: (name) => `إنها لي: الانضمام بالحساب ${isolated(name)}`,
+    question: (name) => `هل تنضم بالحساب ${isolated(name)}؟ يعمل الرابط مرة واحدة، فلا تفعل ذلك إلا إن كانت الدعوة لك.`
+  },
   invitePeople: "دعوة أشخاص",
   invite: "دعوة",
   invited: (name) => `تمت دعوة ${isolated(name)}`,

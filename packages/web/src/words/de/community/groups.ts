@@ -134,6 +134,16 @@ export const groups: AreaTexts["groups"] = {
     invalid: "Dieser Link funktioniert nicht mehr",
     invalidHint: "Bitte die Moderation der Gruppe um einen neuen."
   },
+  personal: {
+    isFor: (name) => `Diese Einladung ist für ${name}`,
+    forOther: "Diese Einladung gilt für eine andere E-Mail-Adresse",
+    loggedInAs: (name) =>
+      `Du bist als ${name} angemeldet. Wenn die Einladung dir gehört, dieses Konto aber nicht, melde dich zuerst ab.`,
+    logOut: "Abmelden und weiter",
+    isMine: (name) => `Sie ist für mich: als ${name} beitreten`,
+    question: (name) =>
+      `Als ${name} beitreten? Der Link gilt nur einmal. Tu das also nur, wenn die Einladung für dich ist.`
+  },
   invitePeople: "Personen einladen",
   invite: "Einladen",
   invited: (name) => `${name} ist eingeladen`,

@@ -132,6 +132,16 @@ export const groups = {
     invalid: "This link no longer works",
     invalidHint: "Ask the group’s moderators for a new one."
   },
+  personal: {
+    isFor: (name: string) => `This invitation is for ${name}`,
+    forOther: "This invitation is for another email address",
+    loggedInAs: (name: string) =>
+      `You’re logged in as ${name}. If the invitation is yours and this account isn’t, log out first.`,
+    logOut: "Log out and continue",
+    isMine: (name: string) => `It’s for me: join as ${name}`,
+    question: (name: string) =>
+      `Join as ${name}? The link works only once, so do this only if the invitation is for you.`
+  },
   invitePeople: "Invite people",
   invite: "Invite",
   invited: (name: string) => `Invited ${name}`,

@@ -136,6 +136,16 @@ export const groups: AreaTexts["groups"] = {
     invalid: "Este enlace ya no funciona",
     invalidHint: "Pide uno nuevo a los moderadores del grupo."
   },
+  personal: {
+    isFor: (name) => `Esta invitación es para ${name}`,
+    forOther: "Esta invitación es para otra dirección de correo",
+    loggedInAs: (name) =>
+      `Has iniciado sesión como ${name}. Si la invitación es tuya y esta cuenta no, cierra antes la sesión.`,
+    logOut: "Cerrar sesión y continuar",
+    isMine: (name) => `Es para mí: unirme como ${name}`,
+    question: (name) =>
+      `¿Unirte como ${name}? El enlace solo funciona una vez, así que hazlo solo si la invitación es para ti.`
+  },
   invitePeople: "Invitar a personas",
   invite: "Invitar",
   invited: (name) => `Has invitado a ${name}`,

@@ -134,6 +134,16 @@ export const groups: AreaTexts["groups"] = {
     invalid: "このリンクは使えなくなりました",
     invalidHint: "グループのモデレーターに新しいリンクをもらってください。"
   },
+  personal: {
+    isFor: (name) => `この招待は${name}さん宛てです`,
+    forOther: "この招待は別のメールアドレス宛てです",
+    loggedInAs: (name) =>
+      `${name} としてログインしています。招待があなた宛てで、これが他の人のアカウントなら、先にログアウトしてください。`,
+    logOut: "ログアウトして続ける",
+    isMine: (name) => `本人です: ${name} として参加`,
+    question: (name) =>
+      `${name} として参加しますか？リンクは1回しか使えないため、あなた宛ての招待の場合だけ参加してください。`
+  },
   invitePeople: "メンバーを招待",
   invite: "招待",
   invited: (name) => `${name}を招待しました`,

@@ -133,6 +133,14 @@ export const groups: AreaTexts["groups"] = {
     invalid: "此链接已失效",
     invalidHint: "请向群组的管理者索取新链接。"
   },
+  personal: {
+    isFor: (name) => `此邀请是发给 ${name} 的`,
+    forOther: "此邀请是发给另一个邮箱地址的",
+    loggedInAs: (name) => `当前登录的是 ${name}。如果邀请是你的，而此账号不是，请先退出。`,
+    logOut: "退出并继续",
+    isMine: (name) => `是给我的：以 ${name} 加入`,
+    question: (name) => `以 ${name} 的身份加入？链接只能使用一次，请仅在邀请是发给你的情况下加入。`
+  },
   invitePeople: "邀请他人",
   invite: "邀请",
   invited: (name) => `已邀请${name}`,

@@ -1,28 +1,34 @@
 /** The page of a join link, or of an invitation with groups. Visitors go on to the sign-up page, which explains it. */
-import "../styles/groups.css"
+import "../../styles/groups.css"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useState } from "react"
-import { useAdmin } from "../api/Admin.ts"
-import { useApi } from "../api/ApiContext.ts"
-import { responseOf } from "../api/Errors.ts"
-import { useMe } from "../auth/Accounts.ts"
-import { NoSuchPage } from "../navigation/MissingPage.tsx"
-import { Moved } from "../navigation/Moved.tsx"
-import type { PageProps } from "../navigation/Page.ts"
-import { explainFailure } from "../parts/ExplainFailure.ts"
-import { Loaded } from "../parts/Loaded.tsx"
-import { say } from "../parts/Messages.tsx"
-import { PageHeader } from "../parts/PageHeader.tsx"
-import { Empty } from "../parts/States.tsx"
-import { logInPath } from "../posts/Addresses.ts"
-import { catchUpWithFollow } from "../timelines/CatchUp.ts"
-import { useWords } from "../words/Words.ts"
-import { type Group, isMember, pathOfGroup } from "./Group.ts"
-import { GroupRow } from "./GroupRow.tsx"
-import { useGroupTexts } from "./Texts.ts"
+import { useAdmin } from "../../api/Admin.ts"
+import { useApi } from "../../api/ApiContext.ts"
+import { responseOf, unlessMissing } from "../../api/Errors.ts"
+import { type SignedIn, useMe } from "../../auth/Accounts.ts"
+import { NoSuchPage } from "../../navigation/MissingPage.tsx"
+import { Moved } from "../../navigation/Moved.tsx"
+import type { PageProps } from "../../navigation/Page.ts"
+import { explainFailure } from "../../parts/ExplainFailure.ts"
+import { Loaded } from "../../parts/Loaded.tsx"
+import { say } from "../../parts/Messages.tsx"
+import { PageHeader } from "../../parts/PageHeader.tsx"
+import { Empty } from "../../parts/States.tsx"
+import { logInPath } from "../../posts/Addresses.ts"
+import { catchUpWithFollow } from "../../timelines/CatchUp.ts"
+import { useWords } from "../../words/Words.ts"
+import { type Group, isMember, pathOfGroup } from "../Group.ts"
+import { GroupRow } from "../GroupRow.tsx"
+import { useGroupTexts } from "../Texts.ts"
+import { ForSomebodyElse, type Invitee } from "./ForSomebodyElse.tsx"
 
 interface CodeProps {
   readonly code: string
+}
+
+interface Offer {
+  readonly groups: ReadonlyArray<Group>
+  readonly invitee: Invitee | null
 }
 
 /** The links are for browsers without scripts. */
@@ -39,7 +45,7 @@ const ForVisitor = ({ code }: CodeProps): ReactNode => {
 }
 
 /** Opening a link joins nothing, since the other members would see who did. */
-const ForMember = ({ code }: CodeProps): ReactNode => {
+const ForMember = ({ code, me }: CodeProps & { readonly me: SignedIn }): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
   const api = useApi()
@@ -48,7 +54,14 @@ const ForMember = ({ code }: CodeProps): ReactNode => {
   const path = `/api/x/join/${code}`
   const query = useQuery({
     queryKey: ["join", code],
-    queryFn: async () => (await call("GET", path)).data as ReadonlyArray<Group>,
+    queryFn: async () => {
+      const [groups, whose] = await Promise.all([
+        call("GET", path),
+        call("GET", `${path}/invitee`).catch(unlessMissing)
+      ])
+      // A front of release 0.6 lacks the second route.
+      return { groups: groups.data, invitee: null, ...whose?.data as object | undefined } as Offer
+    },
     gcTime: 0,
     retry: false
   })
@@ -71,8 +84,12 @@ const ForMember = ({ code }: CodeProps): ReactNode => {
       </Empty>
     )
   }
-  const offer = (groups: ReadonlyArray<Group>): ReactNode => {
+  const offer = ({ groups, invitee }: Offer): ReactNode => {
     const open = groups.filter(({ membership }) => membership?.state !== "banned")
+    if (invitee !== null && invitee.account !== "me" && progress !== "joined") {
+      const onJoin = open.every(isMember) ? undefined : () => void join().catch(refused)
+      return <ForSomebodyElse invitee={invitee} me={me} onJoin={onJoin} />
+    }
     if (open.length > 0 && (progress === "joined" || open.every(isMember))) return <Moved to={pathOfGroup(open[0]!)} />
     return (
       <>
@@ -104,7 +121,7 @@ export default function JoinPage({ query }: PageProps): ReactNode {
   return (
     <>
       <PageHeader title={texts.link.title} />
-      {me === undefined ? <ForVisitor code={code} /> : <ForMember code={code} />}
+      {me === undefined ? <ForVisitor code={code} /> : <ForMember code={code} me={me} />}
     </>
   )
 }

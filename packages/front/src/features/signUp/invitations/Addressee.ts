@@ -1,0 +1,33 @@
+/** Whose a personal invitation is. */
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../../Deps.ts"
+import { type ApiError, forbidden, withCode } from "../../../http/Errors.ts"
+import * as Cells from "../Cells.ts"
+
+type Needs = Pick<Deps, "registry">
+
+/** While no account has its address, it is `unknown`: its person may have another address here. */
+export const owners = ["me", "other", "unknown"] as const
+
+/** `me` is undefined for somebody who signs up. */
+export const ownerOf = (
+  deps: Needs,
+  { addressee, invitee }: Invitation,
+  me: AccountId | undefined
+): Effect.Effect<(typeof owners)[number], ApiError | StoreError> => {
+  if (addressee) return Effect.succeed(addressee === me ? "me" : "other")
+  return Effect.map(Cells.hasAddressElsewhere(deps, invitee?.email ?? ""), (has) => has ? "other" : "unknown")
+}
+
+const refusal = withCode(forbidden("This invitation is for another account"), "invitation_invalid")
+
+/** Fails with 403 if the invitation is personal, and its person has another account. */
+export const check = (
+  deps: Needs,
+  invitation: Invitation,
+  me?: AccountId
+): Effect.Effect<void, ApiError | StoreError> =>
+  Effect.flatMap(ownerOf(deps, invitation, me), (owner) => owner === "other" ? Effect.fail(refusal) : Effect.void)
