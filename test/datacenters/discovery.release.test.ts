@@ -161,6 +161,9 @@ const searches = Effect.fnUntraced(function*(world: World, posts: ReadonlyArray<
   const atHome = idsOf(posts.filter(({ author }) => author === ann || author === bob))
   const everywhere = yield* ann.list("/v2/search?type=statuses&q=rook")
   assert.deepStrictEqual(found, everywhere.filter((id) => atHome.includes(id)))
+
+  assert.isAbove(everywhere.length, found.length)
+  assert.deepStrictEqual(yield* ann.list("/v2/search?type=statuses&q=rooks&word_forms=true"), everywhere)
 })
 
 const timelines = Effect.fnUntraced(function*({ ann, bob, cat }: World, posts: ReadonlyArray<Written>) {

@@ -20,6 +20,10 @@ export const reply = ":reply"
 export const sensitive = ":sensitive"
 /** Marks rows whose words follow the present rules. Others are indexed again (migration 0054). */
 export const current = "=2"
+/** Begins the terms of Stems.ts. A row without any is from before 0.7, and gets them in the background. */
+export const stemSign = "~"
+export const stemmedIn = (code: string): string => stemSign + code
+export const stem = (code: string, text: string): string => `${stemmedIn(code)}:${text}`
 
 /**
  * The three sizes of time terms: 4.4 minutes, 4.7 hours and 12.4 days. Each is 64 times the one before. They are shifts

@@ -14,7 +14,14 @@ import * as SearchText from "./SearchText.ts"
  * `IndexTerms.current`.
  */
 export type Condition =
-  | { readonly kind: "words"; readonly words: Words; readonly outdated?: Words; readonly isNot: boolean }
+  | {
+    readonly kind: "words"
+    readonly words: Words
+    readonly outdated?: Words
+    /** Other forms of a single word match too. */
+    readonly anyForm?: boolean
+    readonly isNot: boolean
+  }
   | {
     readonly kind: "term"
     readonly term: string
@@ -135,7 +142,7 @@ const plain = (text: string, isNot: boolean): Term | undefined =>
     ? { kind: "term", term: IndexTerms.mention(nameOf(text)), isNot }
     : wordsTerm(text, isNot)
 
-export const parse = (text: string): SearchQuery => {
+const read = (text: string, anyForm: boolean): SearchQuery => {
   const terms: Array<Term> = []
   const bounds: Bounds = { above: 0n, below: undefined }
   piece.lastIndex = 0
@@ -156,10 +163,16 @@ export const parse = (text: string): SearchQuery => {
       ? wordsTerm(quoted, isNot)
       : (name === undefined ? undefined : operator(key, value, isNot)) ??
         plain(bare ?? whole.slice(minus!.length), isNot)
-    if (term !== undefined) terms.push(term)
+    if (term === undefined) continue
+    terms.push(anyForm && quoted === undefined && term.kind === "words" ? { ...term, anyForm } : term)
   }
   return { terms, ...bounds }
 }
+
+export const parse = (text: string): SearchQuery => read(text, false)
+
+/** Words outside quotation marks also match their other forms. */
+export const parseWithForms = (text: string): SearchQuery => read(text, true)
 
 /** Whether the query has neither conditions nor dates. */
 export const isEmpty = ({ above, below, terms }: SearchQuery): boolean =>

@@ -1,6 +1,6 @@
 /**
  * Splits texts into words for search. Posts and queries are split in the same way. A word is a run of letters and
- * digits, in the form of `Letters.searchForm`, or an emoji. There is no stemming, since posts come in many languages.
+ * digits, in the form of `Letters.searchForm`, or an emoji. Stems.ts finds its other forms.
  * Korean and scripts without spaces are split into pairs of characters, as in Lucene's CJKBigramFilter. Dictionaries
  * would be an alternative, but they differ between versions of ICU.
  */

@@ -108,6 +108,7 @@ import likedReplies from "./migrations/0131_liked_replies.ts"
 import expiredPosts from "./migrations/0132_expired_posts.ts"
 import notificationFanouts from "./migrations/0133_notification_fanouts.ts"
 import invitationUsers from "./migrations/0134_invitation_users.ts"
+import searchStems from "./migrations/0135_search_stems.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -217,7 +218,8 @@ const migrations = {
   "0131_liked_replies": likedReplies,
   "0132_expired_posts": expiredPosts,
   "0133_notification_fanouts": notificationFanouts,
-  "0134_invitation_users": invitationUsers
+  "0134_invitation_users": invitationUsers,
+  "0135_search_stems": searchStems
 }
 
 const table = "rookery_migrations"

@@ -2010,6 +2010,14 @@ CREATE TABLE search_reindex (
 );
 ALTER TABLE search_reindex ADD CONSTRAINT search_reindex_pkey PRIMARY KEY (subject);
 
+CREATE TABLE search_unstemmed (
+  above bigint NOT NULL,
+  below bigint NOT NULL,
+  single boolean DEFAULT true NOT NULL
+);
+ALTER TABLE search_unstemmed ADD CONSTRAINT search_unstemmed_pkey PRIMARY KEY (single);
+ALTER TABLE search_unstemmed ADD CONSTRAINT search_unstemmed_single_check CHECK (single);
+
 CREATE TABLE server_options (
   name text NOT NULL,
   value jsonb NOT NULL

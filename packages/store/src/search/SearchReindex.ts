@@ -1,16 +1,19 @@
 /**
  * Indexes again what an earlier version indexed (db/migrations/0054_scripts.ts): names first, then posts from the
- * newest to the oldest. Each step commits together with its progress, so any runner can continue after a crash.
+ * newest to the oldest, then their stems. Each step commits together with its progress, so any runner can continue after
+ * a crash.
  */
 import * as PostText from "@rookery/domain/internal/formatting/PostText"
+import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
 import { tagsMax } from "@rookery/domain/internal/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
-import { int2s, int8s } from "../db/Statement.ts"
+import { int2s, int8s, texts } from "../db/Statement.ts"
 import { followSplitTag } from "./SearchRetag.ts"
 import { replace, rowsOf } from "./SearchRows.ts"
-import { isCurrent } from "./SearchWords.ts"
+import { isCurrent, vectorOfTerms } from "./SearchWords.ts"
+import * as Stemmers from "./Stemmers.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -25,8 +28,8 @@ interface Range {
 }
 
 /** Condition: `reindexStep` has work. */
-export const hasBacklog =
-  "(EXISTS (SELECT FROM search_reindex) OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL))"
+export const hasBacklog = `(EXISTS (SELECT FROM search_reindex) OR EXISTS (SELECT FROM search_unstemmed)
+  OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL))`
 
 /**
  * Computes the stored column `name_words` again. This is not replicated, since other datacenters do the same. Returns
@@ -86,6 +89,31 @@ const addTags = (sql: SqlClient.SqlClient, { above, below }: Range) =>
     return part
   })
 
+/** Terms are sorted, so the language without a region comes first. */
+const languageIn = (terms: ReadonlyArray<string>): string => {
+  const sign = IndexTerms.language("")
+  return terms.find((term) => term.startsWith(sign) && term !== IndexTerms.link)?.slice(sign.length) ?? ""
+}
+
+/** Stems the words of the rows themselves, so archived and remote posts need no text. Returns false if none was left. */
+const addStems = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
+  const [range] = yield* sql<Omit<Range, "subject">>`SELECT above, below FROM search_unstemmed`
+  if (range === undefined) return false
+  const part = yield* sql<{ id: bigint; words: ReadonlyArray<string> }>`
+    SELECT post_id AS id, tsvector_to_array(words) AS words FROM post_search
+    WHERE post_id > ${range.above} AND post_id < ${range.below} ORDER BY post_id DESC LIMIT ${stepMax}`
+  const rows = part.filter(({ words }) => !words.some((word) => word.startsWith(IndexTerms.stemSign)))
+  const stems = yield* Stemmers.termsOf(sql, rows.map(({ words }) => ({ words, language: languageIn(words) })))
+  const [ids, vectors] = [int8s(rows.map(({ id }) => id)), texts(stems.map(vectorOfTerms))]
+  yield* sql`
+    UPDATE post_search s SET words = s.words || r.stems::tsvector FROM unnest(${ids}, ${vectors}) AS r (id, stems)
+    WHERE s.post_id = r.id`
+  yield* part.length < stepMax
+    ? sql`DELETE FROM search_unstemmed`
+    : sql`UPDATE search_unstemmed SET below = ${part.at(-1)!.id}`
+  return true
+})
+
 /** Runs one step. Returns false if there was nothing to do, or if another process is indexing. */
 export const reindexStep = (sql: SqlClient.SqlClient): Sql<boolean> =>
   sql.withTransaction(Effect.gen(function*() {
@@ -93,7 +121,7 @@ export const reindexStep = (sql: SqlClient.SqlClient): Sql<boolean> =>
     if (locked.length === 0) return false
     if (yield* followSplitTag(sql)) return true
     const [range] = yield* sql<Range>`SELECT subject, above, below FROM search_reindex ORDER BY subject LIMIT 1`
-    if (range === undefined) return false
+    if (range === undefined) return yield* addStems(sql)
     const checked: ReadonlyArray<{ readonly id: bigint }> = range.subject === "accounts"
       ? yield* reindexNames(sql, range)
       : range.subject === "tags"

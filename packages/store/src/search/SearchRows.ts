@@ -17,7 +17,8 @@ import { pollOptionsOf, type StoredMentions } from "../posts/PostRows.ts"
 import * as Share from "../posts/Share.ts"
 import { retag } from "./SearchRetag.ts"
 import { countTags } from "./SearchTags.ts"
-import { vectorOf } from "./SearchWords.ts"
+import { split, vectorOfTerms } from "./SearchWords.ts"
+import * as Stemmers from "./Stemmers.ts"
 
 export interface Row {
   readonly id: bigint
@@ -116,14 +117,14 @@ export const removeFromIndex = (sql: SqlClient.SqlClient, ids: ReadonlyArray<big
     ) w WHERE ${sql.literal(isPublic("gone"))} GROUP BY 1 ORDER BY 1
     ON CONFLICT (tag) DO UPDATE SET posts = t.posts + excluded.posts`
 
-const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<ReturnType<typeof searched>>) => sql`
+const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>, vectors: ReadonlyArray<string>) => sql`
     INSERT INTO post_search (post_id, author, visibility, version, words_at, words)
     SELECT id, author, visibility, version, nullif(words_at, -1), words::tsvector
     FROM unnest(${int8s(rows.map((row) => row.id))}, ${int8s(rows.map((row) => row.author))},
       ${int2s(rows.map((row) => row.visibility))}, ${int4s(rows.map((row) => row.version))}, ${
         int2s(rows.map((row) => row.wordsAt ?? -1))
       },
-      ${texts(rows.map(vectorOf))}) AS r (id, author, visibility, version, words_at, words)`
+      ${texts(vectors)}) AS r (id, author, visibility, version, words_at, words)`
 
 /** Indexes posts. Removes their earlier entries first, also from the tag counts. */
 export const replace = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>): Effect.Effect<void, SqlError.SqlError> =>
@@ -138,6 +139,8 @@ export const replace = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>): Eff
     )
     const current = posts.filter((post) => !post.isGone && post.isAsked !== true)
     if (current.length === 0) return
-    yield* insert(sql, current)
+    const parts = current.map(split)
+    const stems = yield* Stemmers.termsOf(sql, parts)
+    yield* insert(sql, current, parts.map(({ vector }, i) => `${vector} ${vectorOfTerms(stems[i]!)}`))
     yield* countTags(sql, current.filter((post) => post.visibility === stored.public))
   })

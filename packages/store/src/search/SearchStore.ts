@@ -7,6 +7,7 @@ import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
 import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
 import * as SearchText from "@rookery/domain/internal/search/SearchText"
+import * as Stems from "@rookery/domain/internal/search/Stems"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { allFollowers } from "../accounts/FollowerSql.ts"
@@ -16,6 +17,7 @@ import { heavyRead } from "../replicas/Routing.ts"
 import { index } from "./SearchIndex.ts"
 import { type CountedTag, recentTags, type SpelledTag, spellingsOf, tagsBeginning } from "./SearchTags.ts"
 import { beginningsOf, queryOf, wholeWordsOf } from "./SearchWords.ts"
+import * as Stemmers from "./Stemmers.ts"
 
 export type { CountedTag, SpelledTag } from "./SearchTags.ts"
 
@@ -117,10 +119,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   }
 
   /** `MATERIALIZED` makes Postgres use the word index instead of the id order. */
-  const slice = (search: PostSearch, { above, below, times }: IndexTerms.Slice, limit: number) => sql<PostHit>`
+  const slice = (
+    search: PostSearch,
+    stemOf: Stems.StemOf,
+    { above, below, times }: IndexTerms.Slice,
+    limit: number
+  ) => sql<PostHit>`
     WITH h AS MATERIALIZED (
       SELECT post_id, author, visibility, version FROM post_search
-      WHERE words @@ ${queryOf(search.conditions, times)}::text::tsquery
+      WHERE words @@ ${queryOf(search.conditions, times, stemOf)}::text::tsquery
     )
     SELECT h.post_id AS id, h.version FROM h
     WHERE h.post_id > ${above} AND h.post_id < ${below} AND ${findable(search, above, below)}
@@ -135,11 +142,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       if (oldest === null || newest === null) return found.end()
       const above = larger(search.above, oldest - 1n)
       const below = smaller(search.below, newest + 1n)
+      const words = search.conditions.flatMap((one) => Stems.wordOf(one) ?? [])
+      const stemOf = yield* Stemmers.stemsOf(sql, words, { twice: true })
       for (const part of search.upwards ? IndexTerms.upwards(above, below) : IndexTerms.downwards(above, below)) {
         const left = until - performance.now()
         if (left <= 0 && found.hasBegun()) return
         yield* endAfter(left)
-        found.add(part, yield* slice(search, part, search.limit - found.hits.length))
+        found.add(part, yield* slice(search, stemOf, part, search.limit - found.hits.length))
         if (found.isFull()) return
       }
       found.end()
@@ -196,6 +205,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   return {
     ...operations("SearchStore", {
+      formsIn: (found: ReadonlyArray<Stems.Words>, searched: ReadonlyArray<string>) =>
+        Stemmers.formsIn(sql, found, searched),
       /** For a person of this datacenter. */
       isInGroup: (viewer: AccountId, group: AccountId) =>
         Effect.map(

@@ -7,6 +7,7 @@ import type { Media } from "@rookery/domain/internal/media/Media"
 import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
 import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
 import * as SearchText from "@rookery/domain/internal/search/SearchText"
+import * as Stems from "@rookery/domain/internal/search/Stems"
 import * as Alphabets from "@rookery/domain/internal/text/Alphabets"
 import * as Letters from "@rookery/domain/internal/text/Letters"
 import type { SqlClient, Statement } from "effect/sql"
@@ -70,7 +71,10 @@ const termsOf = (post: SearchedPost): ReadonlyArray<string> => [
   ...(post.sensitive ? [IndexTerms.sensitive] : [])
 ]
 
-export const vectorOf = (post: SearchedPost): string => {
+export const vectorOfTerms = (terms: ReadonlyArray<string>): string => [...new Set(terms)].map(quoted).join(" ")
+
+/** Returns the vector without stems, and the words to stem. */
+export const split = (post: SearchedPost): Stems.Words & { readonly vector: string } => {
   const places = new Map<string, Array<number>>()
   let bytes = 0
   const add = (word: string, place: number): void => {
@@ -93,8 +97,11 @@ export const vectorOf = (post: SearchedPost): string => {
     start = found.length === 0 ? start : found[found.length - 1]!.place + gap
   }
   const words = [...places].map(([word, at]) => `${quoted(word)}:${at.join(",")}`)
-  return [...words, ...new Set(termsOf(post).map(quoted))].join(" ")
+  return { vector: [...words, vectorOfTerms(termsOf(post))].join(" "), words: [...places.keys()], language }
 }
+
+/** @public */
+export const vectorOf = (post: SearchedPost): string => split(post).vector
 
 /** Condition on a row of `post_search`: its words follow the present rules. */
 export const isCurrent = (sql: SqlClient.SqlClient): Statement.Fragment =>
@@ -128,11 +135,18 @@ const matching = (one: Condition): string => {
   return orUnless(present, one.outdated && phrase(one.outdated), [IndexTerms.current])
 }
 
-const condition = (one: Condition): string => `${one.isNot ? "!" : ""}(${matching(one)})`
+const condition = (one: Condition, stemOf: Stems.StemOf): string => {
+  const word = Stems.wordOf(one)
+  const others = word === undefined ? [] : Stems.alternativesOf(word, stemOf)
+  return `${one.isNot ? "!" : ""}(${[matching(one), ...others.map((all) => all.map(quoted).join(" & "))].join(" | ")})`
+}
 
-/** All conditions must match, and one of the time terms. */
-export const queryOf = (conditions: ReadonlyArray<Condition>, times: ReadonlyArray<string>): string =>
-  [...conditions.map(condition), `(${times.map(quoted).join(" | ")})`].join(" & ")
+/** All conditions must match, and one of the time terms. Without `stemOf`, all words are exact. */
+export const queryOf = (
+  conditions: ReadonlyArray<Condition>,
+  times: ReadonlyArray<string>,
+  stemOf: Stems.StemOf = () => undefined
+): string => [...conditions.map((one) => condition(one, stemOf)), `(${times.map(quoted).join(" | ")})`].join(" & ")
 
 /**
  * In `accounts.name_words`, it begins the words that are not ASCII, and alone marks a name that has such words

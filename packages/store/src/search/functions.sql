@@ -74,6 +74,10 @@ AS $function$
      WHERE NOT words @@ '''=2'''::tsquery HAVING count(*) > 0
      ON CONFLICT (subject)
      DO UPDATE SET above = least(r.above, excluded.above), below = greatest(r.below, excluded.below);
+     INSERT INTO search_unstemmed AS r SELECT min(post_id) - 1, max(post_id) + 1 FROM new_rows
+     WHERE NOT words @@ '~:*'::tsquery HAVING count(*) > 0
+     ON CONFLICT (single)
+     DO UPDATE SET above = least(r.above, excluded.above), below = greatest(r.below, excluded.below);
      RETURN NULL;
    END $function$;
 CREATE TRIGGER outdated_words_written AFTER INSERT ON post_search REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT EXECUTE FUNCTION outdated_words_written();

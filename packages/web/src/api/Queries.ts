@@ -23,6 +23,34 @@ const emptyIfMissing = (error: unknown): Page<Post> => {
   throw error
 }
 
+export interface WithWordForms {
+  /** The other forms of the searched words that the results have. */
+  readonly wordForms?: ReadonlyArray<string>
+}
+
+const anyForm: object = { wordForms: true }
+
+const readSearch = async (
+  api: Api,
+  { groupId, text }: Extract<TimelineName, { readonly kind: "search" }>,
+  cursor: Cursor | undefined
+): Promise<Page<Post> & WithWordForms> => {
+  const place: object = groupId === undefined ? {} : { groupId }
+  let wordForms: ReadonlyArray<string> = []
+  const page = await readPage(async (params) => {
+    const { data, headers } = await api.v2.search.list.$raw({
+      q: text,
+      type: "statuses",
+      ...anyForm,
+      ...place,
+      ...params
+    })
+    wordForms = (data as WithWordForms).wordForms ?? []
+    return { data: data.statuses, headers }
+  }, cursor)
+  return { ...page, wordForms }
+}
+
 /** Reads one page. Without a cursor, it has the newest posts. */
 export const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | undefined): Promise<Page<Post>> => {
   const { timelines } = api.v1
@@ -36,11 +64,7 @@ export const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | unde
     case "community":
       return readPage(api.x.trends.community.list.$raw, cursor)
     case "search":
-      return readPage(async (params) => {
-        const place: object = name.groupId === undefined ? {} : { groupId: name.groupId }
-        const { data, headers } = await api.v2.search.list.$raw({ q: name.text, type: "statuses", ...place, ...params })
-        return { data: data.statuses, headers }
-      }, cursor ?? (name.below === "" ? undefined : { max_id: name.below }))
+      return readSearch(api, name, cursor ?? (name.below === "" ? undefined : { max_id: name.below }))
     case "favourites":
       return readPage(api.v1.favourites.list.$raw, cursor, pageSizeOf(name))
     case "bookmarks":
@@ -164,6 +188,6 @@ export const relationshipQuery = (api: Api, id: string) =>
 export const searchQuery = (api: Api, text: string) =>
   queryOptions({
     queryKey: ["posts", "search", text],
-    queryFn: () => readObject(api.v2.search.list.$raw({ q: text, limit: pageSizeOf({ kind: "search" }) })),
+    queryFn: () => readObject(api.v2.search.list.$raw({ q: text, limit: pageSizeOf({ kind: "search" }), ...anyForm })),
     enabled: text !== ""
   })

@@ -4,8 +4,8 @@ import { type Group, pathOfGroup } from "../groups/Group.ts"
 import { useGroupTexts } from "../groups/Texts.ts"
 import { navigate } from "../navigation/History.ts"
 import { Empty } from "../parts/States.tsx"
-import { Timeline } from "../timelines/Timeline.tsx"
 import { useWords } from "../words/Words.ts"
+import { SearchTimeline } from "./Marked.tsx"
 
 export const GroupSearch = ({ group, text }: { readonly group: Group; readonly text: string }): ReactNode => {
   const words = useWords()
@@ -30,7 +30,7 @@ export const GroupSearch = ({ group, text }: { readonly group: Group; readonly t
         </form>
       </search>
       {text !== "" && (
-        <Timeline
+        <SearchTimeline
           name={{ kind: "search", text, below: "", groupId: group.id }}
           empty={<Empty title={words.nothingFound(text)} />}
         />

@@ -14,9 +14,9 @@ import { Empty, Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { logInPath } from "../posts/Addresses.ts"
 import { PostView } from "../posts/PostView.tsx"
 import { Popular } from "../timelines/Popular.tsx"
-import { Timeline } from "../timelines/Timeline.tsx"
 import { Trends } from "../trends/Trends.tsx"
 import { useWords } from "../words/Words.ts"
+import { Marked, SearchTimeline } from "./Marked.tsx"
 import { SearchTips } from "./SearchTips.tsx"
 
 const Results = ({ text }: { readonly text: string }): ReactNode => {
@@ -58,11 +58,13 @@ const Results = ({ text }: { readonly text: string }): ReactNode => {
       {statuses.length > 0 && (
         <section>
           <h2 className="section-title">{words.posts}</h2>
-          {statuses.map((post) => <PostView key={post.id} post={post} />)}
+          <Marked query={text} pages={[data]}>
+            {statuses.map((post) => <PostView key={post.id} post={post} />)}
+          </Marked>
         </section>
       )}
       {statuses.length === pageSizeOf({ kind: "search" }) && (
-        <Timeline
+        <SearchTimeline
           name={{ kind: "search", text, below: statuses.at(-1)!.id }}
           hasPartialNote={!data.isPartial}
           empty={null}

@@ -23,7 +23,13 @@ const Word = Struct({
 
 /** A `Condition` of domain/search/SearchQuery.ts. */
 const Condition = Schema.Union([
-  Struct({ kind: Schema.Literal("words"), words: List(Word), outdated: maybe(List(Word)), isNot: Flag }),
+  Struct({
+    kind: Schema.Literal("words"),
+    words: List(Word),
+    outdated: maybe(List(Word)),
+    anyForm: maybe(Flag),
+    isNot: Flag
+  }),
   Struct({
     kind: Schema.Literal("term"),
     term: Text,

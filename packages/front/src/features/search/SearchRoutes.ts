@@ -26,6 +26,7 @@ import * as SearchAccounts from "./SearchAccounts.ts"
 import type { SearchAndTrends } from "./SearchAndTrends.ts"
 import { type StatusesPage, statusesPage } from "./SearchStatuses.ts"
 import { spelledTagList, tagsPage } from "./SearchTags.ts"
+import { formsOn } from "./WordForms.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "reader" | "remotePosts" | "settings"> {
   readonly featuredTags: FeaturedTagStore["Service"]
@@ -46,7 +47,8 @@ const decode = Input.decoder(Schema.Struct({
   following: Schema.optionalKey(Input.Flag),
   exclude_unreviewed: Schema.optionalKey(Input.Flag),
   account_id: Input.MaybeId,
-  group_id: Input.MaybeId
+  group_id: Input.MaybeId,
+  word_forms: Schema.optionalKey(Input.Flag)
 }))
 
 type SearchInput = Effect.Success<ReturnType<typeof decode>>
@@ -55,6 +57,7 @@ interface Found {
   readonly accounts: ReadonlyArray<unknown>
   readonly hashtags: ReadonlyArray<Tag>
   readonly statuses: ReadonlyArray<Hydrated>
+  readonly forms?: ReadonlyArray<string> | undefined
   readonly link?: string | undefined
   readonly isPartial?: boolean
 }
@@ -143,6 +146,7 @@ const makeFind = (
     const findPosts = wants("statuses") && viewer !== undefined
       ? statusesPage(deps, offsetCursors, request, viewer, {
         text,
+        anyForm: input.word_forms === true,
         author: Input.idOf(input.account_id),
         group: yield* groupOf(deps, viewer, input),
         ...bounds,
@@ -153,7 +157,8 @@ const makeFind = (
     // Both may wait for the same datacenter.
     const [hashtags, posts] = yield* Effect.all([findTags, findPosts], { concurrency: 2 })
     const isPartial = posts.isPartial === true || (wants("hashtags") && (yield* deps.remotePosts.discovery.isPartial))
-    const found: Found = { accounts, hashtags, statuses: posts.items, link: posts.link, isPartial }
+    const forms = input.word_forms === true ? yield* formsOn(deps.search, text, posts.items) : undefined
+    const found: Found = { accounts, forms, hashtags, statuses: posts.items, link: posts.link, isPartial }
     return found
   })
 }
@@ -169,11 +174,17 @@ const checkAccess = (viewer: Account | undefined, input: SearchInput) => {
     : Effect.void
 }
 
-const answer = (deps: Needs, viewer: Account | undefined, { accounts, hashtags, isPartial, link, statuses }: Found) =>
+const answer = (
+  deps: Needs,
+  viewer: Account | undefined,
+  { accounts, forms, hashtags, isPartial, link, statuses }: Found
+) =>
   Effect.map(deps.reader.present(viewer, statuses), (bytes) =>
     Answer.partial({
       status: 200,
-      body: `${JSON.stringify({ accounts, hashtags }).slice(0, -1)},"statuses":${bytes.toString("utf8")}}`,
+      body: `${JSON.stringify({ accounts, hashtags, word_forms: forms }).slice(0, -1)},"statuses":${
+        bytes.toString("utf8")
+      }}`,
       link
     }, isPartial))
 
@@ -207,7 +218,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
           offset: "How many to skip. It needs `type`",
           following: "Only accounts that I follow",
           account_id: "Only posts by this account",
-          group_id: "Only posts in this group. In a private one, only members find any"
+          group_id: "Only posts in this group. In a private one, only members find any",
+          word_forms: "Words outside quotation marks also find their other forms. The response lists those in its posts"
         },
         required: ["q"],
         ignored: ["exclude_unreviewed"],
@@ -215,7 +227,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
           Output.object({
             accounts: Output.list(AccountSchemas.Account),
             hashtags: Output.list(HashtagSchemas.Tag),
-            statuses: Output.list(PostSchemas.Status)
+            statuses: Output.list(PostSchemas.Status),
+            word_forms: Output.optional(Output.list(Output.Text))
           })
         ))
       }

@@ -23,6 +23,8 @@ interface Needs extends Pick<Deps, "accounts" | "settings"> {
 
 export interface StatusesQuestion {
   readonly text: string
+  /** Whether words also match their other forms. */
+  readonly anyForm?: boolean
   readonly author: bigint | undefined
   readonly group?: PostQuestion["group"]
   readonly maxId: bigint | undefined
@@ -68,10 +70,10 @@ const larger = (a: bigint, b: bigint): bigint => a > b ? a : b
 const questionOf = (
   deps: Needs,
   me: Account,
-  { author, group, limit, maxId, minId, sinceId, text }: StatusesQuestion
+  { anyForm = false, author, group, limit, maxId, minId, sinceId, text }: StatusesQuestion
 ) =>
   Effect.gen(function*() {
-    const query = SearchQuery.parse(text)
+    const query = anyForm ? SearchQuery.parseWithForms(text) : SearchQuery.parse(text)
     const conditions = SearchQuery.isEmpty(query) ? undefined : yield* conditionsOf(deps, me, query.terms)
     if (conditions === undefined) return undefined
     const own: SearchQuery.Condition | undefined = author === undefined
@@ -121,7 +123,8 @@ export const statusesPage = (
     const question = yield* questionOf(deps, me, input)
     if (question === undefined) return nothing
     const keyOf = (offset: number) =>
-      [me.id, input.author, input.group?.id, input.minId, input.sinceId, input.maxId, offset, input.text].join(" ")
+      [me.id, input.author, input.group?.id, input.minId, input.sinceId, input.maxId, offset, input.anyForm, input.text]
+        .join(" ")
     const known = input.offset === 0 ? undefined : offsetCursors.get(keyOf(input.offset))
     const skipped = known === undefined ? input.offset : 0
     const bounds = known === undefined ? {} : question.upwards ? { above: known } : { below: known }
