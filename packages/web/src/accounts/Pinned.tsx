@@ -5,6 +5,7 @@ import type { Account, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { pinnedQuery } from "../api/Queries.ts"
 import { PostView } from "../posts/PostView.tsx"
+import { Timeline } from "../timelines/Timeline.tsx"
 import { useWords } from "../words/Words.ts"
 
 interface PinnedProps {
@@ -14,6 +15,10 @@ interface PinnedProps {
   /** Shows a post in another way. */
   readonly render?: (post: Post) => ReactNode
 }
+
+/** For the timeline below the pins, which leaves them out. */
+export const usePinnedIds = (account: string): ReadonlyArray<string> =>
+  useQuery({ ...pinnedQuery(useApi(), account), select: (posts) => posts.map(({ id }) => id) }).data ?? []
 
 export const Pinned = ({ account, except = [], render }: PinnedProps): ReactNode => {
   const words = useWords()
@@ -27,3 +32,17 @@ export const Pinned = ({ account, except = [], render }: PinnedProps): ReactNode
     </section>
   )
 }
+
+/** A person's pins, and below them their other posts. */
+export const PinsAndPosts = (
+  { account, empty }: { readonly account: Account; readonly empty: ReactNode }
+): ReactNode => (
+  <>
+    <Pinned account={account} />
+    <Timeline
+      name={{ kind: "account", id: account.id, show: "posts" }}
+      except={usePinnedIds(account.id)}
+      empty={empty}
+    />
+  </>
+)

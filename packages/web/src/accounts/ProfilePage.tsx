@@ -26,7 +26,7 @@ import { FollowButton } from "../relations/FollowButton.tsx"
 import { Timeline } from "../timelines/Timeline.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
-import { Pinned } from "./Pinned.tsx"
+import { PinsAndPosts } from "./Pinned.tsx"
 
 const AccountMenu = lazy(() => import("./AccountMenu.tsx"))
 
@@ -183,6 +183,11 @@ export default function ProfilePage({ params, query }: PageProps): ReactNode {
       {label}
     </a>
   )
+  const empty = (
+    <Empty title={words.noPosts(nameOf(account))}>
+      <NextStep to={me?.id === account.id ? "write" : "explore"} />
+    </Empty>
+  )
   return (
     <>
       <PageHeader title={nameOf(account)} heading={<Name account={account} />} hasBack />
@@ -192,15 +197,9 @@ export default function ProfilePage({ params, query }: PageProps): ReactNode {
         {tab("replies", words.postsAndReplies)}
         {tab("media", words.media)}
       </nav>
-      {show === "posts" && <Pinned account={account} />}
-      <Timeline
-        name={{ kind: "account", id: account.id, show }}
-        empty={
-          <Empty title={words.noPosts(nameOf(account))}>
-            <NextStep to={me?.id === account.id ? "write" : "explore"} />
-          </Empty>
-        }
-      />
+      {show === "posts"
+        ? <PinsAndPosts account={account} empty={empty} />
+        : <Timeline name={{ kind: "account", id: account.id, show }} empty={empty} />}
     </>
   )
 }

@@ -5,7 +5,9 @@
 import { kinds } from "@rookery/domain/internal/notifications/Notification"
 import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
 import { type Group, groupsOf, type Kind } from "../notifications/Groups.ts"
+import { readParents } from "../timelines/Parents.ts"
 import type { Api } from "./Api.ts"
+import { isNewer } from "./Ids.ts"
 import { type Cursor, nextOf, type Page, partialOf, readPage } from "./Pages.ts"
 import { postQuery } from "./Queries.ts"
 
@@ -24,7 +26,7 @@ const kindsOf: Readonly<Record<Show, ReadonlyArray<Kind> | undefined>> = {
 /** Without it, the server leaves out the kinds that Mastodon lacks. */
 const everyKind: object = { supportedTypes: kinds }
 
-/** Reads a page of groups, and keeps their posts where likes and edits find them. */
+/** Reads a page of groups, and keeps their posts, and those that they answer, where likes and edits find them. */
 const readGroups = async (
   api: Api,
   queries: QueryClient,
@@ -37,13 +39,23 @@ const readGroups = async (
     ...(types === undefined ? everyKind : { types }),
     ...cursor
   })
-  for (const post of data.statuses) queries.setQueryData(postQuery(api, post.id).queryKey, post)
-  return { items: groupsOf(data), next: nextOf(headers.get("link")), ...partialOf(headers) }
+  const items = groupsOf(data)
+  const mentions = items.flatMap(({ isChatLine, kind, postId }) => kind === "mention" && !isChatLine ? [postId] : [])
+  const missing = data.statuses.flatMap(({ id, inReplyToId }) =>
+    inReplyToId && mentions.includes(id) && !queries.getQueryData(postQuery(api, inReplyToId).queryKey)
+      ? [inReplyToId]
+      : []
+  )
+  // Before the page shows, so that nothing moves. Without its parent, a reply still links to it.
+  const parents = await readParents(api, [...new Set(missing)]).catch(() => [])
+  for (const post of [...parents, ...data.statuses]) queries.setQueryData(postQuery(api, post.id).queryKey, post)
+  return { items, next: nextOf(headers.get("link")), ...partialOf(headers) }
 }
 
-export const notificationsQuery = (api: Api, show: Show) =>
+/** Each visit has its own list (navigation/Visit.ts), so that none opens outdated. */
+export const notificationsQuery = (api: Api, show: Show, visit?: string) =>
   infiniteQueryOptions({
-    queryKey: ["notified", show],
+    queryKey: ["notified", show, visit ?? ""],
     queryFn: ({ client, pageParam }) => readGroups(api, client, show, pageParam),
     initialPageParam: undefined as Cursor | undefined,
     getNextPageParam: (page) => page.next,
@@ -52,19 +64,51 @@ export const notificationsQuery = (api: Api, show: Show) =>
   })
 
 /** The newest page alone. It says what the list does not show yet. */
-export const newestNotificationsQuery = (api: Api, show: Show) =>
+export const newestNotificationsQuery = (api: Api, show: Show, visit?: string) =>
   queryOptions({
-    queryKey: ["notifications", "newest", show],
+    queryKey: ["notifications", "newest", show, visit ?? ""],
     queryFn: ({ client }) => readGroups(api, client, show, undefined),
     staleTime: Infinity,
     structuralSharing: false
   })
 
-/** How many groups are unread. */
+/** The bell counts up to here. */
+const countMax = 100
+const mentionsPerPage = 80
+/** Unread lines of chats beyond these pages count on the bell too. */
+const mentionPagesMax = 5
+
+/** Returns the ids of the unread notifications about lines of chats, newest first. */
+export const readChatLines = async (api: Api, queries: QueryClient): Promise<ReadonlyArray<string>> => {
+  const sinceId = await queries.ensureQueryData(readMarkerQuery(api))
+  const mentions: Array<Group> = []
+  for (let page = 0; page < mentionPagesMax && mentions.length === page * mentionsPerPage; page++) {
+    const below = page === 0 ? {} : { maxId: mentions.at(-1)!.newestId }
+    mentions.push(
+      ...groupsOf(await api.v2.notifications.list({ types: ["mention"], limit: mentionsPerPage, sinceId, ...below }))
+    )
+  }
+  const lines = mentions.flatMap(({ isChatLine, newestId }) => isChatLine ? [newestId] : [])
+  // Another device may have moved the marker.
+  const marker = lines.length === 0 ? sinceId : await queries.fetchQuery({ ...readMarkerQuery(api), staleTime: 0 })
+  return lines.filter((id) => isNewer(id, marker))
+}
+
+export const countAll = async (api: Api, limit: number): Promise<number> =>
+  (await api.v2.notifications.unreadCount.fetch({ ...everyKind, limit })).count
+
+/** To the API, a line of a chat is a mention like any other. */
+const countUnread = async (api: Api, queries: QueryClient): Promise<number> => {
+  const all = await countAll(api, countMax)
+  const { length } = all === 0 ? [] : await readChatLines(api, queries)
+  return Math.max(0, (all === countMax && length > 0 ? await countAll(api, countMax + length) : all) - length)
+}
+
+/** How many groups are unread, without the lines of chats. */
 export const unreadQuery = (api: Api) =>
   queryOptions({
     queryKey: ["notifications", "unread"],
-    queryFn: async () => (await api.v2.notifications.unreadCount.fetch(everyKind)).count
+    queryFn: ({ client }) => countUnread(api, client)
   })
 
 /** The id of the newest notification that the person has read, on any device. */

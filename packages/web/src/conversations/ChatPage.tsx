@@ -26,6 +26,7 @@ import { keyOf, titleOf } from "./Chats.ts"
 import { Message } from "./Message.tsx"
 import { MessageForm } from "./MessageForm.tsx"
 import { historyQuery, markRead, useChats } from "./Queries.ts"
+import { useReadLines } from "./useReadLines.ts"
 
 type People = ReadonlyArray<Account>
 
@@ -36,6 +37,7 @@ const useMarkRead = (people: People, isShown: boolean): void => {
   const queries = useQueryClient()
   const chat = useChats().find(({ key }) => key === keyOf(people))
   const unread = isShown && chat?.isUnread === true ? chat.last.id : undefined
+  useReadLines()
   const mark = useEffectEvent(() =>
     void markRead(api, queries, chat!).catch((error: unknown) => isOnline() && say(explainFailure(error, words)))
   )

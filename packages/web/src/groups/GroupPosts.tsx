@@ -18,6 +18,7 @@ import { Timeline, useTimeline } from "../timelines/Timeline.tsx"
 import { addWaiting, useWaiting } from "../timelines/Waiting.ts"
 import { useWords } from "../words/Words.ts"
 import { type Group, isMember, mayStartThreads, moderates, pathOfGroup } from "./Group.ts"
+import { useIdsOnTop } from "./important/OnTop.ts"
 import { OrdinaryPins } from "./important/OrdinaryPins.tsx"
 import { groupQuery, myGroupsQuery } from "./Queries.ts"
 import { useGroupTexts } from "./Texts.ts"
@@ -91,6 +92,7 @@ export const GroupPosts = ({ group, withReplies }: GroupPostsProps): ReactNode =
   const { onlyModerators } = useWords().replyRules
   const { name, posts } = useTimeline({ kind: "group", id: group.id, ...!withReplies && { asThreads: true } })
   const threads = useThreads(name)
+  const onTop = useIdsOnTop(group, !withReplies)
   const show = useShowWaiting(name)
   useLivePosts(group.id, name, withReplies)
   useMarkRead(group, name, posts[0]?.id, threads)
@@ -118,8 +120,9 @@ export const GroupPosts = ({ group, withReplies }: GroupPostsProps): ReactNode =
       </KindContext>
       <Timeline
         name={name}
+        except={onTop}
         empty={empty}
-        render={withReplies ? undefined : (post) => <ThreadView post={post} threads={threads} />}
+        render={withReplies ? undefined : (post) => <ThreadView post={post} threads={threads} except={onTop} />}
       />
     </>
   )

@@ -3,6 +3,7 @@ import { type ReactNode, type SubmitEvent, useState } from "react"
 import { Refused } from "../api/OwnAccount.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { PasswordField } from "../settings/account/PasswordField.tsx"
+import { preferencesOf } from "../settings/Texts.ts"
 import { useTexts } from "../words/Areas.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
 import { useWords } from "../words/Words.ts"
@@ -24,7 +25,7 @@ interface Problems {
 
 export const StepForm = ({ action, asksPassword = true, children, onSubmit }: Props): ReactNode => {
   const words = useWords()
-  const { account: { passwords } } = words
+  const { passwords } = preferencesOf(words).account
   const texts = useTexts("secondFactor", secondFactor)
   const [problems, setProblems] = useState<Problems>({})
   const [isSending, setSending] = useState(false)

@@ -29,6 +29,8 @@ export const handleLinks = (): () => void => {
     if (address === undefined) return
     event.preventDefault()
     if (address !== location.pathname + location.search) return navigate(address)
+    // The bell promises what is new, also on its own page.
+    if (address === "/notifications") return navigate(address, { replace: true })
     closeOverlays()
     window.scrollTo({ top: 0 })
   }

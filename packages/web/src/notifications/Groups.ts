@@ -46,6 +46,8 @@ export interface Group<K = NotificationKind> {
   /** The emoji of the newest like, and its picture if it is a custom one. */
   readonly emoji?: string
   readonly emojiUrl?: string
+  /** It is about a line of a chat, which Messages shows and counts. */
+  readonly isChatLine?: boolean
   readonly newestId: string
   readonly at: string
 }
@@ -53,7 +55,9 @@ export interface Group<K = NotificationKind> {
 export type GroupPages = InfiniteData<Page<Group>>
 
 /** Reads the groups of an answer. Kinds that this app does not know are left out. */
-export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNotificationsResults): Array<Group> => {
+export const groupsOf = (
+  { accounts, notificationGroups, statuses }: mastodon.v1.GroupedNotificationsResults
+): Array<Group> => {
   const byId = new Map(accounts.map((account) => [account.id, account]))
   return notificationGroups.flatMap((group) => {
     const kind = kinds.find((one) => one === group.type)
@@ -63,13 +67,17 @@ export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNo
       {
         readonly group?: Account
       }
+    const postId = "statusId" in group ? group.statusId ?? undefined : undefined
+    const isChatLine = (kind === "mention" || kind === "quote") &&
+      statuses.some(({ id, visibility }) => id === postId && visibility === "direct")
     const people = [...group.sampleAccountIds].flatMap((id) => byId.get(id) ?? [])
     return people.length === 0 ? [] : [{
       id: group.groupKey,
       kind,
       count: Math.max(group.notificationsCount, people.length),
       people,
-      postId: "statusId" in group ? group.statusId ?? undefined : undefined,
+      postId,
+      ...(isChatLine && { isChatLine }),
       ...(report && { report }),
       ...(place && { place }),
       ...(emoji && { emoji }),
@@ -86,7 +94,8 @@ export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNo
 export const freshCount = ({ pages }: GroupPages, newest: Page<Group>): number => {
   // A group is on two pages if it lost its newest notification in between. The first has the newest id.
   const known = new Map(pages.toReversed().flatMap(({ items }) => items.map((group) => [group.id, group.newestId])))
-  return newest.items.filter(({ id, newestId }) => isNewer(newestId, known.get(id) ?? "")).length
+  return newest.items.filter(({ id, isChatLine, newestId }) => !isChatLine && isNewer(newestId, known.get(id) ?? ""))
+    .length
 }
 
 /**

@@ -60,10 +60,11 @@ const Who = ({ group }: { readonly group: Group }): ReactNode => {
     : <Sentence text={(name) => words.notified.whoAndOthers(name, group.count - 1)}>{link}</Sentence>
 }
 
-/** The beginning of a post. */
+/** The beginning of a post. What a filter or a content warning covers stays covered. */
 const Excerpt = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
-  const text = post.spoilerText || excerpt(post.content, excerptMax) || textlessLabel(post, words)
+  const text = post.filtered?.[0]?.filter.title ??
+    (post.spoilerText || excerpt(post.content, excerptMax) || textlessLabel(post, words))
   const lang = post.language ?? undefined
   return <a className="notification-post" href={pathOfPost(post)} dir={directionOf(text)} lang={lang}>{text}</a>
 }
@@ -111,6 +112,9 @@ const Summary = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
 const WithPost = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
   const words = useWords()
   const post = usePost(group)
+  // It came with the list, unless the reader may not see it.
+  const parent = useQuery({ ...postQuery(useApi(), post?.inReplyToId ?? ""), enabled: false }).data
+  const isAnswer = group.kind === "mention" && parent !== undefined && !wasDeleted(parent)
   if (post === undefined) return null
   if (group.important === true) return <ImportantRow post={post} />
   return (
@@ -126,6 +130,11 @@ const WithPost = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
             </Sentence>
           </span>
         </p>
+      )}
+      {isAnswer && (
+        <blockquote className="notification-parent">
+          <Excerpt post={parent} />
+        </blockquote>
       )}
       <PostView post={post} />
     </>

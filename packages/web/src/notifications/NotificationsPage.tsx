@@ -1,7 +1,7 @@
 /** What others did: answers, likes, reposts, follows. */
 import "../styles/notifications.css"
 import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-query"
-import { type ReactNode, useEffect, useState } from "react"
+import { type ReactNode, useContext, useEffect, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { isNewer } from "../api/Ids.ts"
 import {
@@ -13,6 +13,7 @@ import {
   unreadQuery
 } from "../api/NotificationQueries.ts"
 import type { PageProps } from "../navigation/Page.ts"
+import { VisitContext } from "../navigation/Visit.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
@@ -61,11 +62,20 @@ const useReadMarker = (list: GroupPages, show: Show): void => {
   }, [api, newest, queries, show])
 }
 
+/** The stored pages keep them, since the marker must pass them too. */
+const withoutChatLines = (list: GroupPages): GroupPages => ({
+  ...list,
+  pages: list.pages.map((page) => ({ ...page, items: page.items.filter(({ isChatLine }) => !isChatLine) }))
+})
+
 const Loaded = (
   { list, marker, show }: { readonly list: GroupPages; readonly marker: string; readonly show: Show }
 ): ReactNode => {
   const words = useWords()
-  const query = useInfiniteQuery(notificationsQuery(useApi(), show))
+  const query = useInfiniteQuery({
+    ...notificationsQuery(useApi(), show, useContext(VisitContext)),
+    select: withoutChatLines
+  })
   // What was unread when the page opened stays marked while it is open.
   const [readUntil] = useState(marker)
   const [count, showAll] = useFresh(show, list)
@@ -100,7 +110,7 @@ const Loaded = (
 
 const List = ({ show }: { readonly show: Show }): ReactNode => {
   const api = useApi()
-  const list = useInfiniteQuery(notificationsQuery(api, show))
+  const list = useInfiniteQuery(notificationsQuery(api, show, useContext(VisitContext)))
   const marker = useQuery(readMarkerQuery(api))
   if (list.data !== undefined && marker.data !== undefined) {
     return <Loaded list={list.data} marker={marker.data} show={show} />

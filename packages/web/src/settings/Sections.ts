@@ -76,8 +76,8 @@ export const sections: ReadonlyArray<Section> = [
   },
   {
     name: "account",
-    title: (words) => words.account.title,
-    hint: (words) => words.account.hint,
+    title: (words) => preferencesOf(words).account.title,
+    hint: (words) => preferencesOf(words).account.hint,
     Content: lazy(() => import("./sections/Account.tsx"))
   },
   {

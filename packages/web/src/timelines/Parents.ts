@@ -21,7 +21,7 @@ const none: ReadonlyArray<Post> = []
 const mayShow = (post: Post): boolean =>
   isForHome(post) && !wasDeleted(post) && post.filtered?.some(({ filter }) => filter.filterAction === "hide") !== true
 
-const read = async (api: Api, ids: ReadonlyArray<string>): Promise<ReadonlyArray<Post>> => {
+export const readParents = async (api: Api, ids: ReadonlyArray<string>): Promise<ReadonlyArray<Post>> => {
   const batches = Map.groupBy(ids, (_, i) => Math.floor(i / idsMax)).values()
   return (await Promise.all([...batches].map((id) => api.v1.statuses.fetch({ id })))).flat().filter(mayShow)
 }
@@ -35,7 +35,7 @@ export const loadParents = async (api: Api, queries: QueryClient, posts: Readonl
   for (let step = 0; step < stepsMax && replies.length > 0; step++) {
     const ids = [...new Set(replies.flatMap(({ inReplyToId }) => inReplyToId ?? []))].filter((id) => !known.has(id))
     for (const id of ids) known.add(id)
-    replies = await read(api, ids).catch(() => none)
+    replies = await readParents(api, ids).catch(() => none)
     found.push(...replies)
   }
   if (found.length > 0) queries.setQueryData(parentsKey, [...loaded(), ...found].slice(-parentsMax))

@@ -66,12 +66,16 @@ const useRefill = (isShort: boolean, refetch: () => unknown): void => {
   }, [])
 }
 
+const noIds: ReadonlyArray<string> = []
+
 interface TimelineProps {
   readonly name: TimelineName
   /** Shown instead of an empty timeline. */
   readonly empty: ReactNode
   /** Shows only the posts that pass. Pages load until the screen is full. */
   readonly filter?: (post: Post) => boolean
+  /** The ids of posts that the page shows above it. */
+  readonly except?: ReadonlyArray<string>
   /** Whether it is only a part of its page. It then has no button for new posts. */
   readonly isSection?: boolean
   /** False if the page already says that something may be missing. */
@@ -84,8 +88,17 @@ interface TimelineProps {
 }
 
 export const Timeline = (
-  { empty, filter, hasPartialNote = true, isSection = false, name: wanted, newestRead, onTopPost, render }:
-    TimelineProps
+  {
+    empty,
+    except = noIds,
+    filter,
+    hasPartialNote = true,
+    isSection = false,
+    name: wanted,
+    newestRead,
+    onTopPost,
+    render
+  }: TimelineProps
 ): ReactNode => {
   const { name, pages, posts, query } = useTimeline(wanted)
   const parents = useParents()
@@ -93,11 +106,11 @@ export const Timeline = (
   const [opened, setOpened] = useState<ReadonlySet<string>>(new Set())
   const rows = useMemo(() => {
     const passing = (some: ReadonlyArray<Post>): ReadonlyArray<Post> =>
-      filter === undefined ? some : some.filter(filter)
+      some.filter((post) => !except.includes((post.reblog ?? post).id) && (filter?.(post) ?? true))
     if (!withConversations.has(name.kind)) return rowsAsTheyAre(passing(posts))
     if (name.kind !== "home") return rowsOf(pages.map(passing), [])
     return fold(withoutHidden(rowsOf(pages.map(passing), parents), me), me, opened)
-  }, [filter, me, name.kind, opened, pages, parents, posts])
+  }, [except, filter, me, name.kind, opened, pages, parents, posts])
   const isFew = query.data !== undefined && posts.length <= shortMax
   const isShort = isFew && !query.hasNextPage
   const isStuck = query.isFetchNextPageError || query.isPaused
@@ -121,7 +134,7 @@ export const Timeline = (
           onUnfold={(ids) => setOpened(new Set([...opened, ...ids]))}
         />
       )}
-      {rows.length > 0 || query.hasNextPage ? <ListEnd query={query} /> : empty}
+      {rows.length > 0 || query.hasNextPage ? <ListEnd query={query} /> : except.length === 0 && empty}
     </KindContext>
   )
 }

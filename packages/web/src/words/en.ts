@@ -367,49 +367,6 @@ export const en = {
   loggedOut: (name: string) => `@${name} was logged out. Log in again to continue.`,
   logOut: "Log out",
 
-  account: {
-    title: "Account",
-    hint: "Password, sessions, your data",
-    passwords: {
-      title: "Password",
-      mailTo: (email: string) => `If you forget it, we can send a link to ${email}.`,
-      noMail: "Keep it somewhere safe. This server can’t email you a reset link.",
-      current: "Your password",
-      next: "New password",
-      nextHint: "At least 8 characters. A few random words are easy to remember and hard to guess.",
-      change: "Change password",
-      changed: "Password changed. Other apps and browsers have been logged out.",
-      wrong: "That password is incorrect.",
-      short: "That’s too short. Use at least 8 characters.",
-      long: "That’s too long. Use at most 128 characters.",
-      easy: "That’s too easy to guess. Choose another one."
-    },
-    logins: {
-      title: "Where you’re logged in",
-      thisOne: "This browser",
-      since: (when: string) => `Logged in ${when}`,
-      lastUsed: (day: string) => `Last used ${day}`,
-      showAll: (count: number) => `Show all ${count}`,
-      end: "Log out",
-      endAll: "Log out everywhere else"
-    },
-    archive: {
-      title: "Your data",
-      hint: "One file with your profile, posts, pictures and lists. Only you can download it.",
-      download: "Download"
-    },
-    removal: {
-      title: "Delete account",
-      open: "Delete account",
-      meaning:
-        "Your profile disappears immediately. Your posts, pictures, follows, likes and messages are permanently deleted within minutes. If something was reported, moderators keep a copy of it for a time. Download your data first if you want to keep it.",
-      name: (name: string) => `No one, including you, will be able to use the name ${name} again.`,
-      confirm: "Delete permanently",
-      cancel: "Keep my account",
-      done: "Your account has been deleted"
-    }
-  },
-
   // Larger areas have their own files.
   conversations,
   lists,

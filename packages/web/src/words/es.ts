@@ -382,49 +382,6 @@ export const es: Required<Words> = {
   loggedOut: (name: string) => `Se cerró la sesión de @${name}. Vuelve a iniciarla.`,
   logOut: "Cerrar sesión",
 
-  account: {
-    title: "Cuenta",
-    hint: "Contraseña, sesiones, tus datos",
-    passwords: {
-      title: "Contraseña",
-      mailTo: (email: string) => `Si la olvidas, podemos enviar un enlace a ${email}.`,
-      noMail: "Guárdala en un lugar seguro. Este servidor no puede enviarte una nueva por correo.",
-      current: "Tu contraseña",
-      next: "Nueva contraseña",
-      nextHint: "Al menos 8 caracteres. Unas cuantas palabras al azar son fáciles de recordar y difíciles de adivinar.",
-      change: "Cambiar contraseña",
-      changed: "Tu contraseña ha cambiado. Se cerró la sesión en otras apps y navegadores.",
-      wrong: "Esta no es tu contraseña.",
-      short: "Es demasiado corta. Necesita al menos 8 caracteres.",
-      long: "Es demasiado larga. Puede tener hasta 128 caracteres.",
-      easy: "Es fácil de adivinar. Elige otra."
-    },
-    logins: {
-      title: "Dónde tienes la sesión iniciada",
-      thisOne: "Este navegador",
-      since: (when: string) => `Inicio de sesión: ${when}`,
-      lastUsed: (day: string) => `Último uso: ${day}`,
-      showAll: (count: number) => `Mostrar las ${count}`,
-      end: "Cerrar sesión",
-      endAll: "Cerrar todas las demás"
-    },
-    archive: {
-      title: "Tus datos",
-      hint: "Un archivo con tu perfil, publicaciones, imágenes y listas. Solo tú puedes descargarlo.",
-      download: "Descargar"
-    },
-    removal: {
-      title: "Eliminar cuenta",
-      open: "Eliminar cuenta",
-      meaning:
-        "Tu perfil desaparece al momento. Tus publicaciones, imágenes y mensajes, a quién sigues y lo que te gusta se eliminan para siempre en unos minutos. Si algo fue denunciado, la moderación guarda una copia durante un tiempo. Descarga antes tus datos si quieres conservarlos.",
-      name: (name: string) => `Después, nadie más podrá tener el nombre ${name}, y tú tampoco.`,
-      confirm: "Eliminar para siempre",
-      cancel: "Conservar mi cuenta",
-      done: "Tu cuenta se ha eliminado"
-    }
-  },
-
   // Larger areas have their own files.
   conversations,
   lists,

@@ -367,49 +367,6 @@ export const zh: Required<Words> = {
   loggedOut: (name) => `@${name} 已退出登录，请重新登录。`,
   logOut: "退出登录",
 
-  account: {
-    title: "账号",
-    hint: "密码、登录设备、你的数据",
-    passwords: {
-      title: "密码",
-      mailTo: (email) => `如果忘记密码，我们可以向 ${email} 发送重置链接。`,
-      noMail: "请妥善保管密码。本站无法通过邮件发送重置链接。",
-      current: "当前密码",
-      next: "新密码",
-      nextHint: "至少 8 个字符。几个随机的单词既好记又难猜。",
-      change: "更改密码",
-      changed: "密码已更改。其他应用和浏览器已退出登录。",
-      wrong: "密码不正确。",
-      short: "密码太短，至少需要 8 个字符。",
-      long: "密码太长，最多 128 个字符。",
-      easy: "这个密码容易被猜到，请换一个。"
-    },
-    logins: {
-      title: "登录设备",
-      thisOne: "此浏览器",
-      since: (when) => `登录时间：${when}`,
-      lastUsed: (day) => `上次使用：${day}`,
-      showAll: (count) => `显示全部 ${count} 个`,
-      end: "退出登录",
-      endAll: "退出其他所有设备"
-    },
-    archive: {
-      title: "你的数据",
-      hint: "一个包含你的资料、帖子、图片和列表的文件，只有你能下载。",
-      download: "下载"
-    },
-    removal: {
-      title: "注销账号",
-      open: "注销账号",
-      meaning:
-        "你的个人主页会立即消失。帖子、图片、关注、赞和私信会在几分钟内永久删除。被举报的内容会由版主保留一段时间的副本。如需保留，请先下载你的数据。",
-      name: (name) => `此后包括你在内的任何人都不能再使用用户名 ${name}。`,
-      confirm: "永久删除",
-      cancel: "保留账号",
-      done: "你的账号已注销"
-    }
-  },
-
   // Larger areas have their own files.
   conversations,
   lists,

@@ -1,4 +1,4 @@
-/** A group's important posts: in full until the member acknowledges them, and then as one line each. */
+/** A group's important posts: in full until the member acknowledges them, and then in a folded list. */
 import { lazy, type ReactNode, Suspense, useRef } from "react"
 import type { Post } from "../../api/Api.ts"
 import { Icon } from "../../parts/Icon.tsx"
@@ -13,6 +13,7 @@ import { type Group, isMember, moderates } from "../Group.ts"
 import { useGroupTexts } from "../Texts.ts"
 import { CountedPost } from "../threads/ThreadView.tsx"
 import { GotIt } from "./GotIt.tsx"
+import { staysOnTop } from "./OnTop.ts"
 import { useImportant } from "./Queries.ts"
 
 const WaitingMembers = lazy(() => import("./WaitingMembers.tsx"))
@@ -33,7 +34,7 @@ export const ImportantPosts = ({ group }: { readonly group: Group }): ReactNode 
   const all = useImportant(group.id, isMember(group))
   const section = useRef<HTMLDivElement>(null)
   if (all.length === 0) return null
-  const done = all.filter(({ isAcknowledged }) => isAcknowledged)
+  const done = all.filter((one) => !staysOnTop(group, one))
   const waitingFor = ({ id }: Post): ReactNode =>
     moderates(group) && (
       <Guard failed={null}>
@@ -44,29 +45,30 @@ export const ImportantPosts = ({ group }: { readonly group: Group }): ReactNode 
     )
   return (
     <div className="important" ref={section} tabIndex={-1}>
-      {all.filter(({ isAcknowledged }) => !isAcknowledged).map(({ post }) => (
+      {all.filter((one) => staysOnTop(group, one)).map(({ isAcknowledged, post }) => (
         <div key={post.id} className="important-post">
           <h2>
             <Icon name="megaphone" />
             {texts.title}
           </h2>
           <KindContext value="group">
-            <CountedPost group={group.id} post={post} />
+            <CountedPost group={group} post={post} />
           </KindContext>
           <div className="important-actions">
-            <GotIt group={group.id} post={post.id} onDone={() => section.current?.focus({ preventScroll: true })} />
+            {!isAcknowledged && (
+              <GotIt group={group.id} post={post.id} onDone={() => section.current?.focus({ preventScroll: true })} />
+            )}
             {waitingFor(post)}
           </div>
         </div>
       ))}
       {done.length > 0 && (
-        <details className="important-done" open={moderates(group)}>
+        <details className="important-done">
           <summary>{texts.list(done.length)}</summary>
           <ul>
             {done.map(({ post }) => (
               <li key={post.id}>
                 <Line post={post} />
-                {waitingFor(post)}
               </li>
             ))}
           </ul>

@@ -9,6 +9,6 @@ export const OrdinaryPins = ({ group }: { readonly group: Group }): ReactNode =>
   <Pinned
     account={group}
     except={useImportant(group.id, isMember(group)).map(({ post }) => post.id)}
-    render={(post) => <CountedPost key={post.id} group={group.id} post={post} />}
+    render={(post) => <CountedPost key={post.id} group={group} post={post} />}
   />
 )

@@ -8,17 +8,20 @@ import { VisitContext } from "../../navigation/Visit.ts"
 import { pathOfPost } from "../../posts/Addresses.ts"
 import { PostView } from "../../posts/PostView.tsx"
 import { useWords } from "../../words/Words.ts"
+import type { Group } from "../Group.ts"
+import { useIdsOnTop } from "../important/OnTop.ts"
 import { useGroupTexts } from "../Texts.ts"
 import { loadThread, noReplies, noThreads, type Threads, threadsKey } from "./Threads.ts"
 
 export const useThreads = (name: TimelineName): Threads =>
   useQuery<Threads>({ queryKey: threadsKey(name), queryFn: skipToken, structuralSharing: false }).data ?? noThreads
 
-/** A post above the group's threads, with the number of replies that it has among them. */
-export const CountedPost = ({ group, post }: { readonly group: string; readonly post: Post }): ReactNode => {
+/** A post above the group's threads, with the replies that it would have among them. */
+export const CountedPost = ({ group, post }: { readonly group: Group; readonly post: Post }): ReactNode => {
   const api = useApi()
-  const name = { kind: "group", id: group, asThreads: true, visit: useContext(VisitContext) } as const
+  const name = { kind: "group", id: group.id, asThreads: true, visit: useContext(VisitContext) } as const
   const threads = useThreads(name)
+  const onTop = useIdsOnTop(group, true)
   const summary = threads.summaries[post.id]
   // The loaded pages may end above it.
   useQuery({
@@ -26,14 +29,21 @@ export const CountedPost = ({ group, post }: { readonly group: string; readonly 
     queryFn: ({ client }) => loadThread(api, client, name, post.id),
     enabled: threads !== noThreads && summary === undefined && !post.inReplyToId
   })
-  return <PostView post={post} threadCount={summary?.ids.length} />
+  return summary === undefined ? <PostView post={post} /> : <ThreadView post={post} threads={threads} except={onTop} />
 }
 
-export const ThreadView = ({ post, threads }: { readonly post: Post; readonly threads: Threads }): ReactNode => {
+interface ThreadViewProps {
+  readonly post: Post
+  readonly threads: Threads
+  /** The ids of replies that the page shows elsewhere. */
+  readonly except: ReadonlyArray<string>
+}
+
+export const ThreadView = ({ except, post, threads }: ThreadViewProps): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
   const { ids, isCut } = threads.summaries[post.id] ?? noReplies
-  const latest = threads.items.filter(({ id }) => ids.includes(id))
+  const latest = threads.items.filter(({ id }) => ids.includes(id) && !except.includes(id))
   return (
     <>
       <PostView post={post} threadCount={ids.length} isJoined={latest.length > 0} />

@@ -4,13 +4,14 @@ import { removeWithDrafts } from "../../logIn/LogOut.ts"
 import { navigate } from "../../navigation/History.ts"
 import { say } from "../../parts/Messages.tsx"
 import { useWords } from "../../words/Words.ts"
+import { preferencesOf } from "../Texts.ts"
 import { PasswordField } from "./PasswordField.tsx"
 import { useConfirmed } from "./useConfirmed.ts"
 
 /** `warning` is a further consequence. */
 export const DeleteAccount = ({ warning }: { readonly warning?: string }): ReactNode => {
   const words = useWords()
-  const { passwords, removal } = words.account
+  const { passwords, removal } = preferencesOf(words).account
   const me = useMe()
   const [isOpen, setOpen] = useState(false)
   const { isSending, problems, submit } = useConfirmed("/delete", () => {

@@ -4,10 +4,11 @@ import { useOwnAccount } from "../../api/OwnAccount.ts"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
 import { useWords } from "../../words/Words.ts"
+import { preferencesOf } from "../Texts.ts"
 
 export const Download = (): ReactNode => {
   const words = useWords()
-  const { archive } = words.account
+  const { archive } = preferencesOf(words).account
   const call = useOwnAccount()
   const download = async (): Promise<void> => {
     const { url } = await call<{ readonly url: string }>("POST", "/archive")

@@ -8,6 +8,7 @@ import { Failed } from "../../parts/States.tsx"
 import { useNow } from "../../parts/Time.tsx"
 import * as Times from "../../words/Times.ts"
 import { useLocale } from "../../words/Words.ts"
+import { preferencesOf } from "../Texts.ts"
 
 interface RowProps {
   readonly login: Login
@@ -15,7 +16,8 @@ interface RowProps {
 }
 
 const Row = ({ login: { app, created_at: since, current, device, last_used_on: day }, onEnd }: RowProps): ReactNode => {
-  const { code, words: { account: { logins } } } = useLocale()
+  const { code, words } = useLocale()
+  const { logins } = preferencesOf(words).account
   const now = useNow()
   // Several log-ins of one browser look the same otherwise.
   const about = since.startsWith(day)
@@ -46,7 +48,7 @@ const few = 5
 
 export const Logins = (): ReactNode => {
   const { words } = useLocale()
-  const { logins: texts } = words.account
+  const { logins: texts } = preferencesOf(words).account
   const call = useOwnAccount()
   const { data: logins, isError, refetch } = useQuery({
     queryKey: ["own account", "logins"],

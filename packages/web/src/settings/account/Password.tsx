@@ -4,11 +4,12 @@ import { type OwnAccount, useOwnAccount } from "../../api/OwnAccount.ts"
 import { useMe } from "../../auth/Accounts.ts"
 import { say } from "../../parts/Messages.tsx"
 import { useWords } from "../../words/Words.ts"
+import { preferencesOf } from "../Texts.ts"
 import { PasswordField } from "./PasswordField.tsx"
 import { useConfirmed } from "./useConfirmed.ts"
 
 export const Password = (): ReactNode => {
-  const { passwords } = useWords().account
+  const { passwords } = preferencesOf(useWords()).account
   const me = useMe()
   const call = useOwnAccount()
   const queries = useQueryClient()

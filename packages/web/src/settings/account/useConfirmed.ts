@@ -4,13 +4,14 @@ import { Refused, useOwnAccount } from "../../api/OwnAccount.ts"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
 import { useWords, type Words } from "../../words/Words.ts"
+import { preferencesOf } from "../Texts.ts"
 
 /** Problems by field. */
 type Problems = Readonly<Record<string, string>>
 
 const problemsOf = (error: Refused, words: Words, more: Problems): Problems => {
   if (error.status === 429) return { password: explainFailure(error, words) }
-  const { passwords } = words.account
+  const { passwords } = preferencesOf(words).account
   const texts: Readonly<Record<string, string>> = {
     ERR_WRONG: passwords.wrong,
     ERR_INVALID: passwords.easy,

@@ -107,5 +107,47 @@ export const preferences = {
     durations: { 0: "Bis ich ihn lösche", 3600: "1 Stunde", 86400: "1 Tag", 604800: "1 Woche", 2592000: "30 Tage" },
     expired: "Beendet",
     ends: (when: string) => `Endet am ${when}`
+  },
+  account: {
+    title: "Konto",
+    hint: "Passwort, Anmeldungen, deine Daten",
+    passwords: {
+      title: "Passwort",
+      mailTo: (email: string) => `Wenn du es vergisst, können wir einen Link an ${email} schicken.`,
+      noMail: "Bewahr es sicher auf. Dieser Server kann dir kein neues per E-Mail schicken.",
+      current: "Dein Passwort",
+      next: "Neues Passwort",
+      nextHint: "Mindestens 8 Zeichen. Ein paar zufällige Wörter sind leicht zu merken und schwer zu erraten.",
+      change: "Passwort ändern",
+      changed: "Dein Passwort ist geändert. Andere Apps und Browser sind abgemeldet.",
+      wrong: "Das ist nicht dein Passwort.",
+      short: "Das ist zu kurz. Es braucht mindestens 8 Zeichen.",
+      long: "Das ist zu lang. Höchstens 128 Zeichen sind möglich.",
+      easy: "Das ist leicht zu erraten. Nimm ein anderes."
+    },
+    logins: {
+      title: "Wo du angemeldet bist",
+      thisOne: "Dieser Browser",
+      since: (when: string) => `Angemeldet: ${when}`,
+      lastUsed: (day: string) => `Zuletzt benutzt: ${day}`,
+      showAll: (count: number) => `Alle ${count} anzeigen`,
+      end: "Abmelden",
+      endAll: "Überall sonst abmelden"
+    },
+    archive: {
+      title: "Deine Daten",
+      hint: "Eine Datei mit deinem Profil, deinen Beiträgen, Bildern und Listen. Nur du kannst sie herunterladen.",
+      download: "Herunterladen"
+    },
+    removal: {
+      title: "Konto löschen",
+      open: "Konto löschen",
+      meaning:
+        "Dein Profil verschwindet sofort. Deine Beiträge, Bilder und Nachrichten, wem du folgst und was dir gefällt, werden innerhalb von Minuten für immer gelöscht. Wurde etwas gemeldet, behält die Moderation davon eine Zeit lang eine Kopie. Lade vorher deine Daten herunter, wenn du sie behalten willst.",
+      name: (name: string) => `Danach kann niemand mehr den Namen ${name} bekommen, auch du nicht.`,
+      confirm: "Für immer löschen",
+      cancel: "Konto behalten",
+      done: "Dein Konto ist gelöscht"
+    }
   }
 }

@@ -1,0 +1,28 @@
+/** The bell leaves out the lines of chats, so nobody would open it to mark their notifications as read. */
+import { type QueryClient, useQueryClient } from "@tanstack/react-query"
+import { useEffect, useEffectEvent } from "react"
+import type { Api } from "../api/Api.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { countAll, readChatLines, readMarkerQuery, unreadQuery } from "../api/NotificationQueries.ts"
+import { useChats } from "./Queries.ts"
+
+/** Moves the marker past the lines, unless it would pass something else. */
+const markChatLinesRead = async (api: Api, queries: QueryClient): Promise<void> => {
+  const lines = await readChatLines(api, queries)
+  if (lines[0] === undefined || await countAll(api, lines.length + 1) > lines.length) return
+  await api.v1.markers.create({ notifications: { lastReadId: lines[0] } })
+  queries.setQueryData(readMarkerQuery(api).queryKey, lines[0])
+  await queries.invalidateQueries({ queryKey: unreadQuery(api).queryKey })
+}
+
+/** Does so when the reader leaves a chat, if all chats are read. After each line it would cost too many requests. */
+export const useReadLines = (): void => {
+  const api = useApi()
+  const queries = useQueryClient()
+  const chats = useChats()
+  const mark = useEffectEvent(() => {
+    // After a failure, the next visit of a chat or of the bell marks them.
+    if (chats.length > 0 && !chats.some(({ isUnread }) => isUnread)) markChatLinesRead(api, queries).catch(() => {})
+  })
+  useEffect(() => () => mark(), [])
+}
