@@ -14,7 +14,8 @@ const dictionaries: Readonly<Record<Stems.Language, string>> = {
 /** The index has no accents, but the Spanish stemmer knows this frequent ending only with its accent. */
 const accented = "rtrim(replace(word || ' ', 'cion ', 'ción'))"
 
-const stem = (name: string): string => `coalesce((ts_lexize('pg_catalog.${name}_stem', ${name === dictionaries.es ? accented : "word"}))[1], '')`
+const stem = (name: string): string =>
+  `coalesce((ts_lexize('pg_catalog.${name}_stem', ${name === dictionaries.es ? accented : "word"}))[1], '')`
 
 const columns = Object.entries(dictionaries).map(([code, name]) =>
   `CASE WHEN (ascii(word) > 255) = ${code === "ar"} THEN ${stem(name)} END AS ${code}`
