@@ -69,7 +69,7 @@ it("a thread has one number of replies, wherever it has one", async () => {
       const buttons = await postWith(page, "Homework").locator(".action-reply").all()
       assert.deepStrictEqual(await Promise.all(buttons.map((one) => one.getAttribute("aria-label"))), labels)
     })
-  await labelsAre("Reply, 2", "Reply, 2")
+  await labelsAre("Reply, 2")
   await check(page, "counts")
   await page.goto(`/@ada/${post}`)
   await labelsAre("Reply, 2")
