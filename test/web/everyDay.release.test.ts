@@ -66,9 +66,7 @@ it("counts a chat only in Messages, shows what a reply answers, and opens no out
   await call("lena", "DELETE", `statuses/${first}`)
   await reply("Sam will")
   await shows(page, bell, ["1"])
-  await page.route("**/api/v2/notifications?limit=30*", (route) => setTimeout(2_000).then(() => route.continue()), {
-    times: 2
-  })
+  await page.route("**/api/v2/notifications?limit=30*", (route) => setTimeout(2_000).then(() => route.continue()))
   await follow(page, /^Notifications/)
   await shows(page, ".post-text", ["@omar Sam will"])
   await shows(page, bell, [])

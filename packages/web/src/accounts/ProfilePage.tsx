@@ -12,6 +12,7 @@ import { pathOfChat } from "../conversations/Chats.ts"
 import { Familiar } from "../graph/Familiar.tsx"
 import { pathOfGroup } from "../groups/Group.ts"
 import { StaffBadge } from "../moderation/sanctions/StaffBadge.tsx"
+import { moderationOf } from "../moderation/Texts.ts"
 import { Missing } from "../navigation/MissingPage.tsx"
 import { Moved } from "../navigation/Moved.tsx"
 import type { PageProps } from "../navigation/Page.ts"
@@ -132,7 +133,7 @@ const Card = ({ account }: { readonly account: Account }): ReactNode => {
           </span>
         )}
         <StaffBadge account={account} />
-        {account.limited === true && <span className="tag">{words.moderation.limited}</span>}
+        {account.limited === true && <span className="tag">{moderationOf(words).limited}</span>}
         <Relation account={account} />
       </p>
       {account.note !== "" && (
@@ -168,7 +169,7 @@ export default function ProfilePage({ params, query }: PageProps): ReactNode {
     return (
       <>
         <PageHeader title={`@${account.acct}`} hasBack />
-        <Empty title={words.moderation.isSuspended}>
+        <Empty title={moderationOf(words).isSuspended}>
           <NextStep to="home" />
         </Empty>
       </>

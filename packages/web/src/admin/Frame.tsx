@@ -6,6 +6,7 @@ import "../styles/admin.css"
 import { type ReactNode, Suspense } from "react"
 import { isModerator } from "../auth/Roles.ts"
 import { WithSecondFactor } from "../logIn/WithSecondFactor.tsx"
+import { moderationOf } from "../moderation/Texts.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Loading } from "../parts/States.tsx"
@@ -45,7 +46,7 @@ export const Frame = ({ children, hint, isDetail = false, section, title }: Fram
                 </WithSecondFactor>
               )
               : (
-                <Empty title={staff === undefined ? words.moderation.notAllowed : words.setup.notForRole}>
+                <Empty title={staff === undefined ? moderationOf(words).notAllowed : words.setup.notForRole}>
                   <a className="button" href="/">{words.toStart}</a>
                 </Empty>
               )}

@@ -6,8 +6,10 @@ import { isAdmin } from "../auth/Roles.ts"
 import { Charts } from "../insights/ChartsSection.tsx"
 import { LogTable } from "../moderation/LogTable.tsx"
 import { ReportRow } from "../moderation/reports/ReportRow.tsx"
+import { moderationOf } from "../moderation/Texts.ts"
 import { FailingJobs } from "../operations/FailingJobs.tsx"
 import { Problems } from "../operations/Problems.tsx"
+import { operationsOf } from "../operations/Texts.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
@@ -44,7 +46,7 @@ const Queues = ({ waiting }: { readonly waiting: Waiting }): ReactNode => {
     <>
       {away.length > 0 && (
         <p className="prose field-error" role="alert">
-          {words.operations.away(new Intl.ListFormat(code).format(away))}
+          {operationsOf(words).away(new Intl.ListFormat(code).format(away))}
         </p>
       )}
       <ul className="admin-queues">{Object.entries(countsOf(waiting)).map(tile)}</ul>
@@ -71,7 +73,7 @@ const Block = ({ children, href, title }: BlockProps): ReactNode => (
 )
 
 const Overview = (): ReactNode => {
-  const { show } = useWords().moderation
+  const { show } = moderationOf(useWords())
   const texts = useTexts("admin", admin)
   const call = useAdmin()
   const own = useOwnAccount().data

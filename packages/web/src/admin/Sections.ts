@@ -1,6 +1,8 @@
 /** The sections of the administration area. To add one, write its component and add it to `sections`. */
 import { type ComponentType, lazy } from "react"
 import { isAdmin, isModerator, isOwner } from "../auth/Roles.ts"
+import { moderationOf } from "../moderation/Texts.ts"
+import { operationsOf } from "../operations/Texts.ts"
 import type { OwnAccount } from "../settings/useOwnAccount.ts"
 import { signUpTexts } from "../signUp/Texts.ts"
 import { textsOf } from "../words/Areas.ts"
@@ -40,7 +42,7 @@ export const sections: ReadonlyArray<Section> = [
     name: "reports",
     group: "moderation",
     may: isModerator,
-    texts: (words) => pair(words.moderation.show.open, hintsOf(words).reports),
+    texts: (words) => pair(moderationOf(words).show.open, hintsOf(words).reports),
     Content: lazy(() => import("../moderation/reports/ReportQueue.tsx"))
   },
   {
@@ -62,21 +64,21 @@ export const sections: ReadonlyArray<Section> = [
     name: "keywords",
     group: "moderation",
     may: isModerator,
-    texts: (words) => pair(words.moderation.keywords, words.moderation.keywordsHint),
+    texts: (words) => pair(moderationOf(words).keywords, moderationOf(words).keywordsHint),
     Content: lazy(() => import("../moderation/reports/KeywordSection.tsx"))
   },
   {
     name: "log",
     group: "moderation",
     may: isModerator,
-    texts: (words) => pair(words.moderation.show.log, hintsOf(words).log),
+    texts: (words) => pair(moderationOf(words).show.log, hintsOf(words).log),
     Content: lazy(() => import("../moderation/LogSection.tsx"))
   },
   {
     name: "people",
     group: "members",
     may: isModerator,
-    texts: (words) => pair(words.moderation.show.people, hintsOf(words).people),
+    texts: (words) => pair(moderationOf(words).show.people, hintsOf(words).people),
     Content: lazy(() => import("../moderation/PeopleSection.tsx"))
   },
   {
@@ -236,7 +238,7 @@ export const sections: ReadonlyArray<Section> = [
     name: "status",
     group: "server",
     may: isAdmin,
-    texts: (words) => pair(words.operations.title, hintsOf(words).status),
+    texts: (words) => pair(operationsOf(words).title, hintsOf(words).status),
     Content: lazy(() => import("../operations/StatusSection.tsx"))
   },
   {

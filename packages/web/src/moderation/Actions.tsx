@@ -9,6 +9,7 @@ import { explainFailure } from "../parts/ExplainFailure.ts"
 import { focusAtOnce } from "../parts/Focus.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
+import { moderationOf } from "./Texts.ts"
 
 /** The request: a route below `/api/x/admin`, or a function that sends another one. */
 type Target =
@@ -46,7 +47,7 @@ export const ActionForm = (
     <form className="dialog-body" onSubmit={act}>
       {action.hint !== undefined && <p>{action.hint}</p>}
       <div className="field">
-        <label htmlFor="reason">{words.moderation.reason}</label>
+        <label htmlFor="reason">{moderationOf(words).reason}</label>
         <textarea id="reason" className="input" name="reason" {...limitedTo(commentMax)} dir="auto" ref={focusAtOnce} />
       </div>
       <p className="form-actions">

@@ -9,9 +9,10 @@ import { admin } from "../words/en/admin.ts"
 import { log } from "../words/en/log.ts"
 import { sanctions } from "../words/en/sanctions.ts"
 import { useWords } from "../words/Words.ts"
+import { moderationOf } from "./Texts.ts"
 
 const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
-  const { moderation: texts } = useWords()
+  const texts = moderationOf(useWords())
   const sentences = useTexts("log", log)
   // Earlier releases did not record who deleted a group.
   const nobody = entry.action === "delete_group" ? "" : texts.terminal

@@ -19,9 +19,10 @@ import { LogTable } from "./LogTable.tsx"
 import { ReportRow } from "./reports/ReportRow.tsx"
 import { AccountActions, AccountSanctions } from "./sanctions/AccountSanctions.tsx"
 import { SanctionButton } from "./sanctions/SanctionButton.tsx"
+import { moderationOf } from "./Texts.ts"
 
 const History = ({ id }: { readonly id: string }): ReactNode => {
-  const { moderation: texts } = useWords()
+  const texts = moderationOf(useWords())
   const call = useAdmin()
   const open = useInfiniteQuery(reportsQuery(call, { resolved: false, targetAccountId: id }))
   const resolved = useInfiniteQuery(reportsQuery(call, { resolved: true, targetAccountId: id }))
@@ -50,7 +51,7 @@ const History = ({ id }: { readonly id: string }): ReactNode => {
 
 const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => {
   const { code, words } = useLocale()
-  const texts = words.moderation
+  const texts = moderationOf(words)
   const { account, createdAt, email, id, suspendedAt } = found
   const facts = [
     [texts.email, email],
@@ -95,7 +96,7 @@ const Person = ({ id }: { readonly id: string }): ReactNode => (
 )
 
 export default function ModeratedPersonPage({ params }: PageProps): ReactNode {
-  const { moderation: texts } = useWords()
+  const texts = moderationOf(useWords())
   const id = params["id"]!
   const { data } = useQuery({ ...moderatedAccountQuery(useAdmin(), id), enabled: false })
   return (

@@ -12,10 +12,11 @@ import { admin } from "../words/en/admin.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import { roleLabel } from "./Staff.ts"
+import { moderationOf } from "./Texts.ts"
 
 const Person = ({ found }: { readonly found: ModeratedAccount }): ReactNode => {
   const { code, words } = useLocale()
-  const texts = words.moderation
+  const texts = moderationOf(words)
   const { applications } = useSignUpTexts()
   const role = roleLabel(found, words)
   const href = `/admin/people/${found.id}`
@@ -44,7 +45,7 @@ const Person = ({ found }: { readonly found: ModeratedAccount }): ReactNode => {
 
 export default function PeopleSection(): ReactNode {
   const { columns } = useTexts("admin", admin)
-  const { moderation: texts } = useWords()
+  const texts = moderationOf(useWords())
   const [name, setName] = useState("")
   const [isSuspended, setSuspended] = useState(false)
   const [isUnconfirmed, setUnconfirmed] = useState(false)

@@ -5,6 +5,7 @@ import { Sentence } from "../parts/Sentence.tsx"
 import { Time } from "../parts/Time.tsx"
 import { useWords } from "../words/Words.ts"
 import type { AppMessage } from "./Groups.ts"
+import { notifiedOf } from "./Texts.ts"
 
 interface AppMessageRowProps {
   readonly message: AppMessage
@@ -18,7 +19,7 @@ export const AppMessageRow = ({ at, children, message: { appName, text, url } }:
     <Icon name="bell" />
     <div className="notification-body">
       <p>
-        <Sentence text={useWords().notified.fromApp}>
+        <Sentence text={notifiedOf(useWords()).fromApp}>
           <bdi className="name">{appName}</bdi>
         </Sentence>{" "}
         <span className="post-time">

@@ -14,6 +14,7 @@ import { Empty } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { useWords } from "../words/Words.ts"
+import { notifiedOf } from "./Texts.ts"
 
 const excerptMax = 160
 
@@ -26,18 +27,20 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
     const target = api.v1.notifications.requests.$select(id)
     const sent = isAccepted ? target.accept() : target.dismiss()
     sent.then(() => {
-      if (isAccepted) say(words.notified.accepted(nameOf(account)))
+      if (isAccepted) say(notifiedOf(words).accepted(nameOf(account)))
       return queries.invalidateQueries({ queryKey: ["notifications"] })
     }, (error: unknown) => say(explainFailure(error, words)))
   }
   const text = lastStatus
     ? lastStatus.spoilerText || excerpt(lastStatus.content, excerptMax)
-    : words.notified.count(notificationsCount)
+    : notifiedOf(words).count(notificationsCount)
   return (
     <PersonRow account={account} reason={text}>
       <span className="form-actions">
-        <button type="button" className="button button-accent" onClick={answer(true)}>{words.notified.accept}</button>
-        <button type="button" className="button" onClick={answer(false)}>{words.notified.dismiss}</button>
+        <button type="button" className="button button-accent" onClick={answer(true)}>
+          {notifiedOf(words).accept}
+        </button>
+        <button type="button" className="button" onClick={answer(false)}>{notifiedOf(words).dismiss}</button>
       </span>
     </PersonRow>
   )
@@ -48,13 +51,13 @@ export default function NotificationRequestsPage(): ReactNode {
   const query = useInfiniteQuery(notificationRequestsQuery(useApi()))
   return (
     <>
-      <PageHeader title={words.notified.requestsTitle} hasBack />
+      <PageHeader title={notifiedOf(words).requestsTitle} hasBack />
       <PagedList
         query={query}
         empty={
-          <Empty title={words.notified.requestsEmpty}>
-            <p>{words.notified.requestsEmptyHint}</p>
-            <a className="button" href="/settings/notifications">{words.notified.requestsSettings}</a>
+          <Empty title={notifiedOf(words).requestsEmpty}>
+            <p>{notifiedOf(words).requestsEmptyHint}</p>
+            <a className="button" href="/settings/notifications">{notifiedOf(words).requestsSettings}</a>
           </Empty>
         }
       >

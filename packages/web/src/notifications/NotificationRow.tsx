@@ -24,6 +24,7 @@ import { type GroupEvent, GroupEventRow } from "./GroupEventRow.tsx"
 import { type Group, type Kind, staffKinds } from "./Groups.ts"
 import { ImportantRow } from "./ImportantRow.tsx"
 import { StaffRow } from "./StaffRow.tsx"
+import { notifiedOf } from "./Texts.ts"
 
 const icons: Readonly<Record<Kind, IconName>> = {
   favourite: "heartFill",
@@ -57,7 +58,7 @@ const Who = ({ group }: { readonly group: Group }): ReactNode => {
   )
   return group.count === 1
     ? link
-    : <Sentence text={(name) => words.notified.whoAndOthers(name, group.count - 1)}>{link}</Sentence>
+    : <Sentence text={(name) => notifiedOf(words).whoAndOthers(name, group.count - 1)}>{link}</Sentence>
 }
 
 /** The beginning of a post. What a filter or a content warning covers stays covered. */
@@ -83,8 +84,8 @@ const Summary = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
   const { count, emoji, kind } = group
   const sentence = (who: string): string =>
     emoji !== undefined && count === 1
-      ? words.notified.reacted(who, textOf(emoji))
-      : words.notified.what[kind](who, count)
+      ? notifiedOf(words).reacted(who, textOf(emoji))
+      : notifiedOf(words).what[kind](who, count)
   return (
     <div className="notification-body">
       <div className="faces">
@@ -123,7 +124,7 @@ const WithPost = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
         <p className="post-reason">
           <Icon name={icons[group.kind]} />
           <span>
-            <Sentence text={(who) => words.notified.what[group.kind](who, 1)}>
+            <Sentence text={(who) => notifiedOf(words).what[group.kind](who, 1)}>
               <bdi>
                 <Name account={group.people[0]!} />
               </bdi>
@@ -156,7 +157,7 @@ export const NotificationRow = ({ group, isUnread }: NotificationRowProps): Reac
   const words = useWords()
   const mark = isUnread && (
     <span className="unread-mark">
-      <span className="hidden">{words.notified.unread(1)}</span>
+      <span className="hidden">{words.unread(1)}</span>
     </span>
   )
   if (group.appMessage) return <AppMessageRow message={group.appMessage} at={group.at}>{mark}</AppMessageRow>

@@ -21,6 +21,7 @@ import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { useWords } from "../words/Words.ts"
 import type { GroupPages } from "./Groups.ts"
 import { NotificationRow } from "./NotificationRow.tsx"
+import { notifiedOf } from "./Texts.ts"
 import { useFresh } from "./useFresh.ts"
 
 /** Links to notifications that the policy holds back. */
@@ -32,8 +33,8 @@ const Requests = (): ReactNode => {
   return (
     <a className="line-link" href="/notifications/requests">
       <span>
-        <strong>{words.notified.requestsTitle}</strong>
-        <span className="quiet">{words.notified.requestsWaiting(count)}</span>
+        <strong>{notifiedOf(words).requestsTitle}</strong>
+        <span className="quiet">{notifiedOf(words).requestsWaiting(count)}</span>
       </span>
       <Icon name="caretRight" />
     </a>
@@ -90,15 +91,15 @@ const Loaded = (
     <>
       {count > 0 && (
         <div className="new-posts">
-          <button type="button" onClick={toTop}>{words.notified.fresh}</button>
+          <button type="button" onClick={toTop}>{notifiedOf(words).fresh}</button>
         </div>
       )}
       <PagedList
         query={query}
         empty={
-          <Empty title={words.notified.emptyTitle}>
-            <p>{words.notified.empty[show]}</p>
-            <a className="button" href="/write">{words.notified.firstPost}</a>
+          <Empty title={notifiedOf(words).emptyTitle}>
+            <p>{notifiedOf(words).empty[show]}</p>
+            <a className="button" href="/write">{notifiedOf(words).firstPost}</a>
           </Empty>
         }
       >
@@ -129,8 +130,8 @@ export default function NotificationsPage({ query }: PageProps): ReactNode {
         <a
           className="button-icon"
           href="/settings/notifications"
-          aria-label={words.notified.requestsSettings}
-          title={words.notified.requestsSettings}
+          aria-label={notifiedOf(words).requestsSettings}
+          title={notifiedOf(words).requestsSettings}
         >
           <Icon name="gear" />
         </a>
@@ -142,7 +143,7 @@ export default function NotificationsPage({ query }: PageProps): ReactNode {
             href={one === "all" ? "/notifications" : `/notifications?show=${one}`}
             aria-current={one === show ? "page" : undefined}
           >
-            {words.notified.show[one]}
+            {notifiedOf(words).show[one]}
           </a>
         ))}
       </nav>

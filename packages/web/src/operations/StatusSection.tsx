@@ -9,6 +9,7 @@ import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
 import { FailingJobs } from "./FailingJobs.tsx"
 import { type Figures, figuresBetween, type Sample } from "./Figures.ts"
+import { operationsOf } from "./Texts.ts"
 
 const intervalMillis = 2_000
 /** Two minutes. */
@@ -101,7 +102,7 @@ const Figure = ({ kind, label, points, read }: FigureProps): ReactNode => {
 
 const Board = ({ samples }: { readonly samples: ReadonlyArray<Sample> }): ReactNode => {
   const { code, words } = useLocale()
-  const texts = words.operations
+  const texts = operationsOf(words)
   const points = pointsOf(samples)
   const { away, startedAt } = samples.at(-1)!
   const figure = (label: string, kind: Kind, read: FigureProps["read"]): ReactNode => (

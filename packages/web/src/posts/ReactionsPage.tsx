@@ -9,6 +9,7 @@ import { postQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { Missing } from "../navigation/MissingPage.tsx"
 import type { PageProps } from "../navigation/Page.ts"
+import { notifiedOf } from "../notifications/Texts.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
@@ -31,7 +32,7 @@ const EmojiLinks = ({ emoji, post }: EmojiProps): ReactNode => {
   return reactionsOf(post).length > 0 && (
     <nav className="reactions reactions-choice" aria-label={words.threads.reactions}>
       <a href={`${pathOfPost(post)}/likes`} aria-current={current()}>
-        <span className="reaction">{words.notified.show.all}</span>
+        <span className="reaction">{notifiedOf(words).show.all}</span>
       </a>
       {reactionsOf(post).map((one) => (
         <a key={one.name} href={pathOfReaction(post, one)} aria-current={current(one.name)}>

@@ -62,9 +62,7 @@ const memberMenu = (words: Words, me: SignedIn, hasGroups: boolean): ReadonlyArr
 
 const Badge = ({ count }: { readonly count: number }): ReactNode => {
   const { code, words } = useLocale()
-  return count > 0 && (
-    <span className="badge" aria-label={words.notified.unread(count)}>{Times.compactNumber(count, code)}</span>
-  )
+  return count > 0 && <span className="badge" aria-label={words.unread(count)}>{Times.compactNumber(count, code)}</span>
 }
 
 const UnreadNotifications = (): ReactNode => <Badge count={useUnread()} />

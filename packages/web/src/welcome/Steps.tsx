@@ -1,8 +1,8 @@
 /** The steps of the page that welcomes a new member. */
 import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from "react"
+import { PictureField } from "../media/PictureDrop.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
-import { PictureField } from "../parts/PictureDrop.tsx"
 import { preferencesOf } from "../settings/Texts.ts"
 import { type OwnAccount, type OwnChange, useSaveOwn } from "../settings/useOwnAccount.ts"
 import { useWords } from "../words/Words.ts"

@@ -3,6 +3,7 @@ import { admin } from "./ar/admin.ts"
 import { community } from "./ar/community.ts"
 import { formatting } from "./ar/community/formatting.ts"
 import { groups } from "./ar/community/groups.ts"
+import { refusals } from "./ar/community/refusals.ts"
 import { replies } from "./ar/community/replies.ts"
 import { conversations } from "./ar/conversations.ts"
 import { forYou } from "./ar/forYou.ts"
@@ -16,7 +17,6 @@ import { operations } from "./ar/operations.ts"
 import { preferences } from "./ar/preferences.ts"
 import { push } from "./ar/push.ts"
 import { quotes } from "./ar/quotes.ts"
-import { refusals } from "./ar/refusals.ts"
 import { relations } from "./ar/relations.ts"
 import { reports } from "./ar/reports.ts"
 import { sanctions } from "./ar/sanctions.ts"
@@ -61,6 +61,14 @@ export const ar: Required<Words> = {
   explore: "استكشاف",
   search: "بحث",
   notifications: "الإشعارات",
+  unread: counted("ar", {
+    zero: "لا إشعارات غير مقروءة",
+    one: "إشعار غير مقروء",
+    two: "إشعاران غير مقروءين",
+    few: "# إشعارات غير مقروءة",
+    many: "# إشعارًا غير مقروء",
+    other: "# إشعار غير مقروء"
+  }),
   bookmarks: "العلامات المرجعية",
   favourites: "الإعجابات",
   profile: "الملف الشخصي",
@@ -484,9 +492,6 @@ export const ar: Required<Words> = {
   // Larger areas have their own files.
   conversations,
   lists,
-  moderation,
-  notified,
-  operations,
   refusals,
   relations,
   setup,
@@ -500,6 +505,9 @@ export const ar: Required<Words> = {
     insights,
     log,
     mail,
+    moderation,
+    notified,
+    operations,
     preferences,
     push,
     quotes,

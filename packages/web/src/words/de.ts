@@ -6,6 +6,7 @@ import { admin } from "./de/admin.ts"
 import { community } from "./de/community.ts"
 import { formatting } from "./de/community/formatting.ts"
 import { groups } from "./de/community/groups.ts"
+import { refusals } from "./de/community/refusals.ts"
 import { replies } from "./de/community/replies.ts"
 import { conversations } from "./de/conversations.ts"
 import { forYou } from "./de/forYou.ts"
@@ -19,7 +20,6 @@ import { operations } from "./de/operations.ts"
 import { preferences } from "./de/preferences.ts"
 import { push } from "./de/push.ts"
 import { quotes } from "./de/quotes.ts"
-import { refusals } from "./de/refusals.ts"
 import { relations } from "./de/relations.ts"
 import { reports } from "./de/reports.ts"
 import { sanctions } from "./de/sanctions.ts"
@@ -42,6 +42,7 @@ export const de: Required<Words> = {
   explore: "Entdecken",
   search: "Suche",
   notifications: "Mitteilungen",
+  unread: counted("de", { other: "# ungelesen" }),
   bookmarks: "Lesezeichen",
   favourites: "Gefällt mir",
   profile: "Profil",
@@ -386,9 +387,6 @@ export const de: Required<Words> = {
   // Larger areas have their own files.
   conversations,
   lists,
-  moderation,
-  notified,
-  operations,
   refusals,
   relations,
   setup,
@@ -402,6 +400,9 @@ export const de: Required<Words> = {
     insights,
     log,
     mail,
+    moderation,
+    notified,
+    operations,
     preferences,
     push,
     quotes,

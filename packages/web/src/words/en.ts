@@ -3,6 +3,7 @@ import type { admin } from "./en/admin.ts"
 import type { community } from "./en/community.ts"
 import type { formatting } from "./en/community/formatting.ts"
 import type { groups } from "./en/community/groups.ts"
+import { refusals } from "./en/community/refusals.ts"
 import type { replies } from "./en/community/replies.ts"
 import { conversations } from "./en/conversations.ts"
 import type { forYou } from "./en/forYou.ts"
@@ -10,13 +11,12 @@ import type { insights } from "./en/insights.ts"
 import { lists } from "./en/lists.ts"
 import type { log } from "./en/log.ts"
 import type { mail } from "./en/mail.ts"
-import { moderation } from "./en/moderation.ts"
-import { notified } from "./en/notified.ts"
-import { operations } from "./en/operations.ts"
+import type { moderation } from "./en/moderation.ts"
+import type { notified } from "./en/notified.ts"
+import type { operations } from "./en/operations.ts"
 import type { preferences } from "./en/preferences.ts"
 import type { push } from "./en/push.ts"
 import type { quotes } from "./en/quotes.ts"
-import { refusals } from "./en/refusals.ts"
 import { relations } from "./en/relations.ts"
 import type { reports } from "./en/reports.ts"
 import type { sanctions } from "./en/sanctions.ts"
@@ -38,6 +38,7 @@ export const en = {
   explore: "Explore",
   search: "Search",
   notifications: "Notifications",
+  unread: counted("en", { one: "# unread", other: "# unread" }),
   bookmarks: "Bookmarks",
   favourites: "Likes",
   profile: "Profile",
@@ -370,9 +371,6 @@ export const en = {
   // Larger areas have their own files.
   conversations,
   lists,
-  moderation,
-  notified,
-  operations,
   refusals,
   relations,
   setup,
@@ -389,6 +387,9 @@ export type AreaTexts = WordsOf<{
   insights: typeof insights
   log: typeof log
   mail: typeof mail
+  moderation: typeof moderation
+  notified: typeof notified
+  operations: typeof operations
   preferences: typeof preferences
   push: typeof push
   quotes: typeof quotes

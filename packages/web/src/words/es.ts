@@ -8,6 +8,7 @@ import { admin } from "./es/admin.ts"
 import { community } from "./es/community.ts"
 import { formatting } from "./es/community/formatting.ts"
 import { groups } from "./es/community/groups.ts"
+import { refusals } from "./es/community/refusals.ts"
 import { replies } from "./es/community/replies.ts"
 import { conversations } from "./es/conversations.ts"
 import { forYou } from "./es/forYou.ts"
@@ -21,7 +22,6 @@ import { operations } from "./es/operations.ts"
 import { preferences } from "./es/preferences.ts"
 import { push } from "./es/push.ts"
 import { quotes } from "./es/quotes.ts"
-import { refusals } from "./es/refusals.ts"
 import { relations } from "./es/relations.ts"
 import { reports } from "./es/reports.ts"
 import { sanctions } from "./es/sanctions.ts"
@@ -43,6 +43,7 @@ export const es: Required<Words> = {
   explore: "Explorar",
   search: "Buscar",
   notifications: "Notificaciones",
+  unread: counted("es", { other: "# sin leer" }),
   bookmarks: "Marcadores",
   favourites: "Me gusta",
   profile: "Perfil",
@@ -385,9 +386,6 @@ export const es: Required<Words> = {
   // Larger areas have their own files.
   conversations,
   lists,
-  moderation,
-  notified,
-  operations,
   refusals,
   relations,
   setup,
@@ -401,6 +399,9 @@ export const es: Required<Words> = {
     insights,
     log,
     mail,
+    moderation,
+    notified,
+    operations,
     preferences,
     push,
     quotes,

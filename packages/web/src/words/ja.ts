@@ -5,6 +5,7 @@ import { admin } from "./ja/admin.ts"
 import { community } from "./ja/community.ts"
 import { formatting } from "./ja/community/formatting.ts"
 import { groups } from "./ja/community/groups.ts"
+import { refusals } from "./ja/community/refusals.ts"
 import { replies } from "./ja/community/replies.ts"
 import { conversations } from "./ja/conversations.ts"
 import { forYou } from "./ja/forYou.ts"
@@ -18,7 +19,6 @@ import { operations } from "./ja/operations.ts"
 import { preferences } from "./ja/preferences.ts"
 import { push } from "./ja/push.ts"
 import { quotes } from "./ja/quotes.ts"
-import { refusals } from "./ja/refusals.ts"
 import { relations } from "./ja/relations.ts"
 import { reports } from "./ja/reports.ts"
 import { sanctions } from "./ja/sanctions.ts"
@@ -39,6 +39,7 @@ export const ja: Required<Words> = {
   explore: "発見",
   search: "検索",
   notifications: "通知",
+  unread: counted("ja", { other: "未読#件" }),
   bookmarks: "ブックマーク",
   favourites: "いいね",
   profile: "プロフィール",
@@ -376,9 +377,6 @@ export const ja: Required<Words> = {
   // Larger areas have their own files.
   conversations,
   lists,
-  moderation,
-  notified,
-  operations,
   refusals,
   relations,
   setup,
@@ -392,6 +390,9 @@ export const ja: Required<Words> = {
     insights,
     log,
     mail,
+    moderation,
+    notified,
+    operations,
     preferences,
     push,
     quotes,

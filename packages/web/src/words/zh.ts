@@ -5,6 +5,7 @@ import { admin } from "./zh/admin.ts"
 import { community } from "./zh/community.ts"
 import { formatting } from "./zh/community/formatting.ts"
 import { groups } from "./zh/community/groups.ts"
+import { refusals } from "./zh/community/refusals.ts"
 import { replies } from "./zh/community/replies.ts"
 import { conversations } from "./zh/conversations.ts"
 import { forYou } from "./zh/forYou.ts"
@@ -18,7 +19,6 @@ import { operations } from "./zh/operations.ts"
 import { preferences } from "./zh/preferences.ts"
 import { push } from "./zh/push.ts"
 import { quotes } from "./zh/quotes.ts"
-import { refusals } from "./zh/refusals.ts"
 import { relations } from "./zh/relations.ts"
 import { reports } from "./zh/reports.ts"
 import { sanctions } from "./zh/sanctions.ts"
@@ -39,6 +39,7 @@ export const zh: Required<Words> = {
   explore: "发现",
   search: "搜索",
   notifications: "通知",
+  unread: counted("zh", { other: "# 条未读" }),
   bookmarks: "收藏",
   favourites: "赞过",
   profile: "个人主页",
@@ -370,9 +371,6 @@ export const zh: Required<Words> = {
   // Larger areas have their own files.
   conversations,
   lists,
-  moderation,
-  notified,
-  operations,
   refusals,
   relations,
   setup,
@@ -386,6 +384,9 @@ export const zh: Required<Words> = {
     insights,
     log,
     mail,
+    moderation,
+    notified,
+    operations,
     preferences,
     push,
     quotes,

@@ -6,6 +6,7 @@ import { listQuery, useAdmin } from "../../api/Admin.ts"
 import type { Post } from "../../api/Api.ts"
 import { isId } from "../../api/Ids.ts"
 import { isOwner } from "../../auth/Roles.ts"
+import { moderationOf } from "../../moderation/Texts.ts"
 import { navigate } from "../../navigation/History.ts"
 import { ask } from "../../parts/Ask.tsx"
 import { PagedList } from "../../parts/LongList.tsx"
@@ -50,7 +51,7 @@ const Buttons = ({ group }: { readonly group: Group }): ReactNode => {
     <span className="group-buttons">
       <button type="button" className="button" onClick={read}>{texts.read}</button>
       {group.suspended === true
-        ? <a className="button button-danger" href={`/admin/people/${group.id}`}>{words.moderation.suspended}</a>
+        ? <a className="button button-danger" href={`/admin/people/${group.id}`}>{moderationOf(words).suspended}</a>
         : <a className="button" href={`${pathOfGroup(group)}/manage`}>{texts.manage}</a>}
     </span>
   )

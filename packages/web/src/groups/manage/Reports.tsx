@@ -1,6 +1,7 @@
 /** The open reports about the posts of a group. */
 import type { ReactNode } from "react"
 import type { ModeratedReport } from "../../api/Admin.ts"
+import { moderationOf } from "../../moderation/Texts.ts"
 import { PagedList } from "../../parts/LongList.tsx"
 import { Empty } from "../../parts/States.tsx"
 import { Time } from "../../parts/Time.tsx"
@@ -26,7 +27,7 @@ export const Reports = ({ group }: { readonly group: Group }): ReactNode => {
           <section key={id} className="group-report">
             <h2>{targetAccount === null ? texts.tabs.reports : texts.reportAbout(nameOf(targetAccount))}</h2>
             <p className="quiet">
-              {words.moderation.categories[category]} · <Time at={createdAt} />
+              {moderationOf(words).categories[category]} · <Time at={createdAt} />
             </p>
             {comment !== "" && <p className="profile-note" dir="auto">{comment}</p>}
             {statuses.length === 0 && <p className="quiet">{texts.postsGone}</p>}

@@ -8,6 +8,7 @@ import { instanceQuery } from "../../api/Queries.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { reports } from "../../words/en/reports.ts"
 import { useWords } from "../../words/Words.ts"
+import { moderationOf } from "../Texts.ts"
 import { useChange } from "./Queries.ts"
 import { RuleChoices } from "./RuleChoices.tsx"
 
@@ -36,7 +37,7 @@ export const CategoryForm = ({ onClose, report }: CategoryFormProps): ReactNode 
         {categories.filter((one) => one !== "violation" || rules.length > 0).map((one) => (
           <label key={one} className="choice">
             <input type="radio" name="category" checked={category === one} onChange={() => setCategory(one)} />
-            <span>{words.moderation.categories[one]}</span>
+            <span>{moderationOf(words).categories[one]}</span>
           </label>
         ))}
       </fieldset>

@@ -11,6 +11,7 @@ import { reports } from "../../words/en/reports.ts"
 import * as Times from "../../words/Times.ts"
 import { useLocale, useWords } from "../../words/Words.ts"
 import { ActionButton } from "../Actions.tsx"
+import { moderationOf } from "../Texts.ts"
 import { Ancestors } from "./Ancestors.tsx"
 
 /** Shows everything at once, and offers no vote: the post may be gone. */
@@ -26,7 +27,7 @@ const Version = ({ post }: { readonly post: Post }): ReactNode => (
 )
 
 const KeptPost = ({ mayAct, post }: { readonly post: ReportedPost; readonly mayAct: boolean }): ReactNode => {
-  const { moderation } = useWords()
+  const moderation = moderationOf(useWords())
   const texts = useTexts("reports", reports)
   const { earlierVersions = [], sinceReport } = post
   const shown = post.reblog ?? post
@@ -101,9 +102,9 @@ export const KeptContent = (
   const until = evidence?.erasedAt && texts.keptUntil(Times.date(Date.parse(evidence.erasedAt), code))
   return (
     <section>
-      <h2 className="section-title">{words.moderation.reportedPosts}</h2>
+      <h2 className="section-title">{moderationOf(words).reportedPosts}</h2>
       <p className="kept-note quiet">{evidence === null ? texts.notKept : until ?? texts.keptFor(evidence.days)}</p>
-      {statuses.length === 0 && <p className="list-end">{words.moderation.noPosts}</p>}
+      {statuses.length === 0 && <p className="list-end">{moderationOf(words).noPosts}</p>}
       {statuses.map((post) => <KeptPost key={post.id} post={post} mayAct={mayAct} />)}
       {evidence !== null && <KeptProfile account={evidence.account} />}
     </section>

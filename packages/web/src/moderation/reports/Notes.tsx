@@ -11,6 +11,7 @@ import { nameOf } from "../../posts/Addresses.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { reports } from "../../words/en/reports.ts"
 import { useWords } from "../../words/Words.ts"
+import { moderationOf } from "../Texts.ts"
 import { notesQuery, useChange } from "./Queries.ts"
 
 const NoteForm = ({ path }: { readonly path: string }): ReactNode => {
@@ -54,7 +55,8 @@ export const Notes = ({ report: { id, mayAct } }: { readonly report: ModeratedRe
           {(notes) => notes.map(({ account, createdAt, id: note, text }) => (
             <div key={note}>
               <p className="quiet">
-                <bdi>{account ? nameOf(account) : words.moderation.deletedAccount}</bdi> · <Time at={createdAt} />{" "}
+                <bdi>{account ? nameOf(account) : moderationOf(words).deletedAccount}</bdi> · <Time at={createdAt} />
+                {" "}
                 {mayAct && account?.id === me?.id && (
                   <button
                     type="button"

@@ -20,6 +20,7 @@ import { reports } from "../../words/en/reports.ts"
 import { useWords } from "../../words/Words.ts"
 import { ActionButton } from "../Actions.tsx"
 import { SanctionButton } from "../sanctions/SanctionButton.tsx"
+import { moderationOf } from "../Texts.ts"
 import { CategoryForm } from "./CategoryForm.tsx"
 import { KeptContent } from "./KeptContent.tsx"
 import { Notes } from "./Notes.tsx"
@@ -27,7 +28,7 @@ import { useChange } from "./Queries.ts"
 import { targetOf } from "./ReportRow.tsx"
 
 const Target = ({ account }: { readonly account: Account }): ReactNode => {
-  const { moderation: texts } = useWords()
+  const texts = moderationOf(useWords())
   const { data } = useQuery(moderatedAccountQuery(useAdmin(), account.id))
   const facts = data && [texts.openReports(data.openReports), ...(data.suspendedAt === null ? [] : [texts.suspended])]
   return (
@@ -38,7 +39,7 @@ const Target = ({ account }: { readonly account: Account }): ReactNode => {
 }
 
 const Buttons = ({ report }: { readonly report: ModeratedReport }): ReactNode => {
-  const { moderation: texts } = useWords()
+  const texts = moderationOf(useWords())
   const more = useTexts("reports", reports)
   const change = useChange()
   const { actionTaken, assignedAccount, id, ruleIds, statusIds, targetAccount } = report
@@ -63,7 +64,7 @@ const Buttons = ({ report }: { readonly report: ModeratedReport }): ReactNode =>
 }
 
 const Details = ({ report }: { readonly report: ModeratedReport }): ReactNode => {
-  const { moderation: texts } = useWords()
+  const texts = moderationOf(useWords())
   const more = useTexts("reports", reports)
   const { account, assignedAccount, automatic, category, comment, createdAt, mayAct, rules, targetAccount } = report
   const nobody = automatic ? more.flagged : texts.reportedBy(texts.deletedAccount)
@@ -99,7 +100,7 @@ const Report = ({ id }: { readonly id: string }): ReactNode => (
 )
 
 export default function ReportPage({ params }: PageProps): ReactNode {
-  const { moderation: texts } = useWords()
+  const texts = moderationOf(useWords())
   const id = params["id"]!
   const { data } = useQuery({ ...reportQuery(useAdmin(), id), enabled: false })
   const target = data && targetOf(data)

@@ -12,10 +12,11 @@ import { useTexts } from "../../words/Areas.ts"
 import { reports } from "../../words/en/reports.ts"
 import { useWords } from "../../words/Words.ts"
 import { ActionButton } from "../Actions.tsx"
+import { moderationOf } from "../Texts.ts"
 import { ReportRow, targetOf } from "./ReportRow.tsx"
 
 const OpenReports = (): ReactNode => {
-  const { moderation } = useWords()
+  const moderation = moderationOf(useWords())
   const texts = useTexts("reports", reports)
   const me = useMe()
   const [isMine, setMine] = useState(false)
@@ -84,14 +85,14 @@ const OpenReports = (): ReactNode => {
 const ResolvedReports = (): ReactNode => (
   <PagedList
     query={useInfiniteQuery(reportsQuery(useAdmin(), { resolved: true }))}
-    empty={<EmptyQueue title={useWords().moderation.noResolved} />}
+    empty={<EmptyQueue title={moderationOf(useWords()).noResolved} />}
   >
     {(report) => <ReportRow key={report.id} report={report} />}
   </PagedList>
 )
 
 export default function ReportQueue({ query }: { readonly query: URLSearchParams }): ReactNode {
-  const { moderation: texts } = useWords()
+  const texts = moderationOf(useWords())
   const isResolved = query.get("show") === "resolved"
   return (
     <>

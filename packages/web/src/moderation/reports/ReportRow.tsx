@@ -9,13 +9,14 @@ import { directionOf } from "../../posts/Direction.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { reports } from "../../words/en/reports.ts"
 import { useWords } from "../../words/Words.ts"
+import { moderationOf } from "../Texts.ts"
 
 /** The reported account, or its kept profile if it was deleted. */
 export const targetOf = ({ evidence, targetAccount }: ModeratedReport): Account | undefined =>
   targetAccount ?? evidence?.account
 
 export const ReportRow = ({ report }: { readonly report: ModeratedReport }): ReactNode => {
-  const { moderation: texts } = useWords()
+  const texts = moderationOf(useWords())
   const more = useTexts("reports", reports)
   const { account, assignedAccount, automatic, category, comment, createdAt, id, statuses } = report
   const targetAccount = targetOf(report)

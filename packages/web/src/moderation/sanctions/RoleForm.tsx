@@ -12,6 +12,7 @@ import { say } from "../../parts/Messages.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { sanctions } from "../../words/en/sanctions.ts"
 import { useWords } from "../../words/Words.ts"
+import { moderationOf } from "../Texts.ts"
 import { useOwnRole } from "./useOwnRole.ts"
 
 /** Without `account`, the form asks for a username. */
@@ -40,7 +41,7 @@ export const RoleForm = (
     event.preventDefault()
     setProblem(undefined)
     save(new FormData(event.currentTarget)).catch((error: Error) =>
-      setProblem(isMissing(error) ? words.moderation.noPeople : explainFailure(error, words))
+      setProblem(isMissing(error) ? moderationOf(words).noPeople : explainFailure(error, words))
     )
   }
   return (

@@ -10,6 +10,7 @@ import type { MenuItem } from "../../parts/MenuItem.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { sanctions } from "../../words/en/sanctions.ts"
 import { useWords } from "../../words/Words.ts"
+import { moderationOf } from "../Texts.ts"
 import { useOwnRole } from "./useOwnRole.ts"
 
 const SanctionDialog = lazy(() => import("./SanctionDialog.tsx"))
@@ -24,7 +25,7 @@ export const useStaffItems = (
   post?: Post,
   ofGroup: ReadonlyArray<MenuItem> = []
 ): ReadonlyArray<MenuItem> => {
-  const { moderation } = useWords()
+  const moderation = moderationOf(useWords())
   const texts = useTexts("sanctions", sanctions)
   const queries = useQueryClient()
   const own = useOwnRole()

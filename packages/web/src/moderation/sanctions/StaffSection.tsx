@@ -9,6 +9,7 @@ import { Loaded } from "../../parts/Loaded.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { sanctions } from "../../words/en/sanctions.ts"
 import { useWords } from "../../words/Words.ts"
+import { moderationOf } from "../Texts.ts"
 import { staffQuery } from "./Queries.ts"
 import { RoleForm } from "./RoleForm.tsx"
 
@@ -41,7 +42,7 @@ export default function StaffSection(): ReactNode {
         {(staff) =>
           staff.map(({ account, id }) => (
             <PersonRow key={id} account={account}>
-              <a className="button" href={`/admin/people/${id}`}>{words.moderation.person}</a>
+              <a className="button" href={`/admin/people/${id}`}>{moderationOf(words).person}</a>
             </PersonRow>
           ))}
       </Loaded>

@@ -6,6 +6,7 @@ import type { ReactNode } from "react"
 import { useApi } from "../../api/ApiContext.ts"
 import { notificationPolicyQuery } from "../../api/NotificationQueries.ts"
 import { saveQuery } from "../../api/Saving.ts"
+import { notifiedOf } from "../../notifications/Texts.ts"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
@@ -36,7 +37,7 @@ const Choices = ({ policy }: { readonly policy: mastodon.v2.NotificationPolicy }
           </select>
         </label>
       ))}
-      <a href="/notifications/requests">{words.notified.requestsTitle}</a>
+      <a href="/notifications/requests">{notifiedOf(words).requestsTitle}</a>
     </section>
   )
 }

@@ -1,8 +1,8 @@
 /** Texts for moderators. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 import { counted, isolated } from "../Grammar.ts"
 
-export const moderation: Words["moderation"] = {
+export const moderation: AreaTexts["moderation"] = {
   title: "الإشراف",
   notAllowed: "هذه الصفحة للمشرفين فقط",
   show: { open: "البلاغات", resolved: "المعالَجة", people: "الأشخاص", log: "السجل" },

@@ -1,5 +1,5 @@
 /** Texts about notifications. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 import { counted, isolated } from "../Grammar.ts"
 
 const others = counted("ar", {
@@ -10,15 +10,7 @@ const others = counted("ar", {
   other: "# شخص آخر"
 })
 
-export const notified: Words["notified"] = {
-  unread: counted("ar", {
-    zero: "لا إشعارات غير مقروءة",
-    one: "إشعار غير مقروء",
-    two: "إشعاران غير مقروءين",
-    few: "# إشعارات غير مقروءة",
-    many: "# إشعارًا غير مقروء",
-    other: "# إشعار غير مقروء"
-  }),
+export const notified: AreaTexts["notified"] = {
   whoAndOthers: (name, count) => `${name} و${others(count)}`,
   // Nouns, since verbs would need to know whether it was a man, a woman or several people.
   what: {

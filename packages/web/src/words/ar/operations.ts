@@ -1,10 +1,10 @@
 /** Texts of the page with live figures, for operators. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 import { isolated, withRegion } from "../Grammar.ts"
 
 const most = new Intl.NumberFormat(withRegion("ar"), { style: "percent" }).format(0.99)
 
-export const operations: Words["operations"] = {
+export const operations: AreaTexts["operations"] = {
   title: "حالة الخادم",
   hint: "أرقام العملية التي أجابت، كل ثانيتين. تتوفر في Prometheus جميع مقاييس العمليات كلها.",
   since: (when) => `بدء التشغيل: ${when}`,

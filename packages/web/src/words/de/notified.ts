@@ -5,7 +5,6 @@ const others = counted("de", { one: "1 weitere Person", other: "# weitere" })
 const people = counted("de", { one: "1 Person", other: "# Personen" })
 
 export const notified = {
-  unread: counted("de", { other: "# ungelesen" }),
   whoAndOthers: (name: string, count: number) => `${name} und ${others(count)}`,
   what: {
     favourite: (who: string, count: number) => `${who} ${count === 1 ? "mag" : "mögen"} deinen Beitrag`,

@@ -20,7 +20,6 @@ const what: Readonly<Record<Kind, (who: string, count: number) => string>> = {
 }
 
 export const notified = {
-  unread: counted("en", { one: "# unread", other: "# unread" }),
   /** Who did something, such as `Ada and 3 others`. */
   whoAndOthers: (name: string, count: number) => `${name} and ${others(count)}`,
   what,

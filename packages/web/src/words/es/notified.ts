@@ -5,7 +5,6 @@ const others = counted("es", { one: "1 persona más", other: "# más" })
 const people = counted("es", { one: "1 persona", other: "# personas" })
 
 export const notified = {
-  unread: counted("es", { other: "# sin leer" }),
   whoAndOthers: (name: string, count: number) => `${name} y ${others(count)}`,
   what: {
     favourite: (who: string, count: number) => `A ${who} ${count === 1 ? "le" : "les"} gusta tu publicación`,

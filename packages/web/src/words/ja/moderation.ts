@@ -1,8 +1,8 @@
 /** Texts for moderators. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 import { counted } from "../Grammar.ts"
 
-export const moderation: Words["moderation"] = {
+export const moderation: AreaTexts["moderation"] = {
   title: "モデレーション",
   notAllowed: "このページはモデレーター専用です",
   show: { open: "通報", resolved: "解決済み", people: "ユーザー", log: "操作履歴" },

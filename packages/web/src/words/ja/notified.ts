@@ -1,12 +1,11 @@
 /** Texts about notifications. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 import { counted } from "../Grammar.ts"
 
 const others = counted("ja", { other: "他#人" })
 const people = counted("ja", { other: "#人" })
 
-export const notified: Words["notified"] = {
-  unread: counted("ja", { other: "未読#件" }),
+export const notified: AreaTexts["notified"] = {
   whoAndOthers: (name, count) => `${name}と${others(count)}`,
   what: {
     favourite: (who) => `${who}があなたの投稿にいいねしました`,

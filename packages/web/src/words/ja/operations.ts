@@ -1,7 +1,7 @@
 /** Texts of the page with live figures, for operators. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 
-export const operations: Words["operations"] = {
+export const operations: AreaTexts["operations"] = {
   title: "サーバーの状態",
   hint: "応答したプロセスの値を2秒ごとに表示します。全プロセスの全指標はPrometheusで見られます。",
   since: (when) => `稼働開始: ${when}`,

@@ -1,8 +1,8 @@
 /** Texts for moderators. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 import { counted } from "../Grammar.ts"
 
-export const moderation: Words["moderation"] = {
+export const moderation: AreaTexts["moderation"] = {
   title: "管理",
   notAllowed: "只有版主能查看此页面",
   show: { open: "举报", resolved: "已处理", people: "用户", log: "日志" },

@@ -1,11 +1,10 @@
 /** Texts about notifications. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 import { counted } from "../Grammar.ts"
 
 const people = counted("zh", { other: "# 人" })
 
-export const notified: Words["notified"] = {
-  unread: counted("zh", { other: "# 条未读" }),
+export const notified: AreaTexts["notified"] = {
   whoAndOthers: (name, count) => `${name} 和另外 ${people(count)}`,
   what: {
     favourite: (who) => `${who} 赞了你的帖子`,

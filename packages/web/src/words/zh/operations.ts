@@ -1,7 +1,7 @@
 /** Texts of the page with live figures, for operators. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 
-export const operations: Words["operations"] = {
+export const operations: AreaTexts["operations"] = {
   title: "服务器状态",
   hint: "来自作出响应的那个进程，每两秒更新一次。所有进程的完整指标请在 Prometheus 中查看。",
   since: (when) => `启动于 ${when}`,

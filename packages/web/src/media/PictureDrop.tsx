@@ -1,10 +1,10 @@
 /** Takes pictures from the file dialog, by drop, and by paste. */
 import "../styles/pictureDrop.css"
 import { type ReactNode, useEffect, useEffectEvent, useId, useRef, useState } from "react"
+import { Icon } from "../parts/Icon.tsx"
+import { say } from "../parts/Messages.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
-import { Icon } from "./Icon.tsx"
-import { say } from "./Messages.tsx"
 
 /** The types that the server accepts. */
 const types = ["image/jpeg", "image/png", "image/gif", "image/webp", "image/avif"]
