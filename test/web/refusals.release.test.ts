@@ -147,7 +147,7 @@ refuses("a taken name", "Benutzername ist schon vergeben", async () => {
 })
 refuses("one list too many", "Du kannst 50 Listen haben.", async () => {
   await page.goto("/lists")
-  await page.getByRole("button", { name: de.lists.create }).first().click()
+  await page.getByRole("button", { name: de.areas.lists.create }).first().click()
   await page.locator("#list-title").fill("Noch eine")
   await times(50, (i) => call("omar", "POST", "lists", { title: `Liste ${i}` }))
   await submit()

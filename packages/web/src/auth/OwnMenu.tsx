@@ -3,6 +3,7 @@ import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/PeopleQueries.ts"
+import { listsOf } from "../lists/Texts.ts"
 import { logOut } from "../logIn/LogOut.ts"
 import { loadDocument, navigate } from "../navigation/History.ts"
 import { Avatar } from "../parts/Avatar.tsx"
@@ -18,8 +19,8 @@ import { isModerator } from "./Roles.ts"
 const pages = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
   { id: "profile", icon: "user", label: words.profile, href: pathOfAccount(me) },
   { id: "groups", icon: "users", label: words.group.title, href: "/groups" },
-  { id: "lists", icon: "list", label: words.lists.title, href: "/lists" },
-  { id: "tags", icon: "hash", label: words.lists.tags, href: "/followed-tags" },
+  { id: "lists", icon: "list", label: words.listsTitle, href: "/lists" },
+  { id: "tags", icon: "hash", label: listsOf(words).tags, href: "/followed-tags" },
   { id: "bookmarks", icon: "bookmark", label: words.bookmarks, href: "/bookmarks" },
   { id: "favourites", icon: "heart", label: words.favourites, href: "/favourites" },
   { id: "settings", icon: "gear", label: words.settings, href: "/settings" },

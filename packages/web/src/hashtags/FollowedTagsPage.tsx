@@ -3,6 +3,7 @@ import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { followedTagsQuery } from "../api/ListQueries.ts"
+import { listsOf } from "../lists/Texts.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
@@ -10,7 +11,7 @@ import { useWords } from "../words/Words.ts"
 import { FollowTagButton } from "./FollowTagButton.tsx"
 
 export default function FollowedTagsPage(): ReactNode {
-  const { lists } = useWords()
+  const lists = listsOf(useWords())
   const query = useInfiniteQuery(followedTagsQuery(useApi()))
   return (
     <>

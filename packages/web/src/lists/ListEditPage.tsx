@@ -17,6 +17,7 @@ import { Failed, Loading } from "../parts/States.tsx"
 import { useWords } from "../words/Words.ts"
 import ListForm from "./ListForm.tsx"
 import { Members } from "./Members.tsx"
+import { listsOf } from "./Texts.ts"
 
 const Settings = ({ list }: { readonly list: List }): ReactNode => {
   const words = useWords()
@@ -25,7 +26,7 @@ const Settings = ({ list }: { readonly list: List }): ReactNode => {
   const remove = (): void => {
     api.v1.lists.$select(list.id).remove().then(async () => {
       navigate("/lists", { replace: true })
-      say(words.lists.removed(list.title))
+      say(listsOf(words).removed(list.title))
       await queries.invalidateQueries({ queryKey: ["lists"] })
     }, (error: unknown) => say(explainFailure(error, words)))
   }
@@ -35,9 +36,9 @@ const Settings = ({ list }: { readonly list: List }): ReactNode => {
       <button
         type="button"
         className="button button-danger"
-        onClick={() => ask({ text: words.lists.removeSure, yes: words.lists.remove, no: words.cancel }, remove)}
+        onClick={() => ask({ text: listsOf(words).removeSure, yes: listsOf(words).remove, no: words.cancel }, remove)}
       >
-        {words.lists.remove}
+        {listsOf(words).remove}
       </button>
     </section>
   )
@@ -52,10 +53,12 @@ export default function ListEditPage({ params, query }: PageProps): ReactNode {
   const path = `/lists/${id}/edit`
   return (
     <>
-      <PageHeader title={list?.title ?? words.lists.edit} hasBack />
-      <nav className="tabs" aria-label={words.lists.edit}>
-        <a href={path} aria-current={showsSettings ? undefined : "page"}>{words.lists.members}</a>
-        <a href={`${path}?show=settings`} aria-current={showsSettings ? "page" : undefined}>{words.lists.settings}</a>
+      <PageHeader title={list?.title ?? listsOf(words).edit} hasBack />
+      <nav className="tabs" aria-label={listsOf(words).edit}>
+        <a href={path} aria-current={showsSettings ? undefined : "page"}>{listsOf(words).members}</a>
+        <a href={`${path}?show=settings`} aria-current={showsSettings ? "page" : undefined}>
+          {listsOf(words).settings}
+        </a>
       </nav>
       {!showsSettings
         ? <Members list={id} />

@@ -8,6 +8,7 @@ import { limitedTo } from "../LimitedTo.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
+import { listsOf } from "./Texts.ts"
 
 interface ListFormProps {
   /** Undefined for a new list. */
@@ -40,7 +41,7 @@ export default function ListForm({ list, onSaved }: ListFormProps): ReactNode {
   return (
     <form className="form" onSubmit={save}>
       <div className="field">
-        <label htmlFor="list-title">{words.lists.name}</label>
+        <label htmlFor="list-title">{listsOf(words).name}</label>
         <input
           id="list-title"
           className="input"
@@ -49,13 +50,13 @@ export default function ListForm({ list, onSaved }: ListFormProps): ReactNode {
           pattern=".*\S.*"
           {...limitedTo(titleMax)}
           defaultValue={list?.title}
-          placeholder={words.lists.namePlaceholder}
+          placeholder={listsOf(words).namePlaceholder}
           dir="auto"
           autoComplete="off"
         />
       </div>
       <fieldset className="field">
-        <legend>{words.lists.replies}</legend>
+        <legend>{listsOf(words).replies}</legend>
         {repliesPolicies.map((policy) => (
           <label key={policy} className="choice">
             <input
@@ -64,20 +65,20 @@ export default function ListForm({ list, onSaved }: ListFormProps): ReactNode {
               value={policy}
               defaultChecked={policy === (list?.repliesPolicy ?? "list")}
             />
-            <span>{words.lists.repliesPolicy[policy]}</span>
+            <span>{listsOf(words).repliesPolicy[policy]}</span>
           </label>
         ))}
       </fieldset>
       <label className="switch">
         <span>
-          {words.lists.exclusive}
-          <span className="field-hint">{words.lists.exclusiveHint}</span>
+          {listsOf(words).exclusive}
+          <span className="field-hint">{listsOf(words).exclusiveHint}</span>
         </span>
         <input type="checkbox" name="exclusive" defaultChecked={list?.exclusive} />
       </label>
       <p className="form-actions">
         <button className="button button-main" disabled={isSaving}>
-          {list === undefined ? words.lists.create : words.save}
+          {list === undefined ? listsOf(words).create : words.save}
         </button>
       </p>
     </form>

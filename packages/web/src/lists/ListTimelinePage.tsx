@@ -11,6 +11,7 @@ import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import { Timeline } from "../timelines/Timeline.tsx"
 import { useWords } from "../words/Words.ts"
+import { listsOf } from "./Texts.ts"
 
 export default function ListTimelinePage({ params }: PageProps): ReactNode {
   const words = useWords()
@@ -20,17 +21,17 @@ export default function ListTimelinePage({ params }: PageProps): ReactNode {
   const edit = `/lists/${id}/edit`
   return (
     <>
-      <PageHeader title={list?.title ?? words.lists.title} hasBack>
-        <a className="button-icon" href={edit} aria-label={words.lists.edit} title={words.lists.edit}>
+      <PageHeader title={list?.title ?? words.listsTitle} hasBack>
+        <a className="button-icon" href={edit} aria-label={listsOf(words).edit} title={listsOf(words).edit}>
           <Icon name="gear" />
         </a>
       </PageHeader>
       <Timeline
         name={{ kind: "list", id }}
         empty={
-          <Empty title={words.lists.noPosts}>
-            <p>{words.lists.noPostsHint}</p>
-            <a className="button" href={edit}>{words.lists.addPeople}</a>
+          <Empty title={listsOf(words).noPosts}>
+            <p>{listsOf(words).noPostsHint}</p>
+            <a className="button" href={edit}>{listsOf(words).addPeople}</a>
           </Empty>
         }
       />

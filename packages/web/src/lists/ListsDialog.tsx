@@ -10,6 +10,7 @@ import { say } from "../parts/Messages.tsx"
 import { Failed, Loading } from "../parts/States.tsx"
 import type { PersonDialogProps } from "../relations/BlockDialog.tsx"
 import { useWords } from "../words/Words.ts"
+import { listsOf } from "./Texts.ts"
 
 export default function ListsDialog({ account, onClose }: PersonDialogProps): ReactNode {
   const words = useWords()
@@ -41,7 +42,7 @@ export default function ListsDialog({ account, onClose }: PersonDialogProps): Re
   return (
     <div className="dialog-body">
       {all.data.length === 0
-        ? <p>{words.lists.empty}. {words.lists.hint}</p>
+        ? <p>{listsOf(words).empty}. {listsOf(words).hint}</p>
         : (
           <div>
             {all.data.map((list) => (
@@ -55,7 +56,7 @@ export default function ListsDialog({ account, onClose }: PersonDialogProps): Re
       <p className="form-actions">
         <button type="button" className="button button-main" onClick={onClose}>{words.close}</button>
         <a className="button" href="/lists" onClick={onClose}>
-          {all.data.length === 0 ? words.lists.create : words.lists.title}
+          {all.data.length === 0 ? listsOf(words).create : words.listsTitle}
         </a>
       </p>
     </div>

@@ -10,6 +10,7 @@ import { Icon } from "../parts/Icon.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { useWords } from "../words/Words.ts"
+import { listsOf } from "./Texts.ts"
 
 const ListForm = lazy(() => import("./ListForm.tsx"))
 
@@ -19,9 +20,9 @@ const Overview = ({ onCreate }: { readonly onCreate: () => void }): ReactNode =>
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
   if (data.length === 0) {
     return (
-      <Empty title={words.lists.empty}>
-        <p>{words.lists.hint}</p>
-        <button type="button" className="button button-main" onClick={onCreate}>{words.lists.create}</button>
+      <Empty title={listsOf(words).empty}>
+        <p>{listsOf(words).hint}</p>
+        <button type="button" className="button button-main" onClick={onCreate}>{listsOf(words).create}</button>
       </Empty>
     )
   }
@@ -43,19 +44,19 @@ const Overview = ({ onCreate }: { readonly onCreate: () => void }): ReactNode =>
 export default function ListsPage(): ReactNode {
   const words = useWords()
   const create = (): void =>
-    openDialog(words.lists.create, (close) => (
+    openDialog(listsOf(words).create, (close) => (
       <div className="dialog-body">
         <ListForm onSaved={({ id }) => (close(), navigate(`/lists/${id}/edit`))} />
       </div>
     ))
   return (
     <>
-      <PageHeader title={words.lists.title}>
+      <PageHeader title={words.listsTitle}>
         <button
           type="button"
           className="button-icon"
-          aria-label={words.lists.create}
-          title={words.lists.create}
+          aria-label={listsOf(words).create}
+          title={listsOf(words).create}
           onClick={create}
         >
           <Icon name="plus" />

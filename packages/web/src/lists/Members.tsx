@@ -10,6 +10,7 @@ import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
 import { Empty } from "../parts/States.tsx"
 import { useWords } from "../words/Words.ts"
+import { listsOf } from "./Texts.ts"
 
 /** Returns a function that adds somebody to the list, or removes them. */
 const useSetMember = (list: string) => {
@@ -43,7 +44,7 @@ const Found = (
         disabled={members.has(account.id)}
         onClick={() => setMember(account, true)}
       >
-        {words.lists.add}
+        {listsOf(words).add}
       </button>
     </PersonRow>
   ))
@@ -64,18 +65,18 @@ export const Members = ({ list }: { readonly list: string }): ReactNode => {
           className="input"
           value={text}
           onChange={(event) => setText(event.target.value)}
-          aria-label={words.lists.find}
-          placeholder={words.lists.find}
+          aria-label={listsOf(words).find}
+          placeholder={listsOf(words).find}
           autoComplete="off"
         />
       </search>
       {text.trim() === ""
         ? (
-          <PagedList query={query} empty={<Empty title={words.lists.noMembers} />}>
+          <PagedList query={query} empty={<Empty title={listsOf(words).noMembers} />}>
             {(account) => (
               <PersonRow key={account.id} account={account}>
                 <button type="button" className="button" onClick={() => setMember(account, false)}>
-                  {words.lists.takeOut}
+                  {listsOf(words).takeOut}
                 </button>
               </PersonRow>
             )}

@@ -55,7 +55,7 @@ const memberMenu = (words: Words, me: SignedIn, hasGroups: boolean): ReadonlyArr
   item("bell", words.notifications, notificationsPath, true),
   item("envelope", words.conversations.title, messagesPath, true),
   item("bookmark", words.bookmarks, "/bookmarks"),
-  item("list", words.lists.title, "/lists"),
+  item("list", words.listsTitle, "/lists"),
   item("user", words.profile, pathOfAccount(me)),
   item("gear", words.settings, "/settings")
 ]

@@ -6,6 +6,7 @@ import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
 import { findPeopleQuery } from "../api/PeopleQueries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { listsOf } from "../lists/Texts.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Empty } from "../parts/States.tsx"
 import { useOptions } from "../settings/useOptions.ts"
@@ -43,7 +44,7 @@ const Chosen = ({ ids, onChange }: ListProps): ReactNode => {
           const account = accounts.find((one) => one.id === id)
           const remove = (
             <button type="button" className="button" onClick={() => onChange(ids.filter((one) => one !== id))}>
-              {words.lists.takeOut}
+              {listsOf(words).takeOut}
             </button>
           )
           if (account === undefined) {
@@ -71,7 +72,7 @@ const Found = ({ ids, onChange, text }: ListProps & { readonly text: string }): 
                 disabled={ids.includes(account.id)}
                 onClick={() => onChange([...ids, account.id])}
               >
-                {words.lists.add}
+                {listsOf(words).add}
               </button>
             </PersonRow>
           ))}
@@ -110,8 +111,8 @@ export default function NewMembersSection(): ReactNode {
                 className="input"
                 value={text}
                 onChange={({ target }) => setText(target.value)}
-                aria-label={words.lists.find}
-                placeholder={words.lists.find}
+                aria-label={listsOf(words).find}
+                placeholder={listsOf(words).find}
                 autoComplete="off"
               />
             )}

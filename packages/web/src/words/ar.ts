@@ -69,6 +69,7 @@ export const ar: Required<Words> = {
     many: "# إشعارًا غير مقروء",
     other: "# إشعار غير مقروء"
   }),
+  listsTitle: "القوائم",
   bookmarks: "العلامات المرجعية",
   favourites: "الإعجابات",
   profile: "الملف الشخصي",
@@ -491,7 +492,6 @@ export const ar: Required<Words> = {
 
   // Larger areas have their own files.
   conversations,
-  lists,
   refusals,
   relations,
   setup,
@@ -503,6 +503,7 @@ export const ar: Required<Words> = {
     forYou,
     groups,
     insights,
+    lists,
     log,
     mail,
     moderation,

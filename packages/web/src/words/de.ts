@@ -43,6 +43,7 @@ export const de: Required<Words> = {
   search: "Suche",
   notifications: "Mitteilungen",
   unread: counted("de", { other: "# ungelesen" }),
+  listsTitle: "Listen",
   bookmarks: "Lesezeichen",
   favourites: "Gefällt mir",
   profile: "Profil",
@@ -386,7 +387,6 @@ export const de: Required<Words> = {
 
   // Larger areas have their own files.
   conversations,
-  lists,
   refusals,
   relations,
   setup,
@@ -398,6 +398,7 @@ export const de: Required<Words> = {
     forYou,
     groups,
     insights,
+    lists,
     log,
     mail,
     moderation,

@@ -8,7 +8,7 @@ import type { replies } from "./en/community/replies.ts"
 import { conversations } from "./en/conversations.ts"
 import type { forYou } from "./en/forYou.ts"
 import type { insights } from "./en/insights.ts"
-import { lists } from "./en/lists.ts"
+import type { lists } from "./en/lists.ts"
 import type { log } from "./en/log.ts"
 import type { mail } from "./en/mail.ts"
 import type { moderation } from "./en/moderation.ts"
@@ -39,6 +39,7 @@ export const en = {
   search: "Search",
   notifications: "Notifications",
   unread: counted("en", { one: "# unread", other: "# unread" }),
+  listsTitle: "Lists",
   bookmarks: "Bookmarks",
   favourites: "Likes",
   profile: "Profile",
@@ -370,7 +371,6 @@ export const en = {
 
   // Larger areas have their own files.
   conversations,
-  lists,
   refusals,
   relations,
   setup,
@@ -385,6 +385,7 @@ export type AreaTexts = WordsOf<{
   forYou: typeof forYou
   groups: typeof groups
   insights: typeof insights
+  lists: typeof lists
   log: typeof log
   mail: typeof mail
   moderation: typeof moderation

@@ -44,6 +44,7 @@ export const es: Required<Words> = {
   search: "Buscar",
   notifications: "Notificaciones",
   unread: counted("es", { other: "# sin leer" }),
+  listsTitle: "Listas",
   bookmarks: "Marcadores",
   favourites: "Me gusta",
   profile: "Perfil",
@@ -385,7 +386,6 @@ export const es: Required<Words> = {
 
   // Larger areas have their own files.
   conversations,
-  lists,
   refusals,
   relations,
   setup,
@@ -397,6 +397,7 @@ export const es: Required<Words> = {
     forYou,
     groups,
     insights,
+    lists,
     log,
     mail,
     moderation,

@@ -40,6 +40,7 @@ export const ja: Required<Words> = {
   search: "検索",
   notifications: "通知",
   unread: counted("ja", { other: "未読#件" }),
+  listsTitle: "リスト",
   bookmarks: "ブックマーク",
   favourites: "いいね",
   profile: "プロフィール",
@@ -376,7 +377,6 @@ export const ja: Required<Words> = {
 
   // Larger areas have their own files.
   conversations,
-  lists,
   refusals,
   relations,
   setup,
@@ -388,6 +388,7 @@ export const ja: Required<Words> = {
     forYou,
     groups,
     insights,
+    lists,
     log,
     mail,
     moderation,

@@ -40,6 +40,7 @@ export const zh: Required<Words> = {
   search: "搜索",
   notifications: "通知",
   unread: counted("zh", { other: "# 条未读" }),
+  listsTitle: "列表",
   bookmarks: "收藏",
   favourites: "赞过",
   profile: "个人主页",
@@ -370,7 +371,6 @@ export const zh: Required<Words> = {
 
   // Larger areas have their own files.
   conversations,
-  lists,
   refusals,
   relations,
   setup,
@@ -382,6 +382,7 @@ export const zh: Required<Words> = {
     forYou,
     groups,
     insights,
+    lists,
     log,
     mail,
     moderation,

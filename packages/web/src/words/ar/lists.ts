@@ -1,9 +1,8 @@
 /** Texts about lists and followed hashtags. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 import { counted, isolated } from "../Grammar.ts"
 
-export const lists: Words["lists"] = {
-  title: "القوائم",
+export const lists: AreaTexts["lists"] = {
   hint: "القائمة خط زمني مستقل، لأشخاص من اختيارك.",
   empty: "لا توجد قوائم بعد",
   create: "قائمة جديدة",

@@ -2,7 +2,6 @@
 import { counted } from "../Grammar.ts"
 
 export const lists = {
-  title: "Listen",
   hint: "Eine Liste ist eine eigene Timeline mit Leuten, die du auswählst.",
   empty: "Du hast noch keine Listen",
   create: "Neue Liste",

@@ -2,7 +2,6 @@
 import { counted } from "../Grammar.ts"
 
 export const lists = {
-  title: "Lists",
   hint: "A list is a separate timeline of the people you choose.",
   empty: "You have no lists yet",
   create: "New list",

@@ -2,7 +2,6 @@
 import { counted } from "../Grammar.ts"
 
 export const lists = {
-  title: "Listas",
   hint: "Una lista es una cronología aparte, con las personas que elijas.",
   empty: "Aún no tienes listas",
   create: "Nueva lista",

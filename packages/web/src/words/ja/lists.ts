@@ -1,9 +1,8 @@
 /** Texts about lists and followed hashtags. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 import { counted } from "../Grammar.ts"
 
-export const lists: Words["lists"] = {
-  title: "リスト",
+export const lists: AreaTexts["lists"] = {
   hint: "選んだ人の投稿だけを集めたタイムラインです。",
   empty: "リストはまだありません",
   create: "新しいリスト",

@@ -1,9 +1,8 @@
 /** Texts about lists and followed hashtags. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 import { counted } from "../Grammar.ts"
 
-export const lists: Words["lists"] = {
-  title: "列表",
+export const lists: AreaTexts["lists"] = {
   hint: "列表是一条单独的时间线，只包含你选择的人。",
   empty: "你还没有列表",
   create: "新建列表",
