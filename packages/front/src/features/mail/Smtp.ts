@@ -4,7 +4,6 @@ import { Effect, Predicate, Schema, type Scope } from "effect"
 import { once } from "node:events"
 import { connect, isIP, type LookupFunction, type Socket } from "node:net"
 import { createTransport } from "nodemailer"
-import addressparser from "nodemailer/lib/addressparser"
 import SMTPConnection from "nodemailer/lib/smtp-connection"
 
 export interface MailSettings {
@@ -102,27 +101,12 @@ const failureOf = (settings: MailSettings, error: unknown, mayHaveArrived = fals
   })
 
 /** Splits `Name <address>`. As one text, a name such as `Birds, Inc.` would be read as a list of senders. */
-const split = (from: string): MailSettings["from"] => {
-  if (!from.endsWith(">")) return from
+const senderOf = (from: MailSettings["from"]): MailSettings["from"] => {
+  if (typeof from !== "string" || !from.endsWith(">")) return from
   const start = from.lastIndexOf("<")
   const name = from.slice(0, start).trim()
   const isQuoted = name.startsWith('"') && name.endsWith('"')
   return isQuoted ? from : { name, address: from.slice(start + 1, -1) }
-}
-
-/** Takes the last word with `@` for the address, and what precedes it for the name. */
-const repaired = (from: string): MailSettings["from"] => {
-  const text = from.replace("mailto:", "").replaceAll('"', "")
-  const word = text.split(/[\s<>()[\]]/).findLast((one) => one.includes("@")) ?? ""
-  const name = text.slice(0, text.lastIndexOf(word)).replace(/[<([]$/, "").trim()
-  return { name, address: word.replace(/^'/, "").replace(/['.,;]$/, "") }
-}
-
-/** `SMTP_FROM` allows more than the library, such as `"a@example.org"`, whose quotes Docker's `--env-file` keeps. */
-const senderOf = (from: string): MailSettings["from"] => {
-  const sender = split(from)
-  const mailboxes = addressparser(typeof sender === "string" ? sender : `<${sender.address}>`, { flatten: true })
-  return mailboxes.some(({ address }) => address !== "" && !address.endsWith("'")) ? sender : repaired(from)
 }
 
 /** Earlier versions stored addresses such as `x,victim@example.org`, which mail software reads as somebody else's. */
@@ -272,7 +256,7 @@ export const attempt = (settings: MailSettings, mail: Mail): Attempt => {
       message.processFunc((stream) => stream.once("end", () => isHandedOver = true))
       done()
     })
-    const sender = typeof from === "string" ? senderOf(from) : { ...from, name: server ?? from.name }
+    const sender = senderOf(typeof from === "string" ? from : { ...from, name: server ?? from.name })
     const message = { from: sender, to: { name: "", address: to }, subject, text, html, headers: headersOf(mail) }
     const { response } = yield* Effect.tryPromise({
       try: (signal) => transport.sendMail({ ...message, signal }),

@@ -56,7 +56,10 @@ describe("a mail", () => {
       for (const [name, ...forms] of [
         ["", '"%"', '%"', "%", "%,"],
         ["[Birds]", "[Birds] %"],
-        ["Birds", "Birds %", "%(Birds)", "Birds [%]", "Birds '%'", "Birds %.", '"Birds %"', "Birds <mailto:%>"]
+        ["Birds", "Birds %", "%(Birds)"],
+        ["Birds [ ]", "Birds [%]"],
+        ["Birds ' '", "Birds '%'"],
+        ["Birds .", "Birds %."]
       ]) {
         for (const form of forms) {
           const from = form.replace("%", address)
@@ -65,6 +68,23 @@ describe("a mail", () => {
           const mail = yield* Effect.promise(() => PostalMime.parse(source))
           assert.deepStrictEqual([mail.from?.name, mail.from?.address], [name, address], from)
         }
+      }
+    })))
+
+  // nodemailer 11 refuses such senders, so with it an upgrade could stop all mail.
+  it.live("comes from a sender whose address is malformed", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { mails, url } = yield* smtpSink
+      for (
+        const [from, header] of [
+          ["B <a@example.org:3000>", "B <a@example.org:3000>"],
+          [{ name: "B", address: "a@example.org:3000" }, "B <a@example.org:3000>"],
+          ["B <mailto:a@example.org>", 'B <"mailto:a"@example.org>'],
+          ['"B a@example.org"', '<"B a"@example.org>']
+        ] as const
+      ) {
+        yield* Smtp.make({ smtpUrl: url, from })({ to: "ann@example.org", subject: "s", text: "t" })
+        assert.include((yield* nextMail(mails)).source, `From: ${header}`)
       }
     })))
 
