@@ -25,7 +25,7 @@ import * as ServerStatusRoutes from "../src/features/operations/ServerStatusRout
 import * as PageFileRoutes from "../src/features/pages/PageFileRoutes.ts"
 import * as WelcomeRoutes from "../src/features/pages/WelcomeRoutes.ts"
 import * as PostRoutes from "../src/features/posts/PostRoutes.ts"
-import * as ScheduledStatusRoutes from "../src/features/posts/ScheduledStatusRoutes.ts"
+import * as ScheduledStatusRoutes from "../src/features/posts/scheduled/ScheduledStatusRoutes.ts"
 import * as RelationListRoutes from "../src/features/relations/RelationListRoutes.ts"
 import * as PresenceRoutes from "../src/features/streaming/PresenceRoutes.ts"
 import * as HomeRoutes from "../src/features/timelines/HomeRoutes.ts"

@@ -3,10 +3,10 @@ import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
 import type { ScheduledPost } from "@rookery/store/internal/posts/ScheduledPostStore"
-import type { Addresses } from "../../http/Addresses.ts"
-import * as HandedBack from "../groups/HandedBack.ts"
-import * as MediaJson from "../media/MediaJson.ts"
-import * as PartsJson from "./PartsJson.ts"
+import type { Addresses } from "../../../http/Addresses.ts"
+import * as HandedBack from "../../groups/HandedBack.ts"
+import * as MediaJson from "../../media/MediaJson.ts"
+import * as PartsJson from "../PartsJson.ts"
 
 const { rawJSON } = JSON as unknown as { readonly rawJSON: (text: string) => unknown }
 
