@@ -89,7 +89,8 @@ it.live("a runner that has missed a change of mode shows the post, and then lear
     const hits = feedCacheHits.value
     const [id] = yield* post([author])
     assert.strictEqual((yield* read(other)).ids[0], id)
-    yield* eventually(read(other), () => feedCacheHits.value > hits)
+    const another = Effect.suspend(() => post([author], crypto.randomUUID()))
+    yield* eventually(Effect.andThen(another, read(other)), () => feedCacheHits.value > hits)
   }))
 
 it.live("a reader's 50 hashtags are loaded by one statement, and renewed by one", () =>

@@ -39,8 +39,8 @@ const fromMemory = (
   const sources = [resident.window]
   for (const { feedCache } of UserTimelineState.pulledOf(resident, runner.pulled)) {
     if (feedCache !== undefined) sources.push(feedCache)
-    feedCacheHits.value++
   }
+  feedCacheHits.value += sources.length - 1
   if (resident.tags.length > 0 && !FollowedTags.addSources(runner.followedTags, resident.tags, sources)) {
     return undefined
   }
