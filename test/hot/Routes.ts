@@ -13,7 +13,7 @@ const notCalled: Readonly<Record<string, string>> = {
     /reset-password /account-status v1/accounts v1/apps* v1/emails/* x/account/email x/account/log* x/account/password
     x/invitations* v1/admin/accounts/:id/approve v1/admin/accounts/:id/reject x/admin/accounts/:id/confirm
     x/admin/accounts/:id/reset_second_factors x/admin/accounts/:id/send_password_reset x/admin/accounts/:id/role
-    x/admin/applications x/admin/invitations* x/admin/personal_invitations*`,
+    x/admin/applications x/admin/invitations* x/admin/personal_invitations* x/join/:code/invitee`,
   "a person's own settings, which others cannot add to": `v1/filters* v2/filters* v1/lists v1/lists/:id v1/markers
     v1/preferences v1/push/* web/push_subscriptions/* v1/scheduled_statuses* x/email_preferences /unsubscribe x/presence
     x/timelines/for-you/controls x/groups x/groups/permission`,

@@ -16,7 +16,7 @@ export interface SeededFile {
 /** Seeds that once found a fault. Each costs one more run of its file. */
 export const REGRESSION_SEEDS: ReadonlyArray<SeededFile> = [
   // Reposts of a deleted group's posts were still counted.
-  { path: "packages/front/test/features/groups/stories.slow.test.ts", seed: 2594727907, tier: "release" },
+  { path: "packages/front/test/features/groups/stories.slow.test.ts", seed: 2594727907 },
   // What these two found is not recorded.
   { path: "packages/front/test/features/groups/stories.slow.test.ts", seed: 4212988972, tier: "release" },
   { path: "test/datacenters/inProcess.test.ts", seed: 3889977347, tier: "release" },

@@ -4,9 +4,8 @@
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Batcher from "@rookery/protocol/internal/Batcher"
-import type { Stored } from "@rookery/store/internal/db/Statement"
-import type { Change } from "@rookery/store/internal/relations/FollowBatch"
-import { type FollowResult, FollowStore, type Reader } from "@rookery/store/internal/relations/FollowStore"
+import { type Change, type FollowResult, FollowStore, type Reader } from "@rookery/store/internal/relations/FollowStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 
 /** Maximum actors in one statement. */
@@ -14,8 +13,8 @@ const batchMax = 128
 
 /** Like the methods of `FollowStore`. */
 export interface FollowCommits {
-  readonly reader: (account: AccountId) => Stored<Reader | undefined>
-  readonly set: (change: Change) => Stored<FollowResult>
+  readonly reader: (account: AccountId) => Effect.Effect<Reader | undefined, StoreError>
+  readonly set: (change: Change) => Effect.Effect<FollowResult, StoreError>
 }
 
 export const make = Effect.fnUntraced(function*(claimMillis: number) {

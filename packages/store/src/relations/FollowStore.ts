@@ -17,6 +17,7 @@ import { countedFollows } from "./RelationLimits.ts"
 import { blockedBetween } from "./RelationRules.ts"
 import type { FollowFlags } from "./RelationTypes.ts"
 
+export type { Change } from "./FollowBatch.ts"
 export type { EdgeRow, FollowFlags } from "./RelationTypes.ts"
 
 export type { CursorQuery } from "../db/Paging.ts"

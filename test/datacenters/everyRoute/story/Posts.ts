@@ -72,6 +72,7 @@ export const threads = async ({ ann, bob, cat, dan, eve, fay, members, visitors 
   await members(`GET ${path}/context`)
   await visitors(`GET v1/statuses/${second.id}/context`)
   await bob.twoPages(`${path}/context?page_size=2&with_hidden=true`)
+  await bob(`GET ${path}/context?order=top`)
   await ann(`POST v1/statuses/${first.id}/mute`)
   await ann(`GET ${path}/context`)
   await ann(`POST v1/statuses/${first.id}/unmute`)
