@@ -26,6 +26,7 @@ const withoutSecrets: ReadonlySet<unknown> = new Set([
   "NotificationRequest",
   "RankedStatus",
   "Relationship",
+  "SearchResults",
   "Status",
   "StatusEdit",
   "Suggestion",

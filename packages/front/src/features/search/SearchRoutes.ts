@@ -51,6 +51,13 @@ const decode = Input.decoder(Schema.Struct({
   word_forms: Schema.optionalKey(Input.Flag)
 }))
 
+const SearchResults = Output.entity("SearchResults", "What a search has found", () => ({
+  accounts: Output.list(AccountSchemas.Account),
+  hashtags: Output.list(HashtagSchemas.Tag),
+  statuses: Output.list(PostSchemas.Status),
+  word_forms: Output.optional(Output.list(Output.Text))
+}))
+
 type SearchInput = Effect.Success<ReturnType<typeof decode>>
 
 interface Found {
@@ -223,14 +230,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         },
         required: ["q"],
         ignored: ["exclude_unreviewed"],
-        answer: Output.partial(Output.linked(
-          Output.object({
-            accounts: Output.list(AccountSchemas.Account),
-            hashtags: Output.list(HashtagSchemas.Tag),
-            statuses: Output.list(PostSchemas.Status),
-            word_forms: Output.optional(Output.list(Output.Text))
-          })
-        ))
+        answer: Output.partial(Output.linked(SearchResults))
       }
     )
   ]
