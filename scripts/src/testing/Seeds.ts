@@ -9,8 +9,6 @@ const GATE_SEED = 20_261_231
 export interface SeededFile {
   readonly path: string
   readonly seed: number
-  /** For a file of the gate that takes minutes: its additional run is left to the release tier. */
-  readonly tier?: "release"
 }
 
 /** Seeds that once found a fault. Each costs one more run of its file. */
@@ -18,8 +16,8 @@ export const REGRESSION_SEEDS: ReadonlyArray<SeededFile> = [
   // Reposts of a deleted group's posts were still counted.
   { path: "packages/front/test/features/groups/stories.slow.test.ts", seed: 2594727907 },
   // What these two found is not recorded.
-  { path: "packages/front/test/features/groups/stories.slow.test.ts", seed: 4212988972, tier: "release" },
-  { path: "test/datacenters/inProcess.test.ts", seed: 3889977347, tier: "release" },
+  { path: "packages/front/test/features/groups/stories.slow.test.ts", seed: 4212988972 },
+  { path: "test/datacenters/inProcess.test.ts", seed: 3889977347 },
   // A mention opened a followers-only repost, in the reference model.
   { path: "test/oracle/home.fast.test.ts", seed: 2898543364 },
   // A follow request outlived its follow.
@@ -46,4 +44,4 @@ export const current = (): number => {
 export const regressionsOf = (tier: Tier | undefined): ReadonlyArray<SeededFile> =>
   process.env[SEED_VARIABLE] !== undefined
     ? []
-    : REGRESSION_SEEDS.filter((file) => tier === ((file.tier ?? tierOf(file.path)) === "release" ? "release" : "slow"))
+    : REGRESSION_SEEDS.filter(({ path }) => tier === (tierOf(path) === "release" ? "release" : "slow"))
