@@ -1,6 +1,6 @@
 /**
  * Decides whether the index of recent ids is worth its cost. It saves a lookup in Postgres for each followee of a cold
- * reader, and must read every new post in return. Work is counted in such lookups, of which one takes about 10 µs.
+ * reader, and must read every new post in return. Work is counted in such lookups. The weights are estimates.
  */
 
 export interface Budget {

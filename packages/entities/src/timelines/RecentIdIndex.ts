@@ -21,7 +21,7 @@ export interface Settings {
   readonly recentIdsDemandMin: number
 }
 
-/** Over the life of an index, that demand costs about as much as filling this memory. */
+/** The demand is an estimate of what pays for a fill within the life of an index. */
 export const defaults: Settings = { recentIdsBytesMax: 64 * 1024 * 1024, recentIdsDemandMin: 4_000 }
 
 /** An index ends at this age, so that a runner without cold readers gets its memory back. */
