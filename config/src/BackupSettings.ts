@@ -50,7 +50,11 @@ export const backups = {
     lengthMax: 5,
     doc: "When it begins"
   }),
-  backupKeep: integer("BACKUP_KEEP", 1, 400, { fallback: 3, doc: "How many backups are kept. Each has all media" }),
+  backupKeep: integer("BACKUP_KEEP", 1, 400, { fallback: 3, doc: "How many backups are kept" }),
+  backupMediaPool: boolean("BACKUP_MEDIA_POOL", {
+    fallback: false,
+    doc: "Stores each media file once, in a folder beside the backups. Otherwise each backup has all media"
+  }),
   backupWarnDays: optional(
     integer("BACKUP_WARN_DAYS", 0, 365, {
       fallback: 0,
