@@ -138,11 +138,11 @@ const catchUp = (index: RecentIdIndex, { ids, pending }: Current, sinceMillis: n
 }
 
 /** `at` is this runner's time before the statement. Of the two clocks, the one that is behind counts. */
-const noteFullRead = (current: Current, at: number, { generation, millis, xmax, xmin }: Position): void => {
+const noteFullRead = (current: Current, at: number, { generation, millis, xmin, xnext }: Position): void => {
   current.lastFullRead = { at, xmin }
-  if (xmin < current.pending.xmax) return
+  if (xmin < current.pending.xnext) return
   current.completeAt = Math.min(at, millis, current.pending.millis)
-  current.pending = { generation, millis: Math.min(at, millis), xmax, xmin }
+  current.pending = { generation, millis: Math.min(at, millis), xmin, xnext }
 }
 
 export interface Wanted {

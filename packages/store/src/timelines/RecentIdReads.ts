@@ -16,9 +16,10 @@ import { type PackedWindow, windowOf } from "./WindowRows.ts"
 export interface Position {
   /** Its clock, in milliseconds since 1970. */
   readonly millis: number
-  /** The ids of the oldest open transaction, and of the next one. */
+  /** All transactions below this id have ended. */
   readonly xmin: bigint
-  readonly xmax: bigint
+  /** No transaction has this id or a higher one yet. */
+  readonly xnext: bigint
   /**
    * Changes when old posts are added without a row in `post_changes`, as by an import. Null in a sparse datacenter,
    * whose backfills do that all the time.
@@ -26,9 +27,10 @@ export interface Position {
   readonly generation: bigint | null
 }
 
+/** A snapshot's `xmax` follows the last transaction that ended, so open ones may be above it. `age` counts those. */
 const position = `date_part('epoch', now()) * 1000 AS millis,
   pg_snapshot_xmin(pg_current_snapshot())::text::bigint AS xmin,
-  pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS xmax,
+  (SELECT next::text::bigint + age(next::xid) FROM pg_snapshot_xmax(pg_current_snapshot()) next) AS xnext,
   CASE WHEN NOT EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL)
     THEN ${PendingWork.imports.sql} END AS generation`
 
