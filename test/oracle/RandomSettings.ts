@@ -29,7 +29,10 @@ export const make = (random: Seeded): RandomSettings => ({
   }
 })
 
-/** Everybody with a follower is pulled. There is room for a few feed caches, and for 30 to 150 recent ids. */
+/**
+ * Everybody with a follower is pulled. A short run has about 20 such posts, so there is room for one feed cache at most.
+ * The 30 to 150 recent ids are enough for a first load.
+ */
 export const withManyStars = (random: Seeded): RandomSettings => {
   const { entityIdleMillis, settings } = make(random)
   return {
@@ -37,7 +40,8 @@ export const withManyStars = (random: Seeded): RandomSettings => {
     settings: {
       ...settings,
       threshold: { promoteAt: 1, demoteShare: 0.7 },
-      feedCacheBytesMax: random.pick([500, 1_500]),
+      feedCacheBytesMax: random.pick([100, 500]),
+      firstLoadEntries: random.pick([2, 5]),
       recentIdsBytesMax: random.pick([500, 2_000]),
       recentIdsDemandMin: 1
     }

@@ -89,8 +89,9 @@ describe("home timelines compared with the oracle (I7, I8)", () => {
 
   it.live("the same with most authors pulled, and hardly any memory for their ids (I12)", () =>
     Effect.gen(function*() {
-      const before = [feedCacheEvictions, windowsFromRecentIds].map((counter) => [counter, counter.value])
+      const [evictions, windows] = [feedCacheEvictions.value, windowsFromRecentIds.value]
       yield* fleet(firstSeed + 1, RandomSettings.withManyStars)
-      for (const [counter, value] of before) assert.isAbove(counter.value, value, counter.name)
+      assert.isAbove(feedCacheEvictions.value, evictions, "feed caches were evicted")
+      assert.isAbove(windowsFromRecentIds.value, windows, "windows came from recent ids")
     }), millis + 180_000)
 })
