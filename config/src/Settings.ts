@@ -116,6 +116,14 @@ const serving = {
 }
 
 const caching = {
+  crowdCaching: optional(
+    boolean("CROWD_CACHING", {
+      fallback: true,
+      doc:
+        "Whether crowds share the reads of long threads and large public pages, and large groups of notifications are counted rarely. New replies and those counts can then be some seconds late"
+    }),
+    "true, but false on a server that began before 0.7"
+  ),
   edgeCacheSeconds: integer("EDGE_CACHE_SECONDS", 60, 180, {
     fallback: 60,
     doc: "How long a CDN may cache public posts and profiles, in seconds (max-age)"

@@ -228,6 +228,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   exemptAccounts: configuration.rateLimitExempt.filter((item) => !isAddress(item)),
   rateLimits: configuration.rateLimits,
   sharedAddresses: configuration.sharedAddresses,
+  crowdCaching: configuration.crowdCaching,
   forYou: forYou(configuration),
   outgoing: { proxy: configuration.outgoingProxy, allowedNetworks: configuration.outgoingAllowedNetworks },
   webhookNetworks: configuration.webhookAllowedNetworks,

@@ -183,11 +183,12 @@ export const serve = (
     const given = settings.rateLimits ?? RequestLimits.defaults
     const isShared = settings.sharedAddresses ?? !(yield* (yield* InstanceStore).beganBefore06())
     const rateLimits = isShared ? given : RequestLimits.asSet(given)
+    const crowdCaching = settings.crowdCaching ?? !(yield* (yield* InstanceStore).beganBefore07())
     const overload = yield* Overload.make(settings.limits.requestWaitMillisMax, levelsByHand)
     const tables = yield* WatchedTables.start(yield* InstanceStore)
     const community = yield* Community.load(tables, settings.publicUrl)
     const instance = yield* Instance.start(
-      { ...settings, rateLimits, ...others.settings, ...community.settings },
+      { ...settings, crowdCaching, rateLimits, ...others.settings, ...community.settings },
       yield* InstanceStore,
       others.instances ?? OtherInstances.none,
       tables

@@ -91,6 +91,8 @@ export interface FrontSettings extends Addresses {
   readonly rateLimits?: RequestLimits
   /** Whether the default limits make room for many people at one address. Unless set, they do on servers since 0.6. */
   readonly sharedAddresses?: boolean | undefined
+  /** Whether what a crowd reads may be some seconds old. Unless set, it may on servers since 0.7. */
+  readonly crowdCaching?: boolean | undefined
   /** Maximum number of characters in a post, content warning included. */
   readonly postCharactersMax: number
   /** Whether the environment sets it. Otherwise the owner can. */

@@ -1,6 +1,5 @@
 /** `NotificationGroups` for programs that were written against a release. It counts large groups on each call. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as Dismissals from "../src/notifications/Dismissals.ts"
 import * as Live from "../src/notifications/NotificationGroups.ts"
@@ -19,16 +18,14 @@ const withSearch =
   ): A => read(sql, { account, filter, query, grouped })
 
 /** @public */
-export const groups = withSearch((sql, search) =>
-  Effect.flatMap(Live.makeSizes(sql), (sizeOf) => Live.groups(sql, sizeOf, search))
-)
+export const groups = withSearch((sql, search) => Live.groups(sql, Live.exactSizes(sql), search))
 
 /** @public */
 export const heads = withSearch(Live.heads)
 
 /** @public */
 export const group = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string) =>
-  Effect.flatMap(Live.makeSizes(sql), (sizeOf) => Live.group(sql, sizeOf, account, groupKey))
+  Live.group(sql, Live.exactSizes(sql), account, groupKey)
 
 /** @public */
 export const dismissGroup = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string) =>

@@ -109,6 +109,7 @@ import expiredPosts from "./migrations/0132_expired_posts.ts"
 import notificationFanouts from "./migrations/0133_notification_fanouts.ts"
 import invitationUsers from "./migrations/0134_invitation_users.ts"
 import searchStems from "./migrations/0135_search_stems.ts"
+import crowdCaching from "./migrations/0136_crowd_caching.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -219,7 +220,8 @@ const migrations = {
   "0132_expired_posts": expiredPosts,
   "0133_notification_fanouts": notificationFanouts,
   "0134_invitation_users": invitationUsers,
-  "0135_search_stems": searchStems
+  "0135_search_stems": searchStems,
+  "0136_crowd_caching": crowdCaching
 }
 
 const table = "rookery_migrations"

@@ -9,3 +9,7 @@ export const beganBefore06 = (sql: SqlClient.SqlClient): Sql<boolean> =>
     if ((yield* sql`SELECT WHERE to_regclass('problems') IS NULL`).length > 0) return true
     return (yield* sql`SELECT FROM cluster_settings WHERE name = 'predatesDiskReserve'`).length > 0
   })
+
+/** Whether the server had accounts before 0.7. The migration `0136_crowd_caching` marks those. */
+export const beganBefore07 = (sql: SqlClient.SqlClient): Sql<boolean> =>
+  Effect.map(sql`SELECT FROM cluster_settings WHERE name = 'predatesCrowdCaching'`, (rows) => rows.length > 0)

@@ -56,7 +56,7 @@ const groupOf = (row: GroupRow, size: number): NotificationGroup => ({
   pageNewestAt: row.pageNewestAt.getTime()
 })
 
-/** Each read counts groups up to this size. Larger ones are counted once in `sizeMillis`. */
+/** The statement of a page counts groups up to this size. Larger ones have their own, which can be cached. */
 const exactMax = 1_000
 const sizeMillis = 10_000
 const sizesMax = 10_000
@@ -64,17 +64,20 @@ const sizesMax = 10_000
 type LargeGroup = Ranges.Owner & { readonly groupKey: string }
 type SizeOf = (group: LargeGroup) => Sql<number>
 
-export const makeSizes = (sql: SqlClient.SqlClient): Effect.Effect<SizeOf> => {
-  const count: SizeOf = (large) =>
-    Effect.map(
-      sql<{ size: number }>`${Ranges.count(sql, large, sql`group_key = ${large.groupKey}`, null)}`,
-      ([row]) => row!.size
-    )
-  return Effect.map(
-    Cache.makeWith(count, { capacity: sizesMax, timeToLive: (exit) => Exit.isSuccess(exit) ? sizeMillis : 0 }),
+export const exactSizes = (sql: SqlClient.SqlClient): SizeOf => (large) =>
+  Effect.map(
+    sql<{ size: number }>`${Ranges.count(sql, large, sql`group_key = ${large.groupKey}`, null)}`,
+    ([row]) => row!.size
+  )
+
+export const cachedSizes = (sql: SqlClient.SqlClient): Effect.Effect<SizeOf> =>
+  Effect.map(
+    Cache.makeWith(exactSizes(sql), {
+      capacity: sizesMax,
+      timeToLive: (exit) => Exit.isSuccess(exit) ? sizeMillis : 0
+    }),
     (sizes): SizeOf => (large) => Cache.get(sizes, large)
   )
-}
 
 const withSizes = (sizeOf: SizeOf, owner: Ranges.Owner) => (rows: ReadonlyArray<GroupRow>) =>
   Effect.forEach(rows, (row) =>

@@ -26,7 +26,7 @@ import {
   type StoredNotification,
   visibleCondition
 } from "./NotificationRows.ts"
-import type { NotificationFilter, NotificationGroup, NotificationRow } from "./NotificationTypes.ts"
+import type { GroupCounts, NotificationFilter, NotificationGroup, NotificationRow } from "./NotificationTypes.ts"
 import * as PageSearch from "./PageSearch.ts"
 
 export * from "./NotificationTypes.ts"
@@ -35,7 +35,7 @@ const markerOf = Notification.markerTimelines.indexOf("notifications")
 
 export const make = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  const sizeOf = yield* NotificationGroups.makeSizes(sql)
+  const sizes = { exact: NotificationGroups.exactSizes(sql), cached: yield* NotificationGroups.cachedSizes(sql) }
   const columns = sql.literal(notificationColumns)
   const isVisible = sql.literal(visibleCondition)
 
@@ -115,9 +115,10 @@ export const make = Effect.gen(function*() {
       account: AccountId,
       filter: NotificationFilter,
       query: CursorQuery,
-      grouped: ReadonlyArray<NotificationKind>
+      grouped: ReadonlyArray<NotificationKind>,
+      counts: GroupCounts = "exact"
     ): Sql<ReadonlyArray<NotificationGroup>> =>
-      NotificationGroups.groups(sql, sizeOf, { account, filter, query, grouped }),
+      NotificationGroups.groups(sql, sizes[counts], { account, filter, query, grouped }),
     /** Returns only the newest notification of each of these groups, which costs less. */
     heads: (
       account: AccountId,
@@ -128,8 +129,8 @@ export const make = Effect.gen(function*() {
     /** The id of the newest notification that the person has read, or 0. */
     marker: (account: AccountId): Sql<bigint> =>
       Effect.map(sql<{ id: bigint }>`SELECT ${readUpTo(account)} AS id`, ([row]) => row!.id),
-    group: (account: AccountId, groupKey: string): Sql<NotificationGroup | undefined> =>
-      NotificationGroups.group(sql, sizeOf, account, groupKey),
+    group: (account: AccountId, groupKey: string, counts: GroupCounts = "exact"): Sql<NotificationGroup | undefined> =>
+      NotificationGroups.group(sql, sizes[counts], account, groupKey),
     /** Returns the people who caused a group, newest first. */
     groupAccounts: (account: AccountId, groupKey: string, limit: number): Sql<ReadonlyArray<AccountId>> =>
       NotificationGroups.groupAccounts(sql, account, groupKey, limit),

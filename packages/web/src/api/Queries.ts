@@ -126,12 +126,12 @@ const readThread = async (api: Api, id: string, pageSize: number, params: Cursor
   return { ...thread, next: nextOf(answer.headers.get("link")) }
 }
 
-/** The posts above a post, and the first page of its replies. With an `order`, that page is short. */
-export const threadQuery = (api: Api, id: string, withHidden = false, order?: Order) =>
+/** The posts above a post, and the first page of its replies. */
+export const threadQuery = (api: Api, id: string, withHidden = false, order?: Order, isShort = order !== undefined) =>
   queryOptions({
     queryKey: ["posts", "thread", id, ...withHidden ? ["with hidden"] : [], ...order ? [order] : []],
     queryFn: () =>
-      readThread(api, id, order ? repliesPageSizes.short : repliesPageSizes.usual, {
+      readThread(api, id, isShort ? repliesPageSizes.short : repliesPageSizes.usual, {
         ...withHidden && { with_hidden: "true" },
         ...order === "top" && { order }
       }),

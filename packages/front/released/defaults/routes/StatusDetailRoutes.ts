@@ -1,7 +1,7 @@
 /** `StatusDetailRoutes` for programs that were written against a release. */
 import { Effect } from "effect"
 import * as Live from "../../../src/features/posts/StatusDetailRoutes.ts"
-import type { SharedReads } from "../../../src/features/posts/threads/SharedReads.ts"
+import { noCrowds, type SharedReads } from "../../../src/features/posts/threads/SharedReads.ts"
 import { whole } from "../../../src/read/Owners.ts"
 import { supplyRemotePosts } from "../Defaults.ts"
 
@@ -10,8 +10,7 @@ export * from "../../../src/features/posts/StatusDetailRoutes.ts"
 type Needs = Omit<Parameters<typeof Live.routes>[0], "sharedReads">
 
 const unshared = ({ posts }: Needs): SharedReads => ({
-  admit: () => false,
-  found: () => {},
+  ...noCrowds,
   branches: ({ id }, query) => posts.branches(id, query),
   candidates: ({ author, id }) => Effect.flatMap(posts.topReplies(id, author), whole)
 })

@@ -2,7 +2,11 @@
 import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { groupable, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
-import type { NotificationGroup, NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
+import type {
+  GroupCounts,
+  NotificationGroup,
+  NotificationStore
+} from "@rookery/store/internal/notifications/NotificationStore"
 import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Schema } from "effect"
@@ -152,6 +156,8 @@ const results = (
     return `{"accounts":[${senders}],${JSON.stringify(body).slice(1, -1)},"statuses":[${texts.join(",")}]}`
   })
 
+const countsOf = ({ settings }: Needs): GroupCounts => settings.crowdCaching === true ? "cached" : "exact"
+
 const list = (deps: Needs) =>
   personal("GET", "/api/v2/notifications", "read:notifications", (request, me) =>
     Effect.gen(function*() {
@@ -160,7 +166,8 @@ const list = (deps: Needs) =>
         deps,
         me,
         pageOf(input),
-        (query) => deps.notifications.groups(me.id, filterOf(input), query, groupedOf(input.grouped_types))
+        (query) =>
+          deps.notifications.groups(me.id, filterOf(input), query, groupedOf(input.grouped_types), countsOf(deps))
       )
       const body = yield* results(deps, page, {
         withPage: true,
@@ -173,7 +180,7 @@ const list = (deps: Needs) =>
 const read = (deps: Needs) =>
   personal("GET", "/api/v2/notifications/:key", "read:notifications", (request, me) =>
     Effect.gen(function*() {
-      const group = yield* deps.notifications.group(me.id, request.params[0]!)
+      const group = yield* deps.notifications.group(me.id, request.params[0]!, countsOf(deps))
       const found = yield* visible(deps, me, group === undefined ? [] : [group], null)
       if (found.groups.length === 0) return yield* Effect.fail(notFound())
       return { status: 200, body: yield* results(deps, found, { withPage: false, partial: false }) }

@@ -34,7 +34,7 @@ export const make = (
       posts: yield* PostStore,
       savedPosts,
       scheduledPosts: yield* ScheduledPostStore,
-      sharedReads: yield* SharedReads.make(yield* PostStore),
+      sharedReads: yield* SharedReads.make(yield* PostStore, deps.settings.crowdCaching === true),
       views: yield* Views.make(savedPosts, deps.settings.limits.viewCountFlushMillis)
     }
     return {

@@ -67,7 +67,12 @@ const shared = <A>(
       Effect.map(cache.all([[id, author, ...rest].join(" ")]), ([value]) => value!)
   )
 
-const makeAdmission = (): Pick<SharedReads, "admit" | "found"> => {
+type Admission = Pick<SharedReads, "admit" | "found">
+
+/** Everybody reads alone. */
+export const noCrowds: Admission = { admit: () => false, found: () => {} }
+
+const makeAdmission = (): Admission => {
   const readers = ClockCache.make<PostId, number>(1024 * 1024)
   const readersOf = ({ id }: Post): number => {
     const slot = readers.find(id, performance.now())
@@ -87,7 +92,7 @@ const makeAdmission = (): Pick<SharedReads, "admit" | "found"> => {
 }
 
 export const make = Effect.fnUntraced(
-  function*(posts: PostStore["Service"]): Effect.fn.Return<SharedReads, never, Scope.Scope> {
+  function*(posts: PostStore["Service"], isCaching: boolean): Effect.fn.Return<SharedReads, never, Scope.Scope> {
     const ask = yield* (yield* ScatterGather).share(
       question,
       ({ author, post }) => Effect.all({ candidates: posts.topReplies(post, author) })
@@ -103,7 +108,7 @@ export const make = Effect.fnUntraced(
       ({ replies }) => replies.length
     )
     return {
-      ...makeAdmission(),
+      ...isCaching ? makeAdmission() : noCrowds,
       branches: (post, { from, size }) => branches(post, from, size),
       candidates: (post, isInCrowd) => isInCrowd ? candidates(post) : gather(post.id, post.author)
     }

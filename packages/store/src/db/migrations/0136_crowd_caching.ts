@@ -1,0 +1,7 @@
+/** Marks a server that has run without `CROWD_CACHING`, so that it keeps that default (`ServerAge.ts`). */
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+
+export default Effect.flatMap(SqlClient.SqlClient, (sql) =>
+  Effect.asVoid(sql`
+    INSERT INTO cluster_settings (name, value) SELECT 'predatesCrowdCaching', 'true' WHERE EXISTS (SELECT FROM accounts)`))
