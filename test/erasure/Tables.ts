@@ -34,7 +34,7 @@ export const queues = names("backfills gossip_outbox media_conversions outbox po
 
 /** The texts of the server, its staff and its clients, and fixed words such as a role or a language. */
 export const impersonal = names(
-  `account_roles address_claims announcements app_keys apps backup_schedule cluster_settings
+  `account_roles address_claims announcements app_keys apps backup_damage backup_media backup_schedule cluster_settings
   custom_emoji deputy_copies documents email_domain_blocks follows for_you_tuning gossip_datacenters graph_runs group_roles
   imports instance_settings keyword_rules lease_levels logo_files machine_leases mail_server oauth_apps past_parts problems
   replicated_cursors replicated_tables rookery_migrations rules scheduled_backups server_options server_secrets setup_links

@@ -24,6 +24,8 @@ export const writeNewKey = (file: string): Effect.Effect<string, AdminError> =>
     catch: (cause) => refuse(`${file} cannot be written: ${Paths.failureOf(file, cause)}`)
   })
 
+export type Encrypt = <E, R>(plain: Stream.Stream<Uint8Array, E, R>) => Stream.Stream<Uint8Array, E | AdminError, R>
+
 /** Returns a function that encrypts a stream, so that the private key of any of `publicKeys` opens it. */
 export const encrypterOf = Effect.fnUntraced(function*(publicKeys: ReadonlyArray<string>) {
   const encrypter = new Encrypter()
@@ -72,8 +74,10 @@ const readKeys = Effect.fnUntraced(function*(file: string) {
 /** Returns a function that decrypts a backup with the private keys in `file`. It leaves plain backups as they are. */
 export const decrypterOf = Effect.fnUntraced(function*(file: string) {
   const decrypter = yield* readKeys(file)
-  return ({ name, open }: Source): Source => ({
+  const plainOf = ({ beside, name, open }: Source): Source => ({
     name,
+    // By its name: an attached file may begin like an encrypted one.
+    ...beside && { beside: (path: string) => path.endsWith(".age") ? plainOf(beside(path)) : beside(path) },
     open: async function*(onProgress) {
       const { all, start } = await startOf(open(onProgress))
       if (!isEncrypted(start)) return yield* all
@@ -86,4 +90,5 @@ export const decrypterOf = Effect.fnUntraced(function*(file: string) {
       })
     }
   })
+  return plainOf
 })

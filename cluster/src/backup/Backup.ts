@@ -1,75 +1,60 @@
 /** Writes a backup of the database and the media, while servers use them. */
-import * as NodeStream from "@effect/platform-node/NodeStream"
 import * as Paths from "@rookery/config/internal/Paths"
-import * as Media from "@rookery/domain/internal/media/Media"
 import * as Disk from "@rookery/observe/internal/Disk"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import * as dump from "@rookery/store/internal/backup/Dump"
 import * as LastBackup from "@rookery/store/internal/backup/LastBackup"
-import { MediaStore } from "@rookery/store/internal/media/MediaStore"
+import type { Known } from "@rookery/store/internal/backup/MediaRecords"
+import type { MediaStore } from "@rookery/store/internal/media/MediaStore"
 import { Clock, Effect, Stream } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
 import { open, rename, rm, stat } from "node:fs/promises"
 import { dirname, sep } from "node:path"
-import type { Readable } from "node:stream"
-import { buffer } from "node:stream/consumers"
 import { AdminError } from "../admin/AdminError.ts"
 import type { OnStep } from "../admin/ProgressBar.ts"
 import * as BackupFile from "./BackupFile.ts"
+import * as MediaEntries from "./media/MediaEntries.ts"
+import * as MediaFile from "./media/MediaFile.ts"
+import * as Survey from "./media/Survey.ts"
+import type { Pool } from "./pool/Pool.ts"
 import type { Cell } from "./site/Manifest.ts"
 
-/** Pictures that are read or written at the same time. */
-export const PICTURES_AT_ONCE = 8
-const PICTURE_LIMIT = "2 minutes"
-
-export interface Counts {
+export interface Counts extends Survey.Findings {
   rows: number
-  /** Files of pictures. Most pictures have two. */
-  pictures: number
-  /** Files that people deleted while the backup ran. */
-  deleted: number
-  /** Files that should exist and do not, and the key of one. */
-  missing: number
-  missingKey?: string
 }
 
-export const noCounts = (): Counts => ({ rows: 0, pictures: 0, deleted: 0, missing: 0 })
+export const noCounts = (): Counts => ({ rows: 0, ...Survey.noFindings() })
 
-const cannotRead = (key: string) => (cause: unknown): AdminError =>
-  new AdminError({
-    message: `the ${Media.isPicture(key) ? "picture" : "file"} ${key} cannot be read: ${reasonOf(cause)}`
-  })
+const contentsOf = (survey: Survey.Survey) => {
+  const read = (file: Known) => {
+    const { key } = file
+    const { bytes, checksum } = MediaFile.read(file)
+    let isGood = false
+    const note = Effect.suspend(() => {
+      if (!isGood) return Effect.void
+      const record = file.checksum === null ? survey.record({ key, checksum: checksum(), copy: null }) : Effect.void
+      return Effect.andThen(record, survey.noteGood)
+    })
+    const content = Stream.onEnd(bytes, Effect.sync(() => isGood = true))
+    return Effect.map(MediaEntries.of(key, content, (fault) => survey.noteFault(key, fault, false)), Stream.onEnd(note))
+  }
+  return Stream.flatten(Stream.mapEffect(survey.files, read, { concurrency: MediaEntries.FILES_AT_ONCE }))
+}
 
-/** Returns the content of an object, which is open until the scope closes. */
-const openObject = (key: string) =>
-  Effect.acquireRelease(
-    Effect.mapBoth(MediaStore.use((store) => store.get(key)), {
-      onSuccess: (object) => object?.bytes,
-      onFailure: cannotRead(key)
-    }),
-    (bytes) => Effect.sync(() => bytes?.destroy()),
-    { interruptible: true }
+const namesIn = (pool: Pool, survey: Survey.Survey) =>
+  survey.files.pipe(
+    Stream.mapEffect((file) => pool.add(survey, file), { concurrency: MediaEntries.FILES_AT_ONCE }),
+    Stream.filter((line) => line !== undefined),
+    Stream.onEnd(pool.finish)
   )
 
-const wholeOf = (key: string, bytes: Readable): Effect.Effect<BackupFile.Entry, AdminError> =>
-  Effect.tryPromise(() => buffer(bytes)).pipe(
-    Effect.timeout(PICTURE_LIMIT),
-    Effect.mapBoth({ onSuccess: (bytes) => ({ kind: "picture", key, bytes }), onFailure: cannotRead(key) })
-  )
-
-const piecesOf = (key: string, bytes: Readable): Stream.Stream<BackupFile.Entry, AdminError> =>
-  NodeStream.fromReadable<Buffer, AdminError>({ evaluate: () => bytes, onError: cannotRead(key) }).pipe(
-    Stream.timeoutOrElse({ duration: PICTURE_LIMIT, orElse: () => Stream.fail(cannotRead(key)("it stalls")) }),
-    Stream.concat(Stream.succeed(Buffer.alloc(0))),
-    Stream.map((bytes) => ({ kind: "piece", key, bytes }))
-  )
-
-/** The content of a backup. It fills `counts` while it is read. */
+/** The content of a backup. It fills `counts` while it is read. With a pool, the media go there. */
 export const entriesOf = (
   source: dump.Dump,
   hasPictures: boolean,
   counts: Counts,
   onStep: OnStep,
-  cell?: Cell
+  cell?: Cell,
+  pool?: Pool
 ) => {
   const header: BackupFile.Entry = {
     kind: "header",
@@ -78,7 +63,8 @@ export const entriesOf = (
       hasPictures,
       layout: source.layout,
       ...source.keys.length > 0 && { keys: source.keys },
-      ...cell && { cell }
+      ...cell && { cell },
+      ...pool && { pool: pool.name }
     },
     hasPieces: hasPictures && source.hasClips
   }
@@ -87,25 +73,11 @@ export const entriesOf = (
     onStep("rows", counts.rows / Math.max(counts.rows, source.estimatedRows))
     return { kind: "rows", table, json }
   })
-  const openAndCount = Effect.fnUntraced(function*(key: string) {
-    const bytes = yield* openObject(key)
-    if (bytes !== undefined) counts.pictures++
-    else if (yield* dump.isObjectStored(Media.idOf(key), key)) {
-      counts.missing++
-      counts.missingKey ??= key
-    } else counts.deleted++
-    onStep("pictures", (counts.pictures + counts.missing + counts.deleted) / source.pictureCount)
-    return bytes
-  })
-  /** Pictures are read ahead. A clip is opened only at its turn, and never held whole. */
-  const read = Effect.fnUntraced(function*(key: string) {
-    if (!Media.isPicture(key)) {
-      return Stream.unwrap(Effect.map(openAndCount(key), (bytes) => bytes ? piecesOf(key, bytes) : Stream.empty))
-    }
-    const bytes = yield* openAndCount(key)
-    return bytes === undefined ? Stream.empty : Stream.succeed(yield* wholeOf(key, bytes))
-  }, Effect.scoped)
-  const pictures = Stream.flatten(Stream.mapEffect(source.pictures, read, { concurrency: PICTURES_AT_ONCE }))
+  const pictures = Stream.unwrap(Effect.map(Survey.make(source, counts, onStep), (survey) => {
+    const lines: Stream.Stream<BackupFile.Line, AdminError | SqlError.SqlError, MediaStore | SqlClient.SqlClient> =
+      pool === undefined ? contentsOf(survey) : namesIn(pool, survey)
+    return Stream.onEnd(lines, survey.save)
+  }))
   return Stream.succeed(header).pipe(Stream.concat(rows), Stream.concat(hasPictures ? pictures : Stream.empty))
 }
 
@@ -118,7 +90,7 @@ interface Options {
 
 /**
  * Writes a temporary file, and reads it again. Only then the file gets its name, so a failure leaves an earlier backup
- * as it was. If pictures are missing, the file gets another name. It is kept, since the pictures may be lost for good.
+ * as it was. If media are missing or damaged, the file gets another name. It is kept, since they may be lost for good.
  */
 export const backup = Effect.fnUntraced(
   function*(path: string, options: Options) {

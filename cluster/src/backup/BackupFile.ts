@@ -6,9 +6,11 @@
  *     rows            TABLE   a batch of rows as JSON
  *     picture         KEY     the object in base64
  *     piece           KEY     a part of any other file in base64; the last one is empty
+ *     pooled          KEY     name, size and hash of the object in the pool that the header names
  *     end             sha256  the hash of all lines before
  *
- * A file with pieces has the format 2, so that earlier versions do not call it damaged.
+ * A file with pieces has the format 2, and one with a pool the format 3, so that earlier versions do not call it damaged.
+ * A last piece with a fourth field `void` cancels those before it. Earlier versions ignore that field.
  */
 import * as NodeStream from "@effect/platform-node/NodeStream"
 import * as Paths from "@rookery/config/internal/Paths"
@@ -20,12 +22,17 @@ import { createHash } from "node:crypto"
 import { PassThrough, Readable } from "node:stream"
 import { createZstdCompress, createZstdDecompress } from "node:zlib"
 import { AdminError } from "../admin/AdminError.ts"
+import { FILES_AT_ONCE, type MediaEntry } from "./media/MediaEntries.ts"
+import * as PooledFiles from "./pool/PooledFiles.ts"
+import * as PoolNames from "./pool/PoolNames.ts"
 import * as Manifest from "./site/Manifest.ts"
 import * as Source from "./Source.ts"
 
 const MAGIC = "rookery-backup"
 const FORMAT = "1"
 const FORMAT_WITH_PIECES = "2"
+const FORMAT_WITH_POOL = "3"
+const VOID = "void"
 /** Most lines have about 1 MB. The limit keeps a damaged file from filling the memory. */
 const LINE_BYTES_MAX = 256 * 2 ** 20
 const { CHUNK_BYTES } = Source
@@ -38,31 +45,41 @@ const Header = Schema.Struct({
   layout: Layout,
   /** Ids of the keys that encrypt its secrets, if there are any. */
   keys: Schema.optionalKey(Schema.Array(Schema.String)),
-  cell: Schema.optionalKey(Manifest.Cell)
+  cell: Schema.optionalKey(Manifest.Cell),
+  /** The folder beside the file that has its media. */
+  pool: Schema.optionalKey(Schema.String.check(Schema.makeFilter(PoolNames.isPool)))
 })
 export type Header = typeof Header.Type
 
 export type Entry =
   | { readonly kind: "header"; readonly header: Header; readonly hasPieces?: boolean }
   | { readonly kind: "rows" } & Rows
-  | { readonly kind: "picture" | "piece"; readonly key: string; readonly bytes: Buffer }
+  | MediaEntry
 
-const fieldsOf = (entry: Entry): ReadonlyArray<string> => {
+/** What a file has. Readers get the content of a pooled file instead. */
+export type Line = Entry | PooledFiles.Pooled
+
+const fieldsOf = (entry: Line): ReadonlyArray<string> => {
   switch (entry.kind) {
-    case "header":
-      return [MAGIC, entry.hasPieces === true ? FORMAT_WITH_PIECES : FORMAT, JSON.stringify(entry.header)]
+    case "header": {
+      const { hasPieces, header } = entry
+      const format = header.pool !== undefined ? FORMAT_WITH_POOL : hasPieces === true ? FORMAT_WITH_PIECES : FORMAT
+      return [MAGIC, format, JSON.stringify(header)]
+    }
     case "rows":
       return [entry.kind, entry.table, entry.json]
     case "picture":
     case "piece":
-      return [entry.kind, entry.key, entry.bytes.toString("base64")]
+      return [entry.kind, entry.key, entry.bytes.toString("base64"), ...entry.isVoid === true ? [VOID] : []]
+    case "pooled":
+      return [entry.kind, entry.key, `${entry.name} ${entry.size} ${entry.sha256}`]
   }
 }
 
 const lineOf = (fields: ReadonlyArray<string>): Buffer => Buffer.from(`${fields.join("\t")}\n`)
 
 /** Returns the bytes of a file with these entries. The header must be the first. */
-export const encode = <E, R>(entries: Stream.Stream<Entry, E, R>): Stream.Stream<Uint8Array, E | AdminError, R> =>
+export const encode = <E, R>(entries: Stream.Stream<Line, E, R>): Stream.Stream<Uint8Array, E | AdminError, R> =>
   Stream.suspend(() => {
     const hash = createHash("sha256")
     return entries.pipe(
@@ -94,15 +111,16 @@ async function* linesOf(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
 }
 
 const decodeHeader = Schema.decodeSync(Schema.fromJsonString(Header))
+const pooledData = /^[0-9a-f]{32} [0-9]{1,15} [0-9a-f]{64}$/
 
-async function* entriesOf(lines: AsyncIterable<Buffer>): AsyncGenerator<Entry> {
+async function* entriesOf(lines: AsyncIterable<Buffer>): AsyncGenerator<Line> {
   const hash = createHash("sha256")
   let header: Header | undefined
   for await (const line of lines) {
-    const [kind, name = "", data = ""] = line.toString("utf8", 0, line.length - 1).split("\t", 3)
+    const [kind, name = "", data = "", flag] = line.toString("utf8", 0, line.length - 1).split("\t", 4)
     if (header === undefined) {
       if (kind !== MAGIC) throw new Error("it has no header")
-      if (name !== FORMAT && name !== FORMAT_WITH_PIECES) {
+      if (![FORMAT, FORMAT_WITH_PIECES, FORMAT_WITH_POOL].includes(name)) {
         throw new AdminError({ message: "a newer Rookery wrote this backup: restore it with that version" })
       }
       header = decodeHeader(data)
@@ -110,7 +128,10 @@ async function* entriesOf(lines: AsyncIterable<Buffer>): AsyncGenerator<Entry> {
     } else if (kind === "rows" && header.layout.tables.some((table) => table.name === name)) {
       yield { kind, table: name, json: data }
     } else if ((kind === "picture" || kind === "piece") && Media.isKey(name)) {
-      yield { kind, key: name, bytes: Buffer.from(data, "base64") }
+      yield { kind, key: name, bytes: Buffer.from(data, "base64"), ...flag === VOID && { isVoid: true } }
+    } else if (kind === "pooled" && header.pool !== undefined && Media.isKey(name) && pooledData.test(data)) {
+      const [inPool, size, sha256] = data.split(" ")
+      yield { kind, key: name, name: inPool!, size: Number(size), sha256: sha256! }
     } else if (kind === "end" && data === hash.digest("hex")) return
     else throw new Error(kind === "end" ? "its checksum is wrong" : "it has an invalid line")
     hash.update(line)
@@ -134,18 +155,36 @@ async function* decompressed({ name, open }: Source.Source, onProgress: OnProgre
   }
 }
 
-/** Reads the entries of a file or another source. If it is damaged, the stream fails, at the latest at its end. */
-export const read = (from: string | Source.Source, onProgress: OnProgress): Stream.Stream<Entry, AdminError> =>
-  Stream.suspend(() => {
-    const source = typeof from === "string" ? Source.ofFile(from) : from
-    return Stream.fromAsyncIterable(entriesOf(linesOf(decompressed(source, onProgress))), (cause) => {
+const readLines = (source: Source.Source, onProgress: OnProgress): Stream.Stream<Line, AdminError> =>
+  Stream.suspend(() =>
+    Stream.fromAsyncIterable(entriesOf(linesOf(decompressed(source, onProgress))), (cause) => {
       if (cause instanceof AdminError) return cause
       const problem = cause instanceof Error && "syscall" in cause
         ? `cannot be read: ${Paths.failureOf(source.name, cause)}`
         : `is damaged, or is not a backup of Rookery: ${reasonOf(cause)}`
       return new AdminError({ message: `${source.name} ${problem}` })
     })
-  })
+  )
+
+/**
+ * Reads the entries of a file or another source, with the media from its pool. If it is damaged, the stream fails, at the
+ * latest at its end.
+ */
+export const read = (from: string | Source.Source, onProgress: OnProgress): Stream.Stream<Entry, AdminError> =>
+  Stream.unwrap(Effect.gen(function*() {
+    const source = typeof from === "string" ? Source.ofFile(from) : from
+    const pooled = yield* PooledFiles.makeReader(source)
+    let pool = ""
+    const expand = (line: Line): Effect.Effect<Stream.Stream<Entry, AdminError>, AdminError> => {
+      if (line.kind === "header") pool = line.header.pool ?? ""
+      return line.kind === "pooled" ? pooled.entriesOf(pool, line) : Effect.succeed(Stream.succeed(line))
+    }
+    return readLines(source, onProgress).pipe(
+      Stream.mapEffect(expand, { concurrency: FILES_AT_ONCE }),
+      Stream.flatten,
+      Stream.onEnd(pooled.finish)
+    )
+  }))
 
 /** Reads the whole file and compares its checksum. Returns its header. */
 export const check = (path: string, onProgress: OnProgress): Effect.Effect<Header, AdminError> =>
@@ -166,7 +205,7 @@ export const checking = <E, R>(bytes: Stream.Stream<Uint8Array, E, R>): Stream.S
       (copy) => Effect.sync(() => copy.destroy())
     )
     const reader = yield* Effect.forkDetach(
-      Stream.runDrain(read({ name: "the new backup", open: () => copy }, () => {}))
+      Stream.runDrain(readLines({ name: "the new backup", open: () => copy }, () => {}))
     )
     const written = (chunk: Uint8Array) =>
       Effect.callback<void>((resume) => void copy.write(chunk, () => resume(Effect.void)))

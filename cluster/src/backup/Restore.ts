@@ -13,8 +13,8 @@ import { AdminError } from "../admin/AdminError.ts"
 import * as BackupOwner from "../admin/datacenters/BackupOwner.ts"
 import type { OnStep } from "../admin/ProgressBar.ts"
 import { awaitReturningServers, LOCK } from "../dependencies/DatabaseLock.ts"
-import { PICTURES_AT_ONCE } from "./Backup.ts"
 import * as BackupFile from "./BackupFile.ts"
+import { FILES_AT_ONCE, type MediaEntry } from "./media/MediaEntries.ts"
 import type { Source } from "./Source.ts"
 
 /** A file that {@link check} has found complete. */
@@ -72,12 +72,12 @@ const makeAssembler = Effect.gen(function*() {
   const media = yield* MediaStore
   let folder: string | undefined
   yield* Effect.addFinalizer(() => Effect.promise(async () => folder && await rm(folder, { recursive: true })))
-  return Effect.fnUntraced(function*(key: string, bytes: Buffer) {
+  return Effect.fnUntraced(function*({ bytes, isVoid, key }: MediaEntry) {
     folder ??= yield* inTemporaryFolder(() => mkdtemp(join(tmpdir(), "rookery-restore-")))
     const path = join(folder, "clip")
     yield* inTemporaryFolder(() => appendFile(path, bytes))
     if (bytes.length > 0) return
-    yield* media.putFile(key, path)
+    if (isVoid !== true) yield* media.putFile(key, path)
     yield* inTemporaryFolder(() => rm(path))
   })
 })
@@ -100,9 +100,9 @@ export const restore = Effect.fnUntraced(
     const addPiece = yield* makeAssembler
     // A key always names the same bytes. So pictures do no harm if the transaction fails later.
     const rows = BackupFile.read(source ?? path, (share) => onStep("restore", share)).pipe(
-      Stream.tap((entry) => entry.kind === "piece" ? addPiece(entry.key, entry.bytes) : Effect.void),
+      Stream.tap((entry) => entry.kind === "piece" ? addPiece(entry) : Effect.void),
       Stream.tap((entry) => entry.kind === "picture" ? media.put(entry.key, entry.bytes) : Effect.void, {
-        concurrency: PICTURES_AT_ONCE
+        concurrency: FILES_AT_ONCE
       }),
       Stream.filter((entry) => entry.kind === "rows")
     )

@@ -1,6 +1,7 @@
 /** Where the bytes of a backup come from. */
-import { createReadStream } from "node:fs"
+import { createReadStream, realpathSync } from "node:fs"
 import { stat } from "node:fs/promises"
+import { dirname, join } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 
 export interface Source {
@@ -8,12 +9,15 @@ export interface Source {
   readonly name: string
   /** Each call reads from the start. */
   readonly open: (onProgress: (share: number) => void) => AsyncIterable<Uint8Array>
+  /** Another file, by its path from the folder of this one. */
+  readonly beside?: (path: string) => Source
 }
 
 export const CHUNK_BYTES = 2 ** 18
 
 export const ofFile = (path: string): Source => ({
   name: path,
+  beside: (other) => ofFile(join(dirname(realpathSync(path)), other)),
   open: async function*(onProgress) {
     const found = await stat(path)
     // A restore reads the file twice.

@@ -55,7 +55,7 @@ describe("the file of a backup", () => {
         [changed("heron", "egret"), "checksum is wrong"],
         [changed(/end\tsha256\t\w{64}\n/, ""), "end is missing"],
         [changed(key, "../../passwd"), "invalid line"],
-        [changed("backup\t1", "backup\t3"), "a newer Rookery wrote"],
+        [changed("backup\t1", "backup\t4"), "a newer Rookery wrote"],
         [whole, "9999_future of a newer Rookery"]
       ]
       for (const [bytes, reason] of cases) {

@@ -4,7 +4,7 @@
  * library.
  */
 import { Effect, type Scope } from "effect"
-import { createHash, createHmac } from "node:crypto"
+import { createHash, createHmac, randomUUID } from "node:crypto"
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http"
 import type { AddressInfo } from "node:net"
 
@@ -17,6 +17,10 @@ export interface Options {
   readonly sessionToken?: string
   /** What the key may not do. As at Amazon, a key that may not list gets 403 for a missing object. */
   readonly denied?: ReadonlyArray<"list" | "get" | "put" | "delete">
+  /** As with Object Lock, data needs a checksum. */
+  readonly isLocked?: boolean
+  /** Sees each request first. If it returns true, it has dealt with it. */
+  readonly intercept?: (request: IncomingMessage, response: ServerResponse) => boolean
 }
 
 interface StoredObject {
@@ -93,13 +97,18 @@ const send = (request: IncomingMessage, response: ServerResponse, { bytes, heade
 /** Small, so that tests need several pages. */
 const pageSize = 2
 
+const queryOf = (request: IncomingMessage): URLSearchParams => new URL(request.url!, "http://host").searchParams
+
 const sendList = (
   request: IncomingMessage,
   response: ServerResponse,
   objects: ReadonlyMap<string, StoredObject>
 ): void => {
-  const after = atob(new URL(request.url!, "http://host").searchParams.get("continuation-token") ?? "")
-  const keys = [...objects.keys()].filter((key) => key > after).sort()
+  const query = queryOf(request)
+  const [after, prefix] = [atob(query.get("continuation-token") ?? ""), query.get("prefix") ?? ""]
+  const isListed = (key: string) =>
+    key.startsWith(prefix) && !(query.has("delimiter") && key.includes("/", prefix.length))
+  const keys = [...objects.keys()].filter((key) => key > after && isListed(key)).sort()
   const contents = keys.slice(0, pageSize).map((key) =>
     `<Contents><Key>${key}</Key><Size>${objects.get(key)!.bytes.length}</Size></Contents>`
   )
@@ -117,12 +126,45 @@ const bodyOf = async (request: IncomingMessage): Promise<Buffer> => {
   return Buffer.concat(chunks)
 }
 
+/** The unfinished multipart uploads by their ids. */
+type Uploads = Map<string, { readonly key: string; readonly parts: Array<Buffer> }>
+
+const answerUpload = (
+  { body, key, request }: { readonly request: IncomingMessage; readonly key: string; readonly body: Buffer },
+  response: ServerResponse,
+  objects: Map<string, StoredObject>,
+  uploads: Uploads
+): void => {
+  const query = queryOf(request)
+  const answer = (root: string, content: string) => void response.end(`<${root}>${content}</${root}>`)
+  if (request.method === "GET") {
+    const all = Array.from(uploads, ([id, one]) => `<Upload><Key>${one.key}</Key><UploadId>${id}</UploadId></Upload>`)
+    return answer("ListMultipartUploadsResult", all.join(""))
+  }
+  const id = query.get("uploadId") ?? randomUUID()
+  if (query.has("uploads")) {
+    uploads.set(id, { key, parts: [] })
+    return answer("InitiateMultipartUploadResult", `<UploadId>${id}</UploadId>`)
+  }
+  const parts = uploads.get(id)?.parts
+  if (parts === undefined) return refuse(response, 404, "NoSuchUpload")
+  if (request.method === "PUT") {
+    parts[Number(query.get("partNumber")) - 1] = body
+    return void response.writeHead(200, { etag: `"${sha256(body)}"` }).end()
+  }
+  uploads.delete(id)
+  if (request.method === "DELETE") return void response.writeHead(204).end()
+  objects.set(key, { bytes: Buffer.concat(parts), headers: {} })
+  answer("CompleteMultipartUploadResult", `<Key>${key}</Key>`)
+}
+
 const storedHeaders = ["content-type", "cache-control"] as const
 
 const makeHandler =
-  (options: Options, objects: Map<string, StoredObject>, failing: { count: number }) =>
+  (options: Options, objects: Map<string, StoredObject>, uploads: Uploads, failing: { count: number }) =>
   async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const body = await bodyOf(request)
+    if (options.intercept?.(request, response) === true) return
     if (failing.count > 0) {
       failing.count--
       return refuse(response, 503, "SlowDown")
@@ -135,6 +177,16 @@ const makeHandler =
     const isHidden = (denied: string) => denied === "list" && action === "get" && !objects.has(key)
     if (options.denied?.some((denied) => denied === action || isHidden(denied)) === true) {
       return refuse(response, 403, "AccessDenied")
+    }
+    const md5 = request.headers["content-md5"]
+    if (md5 === undefined && request.method === "PUT" && options.isLocked === true) {
+      return refuse(response, 400, "InvalidRequest")
+    }
+    if (md5 !== undefined && md5 !== createHash("md5").update(body).digest("base64")) {
+      return refuse(response, 400, "BadDigest")
+    }
+    if (queryOf(request).has("uploads") || queryOf(request).has("uploadId")) {
+      return answerUpload({ request, key, body }, response, objects, uploads)
     }
     if (request.method === "PUT") {
       if (request.headers["content-length"] === undefined) return refuse(response, 411, "MissingContentLength")
@@ -165,7 +217,7 @@ export const make = (options: Options): Effect.Effect<TestObjectServer, never, S
   Effect.gen(function*() {
     const objects = new Map<string, StoredObject>()
     const failing = { count: 0 }
-    const handle = makeHandler(options, objects, failing)
+    const handle = makeHandler(options, objects, new Map(), failing)
     const server = createServer((request, response) => void handle(request, response))
     yield* Effect.acquireRelease(listen(server), () => close(server))
     const { port } = server.address() as AddressInfo

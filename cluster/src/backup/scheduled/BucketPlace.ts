@@ -6,7 +6,7 @@ import * as Requests from "@rookery/store/internal/s3/Requests"
 import { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
-import { CHUNK_BYTES } from "../Source.ts"
+import { CHUNK_BYTES, type Source } from "../Source.ts"
 import type { Place } from "./Place.ts"
 
 /** `path` has no slashes at its ends. */
@@ -22,31 +22,37 @@ export const make = (settings: Requests.Settings, path: string, partMegabytes: n
     partBytes: partMegabytes * 2 ** 20,
     tooLarge: `the backup has more than ${LargeObjects.partsMax} parts: raise BACKUP_S3_PART_MEGABYTES`
   }
+  const listing = (query: string) =>
+    Listing.list(ask, "listing", query, Requests.patiently).pipe(
+      Stream.map(({ key, size }) => ({ name: key.slice(prefix.length), size })),
+      Stream.mapError(explain)
+    )
+  const abort = (name: string) => Effect.mapError(LargeObjects.abortUploads(ask, prefix + name), explain)
+  const sourceOf = (name: string): Source => ({
+    name: `${address}/${name}`,
+    beside: sourceOf,
+    open: async function*(onProgress) {
+      let read = 0
+      const ranges = Stream.mapError(LargeObjects.read(ask, prefix + name), explain)
+      for await (const { bytes, size } of Stream.toAsyncIterable(ranges)) {
+        onProgress((read += bytes.length) / Math.max(1, size))
+        // Later steps buffer by the number of chunks.
+        for (let at = 0; at < bytes.length; at += CHUNK_BYTES) yield bytes.subarray(at, at + CHUNK_BYTES)
+      }
+    }
+  })
   return {
     address,
-    list: Listing.list(ask, "listing", `&delimiter=%2F&prefix=${encodeURIComponent(prefix)}`).pipe(
-      Stream.map(({ key, size }) => ({ name: key.slice(prefix.length), size })),
-      Stream.runCollect,
-      Effect.mapError(explain)
-    ),
+    list: Stream.runCollect(listing(`&delimiter=%2F&prefix=${encodeURIComponent(prefix)}`)),
+    listBelow: (folder) => listing(`&prefix=${encodeURIComponent(`${prefix}${folder}/`)}`),
     write: (name, bytes) =>
       Effect.mapError(
         LargeObjects.write(ask, prefix + name, bytes, parts),
         (error) => error instanceof StoreError ? explain(error) : error
       ),
-    abort: (name) => Effect.mapError(LargeObjects.abortUploads(ask, prefix + name), explain),
-    source: ({ name, size }) => ({
-      name: `${address}/${name}`,
-      open: async function*(onProgress) {
-        let read = 0
-        const ranges = Stream.mapError(LargeObjects.read(ask, prefix + name, size), explain)
-        for await (const range of Stream.toAsyncIterable(ranges)) {
-          onProgress((read += range.length) / size)
-          // Later steps buffer by the number of chunks.
-          for (let at = 0; at < range.length; at += CHUNK_BYTES) yield range.subarray(at, at + CHUNK_BYTES)
-        }
-      }
-    }),
-    remove: (name) => Effect.mapError(Requests.remove(ask, "deleting", prefix + name), explain)
+    abort,
+    abortBelow: (folder) => abort(`${folder}/`),
+    source: ({ name }) => sourceOf(name),
+    remove: (name) => Effect.mapError(Requests.patiently(Requests.remove(ask, "deleting", prefix + name)), explain)
   }
 }

@@ -44,7 +44,7 @@ export const openerOf = (identityFile: string | undefined) =>
 export const sourceOf = (place: Place, backup: Names.Stored): Effect.Effect<Source.Source> =>
   Effect.as(
     backup.state === "incomplete"
-      ? Console.warn(`warning: ${backup.name} lacks media that were not found when it was made`)
+      ? Console.warn(`warning: ${backup.name} lacks media that were missing or damaged when it was made`)
       : Effect.void,
     place.source(backup)
   )

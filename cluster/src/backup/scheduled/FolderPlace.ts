@@ -4,21 +4,37 @@ import * as Disk from "@rookery/observe/internal/Disk"
 import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
 import { Effect, Stream } from "effect"
 import { existsSync } from "node:fs"
-import { open, readdir, rename, rm, stat } from "node:fs/promises"
-import { join } from "node:path"
+import { open, readdir, rename, rm, rmdir, stat } from "node:fs/promises"
+import { dirname, join } from "node:path"
 import { AdminError } from "../../admin/AdminError.ts"
 import * as Source from "../Source.ts"
 import type { File } from "./Names.ts"
 import type { Place } from "./Place.ts"
 
+const DRAFT = ".part"
+
+/** Another server may delete its own meanwhile. */
+const unlessGone = (cause: NodeJS.ErrnoException): undefined => {
+  if (cause.code !== "ENOENT") throw cause
+  return undefined
+}
+
 const filesIn = async (folder: string): Promise<ReadonlyArray<File>> => {
   const files: Array<File> = []
   for (const name of existsSync(folder) ? await readdir(folder) : []) {
-    // Another server may delete its own meanwhile.
+    // A link that leads nowhere, for example, is none of ours.
     const found = await stat(join(folder, name)).catch(() => undefined)
     if (found?.isFile() === true) files.push({ name, size: found.size })
   }
   return files
+}
+
+/** The paths from `root`. */
+async function* pathsBelow(root: string, folder: string): AsyncGenerator<string> {
+  for (const entry of await readdir(join(root, folder), { withFileTypes: true }).catch(unlessGone) ?? []) {
+    if (entry.isDirectory()) yield* pathsBelow(root, `${folder}/${entry.name}`)
+    else yield `${folder}/${entry.name}`
+  }
 }
 
 /** Makes new names survive a loss of power. Some file systems cannot do that. */
@@ -30,23 +46,40 @@ const syncNames = async (folder: string): Promise<void> => {
 
 /** Writes stop at the reserve of the disk, which may be that of the database. */
 export const make = (folder: string, settings: Disk.Settings = {}): Place => {
+  const cannotBe = (what: string) => (cause: unknown) =>
+    new AdminError({ message: `${folder} cannot be ${what}: ${Paths.failureOf(folder, cause)}` })
   const attempt = <A>(run: () => Promise<A>, what = "written"): Effect.Effect<A, AdminError> =>
-    Effect.tryPromise({
-      try: run,
-      catch: (cause) => new AdminError({ message: `${folder} cannot be ${what}: ${Paths.failureOf(folder, cause)}` })
-    })
+    Effect.tryPromise({ try: run, catch: cannotBe(what) })
   const reserve: Disk.Settings = { ...settings, isAlwaysReserved: true }
   const requireRoom = (bytes: number) =>
     Effect.mapError(Disk.requireRoom(folder, bytes, reserve), ({ message }) => new AdminError({ message }))
-  const draftOf = (name: string): string => `${name}.part`
-  const remove = (name: string) => attempt(() => rm(join(folder, name), { force: true }))
+  const draftOf = (name: string): string => name + DRAFT
+  const remove = (name: string) =>
+    attempt(async () => {
+      await rm(join(folder, name), { force: true })
+      // As in a bucket, a folder goes with its last file.
+      for (let parent = dirname(name); parent !== "."; parent = dirname(parent)) {
+        await rmdir(join(folder, parent)).catch(() => {})
+      }
+    })
+  const below = (name: string) =>
+    Stream.suspend(() => Stream.fromAsyncIterable(pathsBelow(folder, name), cannotBe("read")))
   return {
     address: folder,
     list: attempt(() => filesIn(folder), "read"),
+    listBelow: (name) =>
+      Stream.mapEffect(
+        below(name),
+        (path) =>
+          attempt(
+            async () => ({ name: path, size: (await stat(join(folder, path)).catch(unlessGone))?.size ?? 0 }),
+            "read"
+          )
+      ),
     write: (name, bytes) =>
       Effect.scoped(Effect.gen(function*() {
         const draft = join(folder, draftOf(name))
-        yield* attempt(() => makeFolder(folder))
+        yield* attempt(() => makeFolder(dirname(draft)))
         // It has private posts and hashes of passwords.
         const file = yield* Effect.acquireRelease(
           attempt(() => open(draft, "ax", 0o600)),
@@ -58,9 +91,11 @@ export const make = (folder: string, settings: Disk.Settings = {}): Place => {
         )
         yield* attempt(() => file.sync())
         yield* attempt(() => rename(draft, join(folder, name)))
-        yield* attempt(() => syncNames(folder))
+        yield* attempt(() => syncNames(dirname(draft)))
       })),
-    abort: (name) => remove(draftOf(name)),
+    // Its folder stays, since other writes may be about to use it.
+    abort: (name) => attempt(() => rm(join(folder, draftOf(name)), { force: true })),
+    abortBelow: (name) => Stream.runForEach(Stream.filter(below(name), (path) => path.endsWith(DRAFT)), remove),
     source: ({ name }) => Source.ofFile(join(folder, name)),
     remove
   }

@@ -3,6 +3,7 @@
  *
  *     CELL.SERVER.NUMBER.TIME.backup[.age]                      the backup
  *     CELL.SERVER.NUMBER.TIME.backup[.age][.incomplete].sha256  its hash, written once it is checked
+ *     CELL.SERVER.NUMBER.TIME.backup[.age].media                the index of its files in the pool, if it has one
  *
  * `SERVER` tells apart databases that use one place. `NUMBER` orders the backups of one: a clock may have been wrong.
  */
@@ -19,7 +20,7 @@ export interface File {
   readonly size: number
 }
 
-/** `incomplete` lacks media that were not found. `unchecked` has no hash beside it. */
+/** `incomplete` lacks media that were not found or are damaged. `unchecked` has no hash beside it. */
 export type State = "complete" | "incomplete" | "unchecked"
 
 export type Stored = Name & File & { readonly state: State }
@@ -33,6 +34,14 @@ export const parse = (name: string): Name | undefined => {
   const found = /^([\w-]{1,100})\.([0-9a-f]{8})\.([0-9]{6,9})\.[0-9TZ-]{24}\.backup(?:\.age)?$/.exec(name)
   return found === null ? undefined : { name, cell: found[1]!, server: found[2]!, number: Number(found[3]) }
 }
+
+/** When it began, by the clock of its server, in milliseconds. */
+export const timeOf = (name: string): number => {
+  const time = name.split(".")[3]!
+  return Date.parse(`${time.slice(0, 13)}:${time.slice(14, 16)}:${time.slice(17, 19)}.${time.slice(20)}`)
+}
+
+export const indexFileOf = (name: string): string => `${name}.media`
 
 export const isEncrypted = ({ name }: Name): boolean => name.endsWith(".age")
 

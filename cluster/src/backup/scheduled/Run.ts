@@ -1,21 +1,24 @@
 /** Makes one scheduled backup, and then deletes those that it replaces. */
 import type { Configuration } from "@rookery/config/internal/Load"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import * as dump from "@rookery/store/internal/backup/Dump"
 import * as LastBackup from "@rookery/store/internal/backup/LastBackup"
+import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
 import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
 import { Clock, Effect, identity, Stream } from "effect"
-import { createHash, randomBytes } from "node:crypto"
+import { randomBytes } from "node:crypto"
 import { AdminError } from "../../admin/AdminError.ts"
 import type { OnStep } from "../../admin/ProgressBar.ts"
 import * as Age from "../Age.ts"
 import * as Backup from "../Backup.ts"
 import * as BackupFile from "../BackupFile.ts"
+import * as Pool from "../pool/Pool.ts"
+import * as PoolPruning from "../pool/PoolPruning.ts"
 import * as Cells from "../site/Cells.ts"
-import type { Source } from "../Source.ts"
 import * as Due from "./Due.ts"
 import * as Names from "./Names.ts"
 import type { Place } from "./Place.ts"
+import * as Retention from "./Retention.ts"
+import * as Verified from "./Verified.ts"
 
 /** A stopping server must not wait long. The next backup removes what is left. */
 const CLEAN_UP_LIMIT = "5 seconds"
@@ -27,51 +30,42 @@ const nextOf = (own: ReadonlyArray<ScheduledBackups.Own>, stored: ReadonlyArray<
   return { server, number: numbers.reduce((most, one) => Math.max(most, one), 0) + 1 }
 }
 
-const hashOf = ({ name, open }: Source, onStep: OnStep): Effect.Effect<string, AdminError> => {
-  const hash = createHash("sha256")
-  return Stream.fromAsyncIterable(
-    open((share) => onStep("check", share)),
-    (cause) => new AdminError({ message: `${name} cannot be read back: ${reasonOf(cause)}` })
-  ).pipe(
-    Stream.runForEach((bytes) => Effect.sync(() => hash.update(bytes))),
-    Effect.map(() => hash.digest("hex"))
-  )
-}
-
 /** The hash goes first, so that it never vouches for a file that is gone. */
 const remove = (place: Place, name: string) =>
   Effect.forEach([Names.hashFileOf(name, "complete"), Names.hashFileOf(name, "incomplete"), name], place.remove)
 
 const abort = (place: Place, name: string) =>
-  Effect.forEach([name, Names.hashFileOf(name, "complete"), Names.hashFileOf(name, "incomplete")], place.abort)
+  Effect.forEach(
+    [name, Names.hashFileOf(name, "complete"), Names.hashFileOf(name, "incomplete"), Names.indexFileOf(name)],
+    place.abort
+  )
 
-const store = Effect.fnUntraced(function*(place: Place, name: string, configuration: Configuration, onStep: OnStep) {
-  const { backupPublicKeys } = configuration
-  const encrypt = backupPublicKeys.length === 0 ? identity : yield* Age.encrypterOf(backupPublicKeys)
-  const cell = yield* Cells.describeOwn(configuration)
-  const written = yield* dump.read(Effect.fnUntraced(function*(source) {
-    const counts = Backup.noCounts()
-    const hash = createHash("sha256")
-    let size = 0
-    const plain = BackupFile.checking(BackupFile.encode(Backup.entriesOf(source, true, counts, onStep, cell)))
-    const bytes = Stream.tap(encrypt(plain), (chunk) =>
-      Effect.sync(() => {
-        hash.update(chunk)
-        size += chunk.length
-      }))
-    // After a failure of a replica, this runs again.
-    yield* Effect.tapErrorTag(place.write(name, bytes), "SqlError", () => place.abort(name))
-    return { ...counts, size, sha256: hash.digest("hex") }
-  }))
-  const source = place.source({ name, size: written.size })
-  if ((yield* hashOf(source, onStep)) !== written.sha256) {
-    return yield* new AdminError({ message: `${source.name} differs from what was written: its storage is faulty` })
+/** `previous` is the newest backup that this server has in the place. */
+const store = Effect.fnUntraced(
+  function*(place: Place, name: string, previous: string | undefined, configuration: Configuration, onStep: OnStep) {
+    const { backupMediaPool, backupPublicKeys } = configuration
+    const encrypt: Age.Encrypt = backupPublicKeys.length === 0 ? identity : yield* Age.encrypterOf(backupPublicKeys)
+    const cell = yield* Cells.describeOwn(configuration)
+    const written = yield* dump.read(Effect.fnUntraced(function*(source) {
+      const counts = Backup.noCounts()
+      const pool = backupMediaPool ? yield* Pool.open(place, Names.parse(name)!, backupPublicKeys, encrypt) : undefined
+      const plain = BackupFile.checking(BackupFile.encode(Backup.entriesOf(source, true, counts, onStep, cell, pool)))
+      // After a failure of a replica, this runs again.
+      const checksum = yield* Effect.tapErrorTag(
+        Verified.write(place, name, encrypt(plain)),
+        "SqlError",
+        () => place.abort(name)
+      )
+      return { ...counts, ...checksum, pool: pool?.counts }
+    }))
+    yield* Verified.check(place, name, written.sha256, (share) => onStep("check", share))
+    yield* MediaRecords.noteDamaged(written.damaged, previous)
+    // In the form that `sha256sum --check` reads.
+    const line = Buffer.from(`${written.sha256}  ${name}\n`)
+    yield* place.write(Names.hashFileOf(name, written.missing === 0 ? "complete" : "incomplete"), Stream.succeed(line))
+    return { ...written, address: place.source({ name }).name }
   }
-  // In the form that `sha256sum --check` reads.
-  const line = Buffer.from(`${written.sha256}  ${name}\n`)
-  yield* place.write(Names.hashFileOf(name, written.missing === 0 ? "complete" : "incomplete"), Stream.succeed(line))
-  return { ...written, address: source.name }
-})
+)
 
 /**
  * Needs the lock of `ScheduledBackups`. A failure leaves all earlier backups as they are. `problems` are those of
@@ -86,9 +80,15 @@ export const run = Effect.fnUntraced(function*(place: Place, configuration: Conf
       ({ message }) => Effect.sync(() => problems.push(message))
     )
   const own = yield* ScheduledBackups.own
-  const before = Names.backupsIn(yield* place.list)
+  const names = new Set(own.map((one) => one.name))
+  const files = yield* place.list
+  const before = Names.backupsIn(files)
+  const ownBefore = before.filter((one) => names.has(one.name))
+  // A backup with an index is forgotten only when its pool is pruned.
+  const forget = (name: string) =>
+    files.some((file) => file.name === Names.indexFileOf(name)) ? Effect.void : ScheduledBackups.forget(name)
   const beganAt = yield* Clock.currentTimeMillis
-  const { backupKeep, backupPublicKeys, datacenter: cell } = configuration
+  const { backupPublicKeys, datacenter: cell } = configuration
   const name = Names.format({ cell, ...nextOf(own, before) }, beganAt, backupPublicKeys.length > 0)
   yield* ScheduledBackups.begin(name)
 
@@ -96,7 +96,7 @@ export const run = Effect.fnUntraced(function*(place: Place, configuration: Conf
   for (const abandoned of own.filter(({ isStored }) => !isStored)) {
     const isWhole = before.some((one) => one.name === abandoned.name)
     yield* noting(
-      Effect.andThen(abort(place, abandoned.name), isWhole ? Effect.void : ScheduledBackups.forget(abandoned.name))
+      Effect.andThen(abort(place, abandoned.name), isWhole ? Effect.void : forget(abandoned.name))
     )
   }
   const cleanUp = Effect.all([abort(place, name), remove(place, name)]).pipe(
@@ -104,18 +104,16 @@ export const run = Effect.fnUntraced(function*(place: Place, configuration: Conf
     Effect.timeout(CLEAN_UP_LIMIT),
     Effect.ignore
   )
-  const written = yield* Effect.onError(store(place, name, configuration, onStep), () => cleanUp)
+  const previous = ownBefore.find(({ state }) => state !== "unchecked")?.name
+  const written = yield* Effect.onError(store(place, name, previous, configuration, onStep), () => cleanUp)
   yield* ScheduledBackups.noteStored(name, { beganAt, setup: Due.setupOf(place, configuration) })
   if (written.missing === 0) yield* LastBackup.note
 
-  const names = new Set(own.map((one) => one.name))
   const state = written.missing === 0 ? "complete" : "incomplete"
-  const all = [
-    { ...Names.parse(name)!, size: written.size, state } as const,
-    ...before.filter((one) => names.has(one.name))
-  ]
-  for (const old of Names.surplus(all, backupKeep)) {
-    yield* noting(Effect.andThen(remove(place, old.name), ScheduledBackups.forget(old.name)))
+  const all = [{ ...Names.parse(name)!, size: written.size, state } as const, ...ownBefore]
+  for (const old of Retention.surplus(all, yield* MediaRecords.heldBackups(Retention.HOLD_DAYS), configuration)) {
+    yield* noting(Effect.andThen(remove(place, old.name), forget(old.name)))
   }
+  yield* noting(Effect.flatMap(PoolPruning.prune(place, names.add(name)), Effect.forEach(ScheduledBackups.forget)))
   return { ...written, problems }
 })

@@ -15,6 +15,8 @@ import { pathArgument } from "../../admin/PathArgument.ts"
 import { withSteps } from "../../admin/ProgressBar.ts"
 import { withReplicas } from "../../admin/ReadReplicas.ts"
 import * as Backup from "../../backup/Backup.ts"
+import * as Survey from "../../backup/media/Survey.ts"
+import * as PooledFiles from "../../backup/pool/PooledFiles.ts"
 import * as Restore from "../../backup/Restore.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
 import * as Manifest from "../../backup/site/Manifest.ts"
@@ -34,11 +36,11 @@ export const identity = Flag.String("identity").pipe(
   Flag.map(Option.getOrUndefined)
 )
 
-export const lacksMedia = ({ missing, missingKey }: Backup.Counts): AdminError =>
-  new AdminError({
-    message: `the backup lacks ${count(missing)} files of pictures that were not found, such as ${missingKey}: ` +
-      "give this command the same MEDIA_STORE and MEDIA_FOLDER as the server"
-  })
+export const acceptLostMedia = toggle("accept-lost-media", "leave out files that are missing or damaged in the pool")
+
+/** For a command with that flag. */
+export const withLostMedia = <A, E, R>(command: Effect.Effect<A, E, R>, flags: { readonly acceptLostMedia: boolean }) =>
+  Effect.provideService(command, PooledFiles.AcceptsLost, flags.acceptLostMedia)
 
 const needs = (keys: ReadonlyArray<string>): string => `it needs the encryption key ${keys.join(" and ")}`
 
@@ -79,7 +81,7 @@ export const backup = Command.make(
     if (written.deleted > 0) {
       yield* Console.log(`it lacks ${count(written.deleted)} files of pictures that were deleted meanwhile`)
     }
-    if (written.missing > 0) return yield* lacksMedia(written)
+    if (written.missing > 0) return yield* Survey.complaintOf(written)
   })
 ).pipe(Command.withDescription("Write the database and the pictures into one file, also while Rookery runs"))
 
@@ -122,7 +124,8 @@ export const restore = Command.make(
     identity,
     replace: toggle("replace", "delete everything that is in the database now"),
     check: toggle("check", "only check the file; change nothing"),
-    withoutKey: toggle("without-key", "restore although an encryption key of the backup is lost")
+    withoutKey: toggle("without-key", "restore although an encryption key of the backup is lost"),
+    acceptLostMedia
   },
   Effect.fnUntraced(function*({ check, file, ...options }) {
     if (Manifest.isIn(file)) {
@@ -132,9 +135,9 @@ export const restore = Command.make(
     const checked = yield* withSteps((onStep) => Restore.check(source, onStep))
     const { cell, createdAt, hasPictures, keys = [], layout } = checked.header
     yield* Console.log(
-      `${checked.path} is complete: a backup of ${createdAt}, schema ${layout.schema}, ${
-        hasPictures ? "with" : "without"
-      } pictures`
+      `${checked.path} is ${
+        options.acceptLostMedia ? "usable" : "complete"
+      }: a backup of ${createdAt}, schema ${layout.schema}, ${hasPictures ? "with" : "without"} pictures`
     )
     if (keys.length > 0) yield* Console.log(needs(keys))
     if (checked.owner !== undefined) yield* Console.log(`it comes from the datacenter ${checked.owner}`)
@@ -143,7 +146,7 @@ export const restore = Command.make(
     yield* files.length === 0
       ? restoreChecked(checked, options, () => {})
       : SiteFiles.withFiles(files, (keep) => restoreChecked(checked, options, keep))
-  })
+  }, withLostMedia)
 ).pipe(Command.withDescription("Restore a backup, while Rookery is stopped"))
 
 export const recovered = Command.make("recovered", {}, () =>

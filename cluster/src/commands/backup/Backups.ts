@@ -1,5 +1,6 @@
 /** `rookery backups …` */
 import { load } from "@rookery/config/internal/Load"
+import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
 import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
 import { requireSchema } from "@rookery/store/internal/db/Migrate"
 import { Console, Effect } from "effect"
@@ -12,21 +13,26 @@ import { pathArgument } from "../../admin/PathArgument.ts"
 import { type OnStep, withSteps } from "../../admin/ProgressBar.ts"
 import { withReplicas } from "../../admin/ReadReplicas.ts"
 import * as Age from "../../backup/Age.ts"
+import * as Survey from "../../backup/media/Survey.ts"
 import * as Due from "../../backup/scheduled/Due.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
 import * as Names from "../../backup/scheduled/Names.ts"
 import * as Places from "../../backup/scheduled/Places.ts"
 import * as Run from "../../backup/scheduled/Run.ts"
 import * as Safeguards from "../../backup/scheduled/Safeguards.ts"
-import { lacksMedia, toggle } from "./Backup.ts"
+import { toggle } from "./Backup.ts"
 
 const now = Command.make(
   "now",
   {
     ifDue: toggle("if-due", "only if the schedule asks for one"),
-    unencrypted: toggle("unencrypted", "go on without BACKUP_PUBLIC_KEY, although the last backup is encrypted")
+    unencrypted: toggle("unencrypted", "go on without BACKUP_PUBLIC_KEY, although the last backup is encrypted"),
+    acceptChangedMedia: toggle(
+      "accept-changed-media",
+      "take media files that the last backup found changed as they are"
+    )
   },
-  Effect.fnUntraced(function*({ ifDue, unencrypted }) {
+  Effect.fnUntraced(function*({ acceptChangedMedia, ifDue, unencrypted }) {
     const configuration = yield* load
     const place = yield* Places.ofSettings(configuration)
     const written = yield* Effect.gen(function*() {
@@ -35,19 +41,32 @@ const now = Command.make(
       if (ifDue && !(yield* Due.isDueOrMissing(place, configuration))) return undefined
       if (!unencrypted) yield* Safeguards.requireIntendedKey(configuration)
       const areEarlierGone = yield* Safeguards.areEarlierGone(place, configuration)
+      if (acceptChangedMedia) yield* MediaRecords.forgetDamaged
       const run = (onStep: OnStep) => Run.run(place, configuration, onStep)
       // The server logs this output, where progress bars would bury an error.
       return { ...yield* ifDue ? run(() => {}) : withSteps(run), areEarlierGone }
     }).pipe(Effect.scoped, withReplicas, AdminLayer.withMedia, AdminLayer.withAnySchema({ mustExist: true }))
     if (written === undefined) return yield* Console.log("no backup is due")
-    const { address, pictures, problems, rows, size } = written
+    const { address, pictures, pool, problems, rows, size } = written
     yield* Console.log(
       `wrote and checked ${address}: ${count(rows)} rows, ${count(pictures)} files of pictures, ${bytes(size)}`
     )
-    if (written.missing > 0) return yield* lacksMedia(written)
+    if (pool !== undefined) {
+      yield* Console.log(
+        `its media are in the pool: ${count(pool.added)} files added, ${count(pool.verified)} verified`
+      )
+    }
+    if (written.damaged.length > 0) return yield* Survey.complaintOf(written)
     if (written.areEarlierGone) {
       return yield* new AdminError({
         message: `the backup is stored, but all earlier ones are gone from ${place.address}: is its disk mounted?`
+      })
+    }
+    if (pool !== undefined && pool.repaired > 0) {
+      return yield* new AdminError({
+        message:
+          `the backup is stored, but ${count(pool.repaired)} files of its pool were missing or damaged, and are ` +
+          `stored again: check the storage of ${place.address}`
       })
     }
     if (problems.length === 0) return

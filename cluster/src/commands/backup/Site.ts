@@ -7,13 +7,14 @@ import { withLogs } from "../../admin/AdminLayer.ts"
 import * as RejoinReport from "../../admin/datacenters/RejoinReport.ts"
 import { bytes, count } from "../../admin/Figures.ts"
 import { pathArgument } from "../../admin/PathArgument.ts"
+import * as Survey from "../../backup/media/Survey.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
 import * as Manifest from "../../backup/site/Manifest.ts"
 import * as NewestOfCells from "../../backup/site/NewestOfCells.ts"
 import * as SiteBackup from "../../backup/site/SiteBackup.ts"
 import type * as SiteRejoin from "../../backup/site/SiteRejoin.ts"
 import * as SiteRestore from "../../backup/site/SiteRestore.ts"
-import { identity, toggle } from "./Backup.ts"
+import { acceptLostMedia, identity, toggle, withLostMedia } from "./Backup.ts"
 
 const folder = pathArgument("folder", "the folder of the backup")
 
@@ -34,11 +35,7 @@ const backup = Command.make(
     yield* printKeys(written.flatMap(({ keys }) => keys))
     const lacking = written.find(({ missing }) => missing > 0)
     if (lacking === undefined) return yield* Console.log(`wrote and checked ${resolve(folder)}`)
-    return yield* new AdminError({
-      message:
-        `${resolve(manifest)} lacks ${count(lacking.missing)} files of pictures of ${lacking.cell.name}, such as ` +
-        `${lacking.missingKey}: check MEDIA_STORE and MEDIA_FOLDER of that cell`
-    })
+    return yield* Survey.complaintOf(lacking, `the cell ${lacking.cell.name} in ${resolve(manifest)}`)
   }, withLogs)
 ).pipe(Command.withDescription("Write the databases and pictures of all cells into a folder, also while they run"))
 
@@ -84,23 +81,28 @@ const restore = Command.make(
     check: toggle("check", "only check the backup; change nothing"),
     withoutKey: toggle("without-key", "restore although an encryption key of the backup is lost"),
     otherSite: toggle("other-site", "restore although the links of this site have other passwords than the backup's"),
+    acceptLostMedia,
     ...rejoinFlags
   },
-  Effect.fnUntraced(function*({ check, folder, ...options }) {
-    const scheduled = Manifest.isIn(folder) ? undefined : yield* Find.newestAt(folder)
-    const checked: SiteRestore.Checked = scheduled === undefined
-      ? yield* SiteRestore.check(folder)
-      : yield* NewestOfCells.check(scheduled, options)
-    const { createdAt, parts } = checked
-    yield* Console.log(
-      `${folder} is complete: a backup of ${createdAt} with the cells ${parts.map(({ cell }) => cell).join(", ")}, ${
-        parts[0]!.header.hasPictures ? "with" : "without"
-      } pictures`
-    )
-    for (const { cell, path } of scheduled === undefined ? [] : parts) yield* Console.log(`${cell}: ${path}`)
-    yield* printKeys(parts.flatMap(({ header }) => header.keys ?? []))
-    if (!check) yield* printResult(yield* SiteRestore.restore(checked, options), options.without)
-  }, withLogs)
+  Effect.fnUntraced(
+    function*({ check, folder, ...options }) {
+      const scheduled = Manifest.isIn(folder) ? undefined : yield* Find.newestAt(folder)
+      const checked: SiteRestore.Checked = scheduled === undefined
+        ? yield* SiteRestore.check(folder)
+        : yield* NewestOfCells.check(scheduled, options)
+      const { createdAt, parts } = checked
+      yield* Console.log(
+        `${folder} is ${options.acceptLostMedia ? "usable" : "complete"}: a backup of ${createdAt} with the cells ${
+          parts.map(({ cell }) => cell).join(", ")
+        }, ${parts[0]!.header.hasPictures ? "with" : "without"} pictures`
+      )
+      for (const { cell, path } of scheduled === undefined ? [] : parts) yield* Console.log(`${cell}: ${path}`)
+      yield* printKeys(parts.flatMap(({ header }) => header.keys ?? []))
+      if (!check) yield* printResult(yield* SiteRestore.restore(checked, options), options.without)
+    },
+    withLostMedia,
+    withLogs
+  )
 ).pipe(Command.withDescription("Restore all cells and bring them to one state, while they are stopped. Safe to repeat"))
 
 const rejoin = Command.make(

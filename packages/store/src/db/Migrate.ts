@@ -110,6 +110,7 @@ import notificationFanouts from "./migrations/0133_notification_fanouts.ts"
 import invitationUsers from "./migrations/0134_invitation_users.ts"
 import searchStems from "./migrations/0135_search_stems.ts"
 import crowdCaching from "./migrations/0136_crowd_caching.ts"
+import backupMedia from "./migrations/0137_backup_media.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -221,7 +222,8 @@ const migrations = {
   "0133_notification_fanouts": notificationFanouts,
   "0134_invitation_users": invitationUsers,
   "0135_search_stems": searchStems,
-  "0136_crowd_caching": crowdCaching
+  "0136_crowd_caching": crowdCaching,
+  "0137_backup_media": backupMedia
 }
 
 const table = "rookery_migrations"

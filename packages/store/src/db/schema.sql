@@ -324,6 +324,25 @@ ALTER TABLE backfills ADD CONSTRAINT backfills_pkey PRIMARY KEY (id);
 CREATE INDEX backfills_of_author ON backfills USING btree (author);
 CREATE INDEX backfills_of_datacenter ON backfills USING btree (datacenter, id);
 
+CREATE TABLE backup_damage (
+  key text NOT NULL,
+  held_backup text,
+  held_since timestamp with time zone
+);
+ALTER TABLE backup_damage ADD CONSTRAINT backup_damage_pkey PRIMARY KEY (key);
+
+CREATE TABLE backup_media (
+  key text NOT NULL,
+  size bigint NOT NULL,
+  sha256 text NOT NULL,
+  pool text,
+  copy_name text,
+  copy_size bigint,
+  copy_sha256 text,
+  verified_in integer
+);
+ALTER TABLE backup_media ADD CONSTRAINT backup_media_pkey PRIMARY KEY (key);
+
 CREATE TABLE backup_schedule (
   single boolean DEFAULT true NOT NULL,
   began_at timestamp with time zone,

@@ -1,7 +1,7 @@
-/** Writes and reads objects of any size, with one part in memory at a time. */
-import { Effect, Option, Schedule, Stream } from "effect"
+/** Writes and reads objects of any size, with one part in memory at a time. Each request is repeated patiently. */
+import { Effect, Option, Stream } from "effect"
 import { StoreError } from "../StoreError.ts"
-import { type Ask, askText, discard, operationMillisMax, refusalOf } from "./Requests.ts"
+import { type Ask, askXml, brokenAnswer, discard, operationMillisMax, patiently, refusalOf } from "./Requests.ts"
 import { textOf } from "./Xml.ts"
 
 /** The limit of S3. */
@@ -12,33 +12,69 @@ const slowestBytesPerMilli = 32
 const joinMillisMax = 1_800_000
 const rangeBytes = 8 * 2 ** 20
 
-/** An hour of uploading must not be lost because the store was away for some seconds. */
-const patiently = <A>(request: Effect.Effect<A, StoreError>): Effect.Effect<A, StoreError> =>
-  Effect.retry(request, {
-    while: (error) => (refusalOf(error).status ?? 500) >= 500,
-    times: 4,
-    schedule: Schedule.exponential("2 seconds")
-  })
-
 const failure = (operation: string, reason: string) => new StoreError({ operation, cause: new Error(reason) })
 
 const escaped = (text: string): string => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;")
 
 const uploadAt = (key: string, id: string): string => `${key}?uploadId=${encodeURIComponent(id)}`
 
-const join = Effect.fnUntraced(function*(ask: Ask, upload: string, tags: ReadonlyArray<string>) {
+const isUploadGone = (error: StoreError): boolean => refusalOf(error).code === "NoSuchUpload"
+
+/** Returns the bytes from `start`, at most `length`, and the size of the whole object. */
+const readRange = Effect.fnUntraced(function*(ask: Ask, key: string, start: number, length: number) {
+  const operation = "downloading"
+  const range = `bytes=${start}-${start + length - 1}`
+  const response = yield* Effect.catchIf(
+    ask(operation, { method: "GET", key, headers: { range } }),
+    // An empty object has no range.
+    (error) => start === 0 && refusalOf(error).status === 416,
+    () => Effect.succeed(new Response())
+  )
+  const { headers, status } = response
+  const size = Number(status === 206 ? headers.get("content-range")?.split("/")[1] : headers.get("content-length"))
+  if (status !== 206 && (start > 0 || size > rangeBytes)) {
+    return yield* Effect.andThen(discard(response), failure(operation, "the store ignores ranges"))
+  }
+  const bytes = yield* Effect.tryPromise(() => response.bytes()).pipe(
+    Effect.timeout(operationMillisMax + length / slowestBytesPerMilli),
+    Effect.mapError((cause) => brokenAnswer(operation, cause))
+  )
+  if (status !== 206) return { bytes, size: bytes.length }
+  return bytes.length === Math.min(length, size - start) ? { bytes, size } : yield* brokenAnswer(operation)
+}, patiently)
+
+/** Reads range by range, so that a slow reader keeps no connection open, and a broken one costs only its range. */
+export const read = (ask: Ask, key: string): Stream.Stream<{ bytes: Uint8Array; size: number }, StoreError> =>
+  Stream.paginate(0, (start) =>
+    Effect.map(readRange(ask, key, start, rangeBytes), (range) => {
+      const end = start + range.bytes.length
+      return [[range], end < range.size ? Option.some(end) : Option.none()] as const
+    }))
+
+const begin = Effect.fnUntraced(function*(ask: Ask, key: string) {
+  const operation = "beginning the upload"
+  const xml = yield* askXml(ask, operation, { method: "POST", key: `${key}?uploads=` }, "InitiateMultipartUploadResult")
+  const id = textOf(xml, "UploadId")
+  return id === undefined ? yield* failure(operation, "the answer has no UploadId") : uploadAt(key, id)
+}, patiently)
+
+/** Returns the ETag. */
+const put = Effect.fnUntraced(function*(ask: Ask, key: string, body: Uint8Array<ArrayBuffer>) {
+  const response = yield* ask("uploading", { method: "PUT", key, body, moreMillis: body.length / slowestBytesPerMilli })
+  yield* discard(response)
+  return response.headers.get("etag") ?? ""
+}, patiently)
+
+const join = (ask: Ask, upload: string, tags: ReadonlyArray<string>) => {
   const parts = tags.map((tag, i) => `<Part><PartNumber>${i + 1}</PartNumber><ETag>${escaped(tag)}</ETag></Part>`)
-  const answer = yield* askText(ask, "finishing the upload", {
+  return patiently(askXml(ask, "finishing the upload", {
     method: "POST",
     key: upload,
     headers: { "content-type": "application/xml" },
     body: new TextEncoder().encode(`<CompleteMultipartUpload>${parts.join("")}</CompleteMultipartUpload>`),
     moreMillis: joinMillisMax
-  })
-  // The status is sent before the work is done, so an error comes with 200.
-  const code = textOf(answer, "Code")
-  if (code !== undefined) return yield* failure("finishing the upload", `${code}: ${textOf(answer, "Message") ?? ""}`)
-})
+  }, "CompleteMultipartUploadResult"))
+}
 
 /**
  * The object appears at once, when all is there. After a failure the parts stay, and cost money, until
@@ -50,65 +86,52 @@ export const write = Effect.fnUntraced(function*<E, R>(
   bytes: Stream.Stream<Uint8Array, E, R>,
   { partBytes, tooLarge }: { readonly partBytes: number; readonly tooLarge: string }
 ) {
-  const id = textOf(yield* askText(ask, "beginning the upload", { method: "POST", key: `${key}?uploads=` }), "UploadId")
-  if (id === undefined) return yield* failure("beginning the upload", "the answer has no UploadId")
-  const part = new Uint8Array(partBytes)
+  const uploading = yield* Effect.cached(begin(ask, key))
   const tags: Array<string> = []
-  let filled = 0
+  const pieces: Array<Uint8Array> = []
+  let size = 0
+  const room = (): number => (tags.length + 1) * partBytes - size
   const send = Effect.gen(function*() {
     if (tags.length === partsMax) return yield* failure("uploading", tooLarge)
-    const response = yield* patiently(ask("uploading", {
-      method: "PUT",
-      key: `${uploadAt(key, id)}&partNumber=${tags.length + 1}`,
-      body: part.subarray(0, filled),
-      moreMillis: filled / slowestBytesPerMilli
-    }))
-    yield* discard(response)
-    tags.push(response.headers.get("etag") ?? "")
-    filled = 0
+    tags.push(yield* put(ask, `${yield* uploading}&partNumber=${tags.length + 1}`, Buffer.concat(pieces.splice(0))))
   })
   yield* Stream.runForEach(
     bytes,
     Effect.fnUntraced(function*(chunk) {
       for (let at = 0; at < chunk.length;) {
-        if (filled === partBytes) yield* send
-        const piece = chunk.subarray(at, at + partBytes - filled)
-        part.set(piece, filled)
-        filled += piece.length
+        if (room() === 0) yield* send
+        const piece = chunk.subarray(at, at + room())
+        pieces.push(piece)
+        size += piece.length
         at += piece.length
       }
     })
   )
+  if (tags.length === 0) return yield* Effect.asVoid(put(ask, key, Buffer.concat(pieces)))
   yield* send
-  yield* join(ask, uploadAt(key, id), tags)
+  // An attempt whose answer was lost may have finished the upload.
+  yield* Effect.catchIf(
+    join(ask, yield* uploading, tags),
+    isUploadGone,
+    (error) =>
+      Effect.matchEffect(readRange(ask, key, 0, 1), {
+        onSuccess: (found) => found.size === size ? Effect.void : error,
+        onFailure: () => error
+      })
+  )
 })
 
-/** Aborts the unfinished uploads of this key, whichever process began them. */
+/** Aborts the unfinished uploads of this key, or of all below a key that ends with a slash, whoever began them. */
 export const abortUploads = Effect.fnUntraced(function*(ask: Ask, key: string) {
   const operation = "aborting an upload"
-  const xml = yield* askText(ask, operation, { method: "GET", key: `?uploads=&prefix=${encodeURIComponent(key)}` })
-  for (const upload of xml.split("<Upload>").slice(1).filter((one) => textOf(one, "Key") === key)) {
-    yield* ask(operation, { method: "DELETE", key: uploadAt(key, textOf(upload, "UploadId") ?? "") }).pipe(
+  const request = { method: "GET", key: `?uploads=&prefix=${encodeURIComponent(key)}` } as const
+  const xml = yield* askXml(ask, operation, request, "ListMultipartUploadsResult")
+  for (const upload of xml.split("<Upload>").slice(1)) {
+    const found = textOf(upload, "Key") ?? ""
+    if (key.endsWith("/") ? !found.startsWith(key) : found !== key) continue
+    yield* ask(operation, { method: "DELETE", key: uploadAt(found, textOf(upload, "UploadId") ?? "") }).pipe(
       Effect.flatMap(discard),
-      Effect.catchIf((error) => refusalOf(error).code === "NoSuchUpload", () => Effect.void)
+      Effect.catchIf(isUploadGone, () => Effect.void)
     )
   }
-})
-
-/** Reads range by range, so that a slow reader keeps no connection open, and a broken one costs only its range. */
-export const read = (ask: Ask, key: string, size: number): Stream.Stream<Uint8Array, StoreError> => {
-  const operation = "downloading"
-  const readRange = Effect.fnUntraced(function*(start: number) {
-    const end = Math.min(size, start + rangeBytes)
-    const response = yield* ask(operation, { method: "GET", key, headers: { range: `bytes=${start}-${end - 1}` } })
-    if (response.status !== 206 && end - start < size) {
-      return yield* Effect.andThen(discard(response), Effect.fail(failure(operation, "the store ignores ranges")))
-    }
-    const bytes = yield* Effect.tryPromise(() => response.bytes()).pipe(
-      Effect.timeout(operationMillisMax + rangeBytes / slowestBytesPerMilli),
-      Effect.mapError((cause) => new StoreError({ operation, cause }))
-    )
-    return [[bytes], end < size ? Option.some(end) : Option.none()] as const
-  }, patiently)
-  return size === 0 ? Stream.empty : Stream.paginate(0, readRange)
-}
+}, patiently)

@@ -1,7 +1,7 @@
 /** Lists the objects of a bucket. */
-import { Effect, Option, Stream } from "effect"
+import { Effect, identity, Option, Stream } from "effect"
 import type { StoreError } from "../StoreError.ts"
-import { type Ask, askText } from "./Requests.ts"
+import { type Ask, askXml } from "./Requests.ts"
 import { textOf } from "./Xml.ts"
 
 export interface Listed {
@@ -22,8 +22,17 @@ const pageOf = (xml: string): Page => {
 }
 
 /** `filter` has more parameters of the query, each after a `&`. */
-export const list = (ask: Ask, operation: string, filter = ""): Stream.Stream<Listed, StoreError> =>
+export const list = (
+  ask: Ask,
+  operation: string,
+  filter = "",
+  retry: (page: Effect.Effect<string, StoreError>) => Effect.Effect<string, StoreError> = identity
+): Stream.Stream<Listed, StoreError> =>
   Stream.paginate(
     "",
-    (next) => Effect.map(askText(ask, operation, { method: "GET", key: `?list-type=2${filter}${next}` }), pageOf)
+    (next) =>
+      askXml(ask, operation, { method: "GET", key: `?list-type=2${filter}${next}` }, "ListBucketResult").pipe(
+        retry,
+        Effect.map(pageOf)
+      )
   )

@@ -51,21 +51,66 @@ class S3Failure extends Error {
 
 export const refusalOf = ({ cause }: StoreError): Refusal => cause instanceof S3Failure ? cause.refusal : {}
 
+/** Failures that may pass, whatever their status: the store is busy, or the request was damaged on its way. */
+const transientCodes = new Set([
+  "BadDigest",
+  "ConditionalRequestConflict",
+  "IncompleteBody",
+  "InternalError",
+  "OperationAborted",
+  "PriorRequestNotComplete",
+  "RequestLimitExceeded",
+  "RequestThrottled",
+  "RequestTimeout",
+  "ServiceUnavailable",
+  "SlowDown",
+  "Throttling",
+  "XAmzContentSHA256Mismatch"
+])
+
+const mayPass = ({ code = "", status = 500 }: Refusal): boolean =>
+  (status >= 500 && status !== 501) || status === 408 || status === 429 || transientCodes.has(code)
+
+/** Whether a bucket gave no answer, or one after which the same request may succeed. */
+export const isTransient = (error: StoreError): boolean =>
+  error.cause instanceof Breaker.BreakerOpen || (error.cause instanceof S3Failure && mayPass(error.cause.refusal))
+
+/** Tries again for half a minute. An hour of work must not be lost because the store was away for some seconds. */
+export const patiently = <A, R>(request: Effect.Effect<A, StoreError, R>): Effect.Effect<A, StoreError, R> =>
+  Effect.retry(request, { while: isTransient, times: 5, schedule: Schedule.exponential("1 second") })
+
+/** For a body that broke off, or lacks its end. */
+export const brokenAnswer = (operation: string, cause?: unknown): StoreError =>
+  new StoreError({ operation, cause: new S3Failure("the answer of the object store is incomplete", true, { cause }) })
+
+/** The rest of an error may repeat the request, with its session token. */
+const failureIn = (text: string, method: string, status: number, isRenewable = false): S3Failure => {
+  const refusal = { status, code: textOf(text, "Code") }
+  const said = refusal.code === undefined ? text : `${refusal.code}: ${textOf(text, "Message") ?? ""}`
+  const reason = `${method} failed with status ${status}: ${said.slice(0, reasonMax)}`
+  return new S3Failure(reason, mayPass(refusal) || isRenewable, { refusal })
+}
+
 /** A file that is sent piece by piece. */
 export interface FileBody {
   readonly path: string
   readonly size: number
   readonly sha256: string
+  /** In base64. */
+  readonly md5?: string
 }
 
 /** Reads the file once, since the signature covers its hash. */
 export const fileBody = (operation: string, path: string): Effect.Effect<FileBody, StoreError> =>
   Effect.tryPromise({
     try: async (signal) => {
-      const hash = createHash("sha256")
+      const [hash, md5] = [createHash("sha256"), createHash("md5")]
       const file = createReadStream(path, { signal })
-      for await (const piece of file) hash.update(piece)
-      return { path, size: file.bytesRead, sha256: hash.digest("hex") }
+      for await (const piece of file) {
+        hash.update(piece)
+        md5.update(piece)
+      }
+      return { path, size: file.bytesRead, sha256: hash.digest("hex"), md5: md5.digest("base64") }
     },
     catch: (cause) => new StoreError({ operation, cause })
   })
@@ -94,8 +139,15 @@ export const urlOf = ({ bucket, endpoint, pathStyle }: Bucket): string => {
 
 const sha256 = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex")
 
+/** A bucket with Object Lock refuses data without a checksum. Of those that it takes, all stores know this one. */
+const checksumOf = (body: S3Request["body"]): Record<string, string> => {
+  const md5 = body === undefined || "path" in body ? body?.md5 : createHash("md5").update(body).digest("base64")
+  return md5 === undefined ? {} : { "content-md5": md5 }
+}
+
 /** Returns the options of `fetch` that send a body. `signal` closes its file. */
-const sending = ({ body, headers }: S3Request, signal: AbortSignal): RequestInit => {
+const sending = ({ body, headers: given }: S3Request, signal: AbortSignal): RequestInit => {
+  const headers = { ...given, ...checksumOf(body) }
   if (body === undefined || !("path" in body)) {
     const hash = { "x-amz-content-sha256": sha256(body ?? new Uint8Array()) }
     return { headers: { ...headers, ...hash }, ...(body === undefined ? {} : { body }) }
@@ -131,17 +183,10 @@ const sender = (settings: Settings) => {
     const response = await client.fetch(`${base}/${key}`, { method, signal, ...sending(request, ended.signal) })
       .finally(() => ended.abort())
     if (response.ok) return response
-    const { status } = response
     const text = await response.text()
     const code = textOf(text, "Code")
     const isRenewable = code !== undefined && endedCredentials.has(code) && credentials.discard(current)
-    // The rest of an error may repeat the request, with its session token.
-    const said = code === undefined ? text : `${code}: ${textOf(text, "Message") ?? ""}`
-    throw new S3Failure(
-      `${method} failed with status ${status}: ${said.slice(0, reasonMax)}`,
-      status >= 500 || status === 429 || code === "RequestTimeout" || isRenewable,
-      { refusal: { status, code } }
-    )
+    throw failureIn(text, method, response.status, isRenewable)
   }
 }
 
@@ -182,8 +227,24 @@ export const askText = (ask: Ask, operation: string, request: S3Request): Effect
   Effect.flatMap(ask(operation, request), (response) =>
     Effect.tryPromise(() => response.text()).pipe(
       Effect.timeout(operationMillisMax + extraMillis(request)),
-      Effect.mapError((cause) => new StoreError({ operation, cause }))
+      Effect.mapError((cause) => brokenAnswer(operation, cause))
     ))
+
+/**
+ * Like {@link askText}, and fails unless the answer is a whole XML document with this root. A store may send the status
+ * 200 before the work is done, and then an error.
+ */
+export const askXml = (
+  ask: Ask,
+  operation: string,
+  request: S3Request,
+  root: string
+): Effect.Effect<string, StoreError> =>
+  Effect.flatMap(askText(ask, operation, request), (text) => {
+    if (text.includes("<Error")) return new StoreError({ operation, cause: failureIn(text, request.method, 200) })
+    const isWhole = text.includes(`</${root}>`) || (text.includes(`<${root}`) && text.trimEnd().endsWith("/>"))
+    return isWhole ? Effect.succeed(text) : brokenAnswer(operation)
+  })
 
 /** Cancels an unused response body, so that the connection can be used again. */
 export const discard = (response: Response): Effect.Effect<void> =>

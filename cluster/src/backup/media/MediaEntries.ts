@@ -1,0 +1,45 @@
+/** The entries of a backup that hold the content of a media file. */
+import * as Media from "@rookery/domain/internal/media/Media"
+import { Effect, Stream } from "effect"
+
+/** Files that are read or written at the same time. */
+export const FILES_AT_ONCE = 8
+
+export interface MediaEntry {
+  readonly kind: "picture" | "piece"
+  readonly key: string
+  readonly bytes: Buffer
+  /** On the last piece of a file that turned out to be damaged. The pieces before it are to be discarded. */
+  readonly isVoid?: boolean
+}
+
+/**
+ * Reads a picture at once, so that several can be read ahead. Any other file is read when the returned stream is, and
+ * never held whole. If `content` fails and `onFailure` does not, the file is left out.
+ */
+export const of = <E, R, E2, R2>(
+  key: string,
+  content: Stream.Stream<Uint8Array, E, R>,
+  onFailure: (error: E) => Effect.Effect<void, E2, R2>
+): Effect.Effect<Stream.Stream<MediaEntry, E2, R | R2>, E2, R | R2> => {
+  if (Media.isPicture(key)) {
+    return Effect.matchEffect(Stream.runCollect(content), {
+      onSuccess: (all) =>
+        Effect.succeed(Stream.succeed<MediaEntry>({ kind: "picture", key, bytes: Buffer.concat(all) })),
+      onFailure: (error) => Effect.as(onFailure(error), Stream.empty)
+    })
+  }
+  const end: MediaEntry = { kind: "piece", key, bytes: Buffer.alloc(0) }
+  let hasBegun = false
+  return Effect.succeed(content.pipe(
+    Stream.filter((bytes) => bytes.length > 0),
+    Stream.map(({ buffer, byteOffset, length }): MediaEntry => {
+      hasBegun = true
+      return { kind: "piece", key, bytes: Buffer.from(buffer, byteOffset, length) }
+    }),
+    Stream.concat(Stream.succeed(end)),
+    Stream.catch((error) =>
+      Stream.fromIterableEffect(Effect.as(onFailure(error), hasBegun ? [{ ...end, isVoid: true }] : []))
+    )
+  ))
+}

@@ -1,0 +1,93 @@
+/** Goes through the media files of one backup, and keeps account of what is found. */
+import * as Media from "@rookery/domain/internal/media/Media"
+import * as dump from "@rookery/store/internal/backup/Dump"
+import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
+import { Effect, Stream } from "effect"
+import { AdminError } from "../../admin/AdminError.ts"
+import { count } from "../../admin/Figures.ts"
+import type { OnStep } from "../../admin/ProgressBar.ts"
+import type { Fault } from "./MediaFile.ts"
+
+/** Records are read and saved in batches of so many files. Those of so many bytes are saved too: a crash loses them. */
+const BATCH_FILES = 200
+const BATCH_BYTES = 64 * 2 ** 20
+const EXAMPLES_MAX = 20
+/** So many files in a row that the store does not deliver mean that it is down. */
+const UNAVAILABLE_MAX = 20
+
+export interface Findings {
+  /** Files in the backup. Most pictures have two. */
+  pictures: number
+  /** Files that people deleted while the backup ran. */
+  deleted: number
+  /** Files that the backup should have and lacks. */
+  missing: number
+  /** Files that are missing or damaged in the media store. */
+  readonly damaged: Array<MediaRecords.Damaged & Pick<Fault, "kind">>
+  /** Lines about the first of them. */
+  readonly examples: Array<string>
+}
+
+export const noFindings = (): Findings => ({ pictures: 0, deleted: 0, missing: 0, damaged: [], examples: [] })
+
+/** For findings with damaged files. `backup` is what the sentence calls it. */
+export const complaintOf = ({ damaged, examples, missing }: Findings, backup = "the backup"): AdminError => {
+  const areAllGone = damaged.every(({ kind }) => kind === "missing")
+  const files = (number: number) =>
+    `${count(number)} files of pictures that ${areAllGone ? "were not found" : "are damaged or were not found"}`
+  const copies = `has good copies of ${files(damaged.length - missing)}`
+  const what = missing === 0
+    ? `is complete, and ${copies}`
+    : `lacks ${files(missing)}${damaged.length > missing ? `, and ${copies}` : ""}`
+  const check = areAllGone ? "Check MEDIA_STORE and MEDIA_FOLDER, put" : "Put"
+  const more = damaged.length > examples.length ? ["…"] : []
+  const advice = `${check} the files back, or delete what has them:`
+  return new AdminError({ message: [`${backup} ${what}. ${advice}`, ...examples, ...more].join("\n  ") })
+}
+
+/** Fills `findings`. */
+export const make = Effect.fnUntraced(function*(source: dump.Dump, findings: Findings, onStep: OnStep) {
+  const { mayRead, mayWrite } = yield* MediaRecords.access
+  if (mayWrite) yield* MediaRecords.forgetDeleted
+  const unsaved: Array<MediaRecords.Recorded> = []
+  let unavailable = 0
+  const save = Effect.suspend(() => unsaved.length === 0 ? Effect.void : MediaRecords.save(unsaved.splice(0)))
+  const counted = (how: "pictures" | "deleted" | "missing"): void => {
+    findings[how]++
+    onStep("pictures", (findings.pictures + findings.missing + findings.deleted) / source.pictureCount)
+  }
+  return {
+    files: source.pictures.pipe(
+      Stream.grouped(BATCH_FILES),
+      Stream.mapEffect((keys) => MediaRecords.find(keys, mayRead)),
+      Stream.flattenIterable
+    ),
+    /** Call it at the end. */
+    save,
+    record: (record: MediaRecords.Recorded) =>
+      Effect.suspend(() => {
+        if (mayWrite) unsaved.push(record)
+        const bytes = unsaved.reduce((sum, { checksum }) => sum + checksum.size, 0)
+        return unsaved.length >= BATCH_FILES || bytes >= BATCH_BYTES ? save : Effect.void
+      }),
+    noteGood: Effect.sync(() => {
+      unavailable = 0
+      counted("pictures")
+    }),
+    noteFault: Effect.fnUntraced(function*(key: string, { kind, reason }: Fault, hasCopy: boolean) {
+      unavailable = kind === "unavailable" ? unavailable + 1 : 0
+      if (unavailable >= UNAVAILABLE_MAX) {
+        return yield* new AdminError({ message: `the media store is unavailable: ${key} ${reason}` })
+      }
+      if (kind === "missing" && !(yield* dump.isObjectStored(Media.idOf(key), key))) {
+        return counted(hasCopy ? "pictures" : "deleted")
+      }
+      counted(hasCopy ? "pictures" : "missing")
+      if (findings.damaged.push({ key, kind, hasCopy }) > EXAMPLES_MAX) return
+      const owner = yield* MediaRecords.ownerOf(key)
+      findings.examples.push(`${owner}: ${key} ${reason}`)
+    })
+  }
+})
+
+export type Survey = Effect.Success<ReturnType<typeof make>>

@@ -1,0 +1,79 @@
+/**
+ * Deletes the files of pools that no backup names. It goes by the indexes in the place, not by the database, so it also
+ * spares the backups of another server that began as a copy of this one.
+ */
+import { Clock, Effect, Stream } from "effect"
+import { AdminError } from "../../admin/AdminError.ts"
+import { FILES_AT_ONCE } from "../media/MediaEntries.ts"
+import * as Names from "../scheduled/Names.ts"
+import type { Place } from "../scheduled/Place.ts"
+import * as PoolIndex from "./PoolIndex.ts"
+import * as PoolNames from "./PoolNames.ts"
+
+/** Another server's backup that has no file after so long has died, or was deleted. */
+const RUNNING_MILLIS_MAX = 7 * 86_400_000
+/** After so many deletions it looks again whether another server has begun a backup. */
+const BATCH_FILES = 200
+
+const stateOf = (files: ReadonlyArray<Names.File>, server: string): string =>
+  PoolIndex.backupsIn(files).filter((one) => one.server === server).map(({ name, size }) => `${name} ${size}`).sort()
+    .join()
+
+/** Returns false if it gave way to another backup. */
+const deleteOthers = (
+  place: Place,
+  pool: string,
+  named: ReadonlySet<string>,
+  isUnchanged: Effect.Effect<boolean, AdminError>
+) =>
+  place.listBelow(pool).pipe(
+    Stream.filter((file) => {
+      const name = PoolNames.nameIn(pool, file.name)
+      return name !== undefined && !named.has(name)
+    }),
+    Stream.grouped(BATCH_FILES),
+    Stream.mapEffect(Effect.fnUntraced(function*(batch) {
+      if (!(yield* isUnchanged)) return false
+      yield* Effect.forEach(batch, ({ name }) => place.remove(name), { concurrency: FILES_AT_ONCE, discard: true })
+      return true
+    })),
+    Stream.takeUntil((isDone) => !isDone),
+    Stream.runFold(() => true, (_, isDone) => isDone)
+  )
+
+const pruneServer = Effect.fnUntraced(function*(place: Place, server: string, own: ReadonlySet<string>) {
+  const [files, now] = [yield* place.list, yield* Clock.currentTimeMillis]
+  const present = new Set(files.map(({ name }) => name))
+  const [named, pools] = [new Set<string>(), new Set<string>()]
+  const released: Array<string> = []
+  for (const { name } of PoolIndex.backupsIn(files).filter((one) => one.server === server)) {
+    const mayRun = !own.has(name) && now - Names.timeOf(name) < RUNNING_MILLIS_MAX
+    const isKept = present.has(name) || mayRun
+    const { isWhole, pool } = yield* PoolIndex.read(place, name, isKept ? named : undefined)
+    if (isKept && !isWhole) {
+      if (!present.has(name)) return []
+      return yield* new AdminError({
+        message: `${place.address}/${
+          Names.indexFileOf(name)
+        } is damaged, so no media are pruned while that backup is there`
+      })
+    }
+    if (own.has(name) && pool !== undefined) pools.add(pool)
+    if (own.has(name) && !isKept) released.push(name)
+  }
+  const isUnchanged = Effect.map(place.list, (later) => stateOf(later, server) === stateOf(files, server))
+  for (const pool of pools) {
+    if (!(yield* deleteOthers(place, pool, named, isUnchanged))) return []
+    yield* place.abortBelow(pool)
+  }
+  // They go last: after a crash, they say which pool is still to be pruned.
+  for (const name of released) yield* place.remove(Names.indexFileOf(name))
+  return released
+})
+
+/** Prunes the pools of the backups in `own`. Returns those of which nothing is left now. */
+export const prune = Effect.fnUntraced(function*(place: Place, own: ReadonlySet<string>) {
+  const indexed = PoolIndex.backupsIn(yield* place.list).filter(({ name }) => own.has(name))
+  const servers = new Set(indexed.map(({ server }) => server))
+  return (yield* Effect.forEach(servers, (server) => pruneServer(place, server, own))).flat()
+})
