@@ -25,13 +25,16 @@ describe("an actor's folder", () => {
     `import * as W from "../userTimeline/ShardWindows.ts"; W["forget"](shard, 1)`,
     `export * from "../userTimeline/UserTimelineState.ts"`,
     `export { connect } from "../session/SessionState.ts"`,
-    `const state = await import("../author/AuthorState.ts")`
+    `const state = await import("../author/AuthorState.ts")`,
+    `import type { AuthorActor } from "../author/AuthorState.ts"; (actor: AuthorActor) => actor.mailbox.pop()`,
+    `import { type Owner } from "../postOwner/PostOwnerState.ts"; (owner: Owner) => owner.waiting.shift()`,
+    `import type * as W from "../userTimeline/ShardWindows.ts"; (shard: W.ShardWindows) => shard.byNo.clear()`,
+    `export type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"`
   ])("refuses %s", (text) => assert.lengthOf(checkSource(outsider, text), 1))
 
   it.each([
-    `import type { Owner } from "../postOwner/PostOwnerState.ts"`,
-    `import { type AuthorState } from "../author/AuthorState.ts"`,
-    `import * as ShardWindows from "../userTimeline/ShardWindows.ts"; let a: ShardWindows.ShardWindows`,
+    `import type { ReadonlyTimelineMemory } from "../userTimeline/TimelineMemory.ts"`,
+    `import * as ShardWindows from "../userTimeline/ShardWindows.ts"; let a: ShardWindows.ReadonlyShard`,
     `import { deliverBatch } from "../userTimeline/ShardWindows.ts"`
   ])("accepts %s", (text) => assert.isEmpty(checkSource(outsider, text)))
 })

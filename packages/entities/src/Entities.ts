@@ -30,9 +30,9 @@ import { SessionLive } from "./session/SessionLive.ts"
 import { defaults, type Settings } from "./Settings.ts"
 import * as Modes from "./timelines/Modes.ts"
 import * as RecentIdIndex from "./timelines/RecentIdIndex.ts"
-import { TimelineShardLive } from "./timelines/TimelineShardLive.ts"
 import * as Residency from "./userTimeline/Residency.ts"
 import * as SnapshotSaver from "./userTimeline/SnapshotSaver.ts"
+import { TimelineShardLive } from "./userTimeline/TimelineShardLive.ts"
 import { UserTimelineLive } from "./userTimeline/UserTimelineLive.ts"
 
 /**

@@ -1,6 +1,7 @@
 /**
- * The rule that an actor owns its state. Only the file that defines the state assigns its fields, and code outside the
- * actor's folder uses only the functions that are listed here. Types are open to all.
+ * The rule that an actor owns its state. Code outside the actor's folder uses only the functions and types that are
+ * listed here. Those types are read-only (`entities/src/ReadOnly.ts`), so the compiler refuses its writes. Inside the
+ * folder, only the file that defines the state assigns its fields.
  */
 import { type Node, parseSync, type Program, Visitor } from "oxc-parser"
 import { fileOf } from "./Layout.ts"
@@ -10,7 +11,7 @@ const sources = "packages/entities/src/"
 interface Actor {
   readonly name: string
   readonly folder: string
-  /** By module, what outsiders may use: functions that start the actors, hand them a message, or only read. */
+  /** By module, what outsiders may use: read-only types, and functions that hand over a message or only read. */
   readonly open: Readonly<Record<string, ReadonlyArray<string>>>
 }
 
@@ -18,41 +19,30 @@ const actors: ReadonlyArray<Actor> = [
   {
     name: "Author",
     folder: "author",
-    open: {
-      AuthorLive: ["AuthorLive"],
-      Authors: ["make"],
-      PostDelivery: ["make"],
-      PublisherLive: ["PublisherLive"],
-      RemotePosts: ["make"]
-    }
+    open: { FollowerCache: ["numbersOf", "ReadonlyFollowerCache"] }
   },
   {
     name: "PostOwner",
     folder: "postOwner",
-    open: { Liking: ["make"], PostOwnerLive: ["PostOwnerLive"], PostOwners: ["make"] }
+    open: { Liking: ["Liking"] }
   },
   {
     name: "UserTimeline",
     folder: "userTimeline",
     open: {
-      FollowChanges: ["apply", "applyRelation", "backfill"],
       Prefetch: ["add", "groupMax", "run"],
-      Residency: ["dropAwayPeople", "keepCurrent", "ready", "reload", "touch"],
+      Residency: ["ensureLoaded", "reloadAll"],
       ShardWindows: [
         "absorbFeedCache",
         "addToPrefetch",
         "announceToTagReaders",
-        "clear",
         "deliverBatch",
         "deliverOne",
         "deliverPrefetched",
-        "make",
-        "push"
+        "push",
+        "ReadonlyShard"
       ],
-      SnapshotSaver: ["start"],
-      TimelineMemory: ["make"],
-      TimelineReads: ["loadWindows", "readBatch", "readMemory"],
-      UserTimelineLive: ["UserTimelineLive"]
+      TimelineMemory: ["ReadonlyTimelineMemory"]
     }
   },
   {
@@ -60,17 +50,19 @@ const actors: ReadonlyArray<Actor> = [
     folder: "session",
     open: {
       EventChannels: ["make"],
-      SessionLive: ["SessionLive"],
-      SessionState: ["closeAll", "enqueue", "flush", "isOnline", "make", "notify"]
+      SessionState: ["closeAll", "enqueue", "flush", "isOnline", "make", "notify", "SessionTable"]
     }
   }
 ]
+
+/** These make the actors and their states, and only hand them on. */
+const wiring = [`${sources}Entities.ts`, `${sources}Runner.ts`]
 
 const folderOf = ({ folder }: Actor): string => `${sources}${folder}/`
 const stateFileOf = (actor: Actor): string => `${folderOf(actor)}${actor.name}State.ts`
 const lineOf = (text: string, offset: number): number => text.slice(0, offset).split("\n").length
 
-/** A value that a file takes from a module. The name is `*` if it takes the module as a whole. */
+/** A value or type that a file takes from a module. The name is `*` if it takes the module as a whole. */
 interface Use {
   readonly specifier: string
   readonly name: string
@@ -82,7 +74,10 @@ const namespaceUses = (program: Program, specifier: string, local: Node & { read
   const understood = new Set<number>([local.start])
   new Visitor({
     ImportSpecifier: ({ imported }) => void understood.add(imported.start),
-    TSQualifiedName: ({ left, right }) => void understood.add(left.start).add(right.start),
+    TSQualifiedName: ({ left, right, start }) => {
+      understood.add(left.start).add(right.start)
+      if (left.type === "Identifier" && left.name === local.name) uses.push({ specifier, name: right.name, start })
+    },
     MemberExpression: ({ computed, object, property, start }) => {
       if (computed || property.type !== "Identifier") return
       understood.add(object.start).add(property.start)
@@ -104,16 +99,17 @@ const usesOf = (program: Program, isWanted: (specifier: string) => boolean): Arr
     uses.push({ specifier: String(source.value), name: "*", start: source.start })
   }
   new Visitor({
-    ExportAllDeclaration: ({ exportKind, source }) => whole(exportKind === "type" ? null : source),
-    ExportNamedDeclaration: ({ exportKind, source }) => whole(exportKind === "type" ? null : source),
-    ImportExpression: ({ source }) => whole(source)
+    ExportAllDeclaration: ({ source }) => whole(source),
+    ExportNamedDeclaration: ({ source }) => whole(source),
+    ImportExpression: ({ source }) => whole(source),
+    TSImportType: ({ source }) => whole(source)
   }).visit(program)
   for (const node of program.body) {
-    if (node.type !== "ImportDeclaration" || node.importKind === "type" || !isWanted(node.source.value)) continue
+    if (node.type !== "ImportDeclaration" || !isWanted(node.source.value)) continue
     const specifier = node.source.value
     for (const one of node.specifiers) {
       if (one.type !== "ImportSpecifier") uses.push(...namespaceUses(program, specifier, one.local))
-      else if (one.importKind !== "type") {
+      else {
         const name = one.imported.type === "Identifier" ? one.imported.name : one.imported.value
         uses.push({ specifier, name, start: one.start })
       }
@@ -126,7 +122,7 @@ const usesOf = (program: Program, isWanted: (specifier: string) => boolean): Arr
 export const outsiderProblems = (path: string, text: string, specifiers: ReadonlyArray<string>): Array<string> => {
   const actorOf = (specifier: string): Actor | undefined =>
     actors.find((actor) => fileOf(path, specifier)?.startsWith(folderOf(actor)) && !path.startsWith(folderOf(actor)))
-  if (!specifiers.some(actorOf)) return []
+  if (wiring.includes(path) || !specifiers.some(actorOf)) return []
   return usesOf(parseSync(path, text).program, (one) => actorOf(one) !== undefined).flatMap(
     ({ name, specifier, start }) => {
       const actor = actorOf(specifier)!

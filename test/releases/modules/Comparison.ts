@@ -58,6 +58,7 @@ export const make = (
     } else if (
       !isWhole &&
       ((types.isList(released) && types.isList(today) && !checker.isTupleType(wanted)) ||
+        (given.getSymbol()?.name === "Map" && wanted.getSymbol()?.name === "ReadonlyMap") ||
         types.containerOf(released) === types.containerOf(today))
     ) {
       compareContents(pair, released as TypeReference, today as TypeReference, flow)

@@ -25,7 +25,7 @@ import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import type { Runtime } from "../Runtime.ts"
 import { Busy } from "../Unavailability.ts"
 import * as ShardWindows from "../userTimeline/ShardWindows.ts"
-import type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"
+import type { ReadonlyTimelineMemory } from "../userTimeline/TimelineMemory.ts"
 import * as AuthorState from "./AuthorState.ts"
 import * as ModeTransitions from "./ModeTransitions.ts"
 import type { PostDelivery } from "./PostDelivery.ts"
@@ -36,7 +36,7 @@ export type Needs =
   & PostDelivery
   & Pick<OutboxClaims, "driving" | "finishOutboxRow" | "releaseOutboxRow">
   & Invalidations.PostInvalidations
-  & Pick<TimelineMemory, "guard" | "shards">
+  & Pick<ReadonlyTimelineMemory, "guard" | "shards">
 
 type DriveError = StoreError | NotFound | CallError | Busy | Fanout.FanoutIncomplete
 

@@ -15,6 +15,7 @@ import { NotFound } from "@rookery/protocol/internal/Errors"
 import { type AuthorRow, AuthorStore } from "@rookery/store/internal/author/AuthorStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import type { ReadOnly } from "../ReadOnly.ts"
 
 /** Shared by the actor and this cache, and changed in place. */
 export interface CachedFollowers {
@@ -40,6 +41,15 @@ export interface FollowerCache {
   readonly generation: () => number
   readonly raiseGeneration: () => void
 }
+
+/** The cache outside this folder. It can be told that it is stale, but gives no set to change. */
+export interface ReadonlyFollowerCache extends Pick<FollowerCache, "raiseGeneration"> {
+  readonly peek: (author: AccountId) => ReadOnly<CachedFollowers> | undefined
+}
+
+/** Returns the local numbers of all followers. */
+export const numbersOf = ({ followers }: ReadOnly<CachedFollowers>): Uint32Array =>
+  FollowerSet.numbersOf(followers as FollowerSet.FollowerSet)
 
 const rowsMax = 256
 /** Follower sets in one query, and parallel queries. With two queries, a large set does not delay all others. */

@@ -17,7 +17,7 @@ import * as ShardWindows from "../userTimeline/ShardWindows.ts"
 const readersMax = 64
 
 export interface LocalDeliveriesOptions {
-  readonly shards: ReadonlyMap<number, ShardWindows.ShardWindows>
+  readonly shards: ReadonlyMap<number, ShardWindows.ReadonlyShard>
   readonly guard: Pick<PauseGuard, "trusted">
   /** @deprecated Ignored: live events wait for no timer. */
   readonly lingerMillis?: number
@@ -45,7 +45,7 @@ export const prefetch = (shards: LocalDeliveriesOptions["shards"]): PrefetchWind
 type Mutable<A> = { -readonly [K in keyof A]: A[K] }
 
 export const make = ({ guard, shards }: LocalDeliveriesOptions): Deliver => {
-  const unflushed = new Set<ShardWindows.ShardWindows>()
+  const unflushed = new Set<ShardWindows.ReadonlyShard>()
   const view: Mutable<RecordView> = {
     kind: kinds.push,
     lo: 0,
@@ -62,7 +62,7 @@ export const make = ({ guard, shards }: LocalDeliveriesOptions): Deliver => {
     unflushed.clear()
   }
 
-  const flushLater = (shard: ShardWindows.ShardWindows): void => {
+  const flushLater = (shard: ShardWindows.ReadonlyShard): void => {
     if (unflushed.size === 0) setImmediate(flush)
     unflushed.add(shard)
   }

@@ -11,7 +11,7 @@ import type { ActorClients } from "../ActorClients.ts"
 import * as PostEvents from "../hashtags/PostEvents.ts"
 import type { Runtime } from "../Runtime.ts"
 import * as PublicTimelineDelivery from "../timelines/PublicTimelineDelivery.ts"
-import type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"
+import type { ReadonlyTimelineMemory } from "../userTimeline/TimelineMemory.ts"
 import * as DeliveryTransport from "./DeliveryTransport.ts"
 import * as FollowerCache from "./FollowerCache.ts"
 import * as LocalDeliveries from "./LocalDeliveries.ts"
@@ -36,7 +36,7 @@ const readPosts = (posts: PostStore["Service"]) => (ids: ReadonlyArray<PostId>) 
 export const make = (
   { settings: { followerCacheBytesMax, lingerMillis, messageTimeoutMillis, queueBytesMax }, token }: Runtime,
   { actors, directory }: ActorClients,
-  { guard, shards }: Pick<TimelineMemory, "guard" | "shards">
+  { guard, shards }: Pick<ReadonlyTimelineMemory, "guard" | "shards">
 ) =>
   Effect.gen(function*() {
     // Delivery queues serve all authors for as long as posts come, so they must not join the trace of the first.

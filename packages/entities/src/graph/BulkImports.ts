@@ -7,20 +7,20 @@ import * as Logs from "@rookery/observe/internal/Logs"
 import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
 import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Effect } from "effect"
-import type { PostDelivery } from "../author/PostDelivery.ts"
+import type { ReadonlyFollowerCache } from "../author/FollowerCache.ts"
 import type { PostInvalidations } from "../Invalidations.ts"
 import type { Runtime } from "../Runtime.ts"
 import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
 import * as PulledAuthors from "../timelines/PulledAuthors.ts"
 import * as Residency from "../userTimeline/Residency.ts"
-import type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"
+import type { ReadonlyTimelineMemory } from "../userTimeline/TimelineMemory.ts"
 import type { GraphMemory } from "./SharedFollows.ts"
 
 type Needs =
   & Runtime
-  & TimelineMemory
+  & ReadonlyTimelineMemory
   & GraphMemory
-  & Pick<PostDelivery, "followerCache">
+  & { readonly followerCache: ReadonlyFollowerCache }
   & Pick<PostInvalidations, "imported">
 
 /** The import version rises with every batch. During a long import, caches are dropped this often, in milliseconds. */
@@ -32,10 +32,8 @@ const forgetAll = (runner: Needs): void => {
   runner.graph.lists.clear()
   PulledAuthors.dropFeedCaches(runner.pulled)
   PublicTimelineCache.clear(runner.followedTags.cache)
-  for (const shard of runner.shards.values()) {
-    PublicTimelineCache.clear(shard.publicTimelines)
-    for (const resident of [...shard.byNo.values()]) Residency.reload(runner, shard, resident)
-  }
+  for (const shard of runner.shards.values()) PublicTimelineCache.clear(shard.publicTimelines)
+  Residency.reloadAll(runner)
 }
 
 /** Reads the import version before the runner serves anything, so that all later reads are at least as new. */

@@ -45,7 +45,7 @@ export interface FollowedTags {
 
 interface Needs {
   readonly followedTags: FollowedTags
-  readonly shards: ReadonlyMap<number, ShardWindows.ShardWindows>
+  readonly shards: ReadonlyMap<number, ShardWindows.ReadonlyShard>
 }
 
 export const withOptions = (options: PublicTimelineCache.CacheOptions): FollowedTags => ({

@@ -16,13 +16,13 @@ import type { ActorClients } from "../ActorClients.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import type { Runtime } from "../Runtime.ts"
 import * as SessionState from "../session/SessionState.ts"
-import type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"
+import type { ReadonlyTimelineMemory } from "../userTimeline/TimelineMemory.ts"
 
 export type Needs =
   & Runtime
   & ActorClients
   & NotificationSignal
-  & Pick<TimelineMemory, "guard" | "shards">
+  & Pick<ReadonlyTimelineMemory, "guard" | "shards">
   & Pick<OutboxClaims, "finishOutboxRow" | "finishOutboxRowLater" | "releaseOutboxRow">
 
 /** Rows in one claim, and shards that get messages in parallel. */

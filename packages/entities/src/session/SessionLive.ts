@@ -7,12 +7,16 @@ import type { ActorClients } from "../ActorClients.ts"
 import type { Runtime } from "../Runtime.ts"
 import { orUnavailable } from "../Unavailability.ts"
 import * as Residency from "../userTimeline/Residency.ts"
-import type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"
+import type { ReadonlyShard } from "../userTimeline/ShardWindows.ts"
+import type { ReadonlyTimelineMemory } from "../userTimeline/TimelineMemory.ts"
 import * as SessionState from "./SessionState.ts"
 
-type Needs = Runtime & TimelineMemory & Pick<ActorClients, "directory">
+type Needs = Runtime & ReadonlyTimelineMemory & Pick<ActorClients, "directory">
 
 const noChannel = new Unavailable({ reason: "the front has no event channel from this shard yet" })
+
+/** The shard hosts the table, but it is this actor's to change. */
+const tableOf = (shard: ReadonlyShard) => shard.sessions as SessionState.SessionTable
 
 export const SessionLive = (runner: Needs) =>
   Session.toLayer(
@@ -28,13 +32,13 @@ export const SessionLive = (runner: Needs) =>
       return Session.of({
         Connect: ({ payload }) =>
           Effect.flatMap(withShard, (shard) => {
-            if (!SessionState.connect(shard.sessions, payload.accountNo, payload.front)) return Effect.fail(noChannel)
+            if (!SessionState.connect(tableOf(shard), payload.accountNo, payload.front)) return Effect.fail(noChannel)
             // The window decides which live events a person gets. Wait for its load: if the load finds a post first,
             // its delivery is not new, and there would be no live event.
-            return orUnavailable(Residency.ready(Residency.touch(runner, shard, payload.accountNo, BigInt(entityId))))
+            return orUnavailable(Residency.ensureLoaded(runner, shard, payload.accountNo, BigInt(entityId)))
           }),
         Disconnect: ({ payload }) =>
-          Effect.map(withShard, (shard) => SessionState.disconnect(shard.sessions, payload.accountNo, payload.front)),
+          Effect.map(withShard, (shard) => SessionState.disconnect(tableOf(shard), payload.accountNo, payload.front)),
         Presence: ({ payload }) =>
           Effect.sync(() => {
             const shard = runner.shards.get(shardNo)

@@ -11,6 +11,7 @@ import { liveEvents, sessions } from "@rookery/observe/internal/Metrics"
 import { Unavailable } from "@rookery/protocol/internal/Errors"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import { Cause, Effect, Queue } from "effect"
+import type { ReadOnly } from "../ReadOnly.ts"
 import * as SharedChannel from "./SharedChannel.ts"
 
 /**
@@ -47,7 +48,7 @@ export const make = (onChange?: SessionTable["onChange"]): SessionTable => ({
   onChange
 })
 
-const frontsAt = (table: SessionTable, person: number): ReadonlyArray<string> => {
+const frontsAt = (table: ReadOnly<SessionTable>, person: number): ReadonlyArray<string> => {
   const fronts = table.frontsOf.get(person)
   return fronts === undefined ? [] : typeof fronts === "string" ? [fronts] : fronts
 }
@@ -75,9 +76,9 @@ export const connect = (table: SessionTable, person: number, front: string): boo
 export const disconnect = (table: SessionTable, person: number, front: string): void =>
   setFronts(table, person, frontsAt(table, person).filter((other) => other !== front))
 
-export const frontCount = (table: SessionTable, person: number): number => frontsAt(table, person).length
+export const frontCount = (table: ReadOnly<SessionTable>, person: number): number => frontsAt(table, person).length
 
-export const isOnline = (table: SessionTable, person: number): boolean => table.frontsOf.has(person)
+export const isOnline = (table: ReadOnly<SessionTable>, person: number): boolean => table.frontsOf.has(person)
 
 /** Queues a live event for one person. `flush` sends it, unless the channel is shared: that sends by itself. */
 export const enqueue = (
@@ -97,7 +98,8 @@ export const enqueue = (
 }
 
 /** Sends each notification once, to those of its people who are connected. Ids are never reused. */
-export const notify = (table: SessionTable, events: ReadonlyArray<EventBatch.LiveEvent>): void => {
+export const notify = (view: ReadOnly<SessionTable>, events: ReadonlyArray<EventBatch.LiveEvent>): void => {
+  const table = view as SessionTable
   for (const event of events) {
     if (RecentKeys.isRepeat(table.delivered, event.postId, deliveredMax)) continue
     for (const person of event.people) enqueue(table, person, event.kind, event.postId, event.authorNo)
@@ -128,7 +130,8 @@ const fellBehind = "the event channel fell behind"
  * Sends all queued events. A full channel ends, since its front is too slow. The front reads the missed posts when it
  * subscribes again.
  */
-export const flush = (table: SessionTable): void => {
+export const flush = (view: ReadOnly<SessionTable>): void => {
+  const table = view as SessionTable
   for (const [front, channel] of table.feeds) {
     if (channel.pending.length === 0) continue
     const chunk = EventBatch.encode(channel.pending)

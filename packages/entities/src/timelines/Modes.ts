@@ -9,10 +9,10 @@ import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
 import { Effect } from "effect"
 import type { Runtime } from "../Runtime.ts"
 import * as ShardWindows from "../userTimeline/ShardWindows.ts"
-import type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"
+import type { ReadonlyTimelineMemory } from "../userTimeline/TimelineMemory.ts"
 import * as PulledAuthors from "./PulledAuthors.ts"
 
-type Needs = Runtime & Pick<TimelineMemory, "pulled" | "shards">
+type Needs = Runtime & Pick<ReadonlyTimelineMemory, "pulled" | "shards">
 
 /**
  * Stops pulling an author. It refreshes the author's feed cache, copies it into the windows of all followers, and

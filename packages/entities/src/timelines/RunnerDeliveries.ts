@@ -6,7 +6,7 @@ import * as Prefetch from "../userTimeline/Prefetch.ts"
 import * as ShardWindows from "../userTimeline/ShardWindows.ts"
 
 export interface Needs {
-  readonly shards: ReadonlyMap<number, ShardWindows.ShardWindows>
+  readonly shards: ReadonlyMap<number, ShardWindows.ReadonlyShard>
   readonly guard: Pick<PauseGuard, "trusted">
   readonly directory: Pick<ShardDirectory, "holdsLock">
 }

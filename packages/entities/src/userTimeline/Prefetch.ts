@@ -6,7 +6,7 @@
  * step for all readers of a group have many misses in progress at the same time.
  */
 import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
-import type { ResidentWindow } from "./UserTimelineState.ts"
+import type { ReadonlyWindow, ResidentWindow } from "./UserTimelineState.ts"
 import * as UserTimelineState from "./UserTimelineState.ts"
 
 /**
@@ -68,7 +68,7 @@ export const run = (): void => {
 
 /** Adds the readers `numbers[from…to)` of a shard, who will get a post of this author. A full group runs at once. */
 export const add = (
-  byNo: ReadonlyMap<number, ResidentWindow>,
+  byNo: ReadonlyMap<number, ReadonlyWindow>,
   authorNo: number,
   numbers: Uint32Array,
   from: number,
@@ -77,7 +77,7 @@ export const add = (
   for (let i = from; i < to; i++) {
     const resident = byNo.get(numbers[i]!)
     if (resident === undefined) continue
-    residents[pending] = resident
+    residents[pending] = resident as ResidentWindow
     authors[pending] = authorNo
     if (++pending === groupMax) run()
   }

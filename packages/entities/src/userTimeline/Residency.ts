@@ -18,7 +18,7 @@ import * as SessionState from "../session/SessionState.ts"
 import * as PulledAuthors from "../timelines/PulledAuthors.ts"
 import * as PendingLiveEvents from "./PendingLiveEvents.ts"
 import * as ShardWindows from "./ShardWindows.ts"
-import type { TimelineMemory } from "./TimelineMemory.ts"
+import type { ReadonlyTimelineMemory, TimelineMemory } from "./TimelineMemory.ts"
 import type { ResidentWindow } from "./UserTimelineState.ts"
 import * as UserTimelineState from "./UserTimelineState.ts"
 
@@ -232,6 +232,14 @@ export const reload = (
   UserTimelineState.setAlreadySent(register(runner, shard, resident, pauseMillis), alreadySent)
 }
 
+/** Drops all windows of a runner. Those of online readers are loaded again at once. */
+export const reloadAll = (view: Runtime & ReadonlyTimelineMemory): void => {
+  const runner = view as Needs
+  for (const shard of runner.shards.values()) {
+    for (const resident of [...shard.byNo.values()]) reload(runner, shard, resident)
+  }
+}
+
 /**
  * How often windows of online readers are checked for mutes that ended. Milliseconds. Other windows are checked when
  * they are read.
@@ -287,3 +295,12 @@ export const dropAwayPeople = <R>(runner: Needs, mustSave: Effect.Effect<boolean
 /** Waits until the window is loaded. */
 export const ready = (resident: ResidentWindow): Effect.Effect<void, UserTimelineState.LoadError> =>
   resident.loading === undefined ? Effect.void : Deferred.await(resident.loading)
+
+/** Loads the reader's window if needed, and waits for it. */
+export const ensureLoaded = (
+  runner: Runtime & ReadonlyTimelineMemory,
+  shard: ShardWindows.ReadonlyShard,
+  readerNo: number,
+  reader: bigint
+): Effect.Effect<void, UserTimelineState.LoadError> =>
+  ready(touch(runner as Needs, shard as ShardWindows.ShardWindows, readerNo, reader))

@@ -8,6 +8,7 @@ import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWind
 import { deliveries, residentTimelines } from "@rookery/observe/internal/Metrics"
 import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import type { ReadOnly } from "../ReadOnly.ts"
 import * as SessionState from "../session/SessionState.ts"
 import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
 import * as PulledAuthors from "../timelines/PulledAuthors.ts"
@@ -35,6 +36,11 @@ export interface ShardWindows {
   /** Memory for the windows. */
   readonly slab: Slab | undefined
 }
+
+/** A shard outside this folder. Its two caches are no actor's state. */
+export type ReadonlyShard =
+  & ReadOnly<Omit<ShardWindows, "publicTimelines" | "pulled">>
+  & Pick<ShardWindows, "publicTimelines" | "pulled">
 
 const announcedMax = 4_096
 
@@ -171,7 +177,8 @@ const pushTo = (shard: ShardWindows, record: DeliveryBatch.RecordView, from: num
 }
 
 /** Adds a post to the windows of all readers of a record. Returns true if there are live events to flush. */
-export const push = (shard: ShardWindows, record: DeliveryBatch.RecordView): boolean => {
+export const push = (view: ReadonlyShard, record: DeliveryBatch.RecordView): boolean => {
+  const shard = view as ShardWindows
   const { from, to } = record
   if (to - from <= Prefetch.smallRecordMax) return pushTo(shard, record, from, to)
   let hasEvents = false
@@ -188,7 +195,7 @@ export const push = (shard: ShardWindows, record: DeliveryBatch.RecordView): boo
  * Prefetches the readers of small records, so that many records share one group. Large records are prefetched by
  * `push`.
  */
-const lookAhead = (shard: ShardWindows, { authorNo, from, kind, to, words }: DeliveryBatch.RecordView): void => {
+const lookAhead = (shard: ReadonlyShard, { authorNo, from, kind, to, words }: DeliveryBatch.RecordView): void => {
   if (kind === DeliveryBatch.kinds.push && to - from <= Prefetch.smallRecordMax) {
     Prefetch.add(shard.byNo, authorNo, words, from, to)
   }
@@ -289,10 +296,11 @@ const edit = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
 
 /** Sends a live event to online readers who follow one of the hashtags. Leaves out those who get it from fan-out. */
 export const announceToTagReaders = (
-  shard: ShardWindows,
+  view: ReadonlyShard,
   tags: ReadonlyArray<string>,
   { authorNo, id, kind }: { readonly kind: EventBatch.EventKind; readonly id: bigint; readonly authorNo: number }
 ): void => {
+  const shard = view as ShardWindows
   const readers = new Set(tags.flatMap((tag) => [...shard.tagReaders.get(tag) ?? []]))
   for (const readerNo of readers) {
     const resident = shard.byNo.get(readerNo)
@@ -309,7 +317,8 @@ export const announceToTagReaders = (
   if (readers.size > 0) SessionState.flush(shard.sessions)
 }
 
-const take = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
+const take = (view: ReadonlyShard, record: DeliveryBatch.RecordView): void => {
+  const shard = view as ShardWindows
   if (record.kind === DeliveryBatch.kinds.push) push(shard, record)
   else if (record.kind === DeliveryBatch.kinds.refresh) refresh(shard, record)
   else if (record.kind === DeliveryBatch.kinds.remove) remove(shard, record)
@@ -317,7 +326,7 @@ const take = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
 }
 
 /** Applies one message of fan-out. Repeats and reordering are harmless. Throws `RangeError` on invalid bytes. */
-export const deliverBatch = (shard: ShardWindows, batch: Uint8Array): void => {
+export const deliverBatch = (shard: ReadonlyShard, batch: Uint8Array): void => {
   const look: DeliveryBatch.Lookahead = {
     readersMax: Prefetch.groupMax - Prefetch.smallRecordMax,
     visit: (record) => lookAhead(shard, record),
@@ -328,17 +337,17 @@ export const deliverBatch = (shard: ShardWindows, batch: Uint8Array): void => {
 }
 
 /** Adds the readers of a small batch to the group that `Prefetch.run` loads. */
-export const addToPrefetch = (shard: ShardWindows, batch: Uint8Array): void =>
+export const addToPrefetch = (shard: ReadonlyShard, batch: Uint8Array): void =>
   DeliveryBatch.decode(batch, (record) => lookAhead(shard, record))
 
 /** Like {@link deliverBatch}, after {@link addToPrefetch}. */
-export const deliverPrefetched = (shard: ShardWindows, batch: Uint8Array): void => {
+export const deliverPrefetched = (shard: ReadonlyShard, batch: Uint8Array): void => {
   DeliveryBatch.decode(batch, (record) => take(shard, record))
   SessionState.flush(shard.sessions)
 }
 
 /** Applies one record from this process. */
-export const deliverOne = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
+export const deliverOne = (shard: ReadonlyShard, record: DeliveryBatch.RecordView): void => {
   take(shard, record)
   SessionState.flush(shard.sessions)
 }
@@ -348,9 +357,10 @@ export const deliverOne = (shard: ShardWindows, record: DeliveryBatch.RecordView
  * the feed cache. After this, the windows contain the author's posts without the feed cache.
  */
 export const absorbFeedCache = (
-  shard: ShardWindows,
+  view: ReadonlyShard,
   authorNo: number,
   feedCache: TimelineWindow.TimelineWindow
 ): void => {
+  const shard = view as ShardWindows
   for (const resident of shard.byNo.values()) UserTimelineState.absorb(resident, authorNo, feedCache)
 }

@@ -25,6 +25,11 @@ export interface TimelineMemory {
   readonly loader: WindowLoader.WindowLoader
 }
 
+/** The same for code outside this folder. */
+export interface ReadonlyTimelineMemory extends Pick<TimelineMemory, "followedTags" | "guard" | "pulled"> {
+  readonly shards: ReadonlyMap<number, ShardWindows.ReadonlyShard>
+}
+
 /** Drops all windows and feed caches after a pause, since another runner may own the shards by now. */
 const drop = ({ followedTags, pulled, shards }: Pick<TimelineMemory, "followedTags" | "pulled" | "shards">): void => {
   pauses.value++

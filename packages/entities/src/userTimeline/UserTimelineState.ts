@@ -14,6 +14,7 @@ import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWind
 import type { NotFound } from "@rookery/protocol/internal/Errors"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import type { Deferred } from "effect"
+import type { ReadOnly } from "../ReadOnly.ts"
 import type { PulledAuthor, PulledAuthors } from "../timelines/PulledAuthors.ts"
 
 /** The window was dropped during its load, by a pause, an eviction or a move of the shard. The caller should retry. */
@@ -64,6 +65,8 @@ export interface ResidentWindow {
   /** Posts of the previous window, for which the reader already got live events. Undefined once loaded. */
   alreadySent: ReadonlySet<bigint> | undefined
 }
+
+export interface ReadonlyWindow extends ReadOnly<ResidentWindow> {}
 
 const nobody = new Uint32Array(0)
 const noAuthors: ReadonlyArray<PulledAuthor> = []
