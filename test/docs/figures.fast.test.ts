@@ -65,10 +65,10 @@ it("a run that is not repeated keeps its figures and names their origin, unless 
   const second = carryOver(runs, { origin: "version 2", runs: { web: run("web") } }, earlier)
   assert.deepStrictEqual(second.runs, { clients: { ...earlier.runs.clients, origin: "version 1" }, web: run("web") })
   const pages = pagesOf(carryOver(runs, { origin: "version 3", runs: {} }, second), read)
-  for (const path of ["README.md", "docs/operations/benchmarks.md"]) {
-    assert.include(pages[path], "| home timelines per second | 77 |")
-    assert.include(pages[path], "Measured with version 1.")
-  }
+  assert.include(pages["docs/operations/benchmarks.md"], "| home timelines per second | 77 |")
+  assert.include(pages["docs/operations/benchmarks.md"], "Measured with version 1.")
+  assert.include(pages["README.md"], "who read all the time | 77 |")
+  assert.include(pages["README.md"], "Partly measured with version 1.")
 })
 
 it("the published rate is the highest whose p99 held, however many late answers a higher one got", () => {

@@ -3,7 +3,7 @@ import type { Picked, Published } from "./Results.ts"
 import type { Unit, Value } from "./Run.ts"
 import type { runs } from "./Runs.ts"
 
-type RunName = keyof typeof runs
+export type RunName = keyof typeof runs
 export type FigureName<Run extends RunName> = keyof (typeof runs)[Run]["figures"] & string
 
 /** Both return NaN for a figure that was not measured, and so does all arithmetic on it. */

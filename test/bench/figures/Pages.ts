@@ -1,8 +1,9 @@
 /** Writes the published figures into the manual: all of benchmarks.md, and parts of capacity.md, install.md and the README. */
 import { estimates, sizing } from "./Estimates.ts"
-import { type FigureName, lookupIn, markdownTable, rounded } from "./Format.ts"
+import { lookupIn, markdownTable, rounded } from "./Format.ts"
+import { headlines } from "./Headlines.ts"
 import type { Published } from "./Results.ts"
-import type { Figure, Runs } from "./Run.ts"
+import type { Runs } from "./Run.ts"
 import { runs } from "./Runs.ts"
 
 export const publishedFile = "test/bench/figures/published.json"
@@ -11,9 +12,13 @@ const all: Runs = runs
 const generated = `Generated from test/bench/figures/ by "npm run bench -- figures". Do not edit.`
 const markers = { from: `<!-- ${generated} -->\n`, to: "<!-- End of the generated part. -->" }
 
-const rowOf = (published: Published, run: string, name: string, { baseline, unit, what }: Figure<never>) => {
+const columns = ["", "Rookery", "baseline"]
+
+/** The figure, and its baseline if it has one. */
+const cellsOf = (published: Published, run: string, name: string): readonly [string, string] => {
+  const { baseline, unit } = all[run]!.figures[name]!
   const picked = published.runs[run]?.figures[name]
-  return [what, rounded(picked?.value, unit), baseline === undefined ? "" : rounded(picked?.baseline, unit)] as const
+  return [rounded(picked?.value, unit), baseline ? `${rounded(picked?.baseline, unit)} (${baseline.what})` : ""]
 }
 
 /** A paragraph for each origin of these runs that is not the page's. */
@@ -24,16 +29,13 @@ const otherOrigins = (published: Published, names: ReadonlyArray<string>): Array
 
 const sectionOf = (published: Published, title: string, names: ReadonlyArray<string>): string => {
   const rows = names.flatMap((run) =>
-    Object.entries(all[run]!.figures).map(([name, figure]) => {
-      const [what, value, baseline] = rowOf(published, run, name, figure)
-      return [what, value, baseline && `${baseline} (${figure.baseline!.what})`]
-    })
+    Object.entries(all[run]!.figures).map(([name, { what }]) => [what, ...cellsOf(published, run, name)])
   )
   const width = rows.some((row) => row[2] !== "") ? 3 : 2
   return [
     `## ${title}`,
     names.map((run) => all[run]!.method).join("\n").trim(),
-    markdownTable(["", "Rookery", "baseline"].slice(0, width), rows.map((row) => row.slice(0, width))),
+    markdownTable(columns.slice(0, width), rows.map((row) => row.slice(0, width))),
     ...otherOrigins(published, names),
     ["```sh", ...names.map((run) => `npm run bench -- ${published.runs[run]?.command ?? all[run]!.command}`), "```"]
       .join("\n")
@@ -59,27 +61,15 @@ ${
 }
 `
 
-const ofFrequent: ReadonlyArray<FigureName<"clients">> = ["reads", "posts", "likes", "memory"]
-const ofRare: ReadonlyArray<FigureName<"million">> = ["median", "p99", "cpu", "rate", "memory"]
-
-const besideBare = (published: Published, title: string, run: string, names: ReadonlyArray<string>): string =>
-  [
-    markdownTable(
-      [title, "Rookery", "a bare server"],
-      names.map((name) => rowOf(published, run, name, all[run]!.figures[name]!))
-    ),
-    ...otherOrigins(published, [run])
-  ].join("\n\n")
-
 const readme = (published: Published): string =>
   [
     `${
       originIn(published)
-    }\nThe bare server has only HTTP and SQL: a query for each timeline, and no search or delivery.`,
-    besideBare(published, "one process, 2,000 people who read all the time", "clients", ofFrequent),
-    besideBare(published, "one process, a million people who come rarely", "million", ofRare),
-    besideBare(published, "one process, rare readers who follow 200 accounts", "stars", ["cold"]),
-    "[Benchmarks](docs/operations/benchmarks.md) has the methods, and the figures of clusters."
+    }\nThe baseline "bare" is a server with only HTTP and SQL, and no search, streams or delivery.`,
+    markdownTable(columns, headlines.map(({ figure, run, what }) => [what, ...cellsOf(published, run, figure)])),
+    ...otherOrigins(published, headlines.map(({ run }) => run)),
+    "Plain SQL needs less where readers come rarely and follow few. " +
+    "[Benchmarks](docs/operations/benchmarks.md) has the methods and all other figures."
   ].join("\n\n")
 
 /** Returns the text of each page by its path. `read` returns the present text of those that are partly written by hand. */

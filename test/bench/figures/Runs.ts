@@ -9,6 +9,7 @@ import type { FanoutData } from "../fanout/Report.ts"
 import type { ForYouData } from "../forYou/ForYou.ts"
 import type { GossipData } from "../gossip/Gossip.ts"
 import { judged, type MemoryData } from "../memory/Report.ts"
+import type { StreamResult } from "../stream/Stream.ts"
 import { clients, million, web } from "./OneProcess.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
 import { stars } from "./Stars.ts"
@@ -64,6 +65,22 @@ const memory = {
     }
   }
 } satisfies Run<MemoryData>
+
+const stream = {
+  section: "Delivery and memory",
+  method: "A star's 10,000 followers each have a WebSocket on one front. The slowest of ten posts counts.",
+  command: "stream --idle 0 --active 10000 --rates 1 --seconds 10",
+  trial: "stream --idle 0 --active 500 --rates 1 --seconds 1",
+  seconds: 80,
+  figures: {
+    last: {
+      what: "from a star's post to the last socket",
+      unit: unit("ms"),
+      of: ({ steps }) => steps[0]!.late.max,
+      baseline: { what: "Redis and a bare `ws` server", of: ({ bareSteps }) => bareSteps[0]!.late.max }
+    }
+  }
+} satisfies Run<StreamResult>
 
 const stepsOf = ({ results }: FailoverData, ...changes: ReadonlyArray<Change>) =>
   results.filter(({ change }) => changes.includes(change))
@@ -172,6 +189,7 @@ export const runs = {
   web,
   fanout,
   memory,
+  stream,
   failover,
   cells,
   gossip,
