@@ -62,12 +62,6 @@ const ofServer = [
 
 /** These do grow with a crowd. */
 const growing = [
-  allow(
-    "statistics without any reaction make the wrong index look empty",
-    Infinity,
-    "reactions_of_post",
-    "Filter: (account = "
-  ),
   allow("the first read passes the dead entries of cleared notifications", 100, "without rows", "on notifications"),
   allow("housekeeping passes the dead entries of reposts once", 100, "without rows", "using reposts_of_post"),
   allow("a removal passes the dead entries of its followers once", 100, "without rows", 'DELETE FROM "follows"'),

@@ -111,6 +111,7 @@ import invitationUsers from "./migrations/0134_invitation_users.ts"
 import searchStems from "./migrations/0135_search_stems.ts"
 import crowdCaching from "./migrations/0136_crowd_caching.ts"
 import backupMedia from "./migrations/0137_backup_media.ts"
+import reactionsByAccount from "./migrations/0138_reactions_by_account.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -223,7 +224,8 @@ const migrations = {
   "0134_invitation_users": invitationUsers,
   "0135_search_stems": searchStems,
   "0136_crowd_caching": crowdCaching,
-  "0137_backup_media": backupMedia
+  "0137_backup_media": backupMedia,
+  "0138_reactions_by_account": reactionsByAccount
 }
 
 const table = "rookery_migrations"

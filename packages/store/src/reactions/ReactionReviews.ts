@@ -32,8 +32,10 @@ const findEarlier = (sql: SqlClient.SqlClient, after: bigint) => sql<Progress>`
 
 const review = (sql: SqlClient.SqlClient, account: AccountId, after: bigint) => {
   const nextIn = (table: string) => sql`(
-    SELECT post_id FROM ${sql(table)} WHERE account = ${account} AND emoji IS NOT NULL AND post_id > ${after}
-    ORDER BY post_id LIMIT ${reactionsPerStep})`
+    SELECT post_id FROM ${
+      sql(table)
+    } WHERE account = ANY(ARRAY[${account}::bigint]) AND emoji IS NOT NULL AND post_id > ${after}
+    ORDER BY account, post_id LIMIT ${reactionsPerStep})`
   return sql<Progress>`
     WITH part AS MATERIALIZED (
       ${nextIn("likes")} UNION ${nextIn("withheld_reactions")} ORDER BY 1 LIMIT ${reactionsPerStep}

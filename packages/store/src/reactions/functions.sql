@@ -78,7 +78,7 @@ DECLARE
   who bigint := to_jsonb(coalesce(NEW, OLD)) ->> TG_ARGV[0];
 BEGIN
   INSERT INTO reaction_reviews (account) SELECT who
-  WHERE EXISTS (SELECT FROM likes WHERE account = who AND emoji IS NOT NULL)
+  WHERE who = (SELECT account FROM likes WHERE account = ANY (ARRAY[who]) AND emoji IS NOT NULL ORDER BY account LIMIT 1)
     OR EXISTS (SELECT FROM withheld_reactions WHERE account = who);
   RETURN NULL;
 END $function$;
