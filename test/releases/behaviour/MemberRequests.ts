@@ -38,6 +38,17 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
       await owner("again", `POST ${path}/preview`, { people: [guest] })
     }
   },
+  "another's personal invitation": {
+    since: "0.6",
+    run: async ({ bob, mailedPath, owner, signUp, word }) => {
+      await owner(undefined, "POST x/groups", { username: `${word}band`, visibility: "private" })
+      const tom = { email: `${word}tom@example.org`, groups: `@${word}band` }
+      const { people } = await owner(undefined, "POST x/admin/personal_invitations", { people: [tom] })
+      const link: string = people[0].invitation.url ?? await mailedPath(tom.email)
+      await signUp("tom")
+      await bob("join", `POST x/join/${link.split("/").at(-1)}`)
+    }
+  },
   "helping somebody in": {
     since: "0.6",
     run: async ({ ada, bob, owner, word }) => {

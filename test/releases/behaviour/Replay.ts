@@ -32,6 +32,10 @@ interface Session extends Surroundings {
   /** A member before release 0.3, which brought the role. */
   readonly owner: Send
   readonly as: (token: string) => Send
+  /** Makes one more member, whose name and address begin with `word`. */
+  readonly signUp: (name: string) => Promise<Send>
+  /** Waits for a mail to the address, takes it away, and returns the path of its link. */
+  readonly mailedPath: (address: string) => Promise<string>
   /** Records JSON that the server sent by itself. */
   readonly record: (step: string, json: string) => void
 }
@@ -97,6 +101,11 @@ export const replay = async (
   const { client_id, client_secret } = await as()(undefined, "POST v1/apps", app)
   const grant = { grant_type: "client_credentials", client_id, client_secret, scope }
   const { access_token } = await as()("token", "POST /oauth/token", grant)
+  const mailedPath = async (address: string) => {
+    const mail = await vi.waitUntil(() => mails.find(({ to }) => to.includes(address)), { timeout: 60_000 })
+    mails.splice(mails.indexOf(mail), 1)
+    return pathIn(mail)
+  }
   const signUp = async (name: string) => {
     const username = word + name
     const form = { username, email: `${username}@example.org`, password: "correct horse battery", agreement: true }
@@ -104,14 +113,15 @@ export const replay = async (
     if (name === "owner") await makeOwner(databaseUrl, username)
     if ("error" in await send(`${name} reads at once`, "GET v1/timelines/home")) {
       const browser = makeBrowser(url)
-      const mail = await vi.waitUntil(() => mails.find(({ to }) => to.includes(form.email)), { timeout: 60_000 })
-      await Effect.runPromise(Effect.flatMap(browser.visit(pathIn(mail)), (page) => browser.submit(page, {})))
+      const path = await mailedPath(form.email)
+      await Effect.runPromise(Effect.flatMap(browser.visit(path), (page) => browser.submit(page, {})))
     }
     return send
   }
   const [ada, bob] = [await signUp("ada"), await signUp("bob")]
   const record = (step: string, json: string) => void (answers[`${scenario}/${step}`] = normalised(json, word))
-  const session = { ...server, ada, bob, nobody: as(), owner: hasOwner ? await signUp("owner") : ada, as, record }
+  const owner = hasOwner ? await signUp("owner") : ada
+  const session = { ...server, ada, bob, nobody: as(), owner, as, signUp, mailedPath, record }
   for (const [name, { run, since }] of Object.entries(scenarios)) {
     scenario = name
     if (isAtLeast(release, since)) await run(session)

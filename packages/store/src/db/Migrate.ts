@@ -112,6 +112,7 @@ import searchStems from "./migrations/0135_search_stems.ts"
 import crowdCaching from "./migrations/0136_crowd_caching.ts"
 import backupMedia from "./migrations/0137_backup_media.ts"
 import reactionsByAccount from "./migrations/0138_reactions_by_account.ts"
+import exclusiveInvitations from "./migrations/0139_exclusive_invitations.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -225,7 +226,8 @@ const migrations = {
   "0135_search_stems": searchStems,
   "0136_crowd_caching": crowdCaching,
   "0137_backup_media": backupMedia,
-  "0138_reactions_by_account": reactionsByAccount
+  "0138_reactions_by_account": reactionsByAccount,
+  "0139_exclusive_invitations": exclusiveInvitations
 }
 
 const table = "rookery_migrations"

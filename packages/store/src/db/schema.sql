@@ -1468,7 +1468,8 @@ CREATE TABLE personal_invitations (
   email_key text NOT NULL,
   name text NOT NULL,
   is_mailed boolean NOT NULL,
-  used_by_other boolean
+  used_by_other boolean,
+  is_exclusive boolean
 );
 ALTER TABLE personal_invitations ADD CONSTRAINT personal_invitations_pkey PRIMARY KEY (invitation);
 CREATE INDEX personal_invitations_email ON personal_invitations USING btree (email_key);

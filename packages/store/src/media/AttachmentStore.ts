@@ -79,6 +79,14 @@ export interface Access {
   readonly isOfProfile?: boolean
 }
 
+/**
+ * Condition: the group `g` is not deleted, though it may be suspended. Both disable its account, and only its own
+ * datacenter has the request to remove it.
+ */
+const isGroupAlive = `(NOT g.gone AND (g.disabled_at IS NULL
+  OR EXISTS (SELECT FROM restrictions WHERE account = g.id AND suspended_at IS NOT NULL OFFSET 0)
+    AND NOT EXISTS (SELECT FROM account_removals WHERE account = g.id OFFSET 0)))`
+
 export interface AttachedFile {
   readonly file: File
   /** Whether it is in a post that everybody may read. */
@@ -163,7 +171,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           FROM posts p WHERE p.id = m.post_id OFFSET 0
         ) p ON true LEFT JOIN accounts g ON g.id = p.group_id
         WHERE m.id = ANY(${int8s(ids)}) AND (a.no IS NOT NULL OR m.purpose = ${purposes.card})
-          AND (p.group_id IS NULL OR g.no IS NOT NULL)
+          AND (p.group_id IS NULL OR ${sql.literal(isGroupAlive)})
           AND m.state <> ${states.expired} AND (m.state <> ${states.detached}
           OR m.expires_at > now() + ${unusedHours}::int * interval '1 hour' - ${detachedMinutes}::int * interval '1 minute')`,
       (rows) => new Map(rows.map(({ id, ...rest }) => [id, rest]))

@@ -47,6 +47,8 @@ interface Invitee {
   readonly name: string
   /** If so, nobody but that mailbox has been shown the code. */
   readonly isMailed: boolean
+  /** If so, other accounts cannot just use it, and it closes when its person no longer needs it. */
+  readonly isExclusive?: boolean
 }
 
 export interface NewInvitation extends Pick<Invitation, "account" | "code" | "maxUses" | "note"> {
@@ -75,10 +77,10 @@ export type Invitations = ReturnType<typeof make>
 
 /**
  * Joins the open account with the address of `p`, as `addressee`. It `is_settled` once it is in all groups of the
- * invitation `i`, however it came. The invitation then counts as used.
+ * exclusive invitation `i`, however it came. The invitation then counts as used.
  */
 export const joinAddressee = `LEFT JOIN LATERAL (
-  SELECT m.id, NOT i.revoked AND i.expires_at > now() AND NOT EXISTS (
+  SELECT m.id, p.is_exclusive IS TRUE AND NOT i.revoked AND i.expires_at > now() AND NOT EXISTS (
     SELECT FROM invitation_groups g WHERE g.invitation = i.id
       AND NOT EXISTS (SELECT FROM follows WHERE follower = m.id AND followee = g.group_id AND active)) AS is_settled
   FROM accounts m WHERE m.email IN (p.email, p.email_key) AND m.disabled_at IS NULL LIMIT 1) addressee ON true`
@@ -96,7 +98,8 @@ const invitations = `
       })
       THEN 'suspended' ELSE 'valid' END AS state,
     CASE WHEN p.invitation IS NOT NULL
-      THEN jsonb_build_object('email', p.email, 'name', p.name, 'isMailed', p.is_mailed) END AS invitee,
+      THEN jsonb_build_object('email', p.email, 'name', p.name, 'isMailed', p.is_mailed,
+        'isExclusive', p.is_exclusive IS TRUE) END AS invitee,
     addressee.id AS addressee, CASE WHEN p.invitation IS NOT NULL AND c.uses > 0 THEN c.account
       WHEN addressee.is_settled THEN addressee.id END AS "acceptedBy"
   FROM invitations i LEFT JOIN accounts a ON a.id = i.account LEFT JOIN personal_invitations p ON p.invitation = i.id

@@ -16,6 +16,7 @@ import * as ListedMembers from "./ListedMembers.ts"
 export interface Batch {
   readonly account: AccountId
   readonly expirySeconds: number
+  readonly isExclusive?: boolean
   /** Of the mails. Undefined if the server sends none. */
   readonly language: string | undefined
   /** With different addresses. */
@@ -52,7 +53,8 @@ export const make = (sql: SqlClient.SqlClient) => {
     ([row]) => Math.max(0, perDayMax - row!.made)
   )
 
-  const create = Effect.fnUntraced(function*({ account, expirySeconds, language, people: wanted }: Batch) {
+  const create = Effect.fnUntraced(function*(batch: Batch) {
+    const { account, expirySeconds, isExclusive = false, language, people: wanted } = batch
     yield* sql`SELECT FROM pg_advisory_xact_lock(hashtextextended('personal invitations', 0))`
     const known = new Set(
       (yield* toAddresses(wanted.map(({ email }) => email))).map((one) => keyOf(one.invitee!.email))
@@ -70,8 +72,9 @@ export const make = (sql: SqlClient.SqlClient) => {
       SELECT id, code, ${account}, ${personalNote}, 1, now() + ${expirySeconds}::int * interval '1 second'
       FROM unnest(${int8s(ids)}, ${texts(codes)}) AS n (id, code)`
     yield* sql`
-      INSERT INTO personal_invitations (invitation, email, email_key, name, is_mailed)
-      SELECT n.*, ${language !== undefined} FROM unnest(${int8s(ids)}, ${texts(emails)}, ${texts(emails.map(keyOf))},
+      INSERT INTO personal_invitations (invitation, email, email_key, name, is_mailed, is_exclusive)
+      SELECT n.*, ${language !== undefined}, ${isExclusive}
+      FROM unnest(${int8s(ids)}, ${texts(emails)}, ${texts(emails.map(keyOf))},
         ${texts(people.map(({ name }) => storable(name)))}) n`
     yield* sql`
       INSERT INTO invitation_groups

@@ -4,10 +4,11 @@ import * as Refusals from "@rookery/domain/internal/groups/Refusals"
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
-import { Effect } from "effect"
+import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { forbidden, withCode } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
@@ -114,14 +115,17 @@ const invitationIn = Effect.fnUntraced(function*(deps: Needs, { params: [code] }
   return { invitation, memberships, answer }
 })
 
+const decodeJoin = Input.decoder(Schema.Struct({ confirmed: Input.maybe(Input.Flag) }))
+
 const join = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account) {
+  const { confirmed } = yield* decodeJoin(request.fields)
   const { answer, invitation, memberships } = yield* invitationIn(deps, request, me)
   if (memberships.every(({ state }) => state === "banned")) {
     return yield* Effect.fail(withCode(forbidden(Refusals.texts.banned), "group_banned"))
   }
   const wanted = memberships.filter(({ state }) => state !== "member" && state !== "banned")
   if (wanted.length > 0) {
-    yield* Addressee.check(deps, invitation, me.id)
+    yield* Addressee.check(deps, invitation, { id: me.id, hasConfirmed: confirmed === true })
     // The use stays taken whatever follows, since some of the groups may have admitted the person by then.
     yield* Joining.withInvitation(deps, invitation, me.id, Effect.succeed(me))
     if (invitation.invitee && invitation.addressee !== me.id) {
@@ -140,7 +144,7 @@ const InviteeAnswer = Output.object({
     name: Output.about(Output.Text, "May be empty"),
     account: Output.about(
       Output.oneOf(Addressee.owners),
-      "Whose account has its address. With `other` I cannot use it. With `unknown`, ask before using it up"
+      "Whose account has its address. With `other` it is not mine. With `unknown`, ask before using it up"
     )
   }))
 })
@@ -198,6 +202,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     withRateClass("follow", personal("POST", joinPath, "write:follows", (request, me) => join(deps, request, me))),
     {
       summary: "Join the groups of a join link or an invitation, except those that have banned me",
+      input: decodeJoin,
+      fields: { confirmed: "Needed for an exclusive invitation to an address that no account has: it is meant for me" },
       answer: Output.list(GroupSchemas.Group),
       errors: { 403: "The invitation is not valid, has no group, or is for another account" }
     }

@@ -1,6 +1,6 @@
 /**
  * Decides which pictures are served. A picture's key does not contain its owner, so the owner comes from the picture's
- * row and is cached. Pictures of suspended or deleted accounts and groups are refused.
+ * row and is cached. Pictures of suspended or deleted accounts, and those in deleted groups, are refused.
  * Most answers cost two look-ups in memory.
  *
  * An owner in the key would save the look-up, but tell everybody whose picture it is. A refusal is a 404 with
@@ -88,13 +88,15 @@ export const make = (
       // Its next post may be one of a private group.
       if (isUnused) owners.invalidate(id)
       if (no === noOwner) return true
-      const found = yield* accounts(groupNo === null ? [no] : [no, groupNo])
-      if (found.some((one) => one?.row.disabledAt !== null)) return false
-      const { avatar, header } = found[0]!.row
-      if (!isOfProfile || [avatar, header].some((key) => key && Media.idOf(key) === id)) return group ?? true
-      // Only its row tells whether it was replaced or removed.
+      const [owner, itsGroup] = yield* accounts(groupNo === null ? [no] : [no, groupNo])
+      if (owner?.row.disabledAt !== null) return false
+      const isCurrent = isOfProfile
+        ? [owner.row.avatar, owner.row.header].some((key) => key && Media.idOf(key) === id)
+        : groupNo === null || itsGroup?.row.disabledAt === null
+      if (isCurrent) return group ?? true
+      // Only its row tells whether it was replaced or removed, and whether its group is suspended or deleted.
       owners.invalidate(id)
-      return (yield* owners.all([id]))[0] !== undefined
+      return (yield* owners.all([id]))[0] !== undefined && (group ?? true)
     })
     const listener: Listener = {
       PostChanged: ({ likes, mediaIds, postIds }) => {

@@ -71,3 +71,15 @@ it.live("every way of deleting ends the addresses at once", () =>
     yield* check("account", {}, () => client.ok("DELETE", `${Apps.accountsPath}/7`, server))
     assert.deepStrictEqual(served, [])
   })), 60_000)
+
+it.live("a group's suspension keeps the addresses of its members' pictures, as in 0.6, and its deletion ends them", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const owner = yield* Staff.member(client, yield* SqlClient.SqlClient, "olga", "owner")
+    const group = yield* Groups.make(client, owner, "choir", { visibility: "public" })
+    const { id, url } = yield* added(client, owner)
+    yield* client.post(owner, "", { media_ids: [id], group_id: group.id })
+    yield* client.ok("POST", `/api/x/admin/accounts/${group.id}/suspend`, owner)
+    assert.strictEqual((yield* fetched(client, url)).status, 200)
+    yield* client.ok("DELETE", `/api/v1/admin/accounts/${group.id}`, owner)
+    assert.strictEqual((yield* fetched(client, url)).status, 404)
+  })))

@@ -17,8 +17,8 @@ const school = Effect.fnUntraced(function*(client) {
   const sql = yield* SqlClient.SqlClient
   const owner = yield* makeOwner(client, sql)
   const group = yield* Groups.make(client, owner, "class5b")
-  const invite = (name: string, groups = "@class5b") =>
-    Effect.map(owner.as("POST", path, { people: [{ email: at(name), name, groups }] }), ({ body }) => {
+  const invite = (name: string, groups = "@class5b", terms: object = { exclusive: true }) =>
+    Effect.map(owner.as("POST", path, { people: [{ email: at(name), name, groups }], ...terms }), ({ body }) => {
       const [{ invitation, problem }] = body.people
       return { problem, id: invitation?.id, code: invitation?.url.split("/").at(-1) }
     })
@@ -26,19 +26,22 @@ const school = Effect.fnUntraced(function*(client) {
     owner.as("GET", path),
     ({ body }) => body.map(({ accepted_by: by, name, state }) => [name, state, by?.username, by?.other_address].join())
   )
-  const join = (who, { code }) => Effect.map(client.call("POST", `/api/x/join/${code}`, who), ({ status }) => status)
+  const join = (who, { code }, json = {}) =>
+    Effect.map(client.call("POST", `/api/x/join/${code}`, { token: who.token, json }), ({ status }) => status)
   const invitee = (who, { code }) =>
     Effect.map(client.ok("GET", `/api/x/join/${code}/invitee`, who), (it) => it.invitee)
   return { sql, owner, group, invite, listed, join, invitee, apply: yield* makeApply(client) }
 })
 
-it.live("a sister who uses Tom's link is named, and he can be invited again", () =>
+const confirmed = { confirmed: true }
+
+it.live("a sister uses Tom's link only on purpose, is named, and he can be invited again", () =>
   withFront(Effect.fnUntraced(function*(client) {
     const { invite, invitee, join, listed } = yield* school(client)
     const lea = yield* client.signUp("lea")
     const toms = yield* invite("tom")
     assert.deepStrictEqual(yield* invitee(lea, toms), { name: "tom", account: "unknown" })
-    assert.strictEqual(yield* join(lea, toms), 200)
+    assert.deepStrictEqual([yield* join(lea, toms), yield* join(lea, toms, confirmed)], [403, 200])
     assert.isNull(yield* invitee(lea, toms))
     assert.isNull((yield* invite("tom")).problem)
     assert.deepStrictEqual(yield* listed, ["tom,valid,,", "tom,used_up,lea,true"])
@@ -52,13 +55,24 @@ it.live("once its person has an account it is theirs alone, and closes when they
     assert.deepStrictEqual(yield* listed, ["bob,used_up,bob,false", "ada,valid,,", "tom,valid,,"])
     assert.deepStrictEqual([(yield* invitee(tom, toms)).account, (yield* invitee(bob, toms)).account], ["me", "other"])
     for (const { code } of [toms, bobs]) assert.strictEqual((yield* apply("eve", { invite_code: code })).status, 403)
-    assert.deepStrictEqual([yield* join(bob, toms), yield* join(tom, toms)], [403, 200])
+    assert.deepStrictEqual([yield* join(bob, toms, confirmed), yield* join(tom, toms)], [403, 200])
 
     yield* group.add(ada)
     assert.deepStrictEqual(yield* listed, ["bob,used_up,bob,false", "ada,used_up,ada,false", "tom,used_up,tom,false"])
     assert.deepStrictEqual([yield* sweepSignUps(sql, 10), yield* sweepSignUps(sql, 10)], [2, 0])
     yield* group.ok(ada, "POST", "/leave")
     assert.strictEqual(yield* join(ada, adas), 403)
+  })))
+
+it.live("without `exclusive` it admits whoever has it, as in 0.6", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const { apply, invite, join, listed, sql } = yield* school(client)
+    const [toms, adas, bobs] = [yield* invite("tom", "@class5b", {}), yield* invite("ada", "@class5b", {}), yield* invite("bob", "", {})]
+    const [tom, bob] = [yield* client.signUp("tom"), yield* client.signUp("bob")]
+    yield* sweepSignUps(sql, 10)
+    assert.deepStrictEqual(yield* listed, ["bob,valid,,", "ada,valid,,", "tom,valid,,"])
+    assert.deepStrictEqual([yield* join(bob, toms), yield* join(tom, adas)], [200, 200])
+    assert.strictEqual((yield* apply("eve", { invite_code: bobs.code })).status, 200)
   })))
 
 it.live("an account is erased with its invitations, and with nobody else's open one (I22)", () =>
@@ -72,7 +86,7 @@ it.live("an account is erased with its invitations, and with nobody else's open 
     yield* sql`UPDATE sign_ups SET confirmed = false WHERE username = 'eve'`
     const { token } = yield* client.signUp("max")
     yield* client.ok("POST", "/api/x/account/email", { token, json: { email: at("moritz"), password } })
-    yield* join(lea, yield* invite("tom"))
+    yield* join(lea, yield* invite("tom"), confirmed)
     yield* invite("tom")
     for (const { id } of [robert, lea, impostor]) yield* removeAccount(sql, BigInt(id))
     const stored = Effect.map(sql`SELECT name FROM personal_invitations ORDER BY 1`.values, (rows) => rows.flat())

@@ -66,9 +66,9 @@ const ForMember = ({ code, me }: CodeProps & { readonly me: SignedIn }): ReactNo
     retry: false
   })
   const [progress, setProgress] = useState<"asking" | "joining" | "joined">("asking")
-  const join = async (): Promise<void> => {
+  const join = async (confirmed: boolean): Promise<void> => {
     setProgress("joining")
-    await call("POST", path)
+    await call("POST", path, { confirmed })
     catchUpWithFollow(api, queries)
     await queries.invalidateQueries({ queryKey: ["groups"] })
     setProgress("joined")
@@ -87,7 +87,7 @@ const ForMember = ({ code, me }: CodeProps & { readonly me: SignedIn }): ReactNo
   const offer = ({ groups, invitee }: Offer): ReactNode => {
     const open = groups.filter(({ membership }) => membership?.state !== "banned")
     if (invitee !== null && invitee.account !== "me" && progress !== "joined") {
-      const onJoin = open.every(isMember) ? undefined : () => void join().catch(refused)
+      const onJoin = open.every(isMember) ? undefined : () => void join(true).catch(refused)
       return <ForSomebodyElse invitee={invitee} me={me} onJoin={onJoin} />
     }
     if (open.length > 0 && (progress === "joined" || open.every(isMember))) return <Moved to={pathOfGroup(open[0]!)} />
@@ -100,7 +100,7 @@ const ForMember = ({ code, me }: CodeProps & { readonly me: SignedIn }): ReactNo
               type="button"
               className="button button-main"
               disabled={progress !== "asking"}
-              onClick={() => void join().catch(refused)}
+              onClick={() => void join(false).catch(refused)}
             >
               {texts.join}
             </button>

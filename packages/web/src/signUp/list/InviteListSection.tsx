@@ -70,7 +70,7 @@ const useList = () => {
         people: list.people.map(({ email, groups, name }) => ({ email, groups, name })),
         groupIds: next.groups.map(({ id }) => id),
         inviteMembers: next.inviteMembers,
-        ...terms
+        ...terms && { ...terms, exclusive: true }
       })
       const outcome = { list, report: data as Report, isSent: terms !== undefined }
       if (terms) {

@@ -21,7 +21,7 @@ const Invited = (invitation: PersonalInvitation): ReactNode => {
   const revoke = (): Promise<boolean> => change("POST", `invitations/${id}/revoke`)
   // Until it is revoked, an account that was made with it counts as this person's.
   const inviteAgain = async (): Promise<boolean> =>
-    await revoke() && change("POST", path, { people: [{ email, name }], groupIds, locale: code })
+    await revoke() && change("POST", path, { people: [{ email, name }], groupIds, exclusive: true, locale: code })
   return (
     <Entry
       title={name || email}

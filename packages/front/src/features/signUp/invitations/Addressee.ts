@@ -24,10 +24,18 @@ export const ownerOf = (
 
 const refusal = withCode(forbidden("This invitation is for another account"), "invitation_invalid")
 
-/** Fails with 403 if the invitation is personal, and its person has another account. */
-export const check = (
-  deps: Needs,
-  invitation: Invitation,
-  me?: AccountId
-): Effect.Effect<void, ApiError | StoreError> =>
-  Effect.flatMap(ownerOf(deps, invitation, me), (owner) => owner === "other" ? Effect.fail(refusal) : Effect.void)
+const unconfirmed = forbidden("This invitation is for another address. If it is yours, send confirmed=true")
+
+/** An account that wants to use an invitation. `hasConfirmed` is its word that the invitation is meant for it. */
+interface Claimant {
+  readonly id: AccountId
+  readonly hasConfirmed: boolean
+}
+
+/** Fails with 403 if the invitation is exclusive, and its person has another account or may not be the claimant. */
+export const check = Effect.fnUntraced(function*(deps: Needs, invitation: Invitation, claimant?: Claimant) {
+  if (invitation.invitee?.isExclusive !== true) return
+  const owner = yield* ownerOf(deps, invitation, claimant?.id)
+  if (owner === "other") yield* Effect.fail(refusal)
+  if (owner === "unknown" && claimant?.hasConfirmed === false) yield* Effect.fail(unconfirmed)
+})

@@ -99,7 +99,11 @@ const decodePeople = Input.decoder(Schema.Struct({
   ...InvitedGroups.parameters,
   invite_members: Input.maybe(Input.Flag)
 }))
-const decodeTerms = Input.decoder(Schema.Struct({ expires_in: Lists.Limit, locale: Input.maybe(Input.shortText(35)) }))
+const decodeTerms = Input.decoder(Schema.Struct({
+  exclusive: Input.maybe(Input.Flag),
+  expires_in: Lists.Limit,
+  locale: Input.maybe(Input.shortText(35))
+}))
 
 const tooManyForMembers = withCode(
   invalid(`One list gives members at most ${Personal.memberInvitationsMax} invitations to groups: split it`),
@@ -143,7 +147,7 @@ const inviteMember = Effect.fnUntraced(function*(deps: Needs, me: Account, row: 
 })
 
 const invite = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account, rows: ReadonlyArray<Checked>) {
-  const { expires_in: expiresIn, locale } = yield* decodeTerms(request.fields)
+  const { exclusive, expires_in: expiresIn, locale } = yield* decodeTerms(request.fields)
   const expirySeconds = yield* Lists.limitOf("expires_in", expiresIn, Personal.daysMax * daySeconds)
   const ready = rows.filter(({ problem }) => problem === undefined)
   // This logs the groups in which they act as staff.
@@ -152,6 +156,7 @@ const invite = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Ac
   const made = yield* deps.joining.store.personal.createPersonal({
     account: me.id,
     expirySeconds: expirySeconds ?? Personal.defaultDays * daySeconds,
+    isExclusive: exclusive === true,
     language: deps.settings.mail === undefined ? undefined : language,
     people: ready.map((row) => ({ ...row, code: InvitationLink.newCode(), groups: row.groups.map(({ id }) => id) }))
   })
@@ -194,6 +199,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     input: [decodePeople, decodeTerms],
     fields: {
       ...fields,
+      exclusive: "Whether each is kept for its person, and closes when they no longer need it. Default: false",
       expires_in: `Seconds until they expire, at most ${Personal.daysMax} days. Default: ${Personal.defaultDays} days`,
       locale: "The language of the mails. Default: that of the request"
     },
