@@ -1,5 +1,6 @@
 /** Checks folders, and the embedded database while it does not run. It creates neither. */
 import { loadOne } from "@rookery/config/internal/Load"
+import * as Disk from "@rookery/observe/internal/Disk"
 import { Effect } from "effect"
 import { randomUUID } from "node:crypto"
 import { existsSync } from "node:fs"
@@ -27,9 +28,10 @@ const writeAndRead = async (folder: string): Promise<void> => {
 const examine = async (folder: string): Promise<Finding> => {
   const existing = nearestExisting(folder)
   await writeAndRead(existing)
-  const { bavail, bsize } = await statfs(existing)
-  const message = `${folder} can be ${existing === folder ? "written" : "created"}; ${sizeOf(bavail * bsize)} free`
-  return bavail * bsize < freeBytesMin ? warning(message, "free some space, or use a larger disk") : ok(message)
+  const { freeBytes, totalBytes } = Disk.bytesOf(await statfs(existing))
+  const free = totalBytes === 0 ? "its size is unknown" : `${sizeOf(freeBytes)} free`
+  const message = `${folder} can be ${existing === folder ? "written" : "created"}; ${free}`
+  return freeBytes < freeBytesMin ? warning(message, "free some space, or use a larger disk") : ok(message)
 }
 
 export const folder = (name: string, setting: string, path: string): Check => ({

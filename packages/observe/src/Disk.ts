@@ -3,6 +3,7 @@
  * database can still write. Like metrics, the state is global to the process.
  */
 import { Data, Effect, Latch } from "effect"
+import type { StatsFs } from "node:fs"
 import { stat, statfs } from "node:fs/promises"
 import { dirname, resolve } from "node:path"
 import { reasonOf } from "./ReasonOf.ts"
@@ -35,12 +36,22 @@ const reserveOf = (totalBytes: number, { diskReserveMegabytes, isAlwaysReserved 
   return hasDefaultReserve || isAlwaysReserved ? Math.min(1_024 * megabyte, Math.floor(totalBytes / 5)) : 0
 }
 
+/**
+ * Blocks are counted in `frsize`. `bsize` is only the best size for a write, and up to 256 times larger on virtiofs and
+ * FUSE. Early releases of Node 24 report only that.
+ */
+export const bytesOf = (
+  { bavail, blocks, bsize, frsize }: Pick<StatsFs, "bavail" | "blocks" | "bsize" | "frsize">
+) => ({
+  totalBytes: blocks * (frsize || bsize),
+  // Some network and FUSE file systems report no size at all.
+  freeBytes: blocks === 0 ? Number.MAX_SAFE_INTEGER : bavail * (frsize || bsize)
+})
+
 const measure = async (folder: string, settings: Settings): Promise<Space> => {
   try {
-    const [{ dev: device }, { bavail, blocks, bsize }] = await Promise.all([stat(folder), statfs(folder)])
-    const totalBytes = blocks * bsize
-    // Some network and FUSE file systems report no size at all.
-    const freeBytes = blocks === 0 ? Number.MAX_SAFE_INTEGER : bavail * bsize
+    const [{ dev: device }, found] = await Promise.all([stat(folder), statfs(folder)])
+    const { freeBytes, totalBytes } = bytesOf(found)
     return { device, freeBytes, totalBytes, reserveBytes: reserveOf(totalBytes, settings) }
   } catch (error) {
     const parent = dirname(resolve(folder))
