@@ -34,10 +34,12 @@ const stderrLengthMax = 16 * 1024
 
 /**
  * Only a shell can set limits for a child of Node. The program's arguments are the shell's, so they are never parsed.
- * The second job waits for the end of the shell's input, which only this process holds open.
+ * The second job waits for the end of the shell's input, which only this process holds open. If the machine runs out of
+ * memory, Linux kills the program before the server or its database.
  */
 const script = `
 ulimit -c 0; ulimit -d "$1"; ulimit -f "$2"; shift 2
+{ echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null
 exec 9<&0
 nice -n "$@" 9<&- & program=$!
 (read -r _ <&9; kill -9 $program) >/dev/null 2>&1 & watcher=$!
