@@ -22,6 +22,9 @@ export interface OutgoingSettings {
   readonly standIn?: (url: URL) => { readonly type: string; readonly body: Buffer } | undefined
 }
 
+/** Why a server with a `standIn` refuses a connection. That also goes for its mail server and its identity provider. */
+export const noOtherSite = "this server contacts no other site"
+
 export interface Limits {
   /** For a whole request: DNS, redirects and the body. In milliseconds. */
   readonly millisMax: number
@@ -101,7 +104,7 @@ export const make = (settings: OutgoingSettings | undefined, limits: Limits): Gu
     if (url === null) throw failure("forbidden", "the URL is not valid")
     if (settings?.standIn !== undefined) {
       const page = settings.standIn(url)
-      if (page === undefined) throw failure("forbidden", "this server contacts no other site")
+      if (page === undefined) throw failure("forbidden", noOtherSite)
       return { url, status: 200, headers: { "content-type": page.type }, body: page.body }
     }
     const problem = AddressRule.problemOf(url)

@@ -2,6 +2,7 @@
 import type { MailServer } from "@rookery/store/internal/instance/InstanceStore"
 import { isIP } from "node:net"
 import * as AddressRule from "../../outgoing/AddressRule.ts"
+import { noOtherSite } from "../../outgoing/GuardedClient.ts"
 import * as OwnersHosts from "../../outgoing/OwnersHosts.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import type { MailSettings } from "./Smtp.ts"
@@ -30,13 +31,14 @@ export const settingsOf = (
   settings: Settings,
   { host, password, port, sender, username }: MailServer
 ): MailSettings => {
-  const { allowedNetworks, resolve } = OwnersHosts.outgoingOf(settings)
+  const { allowedNetworks, resolve, standIn } = OwnersHosts.outgoingOf(settings)
   const login = username === "" ? "" : `${encodeURIComponent(username)}:${encodeURIComponent(password)}@`
   return {
     smtpUrl: `${tlsPorts.has(port) ? "smtps" : "smtp"}://${login}${isIP(host) === 6 ? `[${host}]` : host}:${port}`,
     from: { name: settings.title, address: sender },
     host: new URL(settings.publicUrl).hostname,
     allowedAddresses: async (signal) => {
+      if (standIn !== undefined) throw new Error(noOtherSite)
       const found = isIP(host) === 0 ? await resolve(host, signal) : [host]
       const allowed = found.filter(AddressRule.allowing(allowedNetworks))
       if (allowed.length === 0) throw new Error(notPublic(host))

@@ -3,6 +3,7 @@ import type { Provider } from "@rookery/store/internal/logIn/LogInStore"
 import { Clock, Effect } from "effect"
 import { hash } from "node:crypto"
 import type * as Client from "openid-client"
+import { noOtherSite, type OutgoingSettings } from "../../../outgoing/GuardedClient.ts"
 import * as Secrets from "../../auth/Secrets.ts"
 import * as Paths from "../Paths.ts"
 import * as CodeExchange from "./CodeExchange.ts"
@@ -78,7 +79,10 @@ export const askingAgain = ({ issuer }: Pick<Provider, "issuer">): Readonly<Reco
     ? { prompt: "select_account" }
     : { prompt: "login", max_age: String(freshSeconds) }
 
-export const make = (settings: { readonly publicUrl: string }): OpenId => {
+const refuse = () => Effect.fail(noOtherSite)
+
+export const make = (settings: { readonly publicUrl: string; readonly outgoing?: OutgoingSettings }): OpenId => {
+  if (settings.outgoing?.standIn !== undefined) return { discover: refuse, addressFor: refuse, identify: refuse }
   const redirectUri = redirectUriOf(settings)
   let known: { provider: Provider; until: number; server: Client.ServerMetadata } | undefined
   const serverOf = async (client: typeof Client, provider: Provider, now: number) => {
