@@ -24,4 +24,10 @@ const program = Effect.flatMap(
     )
 )
 
-Main.run(Effect.provide(CellFolder.provide(program), NodeServices.layer))
+const asService = Effect.flatMap(
+  Effect.promise(() => import("./install/AsService.ts")),
+  ({ program }) => program(process.argv.slice(3))
+)
+
+if (process.argv[2] === "--as-service") Main.run(asService)
+else Main.run(Effect.provide(CellFolder.provide(program), NodeServices.layer))

@@ -169,9 +169,8 @@ describe("ports and paths", () => {
     assert.includeMembers(matches(read("kubernetes/base/network.yaml"), /port: (\d+)/g), ports)
   })
 
-  it("commands can write their compile cache", () => {
+  it("commands in the image can write their compile cache", () => {
     assert.match(compileCache ?? "", /^\/tmp\//)
-    assert.match(read("systemd/rookery"), /CacheDirectory=(\w+) .*NODE_COMPILE_CACHE=\/var\/cache\/\1 /)
   })
 
   it("units and the image name files that the package has", () => {

@@ -3,7 +3,7 @@
  * once.
  */
 import { oldNamesOf, warnOnce } from "@rookery/observe/internal/OldNames"
-import { Config, Effect, Option, Schema } from "effect"
+import { Config, ConfigProvider, Effect, Option, Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import { hasScheme } from "./BackupSettings.ts"
 import * as EncryptionSettings from "./EncryptionSettings.ts"
@@ -90,6 +90,15 @@ const readAll = Effect.gen(function*() {
   if (problems.length > 0) return yield* new ConfigurationError({ problems })
   return values as Settings
 })
+
+/** Finds the wrong values among the settings of another process. It reads none of the files that they name. */
+export const checkEach = (env: Readonly<Record<string, string | undefined>>): Promise<ReadonlyArray<Problem>> =>
+  readAll.pipe(
+    Effect.as([]),
+    Effect.catchTag("ConfigurationError", ({ problems }) => Effect.succeed(problems)),
+    Effect.provideService(ConfigProvider.ConfigProvider, ConfigProvider.fromEnvRecord(env)),
+    Effect.runPromise
+  )
 
 /** Reads one setting, for a part that also runs in programs without a whole configuration. */
 export const loadOne = Effect.fnUntraced(function*<Key extends keyof Settings>(key: Key) {

@@ -20,7 +20,8 @@ const reasons: Readonly<Record<string, string>> = {
   ENOTDIR: "a part of the path is a file, not a folder",
   EEXIST: "a file has that name",
   EACCES: "this user lacks the permission",
-  ENOSPC: "the disk is full"
+  ENOSPC: "the disk is full",
+  EROFS: 'it is read-only. Under systemd, "rookery install" lets the unit write to the folders of the settings'
 }
 
 /**

@@ -83,9 +83,12 @@ it.live.runIf(isAvailable && process.platform === "linux")(
       yield* community.requireAllAt(url)
       assert.deepStrictEqual(yield* answersOf(url, people), before)
       yield* requireFile
-      // The restored server goes on with its backups.
+      // The restored server has another id, and leaves the earlier backups alone for now.
       const [, fourth] = yield* server.says(stored, 180_000)
-      yield* requireOnly(third!, fourth!)
+      const note = `${fourth!.split(".", 2).join(".")}.restored-from.${third!.split(".").slice(1, 3).join(".")}`
+      const backups = [second, third, fourth].flatMap((name) => [name, `${name}.sha256`])
+      assert.sameMembers([...yield* bucket.names], ["notes.txt", note, ...backups])
+      assert.include(yield* run(`${restore} --identity key.txt --check`, 0, keys), `${fourth} is complete`)
       yield* server.stop
     }),
   1_200_000

@@ -18,6 +18,7 @@ export const [demo, start, cells, fastTests, slowTests] = commands(readme.take("
 export const [pack, installPacked, startPacked] = commands(readme.take("Rookery"), 3)
 export const [installTarball, installFromGit, startInstalled] = commands(install.take("The package"), 3)
 export const [installPackages, installForServer, installServer] = commands(install.take("With systemd"), 3)
+export const uninstall = install.take("Uninstall")
 export const cluster = install.inline("npm run cluster --")
 
 const takeAll = (heading: string, count: number) => Array.from({ length: count }, () => install.take(heading))

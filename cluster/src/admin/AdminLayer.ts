@@ -52,7 +52,7 @@ const layerDatabase = (options: { readonly mustExist: boolean }) =>
   )
 
 // These two load about 200 modules, which not every command needs.
-const layerPostgres = Layer.unwrap(
+export const layerPostgres = Layer.unwrap(
   Effect.promise(async () => (await import("@rookery/store/internal/db/AllStores")).layer)
 )
 

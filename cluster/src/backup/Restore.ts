@@ -1,9 +1,11 @@
 /** Restores a backup. The database changes in one transaction, so a failure or Ctrl-C leaves it as it was. */
+import * as Load from "@rookery/config/internal/Load"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { hasData, load } from "@rookery/store/internal/backup/Load"
 import { isKnownSchema } from "@rookery/store/internal/db/Migrate"
 import { requireRights } from "@rookery/store/internal/db/ServerChecks"
 import { MediaStore } from "@rookery/store/internal/media/MediaStore"
+import * as Keyring from "@rookery/store/internal/secrets/Keyring"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { appendFile, mkdtemp, rm } from "node:fs/promises"
@@ -13,8 +15,12 @@ import { AdminError } from "../admin/AdminError.ts"
 import * as BackupOwner from "../admin/datacenters/BackupOwner.ts"
 import type { OnStep } from "../admin/ProgressBar.ts"
 import { awaitReturningServers, LOCK } from "../dependencies/DatabaseLock.ts"
+import * as Keys from "../secrets/Keys.ts"
 import * as BackupFile from "./BackupFile.ts"
 import { FILES_AT_ONCE, type MediaEntry } from "./media/MediaEntries.ts"
+import * as Preview from "./restore/Preview.ts"
+import * as ServerText from "./restore/ServerText.ts"
+import * as Lineage from "./scheduled/Lineage.ts"
 import type { Source } from "./Source.ts"
 
 /** A file that {@link check} has found complete. */
@@ -25,24 +31,40 @@ export interface Checked {
   readonly header: BackupFile.Header
   /** The datacenter that it comes from. Undefined for a server that was alone. */
   readonly owner?: string | undefined
+  readonly hasAccounts?: boolean
 }
+
+export const requireKnownSchema = (path: string, { layout: { schema } }: BackupFile.Header) =>
+  isKnownSchema(schema) ? Effect.void : Effect.fail(
+    new AdminError({ message: `${path} has the schema ${schema} of a newer Rookery: restore it with that version` })
+  )
 
 /** Fails unless this version can restore the file. Needs no database. */
 export const check = Effect.fnUntraced(function*(from: string | Source, onStep: OnStep) {
   const [path, source] = typeof from === "string" ? [from, undefined] : [from.name, from]
+  let hasAccounts = false
   const entries = yield* BackupFile.read(from, (share) => onStep("check", share)).pipe(
+    Stream.tap((entry) => Effect.sync(() => hasAccounts ||= Preview.isOfAccounts(entry))),
     Stream.filter((entry) => entry.kind === "header" || (entry.kind === "rows" && entry.table === BackupOwner.table)),
     Stream.runCollect
   )
   const { header } = entries.find((entry) => entry.kind === "header")!
-  if (!isKnownSchema(header.layout.schema)) {
+  yield* requireKnownSchema(path, header)
+  const owner = BackupOwner.nameIn(header.layout, entries.filter((entry) => entry.kind === "rows"))
+  return { path, source, header, owner, hasAccounts } satisfies Checked
+})
+
+/** Returns the ids of the backup's encryption keys that the settings lack. With `withoutKey`, that is no failure. */
+export const requireKeys = Effect.fnUntraced(
+  function*({ header, path }: Pick<Checked, "header" | "path">, withoutKey: boolean) {
+    const keyring = Keys.keyringOf(yield* Load.load)
+    const missing = Keys.missingOf(keyring, header.keys ?? [])
+    if (missing.length === 0 || withoutKey) return missing
     return yield* new AdminError({
-      message: `${path} has the schema ${header.layout.schema} of a newer Rookery: restore it with that version`
+      message: `${path} needs ${Keyring.describeMissing(keyring, missing)}. If it is lost, add --without-key`
     })
   }
-  const owner = BackupOwner.nameIn(header.layout, entries.filter((entry) => entry.kind === "rows"))
-  return { path, source, header, owner } satisfies Checked
-})
+)
 
 /** Runs `change` in a transaction. Fails if a server uses the database, and lets none start meanwhile. */
 export const whileStopped = <A, E, R>(change: Effect.Effect<A, E, R>) =>
@@ -54,12 +76,24 @@ export const whileStopped = <A, E, R>(change: Effect.Effect<A, E, R>) =>
         sql.withTransaction(Effect.gen(function*() {
           const [lock] = yield* sql<{ taken: boolean }>`SELECT pg_try_advisory_xact_lock(${LOCK}) AS taken`
           if (lock?.taken !== true) {
-            return yield* new AdminError({ message: "Rookery runs on this database: stop all its processes first" })
+            const message = `Rookery runs on this database (${yield* ServerText
+              .location}): stop all its processes first`
+            return yield* new AdminError({ message })
           }
           return yield* change
         }))
       )
   )
+
+/** It names the server, since an operator who wants to try a backup may have reached the live one. */
+export const requireEmpty = Effect.gen(function*() {
+  if (!(yield* hasData)) return
+  return yield* new AdminError({
+    message: `the database is not empty: ${yield* ServerText.describe}. To try the backup, use "rookery backups ` +
+      'rehearse". To restore it beside this server, choose an empty database with DATA_DIR or DATABASE_URL. Only if ' +
+      "you want to lose all that this server has, add --replace"
+  })
+})
 
 const inTemporaryFolder = <A>(run: () => Promise<A>): Effect.Effect<A, AdminError> =>
   Effect.tryPromise({
@@ -90,12 +124,7 @@ export const restore = Effect.fnUntraced(
   function*({ header, path, source }: Checked, options: { readonly replace: boolean; readonly onStep: OnStep }) {
     const { onStep, replace } = options
     yield* requireRights
-    if (!replace && (yield* hasData)) {
-      return yield* new AdminError({
-        message:
-          "the database is not empty: choose an empty one with DATA_DIR or DATABASE_URL, or add --replace to delete everything in it"
-      })
-    }
+    if (!replace) yield* requireEmpty
     const media = yield* MediaStore
     const addPiece = yield* makeAssembler
     // A key always names the same bytes. So pictures do no harm if the transaction fails later.
@@ -106,7 +135,7 @@ export const restore = Effect.fnUntraced(
       }),
       Stream.filter((entry) => entry.kind === "rows")
     )
-    return yield* load(header.layout, rows, (share) => onStep("indexes", share))
+    return yield* Lineage.across(load(header.layout, rows, (share) => onStep("indexes", share)))
   },
   Effect.scoped,
   whileStopped

@@ -21,6 +21,7 @@ const loaders = {
   "import-graph": async () => (await import("./ImportGraph.ts")).command,
   "graph": async () => (await import("./Graph.ts")).command,
   "status": async () => (await import("./Status.ts")).command,
+  "database": async () => (await import("./backup/Database.ts")).command,
   "doctor": async () => (await import("./Doctor.ts")).command,
   "backup": async () => (await import("./backup/Backup.ts")).backup,
   "backups": async () => (await import("./backup/Backups.ts")).command,

@@ -1,13 +1,15 @@
 /** `rookery install` */
+import { hasScheme } from "@rookery/config/internal/BackupSettings"
 import * as Paths from "@rookery/config/internal/Paths"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect, Option, Schema } from "effect"
 import { Command, Flag } from "effect/cli"
-import { join } from "node:path"
+import { join, resolve } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import { install } from "../install/Install.ts"
 import * as Machine from "../install/Machine.ts"
 import { packaged } from "../programs/Packaged.ts"
+import { acceptLostMedia, eraseAgain, identity, toggle } from "./backup/Backup.ts"
 
 const flags = {
   domain: Flag.String("domain").pipe(
@@ -19,6 +21,18 @@ const flags = {
     Flag.optional,
     Flag.withDescription('use more cores, as "start --fronts" does; 0 returns to one process. Default: as installed')
   ),
+  restore: Flag.String("restore").pipe(
+    Flag.filter((path) => path.trim() !== "", () => "a path that is not empty"),
+    Flag.map(Paths.expand),
+    Flag.optional,
+    Flag.withDescription(
+      "recover a server: first restore this backup, or the newest in this folder or s3://BUCKET/PATH"
+    )
+  ),
+  identity,
+  replace: toggle("replace", "with --restore: delete everything that the installed server has"),
+  eraseAgain,
+  acceptLostMedia,
   dryRun: Flag.Boolean("dry-run").pipe(Flag.withDefault(false), Flag.withDescription("show the plan; change nothing")),
   root: Flag.String("root").pipe(
     // A script passes an empty value if its variable is not set.
@@ -31,7 +45,12 @@ const flags = {
 export const command = Command.make(
   "install",
   flags,
-  Effect.fnUntraced(function*({ domain, dryRun, fronts, root }) {
+  Effect.fnUntraced(function*({ domain, dryRun, fronts, identity, restore, root, ...toggles }) {
+    if (Option.isNone(restore) && (identity !== undefined || Object.values(toggles).includes(true))) {
+      return yield* new AdminError({
+        message: "--identity, --replace, --erase-again and --accept-lost-media need --restore"
+      })
+    }
     if (packaged === undefined) {
       return yield* new AdminError({
         message: 'this is a checkout: run "install" from the package. See "With systemd" in docs/operations/install.md'
@@ -42,7 +61,18 @@ export const command = Command.make(
     // The service must be able to enter the new folders.
     process.umask(0o022)
     const source = { ...packaged, folder: join(import.meta.dirname, "../../..") }
-    const options = { domain: Option.getOrUndefined(domain), fronts: Option.getOrUndefined(fronts), isDryRun: dryRun }
+    const recovery = Option.map(restore, (address) => ({
+      address: hasScheme(address) ? address : resolve(address),
+      identity: identity && resolve(identity),
+      ...toggles
+    }))
+    const options = {
+      domain: Option.getOrUndefined(domain),
+      fronts: Option.getOrUndefined(fronts),
+      isDryRun: dryRun,
+      restore: Option.getOrUndefined(recovery),
+      shell: process.env
+    }
     yield* Effect.tryPromise({
       try: () => install(Machine.at(Paths.expand(root)), source, options, console.log),
       catch: (cause) =>
@@ -51,4 +81,8 @@ export const command = Command.make(
         })
     })
   })
-).pipe(Command.withDescription("Make this machine a server with systemd, HTTPS and nightly backups, or upgrade it"))
+).pipe(
+  Command.withDescription(
+    "Make this machine a server with systemd, HTTPS and nightly backups; or upgrade or recover it"
+  )
+)

@@ -9,7 +9,9 @@ const Ledger = Schema.Struct({
   /** The SHA-256 of each file, by its path. */
   files: Schema.Record(Schema.String, Schema.String),
   /** The settings that were added or found. One that is missing now was removed on purpose. */
-  settings: Schema.Array(Schema.String)
+  settings: Schema.Array(Schema.String),
+  /** The package from before an upgrade, until the new one has started. */
+  previous: Schema.optional(Schema.String)
 })
 export type Ledger = typeof Ledger.Type
 

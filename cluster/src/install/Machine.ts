@@ -1,6 +1,7 @@
 /** The machine that `rookery install` changes: this one, or the files of one in a folder. */
-import { execFile } from "node:child_process"
-import { mkdir, readFile } from "node:fs/promises"
+import { execFile, spawn } from "node:child_process"
+import { once } from "node:events"
+import { mkdir, readFile, rm } from "node:fs/promises"
 import { dirname, join, resolve } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import { isProgram } from "../servers/Binaries.ts"
@@ -13,6 +14,8 @@ export interface Machine {
   readonly isRunning: boolean
   /** Runs a program, and returns its output. */
   readonly run: (program: string, ...args: ReadonlyArray<string>) => Promise<string>
+  /** The same on the operator's terminal, and without a time limit. */
+  readonly show: (program: string, ...args: ReadonlyArray<string>) => Promise<void>
 }
 
 /** One line of the plan. Without `apply`, it only says what stays as it is. */
@@ -32,7 +35,12 @@ const run: Machine["run"] = (program, ...args) =>
     })
   )
 
-export const at = (root: string): Machine => ({ root: resolve(root), isRunning: resolve(root) === "/", run })
+const show: Machine["show"] = async (program, ...args) => {
+  const [code, signal] = await once(spawn(program, args, { stdio: "inherit" }), "exit")
+  if (code !== 0) throw new AdminError({ message: `${program} ended with ${code ?? signal}` })
+}
+
+export const at = (root: string): Machine => ({ root: resolve(root), isRunning: resolve(root) === "/", run, show })
 
 export const locate = ({ root }: Machine, path: string): string => join(root, path)
 
@@ -51,11 +59,22 @@ export const write = async (machine: Machine, path: string, text: string, mode =
   await writeWhole(locate(machine, path), text, mode)
 }
 
+/** Returns a function that makes these files what they are now. */
+export const remember = async (machine: Machine, paths: ReadonlyArray<string>): Promise<() => Promise<void>> => {
+  const texts = await Promise.all(paths.map((path) => read(machine, path)))
+  return async () => {
+    for (const [path, text] of paths.map((path, at) => [path, texts[at]] as const)) {
+      if (text === await read(machine, path)) continue
+      await (text === undefined ? rm(locate(machine, path)) : write(machine, path, text))
+    }
+  }
+}
+
+export const SERVICE_PATH = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"]
+
 /** Looks where a service does. The operator's own PATH does not count. */
 export const hasProgram = (machine: Machine, name: string): boolean =>
-  ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin"].some((folder) =>
-    isProgram(locate(machine, join(folder, name)))
-  )
+  SERVICE_PATH.some((folder) => isProgram(locate(machine, join(folder, name))))
 
 export const command = (machine: Machine, program: string, ...args: ReadonlyArray<string>): Step => ({
   text: `run ${[program, ...args].join(" ")}`,

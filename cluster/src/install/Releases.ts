@@ -95,18 +95,29 @@ const findInstalled = async (machine: Machine.Machine): Promise<string | undefin
   return existsSync(Machine.locate(machine, installed)) ? installed : undefined
 }
 
-const schemaIn = (description: string): string => /schema (\d{4})/.exec(description)?.[1] ?? ""
-
-/** An earlier version would refuse the database, and leave the server down. */
-const refuseOlder = async (machine: Machine.Machine, installed: string, { description }: Package): Promise<void> => {
-  // An installation that does not run must not stand in the way of its repair.
-  const said = await machine.run(Machine.locate(machine, `${installed}/cluster/deploy/rookery`), "--version")
-    .catch(() => "")
-  if (schemaIn(said) <= schemaIn(description)) return
-  throw new AdminError({
-    message: `this package is older than the installed ${said.trim()}: see "Roll back" in docs/operations/upgrade.md`
-  })
+export interface Release {
+  readonly folder: string
+  /** As `--version` prints it. Empty if it does not run. */
+  readonly description: string
+  /** Such as `0130_personal_invitations`. Empty if it does not run. */
+  readonly schema: string
 }
+
+const releaseOf = (folder: string, description: string): Release => ({
+  folder,
+  description,
+  schema: /schema (\d{4}\w{0,100})/.exec(description)?.[1] ?? ""
+})
+
+/** An installation that does not run must not stand in the way of its repair. */
+const ask = async (machine: Machine.Machine, folder: string): Promise<Release> => {
+  const said = await machine.run(Machine.locate(machine, `${folder}/cluster/deploy/rookery`), "--version")
+    .catch(() => "")
+  return releaseOf(folder, said.trim())
+}
+
+export const switchTo = (machine: Machine.Machine, folder: string): Promise<void> =>
+  link(Machine.locate(machine, CURRENT), relative(FOLDER, folder))
 
 const planCommand = async (machine: Machine.Machine): Promise<ReadonlyArray<Machine.Step>> => {
   const [path, target] = [Machine.locate(machine, COMMAND), `${CURRENT}/cluster/deploy/systemd/rookery`]
@@ -131,16 +142,21 @@ const planCleanUp = async (machine: Machine.Machine, used: ReadonlyArray<string>
   }))
 }
 
-/** `previous` is the package that this one replaces. `cleanUp` is for the time when the new one runs. */
-export const plan = async (machine: Machine.Machine, source: Package) => {
+/**
+ * `beforeFailure` is the package from before an upgrade that has not started. `previous` is that one, or else the one
+ * that this run replaces. `cleanUp` is for the time when the new one runs.
+ */
+export const plan = async (machine: Machine.Machine, source: Package, beforeFailure: string | undefined) => {
   // That file has the digest of the bundle, so two builds of one commit differ too.
   const build = hash("sha256", source.description + await readFile(join(source.folder, "dist/main.js"), "utf8"))
   const folder = `${FOLDER}/${source.version}-${build.slice(0, 8)}`
   const isInPlace = isWithin(Machine.locate(machine, FOLDER), source.folder)
   const wanted = isInPlace ? join("/", relative(machine.root, source.folder)) : `${folder}/node_modules/rookery`
   const installed = await findInstalled(machine)
-  const previous = installed === wanted ? undefined : installed
-  if (previous !== undefined) await refuseOlder(machine, previous, source)
+  const replaced = installed === undefined || installed === wanted ? undefined : await ask(machine, installed)
+  const isKept = beforeFailure !== undefined && beforeFailure !== wanted &&
+    existsSync(Machine.locate(machine, beforeFailure))
+  const previous = isKept ? await ask(machine, beforeFailure) : replaced
 
   const copying: ReadonlyArray<Machine.Step> = existsSync(Machine.locate(machine, wanted)) ? [] : [{
     text: `copy Rookery ${source.description} to ${folder}`,
@@ -148,13 +164,15 @@ export const plan = async (machine: Machine.Machine, source: Package) => {
   }]
   const switching: ReadonlyArray<Machine.Step> = installed === wanted ? [] : [{
     text: `link ${CURRENT} to ${wanted}`,
-    apply: () => link(Machine.locate(machine, CURRENT), relative(FOLDER, wanted))
+    apply: () => switchTo(machine, wanted)
   }]
   return {
     installed,
+    replaced,
     previous,
+    wanted: releaseOf(wanted, source.description),
     copying,
     switching: [...switching, ...await planCommand(machine)],
-    cleanUp: previous === undefined ? [] : await planCleanUp(machine, [wanted, previous])
+    cleanUp: previous === undefined ? [] : await planCleanUp(machine, [wanted, previous.folder])
   }
 }

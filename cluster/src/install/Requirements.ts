@@ -4,7 +4,7 @@ import { readdir } from "node:fs/promises"
 import * as Machine from "./Machine.ts"
 import { type Choices, UNITS } from "./SystemFiles.ts"
 
-/** The command `rookery` needs `systemd-run --expand-environment`. */
+/** The units and the installer are not written for earlier ones. */
 const OLDEST_SYSTEMD = 254
 
 const missingPackages = (machine: Machine.Machine, { fronts, settings }: Choices): ReadonlyArray<string> => {

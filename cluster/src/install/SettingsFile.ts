@@ -1,30 +1,34 @@
 /** The file with the server's settings. It is the operator's: `rookery install` only adds lines, and each only once. */
 import { randomBytes } from "node:crypto"
-import { appendFile, chmod } from "node:fs/promises"
+import { existsSync } from "node:fs"
+import { appendFile, chmod, stat } from "node:fs/promises"
+import { resolve } from "node:path"
 import { domainToASCII } from "node:url"
 import { AdminError } from "../admin/AdminError.ts"
+import { embeddedFolder } from "../admin/Database.ts"
+import * as EnvironmentFile from "./EnvironmentFile.ts"
 import * as Ledger from "./Ledger.ts"
 import * as Machine from "./Machine.ts"
 
 export const PATH = "/etc/rookery/rookery.env"
 export const BACKUPS = "/var/backups/rookery"
+export const USER = "rookery"
+/** The working folder of the services and commands, and their DATA_DIR unless the file has one. */
+export const HOME = "/var/lib/rookery"
 
-export type Settings = Readonly<Record<string, string | undefined>>
+export type Settings = EnvironmentFile.Settings
 
-const unquoted = (value: string): string =>
-  value.length > 1 && `"'`.includes(value[0]!) && value.endsWith(value[0]!) ? value.slice(1, -1) : value
+export const dataDirOf = (settings: Settings): string => resolve(HOME, settings["DATA_DIR"] || ".")
 
-/** As systemd reads it. Unlike in Node's `parseEnv`, a # within a line starts no comment. */
+/** Refuses what systemd would ignore. */
 const parse = (text: string): Settings => {
   if (["\uFEFF", "\uFFFD", "\0"].some((sign) => text.includes(sign)) || /\r[^\n]/.test(text)) {
     throw new AdminError({ message: `${PATH} must be UTF-8 without a byte order mark, with line feeds: save it so` })
   }
-  const entries = text.split("\n").map((line) => line.trim())
-    .filter((line) => line.includes("=") && !"#;".includes(line[0]!))
-    .map((line) => [line.slice(0, line.indexOf("=")).trim(), unquoted(line.slice(line.indexOf("=") + 1).trim())])
-  const exported = entries.find(([name]) => name!.startsWith("export "))
-  if (exported === undefined) return Object.fromEntries(entries)
-  throw new AdminError({ message: `${PATH} has "${exported[0]}", which systemd ignores: remove "export"` })
+  const found = EnvironmentFile.parse(text)
+  const exported = Object.keys(found).find((name) => name.startsWith("export "))
+  if (exported === undefined) return found
+  throw new AdminError({ message: `${PATH} has "${exported}", which systemd ignores: remove "export"` })
 }
 
 /** Accepts a pasted address too. The result is safe to write into a Caddyfile. */
@@ -49,19 +53,33 @@ const chooseDomain = (given: string | undefined, publicUrl: string | undefined):
     throw new AdminError({ message: `this server is ${present}. To move it, change PUBLIC_URL in ${PATH} first` })
   }
   const domain = wanted ?? present
-  if (domain === undefined) throw new AdminError({ message: "name the server's domain: --domain social.example" })
+  if (domain === undefined) {
+    throw new AdminError({
+      message:
+        `name the server's domain: --domain social.example. To recover a server, first put your copy of its settings at ${PATH}`
+    })
+  }
   return domain
 }
 
-const defaultsFor = async (machine: Machine.Machine, domain: string, found: Settings): Promise<Settings> => {
+const defaultsFor = async (
+  machine: Machine.Machine,
+  domain: string,
+  found: Settings,
+  mayBeNew: boolean
+): Promise<Settings> => {
   const hasKey = Object.keys(found).some((name) => name.startsWith("ENCRYPTION_"))
   // Devices are subscribed with the secret that a server has made for itself.
-  const hasPushSecret = await Machine.read(machine, "/var/lib/rookery/push-token-secret")
+  const hasPushSecret = await Machine.read(machine, `${dataDirOf(found)}/push-token-secret`)
     .then((secret) => secret !== undefined)
+  // An existing server keeps the form of its backups, also if its settings or its data were brought to this machine.
+  const isNew = mayBeNew && !("PUSH_TOKEN_SECRET" in found) &&
+    !existsSync(Machine.locate(machine, embeddedFolder(dataDirOf(found))))
   return {
     PUBLIC_URL: `https://${domain}`,
     TRUSTED_PROXIES: "127.0.0.1",
     BACKUP_TO: BACKUPS,
+    BACKUP_MEDIA_POOL: isNew ? "true" : undefined,
     ENCRYPTION_KEY: hasKey ? undefined : randomBytes(32).toString("base64"),
     PUSH_TOKEN_SECRET: hasPushSecret ? undefined : randomBytes(32).toString("hex")
   }
@@ -72,8 +90,13 @@ const heading =
 # Keep a copy on another machine. Backups cannot be restored whole without ENCRYPTION_KEY.
 `
 
-/** Returns the settings as they will be, and the names for the ledger. */
-export const plan = async (machine: Machine.Machine, ledger: Ledger.Ledger, givenDomain: string | undefined) => {
+/** Returns the settings that it has `found`, the `settings` as they will be, and the `names` for the ledger. */
+export const plan = async (
+  machine: Machine.Machine,
+  ledger: Ledger.Ledger,
+  givenDomain: string | undefined,
+  mayBeNew: boolean
+) => {
   const text = await Machine.read(machine, PATH)
   if (text === undefined && ledger.settings.length > 0) {
     throw new AdminError({
@@ -83,7 +106,7 @@ export const plan = async (machine: Machine.Machine, ledger: Ledger.Ledger, give
   }
   const found = parse(text ?? "")
   const domain = chooseDomain(givenDomain, found["PUBLIC_URL"])
-  const defaults = await defaultsFor(machine, domain, found)
+  const defaults = await defaultsFor(machine, domain, found, mayBeNew)
   const added = Object.entries(defaults).filter(([name, value]) =>
     value !== undefined && (name === "PUBLIC_URL" ? !found[name] : !(name in found) && !ledger.settings.includes(name))
   )
@@ -93,9 +116,13 @@ export const plan = async (machine: Machine.Machine, ledger: Ledger.Ledger, give
     await chmod(Machine.locate(machine, PATH), 0o600)
     await appendFile(Machine.locate(machine, PATH), text.endsWith("\n") ? lines : `\n${lines}`, { flush: true })
   }
-  const steps: ReadonlyArray<Machine.Step> = added.length === 0
-    ? []
-    : [{ text: `add ${added.map(([name]) => name).join(", ")} to ${PATH}`, apply }]
+  // A copy that was brought to this machine may be open to all.
+  const isOpen = text !== undefined && ((await stat(Machine.locate(machine, PATH))).mode & 0o004) !== 0
+  const steps: ReadonlyArray<Machine.Step> = added.length > 0
+    ? [{ text: `add ${added.map(([name]) => name).join(", ")} to ${PATH}`, apply }]
+    : isOpen && ledger.settings.length === 0
+    ? [{ text: `close ${PATH} to other users`, apply: () => chmod(Machine.locate(machine, PATH), 0o600) }]
+    : []
   const settings: Settings = { ...found, ...Object.fromEntries(added) }
-  return { domain, settings, names: Object.keys(defaults), steps }
+  return { domain, found, settings, names: Object.keys(defaults), steps }
 }

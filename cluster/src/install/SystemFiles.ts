@@ -1,7 +1,8 @@
 /** The files for systemd and Caddy. One that a person has changed stays, and gets the new text beside it. */
 import { hash } from "node:crypto"
 import { lstat, readFile } from "node:fs/promises"
-import { isAbsolute, join } from "node:path"
+import { join } from "node:path"
+import * as Folders from "./Folders.ts"
 import type { Ledger } from "./Ledger.ts"
 import * as Machine from "./Machine.ts"
 import { CURRENT } from "./Releases.ts"
@@ -20,21 +21,20 @@ export interface Choices {
   readonly settings: Settings
 }
 
-export const installedFronts = async (machine: Machine.Machine): Promise<number> =>
-  Number(/^ExecStart=.{1,200} --fronts[ =](\d{1,2})/m.exec(await Machine.read(machine, OPTIONS) ?? "")?.[1] ?? 0)
+/** The drop-in that an earlier run has written. */
+export const readOptions = async (machine: Machine.Machine): Promise<string> =>
+  await Machine.read(machine, OPTIONS) ?? ""
 
-/** The folders of the operator's choice. `common.conf` allows only the usual ones. */
-export const otherFolders = (settings: Settings): ReadonlyArray<string> =>
-  ["BACKUP_TO", "MEDIA_FOLDER", "VIDEO_WORK_FOLDER"].map((name) => settings[name] ?? "")
-    .filter((folder) => isAbsolute(folder) && folder !== BACKUPS)
+export const frontsIn = (options: string): number =>
+  Number(/^ExecStart=.{1,200} --fronts[ =](\d{1,2})/m.exec(options)?.[1] ?? 0)
 
 const optionsOf = ({ fronts, settings }: Choices): string =>
   [
     '# Written by "rookery install". For your own changes, use "systemctl edit rookery-single".',
+    ...Folders.unitLines(settings),
     "[Service]",
     ...fronts === 0 ? [] : ["ExecStart=", `ExecStart=${CURRENT}/cluster/deploy/rookery start --fronts ${fronts}`],
-    // With the minus sign, a disk that is not mounted does not keep the server from starting.
-    ...otherFolders(settings).map((folder) => `ReadWritePaths=${JSON.stringify(`-${folder.replaceAll("%", "%%")}`)}`),
+    ...Folders.serviceLines(settings),
     ""
   ].join("\n")
 

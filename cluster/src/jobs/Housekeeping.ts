@@ -5,6 +5,7 @@ import { sweep } from "@rookery/store/internal/db/Sweep"
 import * as PostErasure from "@rookery/store/internal/erasure/PostErasure"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
+import * as Scratch from "../backup/restore/Scratch.ts"
 import * as SavedRows from "../upgrade/SavedRows.ts"
 
 const INTERVAL_MS = 300_000
@@ -31,7 +32,7 @@ export const layer = (
     Jobs.start(
       { name: "housekeeping", everyMillis: INTERVAL_MS, hasJitter: true, failure: FAILURE },
       Effect.andThen(
-        SavedRows.expireUnlessPaused(dataDir),
+        Effect.andThen(SavedRows.expireUnlessPaused(dataDir), Scratch.removeAbandoned(dataDir)),
         Effect.timeout(sweep({ deletedContentHours, dropCopies, notificationDays }), LIMIT)
       )
     )

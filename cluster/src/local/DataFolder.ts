@@ -10,6 +10,7 @@ import { lockFolder } from "../servers/PostgresFolder.ts"
 const adviceOn = (cause: unknown): string => {
   const code = cause instanceof Error && "code" in cause ? cause.code : undefined
   if (code === "ENOSPC") return ": free some space, or name a folder on another disk"
+  if (code === "EROFS") return ': name a folder that can be written. Under systemd, "rookery install" allows this one'
   return code === undefined ? "" : ": name a folder that this user may write to"
 }
 

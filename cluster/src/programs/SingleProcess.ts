@@ -79,7 +79,7 @@ export type OnReady = (
   addresses: Addresses
 ) => Effect.Effect<void, AdminError, SearchStore | SqlClient.SqlClient | TrendStore>
 
-/** How the demo differs from a real server. No setting leads here. */
+/** How the demo and a rehearsal differ from a real server. No setting leads here, and they make no backups. */
 export interface Variant {
   readonly ids: (real: IdSource["Service"]) => IdSource["Service"]
   readonly front: Partial<FrontSettings>

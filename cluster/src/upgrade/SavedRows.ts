@@ -1,7 +1,8 @@
 /**
- * The files with the rows of the embedded database from before a migration. They have content that people delete later,
- * so they are few and short-lived (docs/community/deletion.md).
+ * The files with the rows of the database from before a migration or a restore. They have content that people delete
+ * later, so they are short-lived (docs/community/deletion.md).
  */
+import type { Configuration } from "@rookery/config/internal/Load"
 import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
 import { Clock, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
@@ -18,9 +19,17 @@ export const fileOf = (dataDir: string, schema: string): string => join(folderOf
 
 export const folderOf = (dataDir: string): string => resolve(dataDir, "before-upgrade")
 
+const folderBeforeRestores = (dataDir: string): string => resolve(dataDir, "before-restore")
+
+/** The cells of a site may be restored from one data folder. */
+export const fileBeforeRestore = ({ dataDir, datacenter }: Configuration, millis: number): string =>
+  join(
+    folderBeforeRestores(dataDir),
+    `${`${new Date(millis).toISOString()}_${datacenter}`.replaceAll(/\W/g, "_")}.backup`
+  )
+
 /** Deletes those that are too old or too many, and drafts that a crash has left. Other files stay. */
-export const expire = Effect.fnUntraced(function*(dataDir: string) {
-  const folder = folderOf(dataDir)
+const expireIn = Effect.fnUntraced(function*(folder: string, keptFiles: number) {
   if (!existsSync(folder)) return
   const now = yield* Clock.currentTimeMillis
   yield* Effect.tryPromise(async () => {
@@ -30,17 +39,21 @@ export const expire = Effect.fnUntraced(function*(dataDir: string) {
     )
     let whole = 0
     for (const { age, path } of files.sort((one, other) => one.age - other.age)) {
-      const limit = path.endsWith(".part") ? DAY_MS : ++whole > KEPT_FILES ? -Infinity : KEPT_DAYS * DAY_MS
+      const limit = path.endsWith(".part") ? DAY_MS : ++whole > keptFiles ? -Infinity : KEPT_DAYS * DAY_MS
       if (age > limit) await rm(path, { force: true })
       // The clock was ahead, and the file would stay until that time has come.
       else if (age < -DAY_MS) await utimes(path, new Date(now), new Date(now))
     }
   })
-}, Effect.catch(({ cause }) => Effect.logWarning("the rows from before an upgrade could not be deleted", cause)))
+}, Effect.catch(({ cause }) => Effect.logWarning("saved rows could not be deleted", cause)))
+
+/** Of several restores in a row, the first one has saved what matters. So their number has no limit. */
+export const expire = (dataDir: string): Effect.Effect<void> =>
+  Effect.andThen(expireIn(folderOf(dataDir), KEPT_FILES), expireIn(folderBeforeRestores(dataDir), Infinity))
 
 /** For a running server: after a jump of the clock, the files only seem old. */
 export const expireUnlessPaused = (dataDir: string): Effect.Effect<void, SqlError.SqlError, SqlClient.SqlClient> =>
   Effect.gen(function*() {
-    if (!existsSync(folderOf(dataDir))) return
+    if (![folderOf(dataDir), folderBeforeRestores(dataDir)].some(existsSync)) return
     if (yield* DeletionPause.allows(yield* SqlClient.SqlClient, KEPT_DAYS * DAY_MS)) yield* expire(dataDir)
   })

@@ -57,8 +57,9 @@ const setUp = ({ onTestFinished }, programs = ["systemctl", "curl", "caddy"]) =>
     if (program.startsWith(root)) return fs.readFileSync(join(program, "../../../dist/main.js"), "utf8")
     ran.push(line)
     const answer = Object.entries(answers).find(([start]) => line.startsWith(start))?.[1] ?? ""
-    if (answer instanceof Error) throw answer
-    return answer
+    const result = Array.isArray(answer) ? answer.shift() ?? "" : answer
+    if (result instanceof Error) throw result
+    return result
   }
   const first = release(6)
   const said = []
@@ -208,6 +209,50 @@ describe("another run", () => {
   })
 })
 
+describe("settings", () => {
+  it("only a new server gets the pool of media", async (test) => {
+    for (const [file, isNew] of [["/nothing", true], ["/var/lib/rookery/postgres/password", false], [ENV, false]]) {
+      const { at, go, read } = setUp(test)
+      put(at(file), "PUSH_TOKEN_SECRET=0123456789abcdef0123456789abcdef\n")
+      for (const _ of [1, 2]) await go({ domain })
+      assert.strictEqual(read(ENV).includes("BACKUP_MEDIA_POOL=true\n"), isNew)
+    }
+  })
+
+  it("a wrong one changes nothing, and one without effect is named", async (test) => {
+    const { at, go, read, refuses } = setUp(test)
+    await go({ domain })
+    const own = read(ENV)
+    put(at(ENV), `${own}BACKUP_KEEP=7 # a week\n`)
+    await refuses({}, `BACKUP_KEEP in ${ENV} is "7 # a week"`)
+    put(at(ENV), `${own}BACKUP_KEP=7\n`)
+    put(at(`${UNIT}.d/override.conf`), "[Service]\nEnvironment=MEDIA_FOLDER=/srv/media\n")
+    const said = await go({ shell: { DATA_DIR: "/srv/data" } })
+    for (const part of ["Did you mean BACKUP_KEEP?", "DATA_DIR of this shell had no effect", "override.conf. Move"]) {
+      assert.include(said, part)
+    }
+  })
+
+  it("another DATA_DIR must have the data, and must last", async (test) => {
+    const { at, go, read, refuses } = setUp(test)
+    await go({ domain })
+    const own = read(ENV)
+    put(at("/var/lib/rookery/postgres/password"), "")
+    put(at(ENV), `${own}DATA_DIR=/tmp/data\n`)
+    await refuses({}, "is temporary")
+    put(at(ENV), `${own}DATA_DIR=/srv/data/\nBACKUP_TO=/var/tmp/bk\n`)
+    await refuses({}, "move everything in /var/lib/rookery there")
+    put(at("/srv/data/postgres/password"), "")
+    assert.include(await go(), "run install -d -o rookery -g rookery -m 700 /var/tmp/bk")
+    assert.include(
+      read(OPTIONS),
+      'RequiresMountsFor="/srv/data"\n[Service]\nReadWritePaths="-/srv/data"\nBindPaths="-/var/tmp/bk"'
+    )
+    // Its disk may be away.
+    assert.notInclude(await go(), "install -d")
+  })
+})
+
 describe("files that exist", () => {
   it("Debian's example for Caddy is replaced, unless it was changed", async (test) => {
     for (const [text, isKept] of [[":80 {}\n", false], ["mine.example {}\n", true]]) {
@@ -274,6 +319,34 @@ describe("an upgrade", () => {
     assert.include(said, `ln -sfn /opt/rookery/${previous} /opt/rookery/current\n  rookery restore --replace ${file}\n`)
     assert.notInclude(said, "become the server's owner")
     await refuses({}, "older than the installed 0.7.0")
+  })
+
+  it("goes back by itself, with the units, if the new version does not start on the same schema", async (test) => {
+    const { answers, go, ran, read, release } = setUp(test)
+    await go({ domain })
+    const files = () => [UNIT, "/etc/rookery/installed.json", "/opt/rookery/current/dist/main.js"].map(read)
+    const before = files()
+    answers["systemctl restart"] = [new Error("Job failed")]
+    answers["env"] = "schema: 0106_some\n"
+    await expect(go({}, release(7, changeUnits))).rejects.toThrow("The previous version runs again")
+    assert.deepStrictEqual(files(), before)
+    assert.lengthOf(ran.filter((line) => line.startsWith("systemctl restart")), 2)
+  })
+
+  it("after a migration it stops the server, and each attempt says how to go back", async (test) => {
+    const { answers, at, go, ran, release } = setUp(test)
+    await go({ domain })
+    const link = `ln -sfn /opt/rookery/${fs.readlinkSync(at("/opt/rookery/current"))} /opt/rookery/current\n`
+    answers["systemctl restart"] = new Error("Job failed")
+    answers["env"] = "schema: 0107_some\n"
+    const next = release(7)
+    await expect(go({}, next)).rejects.toThrow(`${link}  rookery restore --replace FILE\n`)
+    assert.strictEqual(ran.findLast((line) => line.startsWith("systemctl")), "systemctl stop rookery-single.service")
+    const file = "/var/lib/rookery/before-upgrade/0106_some.backup"
+    put(at(file), "")
+    for (const source of [next, undefined]) {
+      await expect(go({}, source)).rejects.toThrow(`${link}  rookery restore --replace ${file}\n`)
+    }
   })
 
   it("keeps two earlier copies, and deletes only its own, once the new one runs", async (test) => {

@@ -5,7 +5,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { existsSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
-import { join } from "node:path"
+import { dirname, join } from "node:path"
 import * as SavedRows from "../../src/upgrade/SavedRows.ts"
 
 const story = Effect.gen(function*() {
@@ -16,6 +16,12 @@ const story = Effect.gen(function*() {
   mkdirSync(SavedRows.folderOf(dataDir))
   writeFileSync(file, "")
   utimesSync(file, yearAgo, yearAgo)
+  const beforeRestores = [0, 1, 2, 3].map((millis) =>
+    SavedRows.fileBeforeRestore({ dataDir, datacenter: "a-1" }, millis)
+  )
+  mkdirSync(dirname(beforeRestores[0]))
+  for (const one of beforeRestores) writeFileSync(one, "")
+  utimesSync(beforeRestores[0], yearAgo, yearAgo)
   yield* ClockWatch.observe(sql)
   yield* sql`UPDATE clock_state SET seen_at = ${BigInt(yearAgo.getTime())}`
   yield* SavedRows.expireUnlessPaused(dataDir)
@@ -23,6 +29,7 @@ const story = Effect.gen(function*() {
   yield* ClockWatch.confirm(sql)
   yield* SavedRows.expireUnlessPaused(dataDir)
   assert.isFalse(existsSync(file))
+  assert.deepStrictEqual(beforeRestores.map(existsSync), [false, true, true, true])
 })
 
 it.live("saved rows outlast a jump of the clock, until the time is confirmed", () =>

@@ -1,13 +1,16 @@
 /** Finds the backups that the argument of a restore means: a file, or the newest in a folder or a bucket. */
 import { bucketAddressOf, hasScheme } from "@rookery/config/internal/BackupSettings"
 import { load } from "@rookery/config/internal/Load"
+import type { BackupServer } from "@rookery/store/internal/backup/BackupServer"
 import { Console, Effect, identity } from "effect"
 import { existsSync, statSync } from "node:fs"
 import { AdminError } from "../../admin/AdminError.ts"
 import { bytes } from "../../admin/Figures.ts"
 import * as Age from "../Age.ts"
+import * as Preview from "../restore/Preview.ts"
 import * as Source from "../Source.ts"
 import * as FolderPlace from "./FolderPlace.ts"
+import * as Lineage from "./Lineage.ts"
 import * as Names from "./Names.ts"
 import type { Place } from "./Place.ts"
 import * as Places from "./Places.ts"
@@ -22,16 +25,25 @@ export interface Newest {
   readonly place: Place
   /** One for each server. */
   readonly backups: ReadonlyArray<Names.Stored>
+  /** The servers that were restored from others. */
+  readonly notes: ReadonlyArray<BackupServer>
 }
 
 /** Undefined for a path that is no folder with scheduled backups. A folder needs no settings. */
 export const newestAt = Effect.fnUntraced(function*(address: string) {
   if (!isBucket(address) && !(existsSync(address) && statSync(address).isDirectory())) return undefined
   const place = isBucket(address) ? yield* bucketAt(address) : FolderPlace.make(address)
-  const backups = Names.newestOfEach(Names.backupsIn(yield* place.list))
-  if (backups.length > 0) return { place, backups } satisfies Newest
+  const files = yield* place.list
+  const backups = Names.newestOfEach(Names.backupsIn(files))
+  if (backups.length > 0) return { place, backups, notes: Lineage.notesIn(files) } satisfies Newest
   return isBucket(address) ? yield* refuse(`${address} has no backups`) : undefined
 })
+
+/** Such as `server 0123abcd, restored from backup 7 of 4567cdef`. */
+export const serverText = (server: string, notes: Newest["notes"]): string => {
+  const from = notes.find((one) => one.server === server)?.restoredFrom
+  return `server ${server}${from === undefined ? "" : `, restored from backup ${from.number} of ${from.server}`}`
+}
 
 /** One line for each, for people. */
 export const describe = (place: Place, backups: ReadonlyArray<Names.Stored>): string =>
@@ -40,6 +52,30 @@ export const describe = (place: Place, backups: ReadonlyArray<Names.Stored>): st
 /** Returns a function that gives a backup's plain bytes. `identityFile` has private keys. */
 export const openerOf = (identityFile: string | undefined) =>
   identityFile === undefined ? Effect.succeed(identity<Source.Source>) : Age.decrypterOf(identityFile)
+
+export type Opener = (source: Source.Source) => Source.Source
+
+/** One that cannot be opened may be the only one with data. */
+const isEmpty = (source: Source.Source): Effect.Effect<boolean> =>
+  Effect.match(Preview.of(source), { onSuccess: ({ hasAccounts }) => !hasAccounts, onFailure: () => false })
+
+/** Leaves out, and names, the servers whose place a restored one has taken, and empty ones beside one with data. */
+export const candidates = Effect.fnUntraced(function*({ backups, notes, place }: Newest, plainOf: Opener) {
+  const current: Array<Names.Stored> = []
+  for (const backup of backups) {
+    const successor = Lineage.successorOf(backup, backups, notes)
+    if (successor === undefined) current.push(backup)
+    else yield* Console.log(`passing over ${backup.name}: the server ${successor} was restored from it, and went on`)
+  }
+  const rivalsOf = (backup: Names.Stored) => current.filter((one) => one !== backup && one.cell === backup.cell)
+  const empty = yield* Effect.filter(
+    current.filter((one) => rivalsOf(one).length > 0),
+    (one) => isEmpty(plainOf(place.source(one)))
+  )
+  const hiding = empty.filter((backup) => rivalsOf(backup).some((one) => one.size > 0 && !empty.includes(one)))
+  for (const { name } of hiding) yield* Console.log(`passing over ${name}: it is the backup of an empty server`)
+  return current.filter((one) => !hiding.includes(one))
+})
 
 export const sourceOf = (place: Place, backup: Names.Stored): Effect.Effect<Source.Source> =>
   Effect.as(
@@ -55,16 +91,21 @@ const objectAt = Effect.fnUntraced(function*(address: string, name: string) {
   return file === undefined ? yield* refuse(`${address} does not exist`) : place.source(file)
 })
 
-/** The one backup that `address` means. */
-export const one = Effect.fnUntraced(function*(address: string) {
+/** The plain bytes of the one backup that `address` means. `isChosen` is false if it names a file. */
+export const one = Effect.fnUntraced(function*(address: string, identityFile: string | undefined) {
+  const plainOf = yield* openerOf(identityFile)
   const name = bucketAddressOf(address)?.path.split("/").at(-1) ?? ""
-  if (name.endsWith(".backup") || name.endsWith(".age")) return yield* objectAt(address, name)
-  const newest = yield* newestAt(address)
-  if (newest === undefined) return Source.ofFile(address)
-  const { backups, place } = newest
-  if (backups.length === 1) return yield* sourceOf(place, backups[0]!)
+  const isObject = name.endsWith(".backup") || name.endsWith(".age")
+  const newest = isObject ? undefined : yield* newestAt(address)
+  if (newest === undefined) {
+    return { source: plainOf(isObject ? yield* objectAt(address, name) : Source.ofFile(address)), isChosen: false }
+  }
+  const [{ notes, place }, backups] = [newest, yield* candidates(newest, plainOf)]
+  if (backups.length === 1) return { source: plainOf(yield* sourceOf(place, backups[0]!)), isChosen: true }
   return yield* refuse(
     `${address} has backups of several servers or cells. Name one, or use "rookery site restore" for all cells. ` +
-      `The newest are:\n${describe(place, backups)}`
+      `The newest are:\n${
+        backups.map((one) => `${describe(place, [one])}, ${serverText(one.server, notes)}`).join("\n")
+      }`
   )
 })

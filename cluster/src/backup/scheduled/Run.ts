@@ -5,7 +5,6 @@ import * as LastBackup from "@rookery/store/internal/backup/LastBackup"
 import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
 import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
 import { Clock, Effect, identity, Stream } from "effect"
-import { randomBytes } from "node:crypto"
 import { AdminError } from "../../admin/AdminError.ts"
 import type { OnStep } from "../../admin/ProgressBar.ts"
 import * as Age from "../Age.ts"
@@ -15,6 +14,7 @@ import * as Pool from "../pool/Pool.ts"
 import * as PoolPruning from "../pool/PoolPruning.ts"
 import * as Cells from "../site/Cells.ts"
 import * as Due from "./Due.ts"
+import * as Lineage from "./Lineage.ts"
 import * as Names from "./Names.ts"
 import type { Place } from "./Place.ts"
 import * as Retention from "./Retention.ts"
@@ -22,13 +22,6 @@ import * as Verified from "./Verified.ts"
 
 /** A stopping server must not wait long. The next backup removes what is left. */
 const CLEAN_UP_LIMIT = "5 seconds"
-
-const nextOf = (own: ReadonlyArray<ScheduledBackups.Own>, stored: ReadonlyArray<Names.Stored>) => {
-  const known = own.flatMap(({ name }) => Names.parse(name) ?? [])
-  const server = known[0]?.server ?? randomBytes(4).toString("hex")
-  const numbers = [...known, ...stored.filter((one) => one.server === server)].map(({ number }) => number)
-  return { server, number: numbers.reduce((most, one) => Math.max(most, one), 0) + 1 }
-}
 
 /** The hash goes first, so that it never vouches for a file that is gone. */
 const remove = (place: Place, name: string) =>
@@ -79,9 +72,9 @@ export const run = Effect.fnUntraced(function*(place: Place, configuration: Conf
       (error): error is AdminError => error instanceof AdminError,
       ({ message }) => Effect.sync(() => problems.push(message))
     )
-  const own = yield* ScheduledBackups.own
-  const names = new Set(own.map((one) => one.name))
   const files = yield* place.list
+  const { next, own } = yield* Lineage.prepare(place, files, configuration.datacenter)
+  const names = new Set(own.map((one) => one.name))
   const before = Names.backupsIn(files)
   const ownBefore = before.filter((one) => names.has(one.name))
   // A backup with an index is forgotten only when its pool is pruned.
@@ -89,7 +82,7 @@ export const run = Effect.fnUntraced(function*(place: Place, configuration: Conf
     files.some((file) => file.name === Names.indexFileOf(name)) ? Effect.void : ScheduledBackups.forget(name)
   const beganAt = yield* Clock.currentTimeMillis
   const { backupPublicKeys, datacenter: cell } = configuration
-  const name = Names.format({ cell, ...nextOf(own, before) }, beganAt, backupPublicKeys.length > 0)
+  const name = Names.format({ cell, ...next }, beganAt, backupPublicKeys.length > 0)
   yield* ScheduledBackups.begin(name)
 
   // What a crash has left goes first: the new backup may need the space.

@@ -23,9 +23,12 @@ const refuse = (message: string) => new AdminError({ message })
 
 type Part = Restore.Checked & { readonly cell: Cell }
 
-const choose = Effect.fnUntraced(function*({ backups, place }: Find.Newest, { servers }: Options) {
+const choose = Effect.fnUntraced(function*(found: Find.Newest, { servers }: Options, plainOf: Find.Opener) {
+  const { backups, place } = found
   const unknown = servers.find((id) => !backups.some(({ server }) => server === id))
-  const chosen = backups.filter(({ server }) => servers.length === 0 || servers.includes(server))
+  const chosen = servers.length === 0
+    ? yield* Find.candidates(found, plainOf)
+    : backups.filter(({ server }) => servers.includes(server))
   if (unknown === undefined && new Set(chosen.map(({ cell }) => cell)).size === chosen.length) return chosen
   return yield* refuse(
     `${place.address} has ${unknown === undefined ? "several servers for one cell" : `no backup of ${unknown}`}. ` +
@@ -83,7 +86,7 @@ const filesOf = Effect.fnUntraced(function*(cells: ReadonlyArray<Cell>) {
 export const check = Effect.fnUntraced(function*(found: Find.Newest, options: Options) {
   const plainOf = yield* Find.openerOf(options.identity)
   const parts = yield* Effect.forEach(
-    yield* choose(found, options),
+    yield* choose(found, options, plainOf),
     Effect.fnUntraced(function*(backup) {
       const checked = yield* Restore.check(plainOf(yield* Find.sourceOf(found.place, backup)), () => {})
       const { cell } = checked.header

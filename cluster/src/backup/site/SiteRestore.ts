@@ -16,6 +16,8 @@ import { AdminError } from "../../admin/AdminError.ts"
 import * as Database from "../../admin/Database.ts"
 import * as Keys from "../../secrets/Keys.ts"
 import * as Restore from "../Restore.ts"
+import * as Erased from "../restore/Erased.ts"
+import * as Replaced from "../restore/Replaced.ts"
 import * as Cells from "./Cells.ts"
 import * as Manifest from "./Manifest.ts"
 import * as SiteFiles from "./SiteFiles.ts"
@@ -136,11 +138,22 @@ const load = Effect.fnUntraced(function*(backup: Checked, cell: Cells.Cell) {
   const sql = yield* SqlClient.SqlClient
   const part = partOf(backup, cell)
   if ((yield* Restored.siteBackup) === backup.createdAt) return "restored by an earlier run"
-  const leftOut = yield* sql.withTransaction(Effect.tap(
-    part === undefined ? Effect.as(migrate, []) : Restore.restore(part, { replace: true, onStep }),
-    cell.configuration.links === undefined ? Effect.void : Restored.noteSiteBackup(backup.createdAt)
-  ))
-  if (part === undefined) return "it was added after the backup, and keeps what it has"
+  const inTransaction = <E, R>(change: Effect.Effect<ReadonlyArray<string>, E, R>) =>
+    sql.withTransaction(Effect.tap(
+      change,
+      cell.configuration.links === undefined ? Effect.void : Restored.noteSiteBackup(backup.createdAt)
+    ))
+  if (part === undefined) {
+    return yield* Effect.as(
+      inTransaction(Effect.as(migrate, [])),
+      "it was added after the backup, and keeps what it has"
+    )
+  }
+  const { deletions, result: leftOut } = yield* Replaced.around(
+    part,
+    inTransaction(Restore.restore(part, { replace: true, onStep }))
+  )
+  yield* Erased.offer(deletions, false)
   return leftOut.length === 0 ? "restored" : `restored without ${leftOut.join(", ")}, which are not Rookery's`
 })
 

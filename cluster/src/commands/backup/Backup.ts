@@ -3,7 +3,6 @@ import { load } from "@rookery/config/internal/Load"
 import * as Paths from "@rookery/config/internal/Paths"
 import { markRestored, mustRejoin } from "@rookery/store/internal/backup/Restored"
 import { checkShardCount } from "@rookery/store/internal/db/Migrate"
-import * as Keyring from "@rookery/store/internal/secrets/Keyring"
 import { Console, Effect, Option } from "effect"
 import { Command, Flag } from "effect/cli"
 import { resolve } from "node:path"
@@ -18,7 +17,10 @@ import * as Backup from "../../backup/Backup.ts"
 import * as Survey from "../../backup/media/Survey.ts"
 import * as PooledFiles from "../../backup/pool/PooledFiles.ts"
 import * as Restore from "../../backup/Restore.ts"
+import * as Erased from "../../backup/restore/Erased.ts"
+import * as Replaced from "../../backup/restore/Replaced.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
+import * as Safeguards from "../../backup/scheduled/Safeguards.ts"
 import * as Manifest from "../../backup/site/Manifest.ts"
 import * as SiteFiles from "../../backup/site/SiteFiles.ts"
 import * as DefaultReserve from "../../health/DefaultReserve.ts"
@@ -59,6 +61,7 @@ export const backup = Command.make(
   Effect.fnUntraced(function*({ file, withoutPictures }) {
     const options = { withPictures: !withoutPictures, reserve: yield* load }
     const written = yield* DefaultReserve.load.pipe(
+      Effect.andThen(Safeguards.requireNoRealBackupAt(file)),
       Effect.andThen(withSteps((onStep) => Backup.backup(file, { ...options, onStep }))),
       withReplicas,
       adminLayer.withMedia,
@@ -88,25 +91,29 @@ export const backup = Command.make(
 interface RestoreOptions {
   readonly replace: boolean
   readonly withoutKey: boolean
+  readonly eraseAgain: boolean
+  /** Whether the command has picked the backup from a folder or a bucket. */
+  readonly isChosen: boolean
 }
 
 /** Calls `onRestored` once the database has changed. */
 const restoreChecked = Effect.fnUntraced(
-  function*(checked: Restore.Checked, { replace, withoutKey }: RestoreOptions, onRestored: () => void) {
+  function*(checked: Restore.Checked, options: RestoreOptions, onRestored: () => void) {
+    const { eraseAgain, isChosen, replace, withoutKey } = options
     yield* BackupOwner.requireSettings(checked.owner, yield* load)
-    const keyring = Keys.keyringOf(yield* load)
-    const missing = Keys.missingOf(keyring, checked.header.keys ?? [])
-    if (missing.length > 0 && !withoutKey) {
-      return yield* new AdminError({
-        message: `${checked.path} needs ${Keyring.describeMissing(keyring, missing)}. If it is lost, add --without-key`
-      })
-    }
+    const missing = yield* Restore.requireKeys(checked, withoutKey)
     yield* Effect.gen(function*() {
       yield* BackupOwner.requireDatabase(checked.owner)
-      const leftOut = yield* withSteps((onStep) => Restore.restore(checked, { replace, onStep }))
+      if (!replace) yield* Restore.requireEmpty
+      else if (isChosen) yield* Safeguards.requireNoEmptyReplacement(checked)
+      const { deletions, result: leftOut } = yield* Replaced.around(
+        checked,
+        withSteps((onStep) => Restore.restore(checked, { replace, onStep }))
+      )
       onRestored()
       if (leftOut.length > 0) yield* Console.log(`left out, since they are not Rookery's: ${leftOut.join(", ")}`)
       for (const id of missing) yield* Console.log(`Rookery starts only with the key ${id}. ${Keys.ifLost(id)}`)
+      yield* Erased.offer(deletions, eraseAgain)
       yield* printWithNextStep("restored")
       yield* Effect.catchTag(
         checkShardCount((yield* load).shardsPerGroup),
@@ -117,6 +124,29 @@ const restoreChecked = Effect.fnUntraced(
   }
 )
 
+export const withoutKey = toggle("without-key", "restore although an encryption key of the backup is lost")
+
+export const eraseAgain = toggle("erase-again", "with --replace: delete the accounts and posts that were deleted since")
+
+/** Finds the backup that `address` means, reads all of it, and says what it is. */
+export const findAndCheck = Effect.fnUntraced(function*(address: string, identityFile: string | undefined) {
+  if (Manifest.isIn(address)) {
+    return yield* new AdminError({ message: `${address} is the backup of a site: use "rookery site restore"` })
+  }
+  const { isChosen, source } = yield* Find.one(address, identityFile)
+  const checked = yield* withSteps((onStep) => Restore.check(source, onStep))
+  const { createdAt, hasPictures, keys = [], layout } = checked.header
+  yield* Console.log(
+    `${checked.path} is ${
+      (yield* PooledFiles.AcceptsLost) ? "usable" : "complete"
+    }: a backup of ${createdAt}, schema ${layout.schema}, ${hasPictures ? "with" : "without"} pictures`
+  )
+  if (!checked.hasAccounts) yield* Console.log("it is the backup of an empty server")
+  if (keys.length > 0) yield* Console.log(needs(keys))
+  if (checked.owner !== undefined) yield* Console.log(`it comes from the datacenter ${checked.owner}`)
+  return { checked, isChosen }
+})
+
 export const restore = Command.make(
   "restore",
   {
@@ -124,25 +154,14 @@ export const restore = Command.make(
     identity,
     replace: toggle("replace", "delete everything that is in the database now"),
     check: toggle("check", "only check the file; change nothing"),
-    withoutKey: toggle("without-key", "restore although an encryption key of the backup is lost"),
+    withoutKey,
+    eraseAgain,
     acceptLostMedia
   },
-  Effect.fnUntraced(function*({ check, file, ...options }) {
-    if (Manifest.isIn(file)) {
-      return yield* new AdminError({ message: `${file} is the backup of a site: use "rookery site restore"` })
-    }
-    const source = (yield* Find.openerOf(options.identity))(yield* Find.one(file))
-    const checked = yield* withSteps((onStep) => Restore.check(source, onStep))
-    const { cell, createdAt, hasPictures, keys = [], layout } = checked.header
-    yield* Console.log(
-      `${checked.path} is ${
-        options.acceptLostMedia ? "usable" : "complete"
-      }: a backup of ${createdAt}, schema ${layout.schema}, ${hasPictures ? "with" : "without"} pictures`
-    )
-    if (keys.length > 0) yield* Console.log(needs(keys))
-    if (checked.owner !== undefined) yield* Console.log(`it comes from the datacenter ${checked.owner}`)
+  Effect.fnUntraced(function*({ check, file, ...flags }) {
+    const { checked, isChosen } = yield* findAndCheck(file, flags.identity)
     if (check) return
-    const files = cell?.files ?? []
+    const [options, files] = [{ ...flags, isChosen }, checked.header.cell?.files ?? []]
     yield* files.length === 0
       ? restoreChecked(checked, options, () => {})
       : SiteFiles.withFiles(files, (keep) => restoreChecked(checked, options, keep))

@@ -16,11 +16,13 @@ import * as Age from "../../backup/Age.ts"
 import * as Survey from "../../backup/media/Survey.ts"
 import * as Due from "../../backup/scheduled/Due.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
+import * as Lineage from "../../backup/scheduled/Lineage.ts"
 import * as Names from "../../backup/scheduled/Names.ts"
 import * as Places from "../../backup/scheduled/Places.ts"
 import * as Run from "../../backup/scheduled/Run.ts"
 import * as Safeguards from "../../backup/scheduled/Safeguards.ts"
 import { toggle } from "./Backup.ts"
+import * as Rehearse from "./Rehearse.ts"
 
 const now = Command.make(
   "now",
@@ -39,6 +41,7 @@ const now = Command.make(
       yield* requireSchema
       yield* ScheduledBackups.takeLock
       if (ifDue && !(yield* Due.isDueOrMissing(place, configuration))) return undefined
+      yield* Safeguards.requireLasting(place)
       if (!unencrypted) yield* Safeguards.requireIntendedKey(configuration)
       const areEarlierGone = yield* Safeguards.areEarlierGone(place, configuration)
       if (acceptChangedMedia) yield* MediaRecords.forgetDamaged
@@ -79,10 +82,13 @@ const list = Command.make(
   {},
   Effect.fnUntraced(function*() {
     const place = yield* Places.ofSettings(yield* load)
-    const backups = Names.backupsIn(yield* place.list)
+    const files = yield* place.list
+    const backups = Names.backupsIn(files)
     if (backups.length === 0) return yield* Console.log(`${place.address} has no backups`)
     for (const [server, all] of Map.groupBy(backups, (one) => one.server)) {
-      yield* Console.log(`server ${server}, newest first:\n${Find.describe(place, all)}`)
+      yield* Console.log(
+        `${Find.serverText(server, Lineage.notesIn(files))}, newest first:\n${Find.describe(place, all)}`
+      )
     }
   })
 ).pipe(Command.withDescription("Show the backups in BACKUP_TO. Needs no database"))
@@ -100,6 +106,6 @@ const newKey = Command.make(
 ).pipe(Command.withDescription("Make a pair of keys for encrypted backups, and print the public one"))
 
 export const command = Command.make("backups").pipe(
-  Command.withDescription("Make, list and encrypt the backups that the server stores in BACKUP_TO"),
-  Command.withSubcommands([now, list, newKey])
+  Command.withDescription("Make, list, try and encrypt the backups that the server stores in BACKUP_TO"),
+  Command.withSubcommands([now, list, Rehearse.command, newKey])
 )

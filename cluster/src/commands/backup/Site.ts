@@ -14,7 +14,7 @@ import * as NewestOfCells from "../../backup/site/NewestOfCells.ts"
 import * as SiteBackup from "../../backup/site/SiteBackup.ts"
 import type * as SiteRejoin from "../../backup/site/SiteRejoin.ts"
 import * as SiteRestore from "../../backup/site/SiteRestore.ts"
-import { acceptLostMedia, identity, toggle, withLostMedia } from "./Backup.ts"
+import { acceptLostMedia, identity, toggle, withLostMedia, withoutKey } from "./Backup.ts"
 
 const folder = pathArgument("folder", "the folder of the backup")
 
@@ -79,7 +79,7 @@ const restore = Command.make(
     ),
     replace: toggle("replace", "delete everything that is in the databases of the cells now"),
     check: toggle("check", "only check the backup; change nothing"),
-    withoutKey: toggle("without-key", "restore although an encryption key of the backup is lost"),
+    withoutKey,
     otherSite: toggle("other-site", "restore although the links of this site have other passwords than the backup's"),
     acceptLostMedia,
     ...rejoinFlags

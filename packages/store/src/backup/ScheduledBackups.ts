@@ -1,6 +1,6 @@
 /**
- * What a server knows of its scheduled backups. Their names are part of each backup, so a restored server goes on with
- * those that it had. It never takes later ones for its own: they may be those of the server that it is a copy of.
+ * What a server knows of its scheduled backups. Their names are part of each backup, so a restored server knows
+ * those of the server that it comes from, up to that one.
  */
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"

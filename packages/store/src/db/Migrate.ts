@@ -350,6 +350,13 @@ const stored = (name: string, given: string) =>
 /** Name of the shard count in `cluster_settings`. */
 export const shardCountSetting = "shardsPerGroup"
 
+/** Undefined before the first start. */
+export const storedShardCount = Effect.flatMap(SqlClient.SqlClient, (sql) =>
+  Effect.map(
+    sql<{ value: string }>`SELECT value FROM cluster_settings WHERE name = ${shardCountSetting}`,
+    ([row]) => row && Number(row.value)
+  ))
+
 /** Stores the shard count at the first start. Fails with `ShardCountMismatch` if a later start has another one. */
 export const checkShardCount = (shardsPerGroup: number) =>
   Effect.gen(function*() {

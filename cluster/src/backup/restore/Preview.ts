@@ -1,0 +1,25 @@
+/** Reads only the start of a backup, and so does not find damage. */
+import type { Layout } from "@rookery/store/internal/backup/Layout"
+import { Effect, Stream } from "effect"
+import * as BackupFile from "../BackupFile.ts"
+import type { Source } from "../Source.ts"
+
+export const isOfAccounts = (entry: BackupFile.Entry): boolean => entry.kind === "rows" && entry.table === "accounts"
+
+const isAfterAccounts = ({ tables }: Layout, entry: BackupFile.Entry): boolean => {
+  const placeOf = (table: string) => tables.findIndex(({ name }) => name === table)
+  return entry.kind !== "header" && (entry.kind !== "rows" || placeOf(entry.table) > placeOf("accounts"))
+}
+
+/** A backup has its tables in the order of its header, and the accounts are among the first. */
+export const of = Effect.fnUntraced(function*(from: string | Source) {
+  let header: BackupFile.Header | undefined
+  let hasAccounts = false
+  yield* Stream.runForEachWhile(BackupFile.read(from, () => {}), (entry) =>
+    Effect.sync(() => {
+      if (entry.kind === "header") header = entry.header
+      hasAccounts = isOfAccounts(entry)
+      return !hasAccounts && !isAfterAccounts(header!.layout, entry)
+    }))
+  return { header: header!, hasAccounts }
+})

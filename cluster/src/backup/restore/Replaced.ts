@@ -1,0 +1,62 @@
+/** What a restore owes the database that it replaces: to say what is lost, and to leave a way back. */
+import { load } from "@rookery/config/internal/Load"
+import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import * as Contents from "@rookery/store/internal/backup/Contents"
+import { Clock, Console, Effect } from "effect"
+import { SqlError } from "effect/sql"
+import { rm } from "node:fs/promises"
+import { bytes, counted, duration } from "../../admin/Figures.ts"
+import { quote } from "../../programs/CommandLine.ts"
+import * as RowsFile from "../../upgrade/RowsFile.ts"
+import * as SavedRows from "../../upgrade/SavedRows.ts"
+import * as Restore from "../Restore.ts"
+import * as ServerText from "./ServerText.ts"
+
+const noDeletions: Contents.Deletions = { accounts: [], posts: [] }
+
+/** The database may be damaged, and the disk full. That is when a restore is needed. */
+const orWarn = <B>(what: string, otherwise: B) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
+  Effect.catch(effect, (error) => Effect.as(Console.warn(`warning: ${what} (${reasonOf(error)})`), otherwise))
+
+/** Returns what the database knows to be deleted. Undefined if it has nothing to lose. */
+const announce = Effect.fnUntraced(function*({ header }: Restore.Checked) {
+  const [summary, backupAt] = [yield* Contents.summary, Date.parse(header.createdAt)]
+  if (summary?.newestAt === undefined) return undefined
+  const { accounts, posts } = yield* Contents.madeSince(backupAt)
+  const loss = summary.newestAt <= backupAt
+    ? "It has no newer account or post than the backup"
+    : `That is ${duration(summary.newestAt - backupAt)} after the backup: ${counted(posts, "post")} and ${
+      counted(accounts, "account")
+    } are lost`
+  yield* Console.log(`replacing the database: ${yield* ServerText.describe}. ${loss}`)
+  return yield* Contents.deletionsSince(backupAt)
+}, orWarn("the database that is replaced cannot be read", noDeletions))
+
+const saveRows = Effect.gen(function*() {
+  const configuration = yield* load
+  const { condition, rookery } = yield* ServerText.command
+  const file = SavedRows.fileBeforeRestore(configuration, yield* Clock.currentTimeMillis)
+  const size = yield* RowsFile.write(file, { ...configuration, isAlwaysReserved: true })
+  yield* Console.log(
+    `its rows (${bytes(size)}) are kept for ${SavedRows.KEPT_DAYS} days. To undo this restore${condition}:\n` +
+      `  ${rookery} restore --replace ${quote(file)}`
+  )
+  return file
+}).pipe(orWarn("its rows are not saved, so this restore cannot be undone", undefined))
+
+/** Runs `restore`, which replaces the database. Also returns what the replaced one knew to be deleted. */
+export const around = Effect.fnUntraced(function*<A, E, R>(checked: Restore.Checked, restore: Effect.Effect<A, E, R>) {
+  yield* Restore.whileStopped(Effect.void)
+  const deletions = yield* announce(checked)
+  const file = deletions === undefined ? undefined : yield* saveRows
+  // After an error of the database, such as a lost connection, the commit may have happened all the same.
+  const result = yield* Effect.tapError(
+    restore,
+    (error) =>
+      file === undefined || SqlError.isSqlError(error) ? Effect.void : Effect.andThen(
+        Effect.promise(() => rm(file, { force: true })),
+        Console.log("the database is unchanged, so that file was deleted")
+      )
+  )
+  return { result, deletions: deletions ?? noDeletions }
+})

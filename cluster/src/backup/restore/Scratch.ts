@@ -1,0 +1,47 @@
+/** The folder of a rehearsal. It has all data of a backup, so it must not outlive its command (I22). */
+import * as Paths from "@rookery/config/internal/Paths"
+import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
+import { Effect } from "effect"
+import { existsSync } from "node:fs"
+import { mkdir, rm } from "node:fs/promises"
+import { join, resolve } from "node:path"
+import { AdminError } from "../../admin/AdminError.ts"
+import { lockFolder, recover } from "../../servers/PostgresFolder.ts"
+
+const within = (parent: string): string => resolve(parent, "rookery-rehearsal")
+
+const dataIn = (folder: string): string => join(folder, "data")
+
+const remove = async (folder: string): Promise<void> => {
+  await recover(join(dataIn(folder), "postgres"))
+  await rm(dataIn(folder), { recursive: true, force: true, maxRetries: 10 })
+}
+
+/** Returns an empty data folder, which is deleted when the scope closes. Fails while another rehearsal uses `parent`. */
+export const make = Effect.fnUntraced(function*(parent: string) {
+  const folder = within(parent)
+  const attempt = <A>(run: () => Promise<A>) =>
+    Effect.tryPromise({
+      try: run,
+      catch: (cause) =>
+        new AdminError({
+          message: `${folder} cannot be used: ${Paths.failureOf(folder, cause)}. Choose another with --in`
+        })
+    })
+  yield* Effect.acquireRelease(
+    attempt(() => makeFolder(folder).then(() => lockFolder(folder))),
+    () => Effect.promise(() => remove(folder).then(() => rm(folder, { recursive: true })))
+  )
+  yield* attempt(() => remove(folder).then(() => mkdir(dataIn(folder), 0o700)))
+  return dataIn(folder)
+})
+
+/** Deletes what a killed rehearsal has left. */
+export const removeAbandoned = (parent: string): Effect.Effect<void> =>
+  Effect.suspend(() =>
+    !existsSync(within(parent)) ? Effect.void : Effect.catch(
+      Effect.scoped(Effect.asVoid(make(parent))),
+      // Most likely, the rehearsal still runs.
+      (error) => Effect.logInfo("the folder of a rehearsal stays for now", error.message)
+    )
+  )

@@ -1,0 +1,105 @@
+/**
+ * Tells a restored server from the one that made its backup. That one may be lost, or may go on: a restore cannot know. So
+ * the restored one gets an id of its own, and leaves the other's backups alone until no new ones have come for a week. A
+ * file beside the backups says where it came from:
+ *
+ *     CELL.SERVER.restored-from.SERVER.NUMBER
+ */
+import * as BackupServer from "@rookery/store/internal/backup/BackupServer"
+import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
+import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
+import { Clock, Console, Effect, Stream } from "effect"
+import { SqlClient } from "effect/sql"
+import { randomBytes } from "node:crypto"
+import { DAY_MS } from "./Due.ts"
+import * as Names from "./Names.ts"
+import type { Place } from "./Place.ts"
+
+const SILENT_MS = 7 * DAY_MS
+
+const newId = (): string => randomBytes(4).toString("hex")
+
+const newestFirst = (rows: ReadonlyArray<ScheduledBackups.Own>): ReadonlyArray<Names.Name> =>
+  rows.flatMap(({ name }) => Names.parse(name) ?? []).sort((one, other) => other.number - one.number)
+
+const identify = Effect.gen(function*() {
+  const [noted, [newest]] = [yield* BackupServer.read, newestFirst(yield* ScheduledBackups.own)]
+  return { noted, newest, server: noted?.server ?? newest?.server }
+})
+
+/** Runs `load`, which replaces the database. A server that goes back to one of its own backups keeps its id. */
+export const across = Effect.fnUntraced(function*<A, E, R>(load: Effect.Effect<A, E, R>) {
+  const sql = yield* SqlClient.SqlClient
+  // A damaged database must not keep its backup out. The restored one then counts as another server.
+  const before = !(yield* BackupServer.isKnown) ? undefined : yield* Effect.catch(
+    sql.withTransaction(identify),
+    (error) => Effect.as(Effect.logWarning("the id of this server's backups cannot be read", error), undefined)
+  )
+  const result = yield* load
+  const { newest, server } = yield* identify
+  if (newest === undefined || server === before?.server) return result
+  yield* BackupServer.write(
+    before?.noted?.restoredFrom.server === newest.server
+      ? before.noted
+      : { server: newId(), restoredFrom: { server: newest.server, number: newest.number } }
+  )
+  return result
+})
+
+const noteOf = (cell: string, { restoredFrom, server }: BackupServer.BackupServer): string =>
+  `${cell}.${server}.restored-from.${restoredFrom.server}.${String(restoredFrom.number).padStart(6, "0")}`
+
+/** The servers that the files of a place show to be restored. */
+export const notesIn = (files: ReadonlyArray<Names.File>): ReadonlyArray<BackupServer.BackupServer> =>
+  files.flatMap(({ name }) => {
+    const found = /^[\w-]{1,100}\.([0-9a-f]{8})\.restored-from\.([0-9a-f]{8})\.([0-9]{6,9})$/.exec(name)
+    return found === null ? [] : [{ server: found[1]!, restoredFrom: { server: found[2]!, number: Number(found[3]) } }]
+  })
+
+/** The server that has taken the place of the one that made `newest`: it was restored, and has lost no later backup. */
+export const successorOf = (
+  newest: Names.Name,
+  backups: ReadonlyArray<Names.Stored>,
+  notes: ReadonlyArray<BackupServer.BackupServer>
+): string | undefined =>
+  notes.find(({ restoredFrom, server }) =>
+    restoredFrom.server === newest.server && restoredFrom.number >= newest.number &&
+    backups.some((one) => one.server === server && one.state !== "unchecked")
+  )?.server
+
+/** The note is needed while the place has backups of the earlier server. */
+const updateNote = Effect.fnUntraced(
+  function*(place: Place, files: ReadonlyArray<Names.File>, cell: string, noted: BackupServer.BackupServer) {
+    const [name, { server }] = [noteOf(cell, noted), noted.restoredFrom]
+    const isNeeded = Names.backupsIn(files).some((one) => one.server === server)
+    if (isNeeded === files.some((one) => one.name === name)) return
+    if (!isNeeded) return yield* place.remove(name)
+    const text =
+      `The server ${noted.server} was restored from a backup of ${server}. "rookery restore" reads this name.\n`
+    yield* Effect.andThen(place.abort(name), place.write(name, Stream.succeed(Buffer.from(text))))
+  }
+)
+
+/** Returns the server and number of the next backup, and the earlier ones that this server may delete. */
+export const prepare = Effect.fnUntraced(function*(place: Place, files: ReadonlyArray<Names.File>, cell: string) {
+  const [rows, stored] = [yield* ScheduledBackups.own, Names.backupsIn(files)]
+  const { newest, noted, server = newId() } = yield* identify
+  const number = Math.max(newest?.number ?? 0, stored.find((one) => one.server === server)?.number ?? 0) + 1
+  if (noted === undefined) return { next: { server, number }, own: rows }
+
+  yield* updateNote(place, files, cell, noted)
+  const weekAgo = (yield* Clock.currentTimeMillis) - SILENT_MS
+  const { restoredAt, restoredFrom } = noted
+  if (
+    stored.some((one) => one.server === restoredFrom.server && Names.timeOf(one.name) > Math.max(restoredAt, weekAgo))
+  ) {
+    yield* Console.warn(
+      `warning: this server was restored from a backup of ${restoredFrom.server}, which still makes backups here. ` +
+        'Both send mail, pushes and webhooks: stop one. To try a backup, use "rookery backups rehearse"'
+    )
+  }
+  const hasWaited = restoredAt < weekAgo && (yield* DeletionPause.allows(yield* SqlClient.SqlClient, SILENT_MS))
+  const isOwn = (id: string | undefined) =>
+    id === server || (hasWaited && !stored.some((one) => one.server === id && Names.timeOf(one.name) > weekAgo))
+  return { next: { server, number }, own: rows.filter(({ name }) => isOwn(Names.parse(name)?.server)) }
+})

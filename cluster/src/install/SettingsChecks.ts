@@ -1,0 +1,44 @@
+/** Finds settings that would stop the server, or that would have no effect. */
+import { similarKey } from "@rookery/config/internal/JsonFile"
+import { checkEach } from "@rookery/config/internal/Load"
+import { settings as known } from "@rookery/config/internal/Settings"
+import { readdir } from "node:fs/promises"
+import { differing } from "./CommandSettings.ts"
+import * as Machine from "./Machine.ts"
+import { PATH, type Settings } from "./SettingsFile.ts"
+import { UNIT, UNITS } from "./SystemFiles.ts"
+
+const names = Object.values(known).map(({ name }) => name)
+
+/** A restart with one of these would take the running server down. */
+export const problemsOf = async (settings: Settings): Promise<ReadonlyArray<string>> =>
+  (await checkEach(settings)).map(({ allowed, name, value }) =>
+    `${name} in ${PATH} is ${JSON.stringify(value)}; allowed is ${allowed}`
+  )
+
+const inDropIns = async (machine: Machine.Machine): Promise<ReadonlyArray<string>> => {
+  const folder = `${UNITS}/${UNIT}.d`
+  const files = await Machine.unlessMissing(readdir(Machine.locate(machine, folder))) ?? []
+  const warnings: Array<string> = []
+  for (const path of files.filter((name) => name.endsWith(".conf")).map((name) => `${folder}/${name}`)) {
+    if (!/^Environment(File)?=/m.test(await Machine.read(machine, path) ?? "")) continue
+    warnings.push(
+      `Warning: commands, such as backup and restore, do not get the settings in ${path}. Move them to ${PATH}.`
+    )
+  }
+  return warnings
+}
+
+export const warningsOn = async (machine: Machine.Machine, settings: Settings, shell: Settings) => {
+  const ofShell = differing(shell, settings).filter((name) => names.includes(name))
+  return [
+    ...Object.keys(settings).flatMap((name) => {
+      const meant = similarKey(name, names) ?? name
+      return meant === name ? [] : [`Warning: ${name} in ${PATH} is no setting. Did you mean ${meant}?`]
+    }),
+    ...ofShell.length === 0
+      ? []
+      : [`Warning: ${ofShell.join(", ")} of this shell had no effect. Settings go into ${PATH}.`],
+    ...await inDropIns(machine)
+  ]
+}

@@ -1,0 +1,35 @@
+/** The id under which a restored database makes its scheduled backups. Others take it from the names of their backups. */
+import { Effect, Schema } from "effect"
+import { SqlClient } from "effect/sql"
+import * as Moments from "../db/Moments.ts"
+
+const setting = "backupServer"
+
+const BackupServer = Schema.Struct({
+  server: Schema.String,
+  /** The newest scheduled backup that the restored rows knew of. */
+  restoredFrom: Schema.Struct({ server: Schema.String, number: Schema.Int })
+})
+export type BackupServer = typeof BackupServer.Type
+
+const asText = Schema.fromJsonString(BackupServer)
+
+/** `restoredAt` is in milliseconds since 1970. */
+export const read = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  const [row] = yield* sql<{ value: string; restoredAt: number }>`
+    SELECT value, ${sql.literal(Moments.millisOf("restoredAt"))}::float8 AS "restoredAt"
+    FROM cluster_settings WHERE name = ${setting}`
+  return row && { ...Schema.decodeSync(asText)(row.value), restoredAt: row.restoredAt }
+})
+
+export const write = ({ restoredFrom, server }: BackupServer) =>
+  Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
+    INSERT INTO cluster_settings (name, value) VALUES (${setting}, ${JSON.stringify({ server, restoredFrom })})
+    ON CONFLICT (name) DO UPDATE SET value = excluded.value`)
+
+/** False for an empty database, and for a schema from before scheduled backups. */
+export const isKnown = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => Effect.map(sql`SELECT WHERE to_regclass('scheduled_backups') IS NOT NULL`, (rows) => rows.length > 0)
+)
