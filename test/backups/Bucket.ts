@@ -27,10 +27,10 @@ export const makeBucket = Effect.gen(function*() {
   const notes = { method: "PUT", key: "club/notes.txt", body: new Uint8Array(1) } as const
   yield* Effect.flatMap(soon("the bucket takes objects", ask("test", notes)), Requests.discard)
 
-  let onSecondPart: (() => void) | undefined
+  let trap: { readonly request: RegExp; readonly onHeld: () => void } | undefined
   const proxy = createServer((incoming, answer) => {
     const { headers, method, url: path } = incoming
-    if (onSecondPart !== undefined && path!.endsWith("partNumber=2")) return onSecondPart()
+    if (trap?.request.test(`${method} ${path}`) === true) return trap.onHeld()
     const passed = request({ host: "127.0.0.1", port, method, path, headers }, (response) => {
       response.pipe(answer.writeHead(response.statusCode!, response.headers))
     })
@@ -55,14 +55,14 @@ export const makeBucket = Effect.gen(function*() {
       Requests.askText(ask, "test", { method: "GET", key: "?uploads=" }),
       (xml) => xml.split("<Upload>").length - 1
     ),
-    /** Runs `begin`, waits until an upload has stored its first part, and holds it there during `meanwhile`. */
-    halfway: Effect.fnUntraced(function*(begin, meanwhile) {
+    /** Runs `begin`, waits for such a request, by default the second part of an upload, and holds it during `meanwhile`. */
+    halfway: Effect.fnUntraced(function*(begin, meanwhile, request = /partNumber=2$/) {
       const held = yield* Deferred.make<void>()
-      onSecondPart = () => Deferred.doneUnsafe(held, Effect.void)
+      trap = { request, onHeld: () => Deferred.doneUnsafe(held, Effect.void) }
       const begun = yield* begin
       yield* Effect.timeout(Deferred.await(held), "4 minutes")
       yield* meanwhile(begun)
-      onSecondPart = undefined
+      trap = undefined
     })
   }
 })

@@ -23,6 +23,7 @@ export const kept = {
   "hashes of an app's ids": names("app_account_cells erased_imports"),
   "the history of webhooks": names("webhook_deliveries"),
   "`gossip_refused`": names("gossip_refused"),
+  "the checksum of a deleted file": names("backup_damage backup_media"),
   "a mail that waits": names("mails"),
   "what the staff has blocked or reviewed": names(
     "canonical_email_blocks email_domain_refusals ip_blocks trend_reviews"
@@ -34,7 +35,7 @@ export const queues = names("backfills gossip_outbox media_conversions outbox po
 
 /** The texts of the server, its staff and its clients, and fixed words such as a role or a language. */
 export const impersonal = names(
-  `account_roles address_claims announcements app_keys apps backup_damage backup_media backup_schedule cluster_settings
+  `account_roles address_claims announcements app_keys apps backup_schedule cluster_settings
   custom_emoji deputy_copies documents email_domain_blocks follows for_you_tuning gossip_datacenters graph_runs group_roles
   imports instance_settings keyword_rules lease_levels logo_files machine_leases mail_server oauth_apps past_parts problems
   replicated_cursors replicated_tables rookery_migrations rules scheduled_backups server_options server_secrets setup_links

@@ -234,6 +234,7 @@ const firstDay = async (site: Site, setupLink: string): Promise<void> => {
   await owner.goto("/admin")
   const staffLinks = owner.locator(".admin-nav li a:visible")
   await staffLinks.last().waitFor()
+  await owner.getByText("Last complete backup").waitFor()
   for (let at = 0; at < await staffLinks.count(); at++) {
     await staffLinks.nth(at).click()
     await owner.locator(".admin-page :is(.setting, section, form, .state, table, .figures, .sanction):visible").first()

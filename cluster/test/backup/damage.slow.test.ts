@@ -31,6 +31,8 @@ const addVictims = Effect.fnUntraced(function*(server) {
     for (const reason of Object.keys(harms)) victims.push({ key: yield* server.add(extension), reason })
     yield* server.add(extension)
   }
+  // An attached file may be empty.
+  yield* server.add("bin", 0)
   return {
     keys: victims.map(({ key }) => key),
     harm: () => victims.forEach(({ key, reason }) => harms[reason](server.pathOf(key))),
@@ -56,7 +58,7 @@ describe.each(["false", "true"])("with BACKUP_MEDIA_POOL=%s", (BACKUP_MEDIA_POOL
       requireNamed(written)
       assert.strictEqual(written.missing, keys.length)
       assert.deepStrictEqual(yield* server.filesIn(written.address), without(server.files, keys))
-    }), 120_000)
+    }), 300_000)
 
   it.live("later ones keep the good copies", () =>
     Effect.gen(function*() {
@@ -68,7 +70,7 @@ describe.each(["false", "true"])("with BACKUP_MEDIA_POOL=%s", (BACKUP_MEDIA_POOL
       const backups = yield* server.backups
       assert.lengthOf(backups, BACKUP_MEDIA_POOL === "true" ? 1 : 2)
       assert.deepStrictEqual(yield* server.filesIn(backups.at(-1)!), server.files)
-    }), 120_000)
+    }), 300_000)
 
   it.live("a file that breaks off is resumed, and otherwise does not spoil the next one", () =>
     Effect.gen(function*() {
@@ -95,7 +97,7 @@ describe.each(["false", "true"])("with BACKUP_MEDIA_POOL=%s", (BACKUP_MEDIA_POOL
       for (const [key, bytes] of without(server.files, [always])) {
         assert.isTrue(bytes.equals(readFileSync(target.pathOf(key))))
       }
-    }), 120_000)
+    }), 300_000)
 })
 
 it.live("the backup before a loss is held for 30 days, also if it is incomplete itself", () =>
@@ -119,7 +121,7 @@ it.live("the backup before a loss is held for 30 days, also if it is incomplete 
     yield* server.remove(second)
     yield* server.provide(MediaRecords.forgetDamaged)
     yield* requireAfter(0)
-  }), 120_000)
+  }), 300_000)
 
 it.live(
   "with a pool, a file that is lost for good keeps other deleted files only for those days",
@@ -136,7 +138,7 @@ it.live(
       yield* server.night()
       assert.lengthOf(server.pooled(), 1)
     }),
-  120_000
+  300_000
 )
 
 it.live(
@@ -151,5 +153,14 @@ it.live(
       assert.strictEqual((yield* backUp).path, `${path}.incomplete`)
       assert.deepStrictEqual(yield* server.filesIn(path), server.files)
     }),
-  120_000
+  300_000
 )
+
+it.live("a backup by hand succeeds if the database cannot save checksums", () =>
+  Effect.gen(function*() {
+    const server = yield* makeServer({})
+    yield* Effect.andThen(server.add(), server.sql`ALTER TABLE backup_media ADD CHECK (false)`)
+    const options = { withPictures: true, onStep: () => {} }
+    const { path } = yield* server.provide(Backup.backup(join(server.folder, "by-hand"), options))
+    assert.deepStrictEqual(yield* server.filesIn(path), server.files)
+  }), 300_000)

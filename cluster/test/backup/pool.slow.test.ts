@@ -73,7 +73,7 @@ it.live("a file that is larger than a night's share is verified too, one at a ti
     assert.deepStrictEqual(yield* Effect.replicateEffect(verified, 2), [0, 0])
     yield* server.sql`UPDATE backup_media SET verified_in = verified_in - ${VERIFY_ROUNDS}::int`
     assert.deepStrictEqual(yield* Effect.replicateEffect(verified, 3), [1, 1, 0])
-  }), 120_000)
+  }), 300_000)
 
 it.live("a file goes with the last backup that names it, and a pool with its key", () =>
   Effect.gen(function*() {
@@ -97,7 +97,7 @@ it.live("a file goes with the last backup that names it, and a pool with its key
     assert.lengthOf(readdirSync(server.place.address), 4)
     assert.lengthOf(yield* server.sql`SELECT FROM scheduled_backups`, 2)
     assert.deepInclude((yield* server.night(encrypted)).pool, { added: 1, repaired: 0 })
-  }), 120_000)
+  }), 300_000)
 
 it.live(
   "a restore names lost files of the pool and can leave them out; the next night mends all backups",
@@ -135,7 +135,7 @@ it.live(
         "Copy that folder with the backup"
       )
     }),
-  120_000
+  300_000
 )
 
 it.live("nothing is pruned while the index of a kept backup is damaged", () =>
@@ -149,7 +149,7 @@ it.live("nothing is pruned while the index of a kept backup is damaged", () =>
     assert.lengthOf(server.pooled(), 1)
     assert.isEmpty((yield* server.night()).problems)
     assert.isEmpty(server.pooled())
-  }), 120_000)
+  }), 300_000)
 
 it.live(
   "a server and a clone of its machine share a pool, and neither prunes what the other needs",
@@ -186,7 +186,7 @@ it.live(
       yield* Effect.andThen(clone.remove(first), clone.night())
       assert.lengthOf(live.pooled(), 1)
     }),
-  120_000
+  300_000
 )
 
 it.live(

@@ -3,6 +3,7 @@ import * as Media from "@rookery/domain/internal/media/Media"
 import * as dump from "@rookery/store/internal/backup/Dump"
 import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
 import { Effect, Stream } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
 import { AdminError } from "../../admin/AdminError.ts"
 import { count } from "../../admin/Figures.ts"
 import type { OnStep } from "../../admin/ProgressBar.ts"
@@ -47,11 +48,19 @@ export const complaintOf = ({ damaged, examples, missing }: Findings, backup = "
 
 /** Fills `findings`. */
 export const make = Effect.fnUntraced(function*(source: dump.Dump, findings: Findings, onStep: OnStep) {
-  const { mayRead, mayWrite } = yield* MediaRecords.access
-  if (mayWrite) yield* MediaRecords.forgetDeleted
+  let { mayRead, mayWrite } = yield* MediaRecords.access
+  /** A database that cannot write, as on a full disk, needs its backup all the more. */
+  const tryWriting = (write: Effect.Effect<unknown, SqlError.SqlError, SqlClient.SqlClient>) =>
+    Effect.catch(mayWrite ? write : Effect.void, (error) => {
+      mayWrite = false
+      return Effect.logWarning("the checksums of media files could not be saved", error)
+    })
+  yield* tryWriting(MediaRecords.forgetDeleted)
   const unsaved: Array<MediaRecords.Recorded> = []
   let unavailable = 0
-  const save = Effect.suspend(() => unsaved.length === 0 ? Effect.void : MediaRecords.save(unsaved.splice(0)))
+  const save = Effect.suspend(() =>
+    unsaved.length === 0 ? Effect.void : tryWriting(MediaRecords.save(unsaved.splice(0)))
+  )
   const counted = (how: "pictures" | "deleted" | "missing"): void => {
     findings[how]++
     onStep("pictures", (findings.pictures + findings.missing + findings.deleted) / source.pictureCount)
@@ -66,7 +75,7 @@ export const make = Effect.fnUntraced(function*(source: dump.Dump, findings: Fin
     save,
     record: (record: MediaRecords.Recorded) =>
       Effect.suspend(() => {
-        if (mayWrite) unsaved.push(record)
+        unsaved.push(record)
         const bytes = unsaved.reduce((sum, { checksum }) => sum + checksum.size, 0)
         return unsaved.length >= BATCH_FILES || bytes >= BATCH_BYTES ? save : Effect.void
       }),

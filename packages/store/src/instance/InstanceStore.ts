@@ -179,6 +179,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
               ${sql.literal(LastBackup.isGood)} AS "hasBackup"`,
           ([row]) => row!
         ),
+      /** When the last complete backup of this database was written. */
+      lastBackupAt: Effect.map(sql<{ at: Date }>`SELECT written_at AS at FROM last_backup`, ([row]) => row?.at),
       /** Whether a `rookery doctor` on this database holds this key now (`DoctorKey.ts`). */
       isDoctorKey: (key: string) => DoctorKey.isHeld(sql, key),
       releaseSetup: (keyHash: string) =>

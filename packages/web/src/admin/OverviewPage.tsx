@@ -8,6 +8,7 @@ import { LogTable } from "../moderation/LogTable.tsx"
 import { ReportRow } from "../moderation/reports/ReportRow.tsx"
 import { moderationOf } from "../moderation/Texts.ts"
 import { FailingJobs } from "../operations/FailingJobs.tsx"
+import { LastBackup } from "../operations/LastBackup.tsx"
 import { Problems } from "../operations/Problems.tsx"
 import { operationsOf } from "../operations/Texts.ts"
 import { Icon } from "../parts/Icon.tsx"
@@ -83,6 +84,7 @@ const Overview = (): ReactNode => {
     <>
       <Problems />
       <Loaded query={useWaiting()}>{(waiting) => <Queues waiting={waiting} />}</Loaded>
+      <LastBackup />
       <FailingJobs />
       {reports !== undefined && reports.length > 0 && (
         <Block title={show.open} href="/admin/reports">

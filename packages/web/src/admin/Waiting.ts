@@ -23,10 +23,11 @@ export interface Waiting {
   readonly reports: number
   readonly applications: number
   readonly appeals: number
-  /** Only admins get these three. */
+  /** Only admins get these four. */
   readonly problems?: ReadonlyArray<Problem>
   readonly failingJobs?: ReadonlyArray<FailingJob>
   readonly away?: ReadonlyArray<string>
+  readonly lastBackupAt?: string | null
   /** Only the owner gets it. */
   readonly shutOffWebhooks?: number
 }

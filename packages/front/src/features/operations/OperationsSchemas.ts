@@ -47,7 +47,7 @@ export const Figures = entity(
 
 export const Overview = entity(
   "Overview",
-  "What waits for the staff. Only admins get `problems`, `away` and `failing_jobs`",
+  "What waits for the staff. Only admins get `problems`, `away`, `failing_jobs` and `last_backup_at`",
   () => ({
     ...each(["reports", "applications", "appeals"], Count),
     problems: about(
@@ -55,6 +55,7 @@ export const Overview = entity(
       "What the checks of all processes have found"
     ),
     away: optional(away()),
+    last_backup_at: about(optional(orNull(Time)), "When this cell's last complete backup was written, also by hand"),
     shut_off_webhooks: about(optional(Count), "Webhooks that the server has turned off. Only for the owner"),
     failing_jobs: about(
       optional(

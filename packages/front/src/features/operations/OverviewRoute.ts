@@ -5,6 +5,7 @@ import { type Words, wordsIn } from "@rookery/domain/internal/words/Words"
 import { awayIn, type State } from "@rookery/observe/internal/Dependencies"
 import * as JobStates from "@rookery/observe/internal/JobStates"
 import { type OpenProblem, ProblemStore } from "@rookery/store/internal/health/ProblemStore"
+import { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
 import { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
@@ -21,7 +22,7 @@ interface Needs extends Pick<Deps, "accounts"> {
   readonly readiness: Effect.Effect<State>
 }
 
-export type Stores = ModerationStore | ProblemStore | SanctionStore | SignUpStore | WebhookStore
+export type Stores = InstanceStore | ModerationStore | ProblemStore | SanctionStore | SignUpStore | WebhookStore
 
 const newest = { before: undefined, after: undefined, limit: 100 }
 
@@ -52,6 +53,7 @@ export const make = (deps: Needs): Effect.Effect<Route, never, Stores> =>
     const { applications } = yield* SignUpStore
     const webhooks = yield* WebhookStore
     const problems = yield* ProblemStore
+    const { lastBackupAt } = yield* InstanceStore
     return moderating(deps, "GET", "overview", "admin:read", doc, (request, me, role) =>
       Effect.gen(function*() {
         const words = wordsIn((yield* decode(request.fields)).language)
@@ -62,6 +64,7 @@ export const make = (deps: Needs): Effect.Effect<Route, never, Stores> =>
           ...(Roles.isAtLeast(role, "admin") &&
             {
               problems: (yield* problems.open).map(problemIn(words)),
+              last_backup_at: (yield* lastBackupAt)?.toISOString() ?? null,
               failing_jobs: JobStates.failing().map(jobOf),
               away: awayIn(yield* deps.readiness)
             }),

@@ -1,6 +1,7 @@
 /** Tests the routes behind the overview, the editor for announcements, and the posts of a warning. */
 import { assert, it } from "@effect/vitest"
 import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as LastBackup from "@rookery/store/internal/backup/LastBackup"
 import { StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -14,7 +15,9 @@ it.live("the staff sees what waits, a warning shows its posts, and only Markdown
       const call = ({ token }, method, path, json?) => client.ok(method, `/api/${path}`, { token, json })
       const overview = call(mona, "GET", "x/admin/overview")
       const ownJobs = ({ failing_jobs }) => failing_jobs.filter(({ name }) => name === "broken")
-      assert.deepInclude(yield* overview, { reports: 0, applications: 0, appeals: 0 })
+      assert.deepInclude(yield* overview, { reports: 0, applications: 0, appeals: 0, last_backup_at: null })
+      yield* LastBackup.note
+      assert.closeTo(Date.parse((yield* overview).last_backup_at), Date.now(), 600_000)
 
       const open = yield* client.post(bob, "Buy seeds")
       const closed = yield* client.post(bob, "For friends", { visibility: "private" })

@@ -41,6 +41,7 @@ export const admin = {
     none: "Keine gefunden",
     since: (when: string): string => `Seit ${when}`
   },
+  lastBackup: { title: "Letzte vollständige Sicherung", none: "Noch keine" },
   jobs: {
     title: "Gestörte Jobs",
     hint:

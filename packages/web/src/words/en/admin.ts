@@ -41,6 +41,7 @@ export const admin = {
     none: "None found",
     since: (when: string): string => `Since ${when}`
   },
+  lastBackup: { title: "Last complete backup", none: "None yet" },
   jobs: {
     title: "Failing jobs",
     hint:

@@ -41,6 +41,7 @@ export const admin = {
     none: "Ninguno detectado",
     since: (when: string): string => `Desde el ${when}`
   },
+  lastBackup: { title: "Última copia de seguridad completa", none: "Aún no hay ninguna" },
   jobs: {
     title: "Tareas con fallos",
     hint:

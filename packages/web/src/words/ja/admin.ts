@@ -41,6 +41,7 @@ export const admin = {
     none: "見つかりません",
     since: (when: string): string => `${when} から`
   },
+  lastBackup: { title: "最新の完全なバックアップ", none: "まだありません" },
   jobs: {
     title: "失敗中のジョブ",
     hint: "応答したプロセスのバックグラウンドジョブです。自動的に再試行されます。詳細はサーバーのログにあります。",

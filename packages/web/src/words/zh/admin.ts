@@ -41,6 +41,7 @@ export const admin = {
     none: "未发现",
     since: (when: string): string => `始于 ${when}`
   },
+  lastBackup: { title: "最近一次完整备份", none: "尚无" },
   jobs: {
     title: "失败的任务",
     hint: "作出响应的进程的后台任务。它们会自动重试，详情见服务器日志。",
