@@ -104,16 +104,29 @@ describe("sparse datacenters", () => {
         const [dan, eve] = [yield* join(east, "dan"), yield* join(west, "eve")]
         const root = yield* ann.post("root")
         const many = yield* east.run(ManyReplies.insert({ by: dan.id, to: root.id, count: 150 }))
-        const [liked, asked, own] = yield* Effect.forEach(
-          [bob, eve, cat],
+        const fay = yield* join(west, "fay")
+        yield* People.soon("cat follows", cat.follow(fay.id))
+        const [liked, asked, friend, own] = yield* Effect.forEach(
+          [bob, eve, fay, cat],
           (one) => one.post("reply", { in_reply_to_id: root.id })
         )
         const answer = yield* People.soon("ann answers", ann.post("answer", { in_reply_to_id: asked.id }))
         for (const fan of [ann, cat, dan, eve]) yield* People.soon("a like", fan.like(liked.id))
         const path = `/statuses/${root.id}/context?order=top`
         const top = (reader) => Effect.map(reader.api(path), ({ descendants }) => idsOf(descendants))
-        yield* becomes("the author's order", top(ann), [...idsOf([asked, answer, liked]), ...many, own.id])
-        yield* becomes("a fan's order", top(cat), [...idsOf([own, asked, answer, liked]), ...many])
+        yield* becomes("the author's order", top(ann), [...idsOf([asked, answer, liked]), ...many, friend.id, own.id])
+        const expected = [...idsOf([own, asked, answer, friend, liked]), ...many]
+        yield* becomes("a fan's order", top(cat), expected)
+
+        // Pages end among the leading replies and behind them, while a reply of another datacenter becomes liked.
+        const paged: Array<string> = []
+        for (let next: string | undefined = `${path}&page_size=4`; next !== undefined;) {
+          const { json, link } = yield* cat.get(next)
+          if (paged.length === 0) yield* Effect.forEach([ann, bob, cat, eve, fay], (fan) => fan.like(many[140]))
+          paged.push(...idsOf(json.descendants))
+          next = /\/api\/v1([^>]+)>; rel="next"/.exec(link ?? "")?.[1]
+        }
+        assert.deepStrictEqual(paged, expected)
 
         network.cut("east", "west")
         yield* People.until("the order is partial", ann.get(`${path}&page_size=1`), ({ isPartial }) => isPartial, 20)
