@@ -11,7 +11,7 @@ import { rowsOf } from "../src/timelines/Rows.ts"
 /** `ada3>1` is Ada's post 3, which answers post 1. */
 const post = (name: string, more: object = {}): Post => {
   const [, author, id, parent = null] = /^([a-z]+)(\d+)(?:>(\d+))?$/.exec(name)!
-  return { id, account: { id: author }, inReplyToId: parent, visibility: "public", ...more } as Post
+  return { id, account: { id: author }, inReplyToId: parent, repliesCount: 0, visibility: "public", ...more } as Post
 }
 const posts = (names: string) => names.split(" ").map((name) => post(name))
 
@@ -57,6 +57,16 @@ describe("the replies to an opened post", () => {
     ["branch where several people answer", "bob2>1 cy3>2 di4>2", "1 (2 (3) (4))"],
     ["include those whose parent is gone", "bob3>2", "1 (3)"]
   ])("%s", (_, replies, expected) => assert.strictEqual(outline(columnsOf(post("ada1"), posts(replies))), expected))
+
+  it("continue the author's thread behind a deleted post of the author, but not behind somebody else's", () => {
+    const replies = [post("ada4>2", { inReplyToAccountId: "bob" }), post("ada5>3", { inReplyToAccountId: "ada" })]
+    assert.strictEqual(outline(columnsOf(post("ada1"), [post("cy6>1"), ...replies])), "1-5 (6) (4)")
+  })
+
+  it("are folded in a branch that only seems small, since a page ends in it", () => {
+    const loaded = [post("bob2>1", { repliesCount: 20 }), ...posts("cy3>2 di4>2")]
+    assert.deepStrictEqual([...previewOf(loaded, "ada")], ["2"])
+  })
 
   it.each([
     ["not at all in a small branch", "bob2>1 cy3>2 di4>3", "2 3 4"],

@@ -6,6 +6,11 @@ export interface Reply {
   readonly replies: ReadonlyArray<Reply>
 }
 
+/** Whether `reply`, which stands below `post`, is by the same author and does not answer a missing post of somebody else. */
+const continues = (post: Post, reply: Post): boolean =>
+  reply.account.id === post.account.id &&
+  (reply.inReplyToId === post.id || reply.inReplyToAccountId === post.account.id)
+
 /**
  * Returns the replies to `root`, in the given order. Those of the root's author come first, since a thread often continues
  * there. A reply whose parent is missing, because it was deleted or hidden, stands directly below the root.
@@ -16,12 +21,13 @@ export const treeOf = (root: Post, descendants: ReadonlyArray<Post>): ReadonlyAr
     descendants,
     ({ inReplyToId }) => inReplyToId && known.has(inReplyToId) ? inReplyToId : root.id
   )
-  const isByAuthor = (post: Post): boolean => post.account.id === root.account.id
+  const isFirst = (post: Post): boolean =>
+    known.has(post.inReplyToId!) ? post.account.id === root.account.id : continues(root, post)
   // Without recursion, since a chain can be thousands deep.
   const nodes = new Map(descendants.map((post) => [post.id, { post, replies: [] as ReadonlyArray<Reply> }]))
   const repliesTo = (id: string): ReadonlyArray<Reply> =>
     (children.get(id) ?? [])
-      .toSorted((a, b) => Number(isByAuthor(b)) - Number(isByAuthor(a)))
+      .toSorted((a, b) => Number(isFirst(b)) - Number(isFirst(a)))
       .map((post) => nodes.get(post.id)!)
   for (const [id, node] of nodes) node.replies = repliesTo(id)
   return repliesTo(root.id)
@@ -33,9 +39,6 @@ export interface Column {
   readonly branches: ReadonlyArray<Column>
 }
 
-const byAuthorOf = (post: Post, replies: ReadonlyArray<Reply>): Reply | undefined =>
-  replies.find((reply) => reply.post.account.id === post.account.id)
-
 /**
  * A column goes on with a post that is `kept` in it, or else with the author's own next post. If `mayTakeTurns`, it
  * also goes on with an only reply.
@@ -45,7 +48,8 @@ const follow = (first: Reply, mayTakeTurns: boolean, kept?: ReadonlySet<string>)
   const branches: Array<ReadonlyArray<Reply>> = []
   for (let at: Reply | undefined = first; at !== undefined;) {
     const { post, replies }: Reply = at
-    const next: Reply | undefined = replies.find((reply) => kept?.has(reply.post.id)) ?? byAuthorOf(post, replies) ??
+    const next: Reply | undefined = replies.find((reply) => kept?.has(reply.post.id)) ??
+      replies.find((reply) => continues(post, reply.post)) ??
       (mayTakeTurns && replies.length === 1 ? replies[0] : undefined)
     posts.push(post)
     branches.push(replies.filter((reply) => reply !== next))

@@ -12,7 +12,8 @@ export const previewOf = (posts: ReadonlyArray<Post>, author: string): ReadonlyS
   const answer = [...near, ...posts.filter(({ inReplyToId }) => ids.has(inReplyToId))].find(({ account }) =>
     account.id === author
   )
-  return new Set((posts.length <= wholeMax ? posts : [first, answer ?? first]).map(({ id }) => id))
+  const isSmall = posts.length + unloadedBelow(posts) <= wholeMax
+  return new Set((isSmall ? posts : [first, answer ?? first]).map(({ id }) => id))
 }
 
 /** The wanted posts, and all above them. */
@@ -24,7 +25,10 @@ export const downTo = (posts: ReadonlyArray<Post>, isWanted: (post: Post) => boo
   return posts.filter(({ id }) => needed.has(id))
 }
 
-/** How many direct replies to these posts are not among them, by their counters. */
+/**
+ * How many direct replies to these posts are not among them, by their counters. Those may have replies too, and the
+ * reader may not see them all.
+ */
 export const unloadedBelow = (posts: ReadonlyArray<Post>): number => {
   const children = Map.groupBy(posts, ({ inReplyToId }) => inReplyToId)
   return posts.reduce(
