@@ -36,10 +36,12 @@ export interface Shape {
   readonly runners: number
   /** The cell whose details are wanted. */
   readonly cell?: string | null
+  /** Whether only the first cell has lost its link to the third. */
+  readonly hasDetour?: boolean
 }
 
 /** The third cell is cut off, and the second has a runner that does not report. */
-export const clusterOf = ({ cell: wanted, cells, runners }: Shape) => {
+export const clusterOf = ({ cell: wanted, cells, hasDetour = false, runners }: Shape) => {
   const names = Array.from({ length: cells }, (_, i) => `cell-${i + 1}`)
   const [cell, cut] = [wanted ?? names[0], names[2]]
   const detailsOf = (name: string) => {
@@ -75,7 +77,11 @@ export const clusterOf = ({ cell: wanted, cells, runners }: Shape) => {
     }
   }
   const summaryOf = (name: string) =>
-    Advice.summaryOf({ ...detailsOf(name), shardCount, cutOffFrom: cut === undefined ? [] : [cut] })
+    Advice.summaryOf({
+      ...detailsOf(name),
+      shardCount,
+      cutOffFrom: cut === undefined || (hasDetour && name !== names[0]) ? [] : [cut]
+    })
   return Schema.decodeUnknownSync(ClusterView.Cluster)({
     at: new Date().toISOString(),
     cells: names.map((name) =>

@@ -86,7 +86,7 @@ it.live(
 
       yield* first.kill("SIGKILL")
       yield* says(".cluster-runner", /Ended/)
-      yield* says(".cluster-verdict", /Replace/)
+      yield* says(".cluster-verdict", /Replace .?runner 1/)
       yield* hasRunners([second])
 
       network.cut("east", "west")
@@ -101,7 +101,7 @@ it.live(
         }, (text) => pattern.test(text))
       yield* wayOf(
         posts[0],
-        new RegExp(`Shard \\d+ · ${addressOf(second)}.*Owns the post.*west\\s+Not responding`, "s")
+        new RegExp(`Shard \\d+ · ${second.name}.*Owns the post.*west\\s+Not responding`, "s")
       )
       assert.deepStrictEqual(yield* Effect.promise(() => seriousProblems(page)), [])
 
@@ -112,16 +112,15 @@ it.live(
         yield* People.until("both posts arrive", reader.home, hasBoth)
       }
       const follower = new RegExp(
-        `east\\s+Has the post\\s+Pushed · 1 follower.*${addressOf(second)}\\s+1\\s+west\\s+Owns`,
+        `east\\s+Has the post\\s+Pushed · 1 follower.*${second.name}\\s+1\\s+west\\s+Owns`,
         "s"
       )
       yield* wayOf(posts[1], follower)
 
       yield* Effect.promise(() => page.locator(".cluster-cell", { hasText: "west" }).click())
-      yield* says(
-        ".cluster-runner",
-        new RegExp(addressOf(west.cluster().members().find(({ kind }) => kind === "runner")))
-      )
+      const inWest = addressOf(west.cluster().members().find(({ kind }) => kind === "runner"))
+      yield* shows(inWest, onMap, (all) => all.includes(inWest))
+      yield* says(".cluster-runner", /runner 1\s+Healthy/)
       assert.deepStrictEqual(problems, [])
     })),
   600_000

@@ -81,7 +81,7 @@ it("stays readable with 16 cells of 8 runners, and works by keyboard", async () 
   await until(page, `document.activeElement.matches(".cluster-cell[aria-pressed=true]")`)
   await cards.first().press("Space")
   const lit = `[...document.querySelectorAll(".cluster-map [data-runner]:not([data-dimmed])")]`
-  await until(page, `${lit}.length > 0 && ${lit}.every((shard) => shard.dataset.letter === "A")`)
+  await until(page, `${lit}.length > 0 && ${lit}.every((shard) => shard.dataset.mark === "A")`)
   await cards.first().press("Space")
   assert.deepStrictEqual(await seriousProblems(page), [])
 
@@ -91,6 +91,34 @@ it("stays readable with 16 cells of 8 runners, and works by keyboard", async () 
   await page.setViewportSize({ width: 390, height: 844 })
   assert.deepStrictEqual(await overflowing(page), [])
   assert.deepStrictEqual(problems, [])
+  await close()
+}, 120_000)
+
+it("shows the shards without scrolling, a cut link as such, and runners by their number and phase", async () => {
+  const { close, page, problems } = await visitAs(site(), "marta", "/admin", {
+    viewport: { width: 1_280, height: 800 }
+  })
+  await page.route(overview, (route) => {
+    const json = clusterOf({ cells: 3, runners: 3, hasDetour: true })
+    json.details.processes.filter(({ kind }) => kind === "runner").forEach((runner, i) =>
+      Object.assign(runner, { number: i + 2, phase: [undefined, "draining", "starting"][i] })
+    )
+    return route.fulfill({ json })
+  })
+  await page.getByRole("link", { name: "Cluster" }).click()
+  const detour = /Not reachable from .?cell-1.?; .?cell-2.? reaches it/
+  await page.getByRole("status").getByText(detour).waitFor()
+  assert.match(await page.locator(".cluster-cell").last().innerText(), detour)
+  assert.match(
+    (await page.locator(".cluster-runner").allInnerTexts()).join(),
+    /runner 2\s+Healthy.*runner 3\s+Draining.*runner 4\s+Starting/s
+  )
+  const marks = `[...new Set([...document.querySelectorAll("[data-mark]")].map((one) => one.dataset.mark))]`
+  assert.sameMembers(await page.evaluate(marks), ["2", "3", "4"])
+  const map = await page.locator(".cluster-map").boundingBox()
+  assert.isBelow(map.y + map.height, 800)
+  assert.strictEqual(await page.locator(".cluster-jobs dd").count(), 4)
+  assert.deepStrictEqual([await overflowing(page), await seriousProblems(page), problems], [[], [], []])
   await close()
 }, 120_000)
 

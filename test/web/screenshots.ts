@@ -233,7 +233,7 @@ const takeCluster = Effect.scoped(Effect.gen(function*() {
       await page.waitForTimeout(250)
     }
     const main = (await page.locator("main").boundingBox())!
-    const actors = (await page.locator(".cluster-table").first().boundingBox())!
+    const actors = (await page.locator(".cluster-jobs").boundingBox())!
     const picture = await page.screenshot({
       clip: { ...main, height: actors.y + actors.height - main.y },
       scale: "css"

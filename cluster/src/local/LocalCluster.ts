@@ -6,6 +6,7 @@
  */
 import { Effect, Exit, Scope } from "effect"
 import { resolve } from "node:path"
+import * as ProcessName from "../dependencies/ProcessName.ts"
 import { packaged } from "../programs/Packaged.ts"
 import * as LocalServers from "../servers/LocalServers.ts"
 import type { ServerError } from "../servers/ServerProcess.ts"
@@ -178,6 +179,7 @@ const launch = Effect.fnUntraced(function*(state: State, identity: MemberIdentit
       OPS_PORT: `${opsPort}`,
       RUNNER_HOST: "127.0.0.1",
       RUNNER_PORT: `${clusterPort}`,
+      [ProcessName.numberVariable]: `${number}`,
       ...start.env
     },
     onLine: (line) => state.options.onLine?.(nameOf(identity), line)

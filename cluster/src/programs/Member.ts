@@ -1,6 +1,7 @@
 /** What runners and fronts share: cluster membership, stores, logs and the readiness message. */
 import { Bus } from "@rookery/bus/internal/Bus"
 import type { Configuration } from "@rookery/config/internal/Load"
+import type { Phase } from "@rookery/domain/internal/cluster/ClusterView"
 import * as Reports from "@rookery/front/internal/features/cluster/Reports"
 import type * as Dependencies from "@rookery/observe/internal/Dependencies"
 import * as Logs from "@rookery/observe/internal/Logs"
@@ -99,23 +100,28 @@ export const run = <E>(
       orElse: () =>
         Effect.fail(new AdminError({ message: `the cluster could not be joined within ${REGISTER_LIMIT_S} s` }))
     }))
+    let phase: Phase | undefined = "starting"
+    yield* Reports.serve(Context.get(infrastructure, Bus), {
+      address: addressOf(configuration),
+      version: derive.version,
+      directory: yield* Effect.provideContext(ShardDirectory.make, infrastructure),
+      isRunner: kind === "runner",
+      phase: () => phase
+    })
     const others = yield* OtherDatacenters.requireOwnIds(configuration).pipe(
       Effect.andThen(OtherDatacenters.make(configuration, storage.processName, storage.retryPolicy)),
       Effect.provideService(SqlClient.SqlClient, Context.get(infrastructure, SqlClient.SqlClient))
     )
     const readiness = yield* Effect.provideContext(serve(others), infrastructure)
     yield* ScalingSignals.start(configuration, [kind])
-    yield* Reports.serve(Context.get(infrastructure, Bus), {
-      address: addressOf(configuration),
-      version: derive.version,
-      directory: yield* Effect.provideContext(ShardDirectory.make, infrastructure)
-    })
     yield* Layer.build(OpsServer.layer({ ...configuration, readiness }))
     yield* Effect.provideContext(
       SilentRunners.watch(RunnerAddress.make(configuration.runnerHost, configuration.runnerPort)),
       infrastructure
     )
     if (kind === "runner") yield* Effect.provideContext(holdShards, infrastructure)
+    phase = undefined
+    yield* Effect.addFinalizer(() => Effect.sync(() => void (phase = "draining")))
     yield* Effect.logInfo(Logs.names.ready).pipe(Effect.annotateLogs({ kind, address: addressOf(configuration) }))
     yield* announceReady
     yield* Effect.never

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest"
+import { cutOf } from "../src/cluster/Cuts.ts"
 import { millisAfter } from "../src/cluster/Interval.ts"
-import { letterOf, next } from "../src/cluster/Scene.ts"
+import { next } from "../src/cluster/Scene.ts"
 
 const view = (at, runners) => ({
   at,
@@ -10,8 +11,8 @@ const view = (at, runners) => ({
   }
 })
 
-const drawn = ({ shards, slots }) =>
-  shards.map(({ movedAt, runner }) => (runner ? letterOf(slots.get(runner)) : "-") + (movedAt ? "*" : "")).join(" ")
+const drawn = ({ labels, shards }) =>
+  shards.map(({ movedAt, runner }) => (runner ? labels.get(runner).mark : "-") + (movedAt ? "*" : "")).join(" ")
 
 test("runners keep their letters, and a shard is marked for a while after it has moved", () => {
   const steps = [
@@ -28,6 +29,23 @@ test("runners keep their letters, and a shard is marked for a while after it has
     expect([second, drawn(scene), scene.isCopy]).toEqual([second, expected, false])
   }
   expect(next(scene, scene.cluster, 23_000).isCopy).toBe(true)
+})
+
+test("a runner with a number has no letter, also while Postgres does not tell the number", () => {
+  const numbered = view(1, { b: [3], m: [1, 2] })
+  numbered.details.processes.forEach((runner, i) => runner.number = [3, 1][i])
+  const scene = next(next(undefined, numbered, 1_000), view(2, { b: [3], m: [1, 2] }), 2_000)
+  expect([drawn(scene), scene.labels.get("b").name]).toEqual(["1 1 3", "runner 3"])
+})
+
+test.each([
+  [{ east: ["west"], west: null, south: [] }, { from: ["east"], through: "south" }],
+  [{ east: ["west"], west: null, south: ["west"] }, { from: ["east", "south"], through: undefined }],
+  [{ east: [], west: null, south: [] }, undefined],
+  [{ east: [], west: ["south"], south: ["west"] }, undefined]
+])("with the cut links %j, west is cut off as %j", (cuts, expected) => {
+  const cells = Object.entries(cuts).map(([name, cutOffFrom]) => ({ name, summary: cutOffFrom && { cutOffFrom } }))
+  expect(cutOf(cells[1], cells)).toEqual(expected)
 })
 
 test.each([[1, 150], [2, 100], [5, 40], [10, 20]])(

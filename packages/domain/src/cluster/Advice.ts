@@ -1,5 +1,6 @@
 /** Decides what an operator should do for one cell, by the table in docs/operations/cluster.md. */
 import type { Advice, Figures, Process, Server, Summary } from "./ClusterView.ts"
+import { nameOf } from "./ProcessNames.ts"
 
 /** The most urgent comes first. */
 export const codes = [
@@ -43,8 +44,12 @@ const figuresOf = (processes: ReadonlyArray<Process>): ReadonlyArray<Figures> =>
 const running = ({ processes }: Cell, kind: Process["kind"]): ReadonlyArray<Process> =>
   processes.filter((one) => one.kind === kind && one.health !== "gone")
 
+/** A process that starts or drains may be silent for a while. */
+const settled = (processes: ReadonlyArray<Process>): ReadonlyArray<Process> =>
+  processes.filter(({ phase }) => phase === undefined)
+
 const areTooFew = (processes: ReadonlyArray<Process>): boolean =>
-  figuresOf(processes).reduce((sum, { needed }) => sum + needed, 0) > processes.length
+  figuresOf(settled(processes)).reduce((sum, { needed }) => sum + needed, 0) > processes.length
 
 export const of = (cell: Cell): ReadonlyArray<Advice> => {
   const { cutOffFrom, processes, servers, shardCount } = cell
@@ -54,7 +59,7 @@ export const of = (cell: Cell): ReadonlyArray<Advice> => {
   const ofRunners = recent.flatMap(({ runner }) => runner ?? [])
   const when = (holds: boolean): ReadonlyArray<string> => holds ? [""] : []
   const named = (health: Process["health"]): ReadonlyArray<string> =>
-    processes.filter((one) => one.health === health).map(({ address }) => address)
+    settled(processes).filter((one) => one.health === health).map(({ address }) => address)
   // Without these two servers, little is known about other processes, and they are not at fault.
   const isBlind = down.includes("Postgres") || down.includes("NATS")
   const subjects: Readonly<Record<Code, ReadonlyArray<string>>> = {
@@ -80,7 +85,11 @@ export const of = (cell: Cell): ReadonlyArray<Advice> => {
     add_shards: when(shardCount < shardsPerRunnerMin * runners.length),
     upgrade_process: isBlind ? [] : named("not_reporting")
   }
-  return codes.flatMap((code) => subjects[code].map((subject) => ({ code, subject })))
+  const adviceOn = (code: Code, subject: string): Advice => {
+    const process = processes.find(({ address }) => address === subject)
+    return process?.number === undefined ? { code, subject } : { code, subject, name: nameOf(process) }
+  }
+  return codes.flatMap((code) => subjects[code].map((subject) => adviceOn(code, subject)))
 }
 
 export const summaryOf = (cell: Cell): Summary => {
@@ -91,7 +100,7 @@ export const summaryOf = (cell: Cell): Summary => {
     fronts: running(cell, "front").length + singles,
     runners: running(cell, "runner").length + singles,
     load: Math.max(0, ...figures.map(({ load }) => load)),
-    troubled: [...cell.processes, ...cell.servers].filter(({ health }) => health !== "healthy").length,
+    troubled: [...settled(cell.processes), ...cell.servers].filter(({ health }) => health !== "healthy").length,
     cut_off_from: cell.cutOffFrom,
     advice: of(cell)
   }

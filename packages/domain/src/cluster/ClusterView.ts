@@ -45,10 +45,21 @@ export const Figures = Struct({
 })
 export type Figures = typeof Figures.Type
 
+export const Phase = Schema.Literals(["starting", "draining"]).annotate({
+  description: "Only while it joins the cluster and takes its shards, or hands them over and stops"
+})
+export type Phase = typeof Phase.Type
+
+const memberNumber = Schema.optionalKey(Count.annotate({
+  description: "If Rookery has started the process on this machine: its number in the console, as in `runner 2`"
+}))
+
 export const Process = Struct({
   address: about(Text, "Its name in `rookery status`. Empty for a single process"),
   kind: Schema.Literals(["front", "runner", "single"]),
+  number: memberNumber,
   health: Health,
+  phase: Schema.optionalKey(Phase),
   shards: about(List(Count), "Numbered from 1"),
   figures: NullOr(Figures)
 })
@@ -75,7 +86,8 @@ export type Link = typeof Link.Type
 
 export const Advice = Struct({
   code: about(Text, "Such as `add_runner`. Later releases may add more"),
-  subject: about(Text, "The process, server or cell that it is about, or empty")
+  subject: about(Text, "The process, server or cell that it is about, or empty"),
+  name: Schema.optionalKey(Text.annotate({ description: "Such as `runner 2`, if that process has a number" }))
 })
 export type Advice = typeof Advice.Type
 
@@ -114,7 +126,8 @@ export type Cluster = typeof Cluster.Type
 
 const Place = Struct({
   shard: Count,
-  runner: about(NullOr(Text), "Null while no runner has the shard, and empty for a single process")
+  runner: about(NullOr(Text), "Null while no runner has the shard, and empty for a single process"),
+  number: memberNumber
 })
 
 export const Delivery = Struct({
@@ -125,7 +138,7 @@ export const Delivery = Struct({
   reason: Schema.Literals(["few_followers", "many_followers", "had_many_followers", "set_by_operator", "changing"]),
   threshold: about(Count, "The number of followers at which the mode changes next"),
   followers: Count,
-  by_runner: List(Struct({ runner: Place.fields.runner, followers: Count }))
+  by_runner: List(Struct({ runner: Place.fields.runner, number: memberNumber, followers: Count }))
 })
 export type Delivery = typeof Delivery.Type
 

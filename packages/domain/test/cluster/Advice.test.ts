@@ -40,10 +40,13 @@ test.each([
   ["few shards", [runner(), runner()], { shardCount: 7 }, ["add_shards"]],
   ["a killed last runner", [front(), lost("gone")], {}, ["start_runner", "replace_process x"]],
   ["a frozen runner", [runner({ needed: 3 }), lost("silent")], {}, ["check_process x", "add_runner"]],
+  ["a runner that is busy with its start", [runner(), { ...lost("silent"), phase: "starting" }], {}, []],
+  ["the load of a start", [runner(), { ...runner({ needed: 2 }), phase: "starting" }], {}, []],
+  ["a killed runner with a number", [runner(), { ...lost("gone"), number: 3 }], {}, ["replace_process runner 3"]],
   ["an earlier release", [front(), lost("not_reporting")], {}, ["upgrade_process x"]],
   ["no bus", [front(), lost("not_reporting")], { ...down("NATS"), cutOffFrom: ["b"] }, ["restore_server NATS"]],
   ["a cut link", [runner()], { cutOffFrom: ["b"] }, ["restore_link b"]]
 ])("advice for %s", (_, processes, more, expected) => {
   const advice = Advice.of({ shardCount: 127, servers: [], cutOffFrom: [], processes, ...more })
-  expect(advice.map(({ code, subject }) => `${code} ${subject}`.trim())).toEqual(expected)
+  expect(advice.map(({ code, name, subject }) => `${code} ${name ?? subject}`.trim())).toEqual(expected)
 })

@@ -13,6 +13,10 @@ const shardsMax = 10_000
 export interface Member {
   readonly address: string
   readonly kind: "runner" | "front"
+  /** Its number in the console of a local cluster. */
+  readonly number?: number
+  /** Whether it is a runner that takes no shards now, as at its start and its end. */
+  readonly isOnStandby: boolean
   /** False once others have found its port closed. */
   readonly healthy: boolean
   readonly heartbeatSeconds: number
@@ -25,21 +29,35 @@ export interface Member {
 }
 
 /** A runner that starts or stops has no groups, like a front, but its weight is 0. */
-const kindOf = (entry: string): Member["kind"] => {
+const roleOf = (entry: string): Pick<Member, "isOnStandby" | "kind"> => {
   const { groups, weight } = JSON.parse(entry) as { readonly groups: ReadonlyArray<string>; readonly weight: number }
-  return groups.length === 0 && weight > 0 ? "front" : "runner"
+  return { kind: groups.length === 0 && weight > 0 ? "front" : "runner", isOnStandby: weight === 0 }
+}
+
+const numberIn = (processName: string | null): Pick<Member, "number"> => {
+  const digits = processName?.match(/ #(\d+)/)?.[1]
+  return digits === undefined ? {} : { number: Number(digits) }
+}
+
+interface Row extends Omit<Member, "isOnStandby" | "kind" | "number" | "shards"> {
+  readonly runner: string
+  readonly shards: string | null
+  readonly processName: string | null
 }
 
 /**
  * Lists the registered members by address. A lock belongs to a database session, and the session's name says which
- * process it is (`ProcessName.ts` in `cluster`).
+ * process it is (`ProcessName.ts` in `cluster`). A killed process has no session, but its lease still has that name.
  */
 export const read = (sql: SqlClient.SqlClient): Sql<ReadonlyArray<Member>> =>
   Effect.gen(function*() {
     const [table] = yield* sql<{ exists: boolean }>`SELECT to_regclass(${`${prefix}_runners`}) IS NOT NULL AS exists`
     if (!table?.exists) return []
-    const rows = yield* sql<Omit<Member, "kind" | "shards"> & { runner: string; shards: string | null }>`
+    const rows = yield* sql<Row>`
       SELECT r.address, r.healthy, r.runner, s.session, s.shards,
+        coalesce(s.session, (
+          SELECT min(holder) FROM machine_leases WHERE holder LIKE 'rookery % ' || r.address || ' %'
+        )) AS "processName",
         extract(epoch FROM now() - r.last_heartbeat)::float8 AS "heartbeatSeconds",
         extract(epoch FROM now() - s.since)::float8 AS "connectedSeconds"
       FROM ${sql(`${prefix}_runners`)} r
@@ -51,9 +69,10 @@ export const read = (sql: SqlClient.SqlClient): Sql<ReadonlyArray<Member>> =>
         WHERE a.datname = current_database() GROUP BY 1
       ) s ON s.session LIKE 'rookery % ' || r.address || ' %'
       ORDER BY r.address`
-    return rows.map(({ runner, shards, ...row }) => ({
+    return rows.map(({ processName, runner, shards, ...row }) => ({
       ...row,
-      kind: kindOf(runner),
+      ...roleOf(runner),
+      ...numberIn(processName),
       shards: shards?.split(",").map(Number) ?? []
     }))
   })

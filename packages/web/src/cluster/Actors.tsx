@@ -1,26 +1,43 @@
 /** What each runner of a cell holds and does, and whose posts they pull. */
 import type { ReactNode } from "react"
 import { RunnerBadge } from "./Marks.tsx"
-import type { Scene } from "./Scene.ts"
+import { runnersOf, type Scene } from "./Scene.ts"
 import { useClusterTexts, useFormats } from "./Texts.ts"
 import type { Details, Process } from "./View.ts"
 
 type Figures = NonNullable<NonNullable<Process["figures"]>["runner"]>
 
-export const ActorTable = ({ details, slots }: { readonly details: Details } & Pick<Scene, "slots">): ReactNode => {
+const actorNames = [
+  ["author", "Author"],
+  ["postOwner", "PostOwner"],
+  ["userTimeline", "UserTimeline"],
+  ["session", "Session"]
+] as const
+
+export const ActorJobs = (): ReactNode => {
+  const { actorJobs } = useClusterTexts()
+  return (
+    <dl className="cluster-jobs">
+      {actorNames.map(([key, name]) => (
+        <div key={key}>
+          <dt>{name}</dt>
+          <dd>{actorJobs[key]}</dd>
+        </div>
+      ))}
+    </dl>
+  )
+}
+
+export const ActorTable = ({ details, labels }: { readonly details: Details } & Pick<Scene, "labels">): ReactNode => {
   const [texts, { count, rate, share }] = [useClusterTexts(), useFormats()]
   const columns: ReadonlyArray<readonly [title: string, read: (figures: Figures) => string]> = [
-    ["Author", ({ actors }) => count(actors.author)],
-    ["PostOwner", ({ actors }) => count(actors.postOwner)],
-    ["UserTimeline", ({ actors }) => count(actors.userTimeline)],
-    ["Session", ({ actors }) => count(actors.session)],
+    ...actorNames.map(([key, name]) => [name, ({ actors }: Figures) => count(actors[key])] as const),
     [texts.timelines, ({ timelines, timelinesMax }) => texts.partOf(count(timelines), count(timelinesMax))],
     [texts.deliveries, ({ deliveriesPerSecond }) => rate(deliveriesPerSecond)],
     [texts.postgresReads, ({ postgresShare }) => postgresShare === null ? "–" : share(postgresShare)]
   ]
-  const runners = details.processes.filter(({ health, kind }) => kind !== "front" && health !== "gone")
-    .toSorted((a, b) => slots.get(a.address)! - slots.get(b.address)!)
-  const hasNames = runners.some(({ kind }) => kind === "runner")
+  const runners = runnersOf(details.processes, labels).filter(({ process }) => process.health !== "gone")
+  const hasNames = runners.some(({ process }) => process.kind === "runner")
   return (
     <table className="cluster-table">
       <thead>
@@ -30,11 +47,11 @@ export const ActorTable = ({ details, slots }: { readonly details: Details } & P
         </tr>
       </thead>
       <tbody>
-        {runners.map(({ address, figures }) => (
+        {runners.map(({ label, process: { address, figures } }) => (
           <tr key={address}>
             {hasNames && (
               <th scope="row" title={address}>
-                <RunnerBadge slot={slots.get(address)!} /> <bdi>{address}</bdi>
+                <RunnerBadge {...label} /> <bdi>{label.name}</bdi>
               </th>
             )}
             {columns.map(([title, read]) => (

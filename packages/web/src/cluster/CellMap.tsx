@@ -3,7 +3,8 @@ import linkBreak from "@phosphor-icons/core/assets/regular/link-break.svg?raw"
 import type { CSSProperties, ReactNode } from "react"
 import { Drawing, Icon } from "../parts/Icon.tsx"
 import { isolated } from "../words/Grammar.ts"
-import { Load, type State, StateMark } from "./Marks.tsx"
+import * as Cuts from "./Cuts.ts"
+import { Load, type State, StateIcon, StateMark } from "./Marks.tsx"
 import { useClusterTexts, useFormats } from "./Texts.ts"
 import type { Cell, Cluster, Link } from "./View.ts"
 
@@ -23,6 +24,27 @@ const stateOf = ({ health, summary }: Cell): State =>
   summary !== null && (summary.troubled > 0 || summary.advice.some(({ code }) => code !== "restore_link"))
     ? "attention"
     : health
+
+interface CellProps {
+  readonly cell: Cell
+  readonly cells: ReadonlyArray<Cell>
+}
+
+const useDetour = ({ cell, cells }: CellProps): string | undefined =>
+  Cuts.describe(useClusterTexts(), Cuts.cutOf(cell, cells))
+
+/** A cell that others still reach is not shown as down. */
+export const CellState = (props: CellProps): ReactNode => {
+  const detour = useDetour(props)
+  return detour === undefined
+    ? <StateMark state={stateOf(props.cell)} />
+    : (
+      <span className="cluster-state" data-state="attention">
+        <StateIcon state="attention" />
+        {detour}
+      </span>
+    )
+}
 
 const areCut = (one: Cell, other: Cell): boolean =>
   one.summary?.cutOffFrom.includes(other.name) === true || other.summary?.cutOffFrom.includes(one.name) === true
@@ -50,17 +72,16 @@ const LinkFacts = ({ ends: [one, other], link }: LinkProps): ReactNode => {
   )
 }
 
-interface TileProps {
-  readonly cell: Cell
+interface TileProps extends CellProps {
   readonly isChosen: boolean
   readonly onChoose: (name: string) => void
   readonly children?: ReactNode
 }
 
-const Tile = ({ cell, children, isChosen, onChoose }: TileProps): ReactNode => {
+const Tile = ({ cell, cells, children, isChosen, onChoose }: TileProps): ReactNode => {
   const texts = useClusterTexts()
   const { name, summary } = cell
-  const state = stateOf(cell)
+  const state = useDetour({ cell, cells }) === undefined ? stateOf(cell) : "attention"
   return (
     <button
       type="button"
@@ -72,7 +93,7 @@ const Tile = ({ cell, children, isChosen, onChoose }: TileProps): ReactNode => {
       <span className="cluster-title">
         <bdi>{name}</bdi> <small>{summary?.versions.join(", ")}</small>
       </span>{" "}
-      <StateMark state={state} /> {summary !== null && (
+      <CellState cell={cell} cells={cells} /> {summary !== null && (
         <>
           <span className="cluster-note">
             <span>{texts.runnerCount(summary.runners)}</span> <span>{texts.frontCount(summary.fronts)}</span>
@@ -105,7 +126,7 @@ export const CellMap = ({ chosen, cluster: { cell: shown, cells, details }, onCh
       <ul className="cluster-cells">
         {cells.map((cell) => (
           <li key={cell.name}>
-            <Tile cell={cell} isChosen={cell.name === chosen} onChoose={onChoose}>
+            <Tile cell={cell} cells={cells} isChosen={cell.name === chosen} onChoose={onChoose}>
               {hasFacts(own, cell) && <LinkFacts ends={[own, cell]} link={linkOf(own, cell)} />}
             </Tile>
           </li>
@@ -138,7 +159,7 @@ export const CellMap = ({ chosen, cluster: { cell: shown, cells, details }, onCh
       </svg>
       {cells.map((cell, i) => (
         <div key={cell.name} style={at(points[i]!)}>
-          <Tile cell={cell} isChosen={cell.name === chosen} onChoose={onChoose} />
+          <Tile cell={cell} cells={cells} isChosen={cell.name === chosen} onChoose={onChoose} />
         </div>
       ))}
       {pairs.filter(({ ends }) => hasFacts(...ends)).map(({ a, b, ends, key }) => (

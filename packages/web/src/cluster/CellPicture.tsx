@@ -1,7 +1,8 @@
-/** One cell from top to bottom, as a request passes it: fronts, runners with their shards, and the servers behind them. */
+/** One cell: its shards and their runners, then its fronts and servers. What moves comes first, to be in view. */
+import { nameOf } from "@rookery/domain/internal/cluster/ProcessNames"
 import { type ReactNode, useState } from "react"
 import { Load, RunnerBadge, StateMark } from "./Marks.tsx"
-import type { Scene } from "./Scene.ts"
+import { type Label, runnersOf, type Scene } from "./Scene.ts"
 import { ShardMap } from "./ShardMap.tsx"
 import { useClusterTexts, useFormats } from "./Texts.ts"
 import type { Details, Process, Server } from "./View.ts"
@@ -13,16 +14,16 @@ const Tier = ({ children, title }: { readonly title: string; readonly children: 
   </div>
 )
 
-const ProcessFacts = ({ process, slot }: { readonly process: Process; readonly slot?: number | undefined }) => {
+const ProcessFacts = ({ label, process }: { readonly process: Process; readonly label?: Label }) => {
   const [texts, formats] = [useClusterTexts(), useFormats()]
-  const { address, figures, health, kind, shards } = process
+  const { address, figures, health, kind, phase, shards } = process
   return (
     <>
       <span className="cluster-title">
-        {slot !== undefined && <RunnerBadge slot={slot} />} <bdi title={address}>{address || "Rookery"}</bdi>
+        {label && <RunnerBadge {...label} />} <bdi title={address}>{label?.name ?? (nameOf(process) || "Rookery")}</bdi>
       </span>{" "}
       <span className="cluster-line">
-        <StateMark state={health} /> <small>{figures?.version}</small>
+        <StateMark state={phase ?? health} /> <small>{figures?.version}</small>
       </span>{" "}
       <span className="cluster-note">
         {kind !== "front" && <span>{texts.shardCount(shards.length)}</span>}{" "}
@@ -56,7 +57,7 @@ const ServerCard = ({ connections, health, memoryBytes, name, operationsPerSecon
 const Cards = ({ processes }: { readonly processes: ReadonlyArray<Process> }): ReactNode => (
   <ul className="cluster-cards">
     {processes.map((process) => (
-      <li key={process.address} className="cluster-card" data-state={process.health}>
+      <li key={process.address} className="cluster-card" data-state={process.phase ?? process.health}>
         <ProcessFacts process={process} />
       </li>
     ))}
@@ -67,8 +68,7 @@ export const CellPicture = ({ details, scene }: { readonly details: Details; rea
   const texts = useClusterTexts()
   const [pressed, setPressed] = useState<string>()
   const of = (wanted: Process["kind"]) => details.processes.filter(({ kind }) => kind === wanted)
-  const slotOf = ({ address }: Process): number => scene.slots.get(address)!
-  const picked = pressed !== undefined && scene.slots.has(pressed) ? pressed : undefined
+  const picked = pressed !== undefined && scene.labels.has(pressed) ? pressed : undefined
   return (
     <div className="cluster-picture">
       {of("single").length > 0
@@ -82,28 +82,28 @@ export const CellPicture = ({ details, scene }: { readonly details: Details; rea
         )
         : (
           <>
-            <Tier title={texts.fronts}>
-              <Cards processes={of("front")} />
+            <Tier title={texts.shards}>
+              <ShardMap shards={scene.shards} labels={scene.labels} picked={picked} />
             </Tier>
             <Tier title={texts.runners}>
               <ul className="cluster-cards">
-                {of("runner").toSorted((a, b) => slotOf(a) - slotOf(b)).map((runner) => (
+                {runnersOf(details.processes, scene.labels).map(({ label, process: runner }) => (
                   <li key={runner.address}>
                     <button
                       type="button"
                       className="cluster-card cluster-runner"
-                      data-state={runner.health}
+                      data-state={runner.phase ?? runner.health}
                       aria-pressed={runner.address === picked}
                       onClick={() => setPressed(runner.address === picked ? undefined : runner.address)}
                     >
-                      <ProcessFacts process={runner} slot={slotOf(runner)} />
+                      <ProcessFacts process={runner} label={label} />
                     </button>
                   </li>
                 ))}
               </ul>
             </Tier>
-            <Tier title={texts.shards}>
-              <ShardMap shards={scene.shards} slots={scene.slots} picked={picked} />
+            <Tier title={texts.fronts}>
+              <Cards processes={of("front")} />
             </Tier>
           </>
         )}

@@ -5,11 +5,11 @@ import { type ReactNode, useState } from "react"
 import { type CallAdmin, useAdmin } from "../api/Admin.ts"
 import { Failed, Loading } from "../parts/States.tsx"
 import { isolated } from "../words/Grammar.ts"
-import { ActorTable, PulledAuthors } from "./Actors.tsx"
-import { CellMap } from "./CellMap.tsx"
+import { ActorJobs, ActorTable, PulledAuthors } from "./Actors.tsx"
+import { CellMap, CellState } from "./CellMap.tsx"
 import { CellPicture } from "./CellPicture.tsx"
 import * as Interval from "./Interval.ts"
-import { StateIcon, StateMark } from "./Marks.tsx"
+import { StateIcon } from "./Marks.tsx"
 import { PostWay } from "./PostWay.tsx"
 import { next, type Scene } from "./Scene.ts"
 import { useClusterTexts, useFormats } from "./Texts.ts"
@@ -62,19 +62,22 @@ const Block = ({ children, hint, title }: BlockProps): ReactNode => (
 const ChosenCell = ({ scene }: { readonly scene: Scene }): ReactNode => {
   const [texts, formats] = [useClusterTexts(), useFormats()]
   const { at, cell, cells, details } = scene.cluster
-  const health = cells.find(({ name }) => name === cell)!.health
+  const chosen = cells.find(({ name }) => name === cell)!
   return (
     <>
       <Block
         title={cells.length > 1 ? texts.cell(isolated(cell)) : texts.parts}
         hint={texts.updated(formats.time(at))}
       >
-        {details === null ? <StateMark state={health} /> : <CellPicture key={cell} details={details} scene={scene} />}
+        {details === null
+          ? <CellState cell={chosen} cells={cells} />
+          : <CellPicture key={cell} details={details} scene={scene} />}
       </Block>
       {details !== null && (
         <>
           <Block title={texts.actors} hint={texts.actorsHint}>
-            <ActorTable details={details} slots={scene.slots} />
+            <ActorTable details={details} labels={scene.labels} />
+            <ActorJobs />
           </Block>
           <Block title={texts.pulled.title} hint={texts.pulled.hint}>
             <PulledAuthors pulled={details.pulled} />

@@ -1,19 +1,23 @@
 /** Small signs that all parts of the page share. Each has a shape or a text besides its colour. */
+import arrowCircleDown from "@phosphor-icons/core/assets/fill/arrow-circle-down-fill.svg?raw"
+import arrowCircleUp from "@phosphor-icons/core/assets/fill/arrow-circle-up-fill.svg?raw"
 import checkCircle from "@phosphor-icons/core/assets/fill/check-circle-fill.svg?raw"
 import question from "@phosphor-icons/core/assets/fill/question-fill.svg?raw"
 import warning from "@phosphor-icons/core/assets/fill/warning-fill.svg?raw"
 import xCircle from "@phosphor-icons/core/assets/fill/x-circle-fill.svg?raw"
 import type { CSSProperties, ReactNode } from "react"
 import { Drawing } from "../parts/Icon.tsx"
-import { letterOf } from "./Scene.ts"
+import type { Label } from "./Scene.ts"
 import { useClusterTexts, useFormats } from "./Texts.ts"
-import type { Health } from "./View.ts"
+import type { Health, Phase } from "./View.ts"
 
 /** A cell that answers may still need attention. */
-export type State = Health | "attention"
+export type State = Health | Phase | "attention"
 
 const icons: Readonly<Record<State, string>> = {
   healthy: checkCircle,
+  starting: arrowCircleUp,
+  draining: arrowCircleDown,
   attention: warning,
   not_reporting: question,
   silent: xCircle,
@@ -34,8 +38,9 @@ const hues = [285, 80, 190, 10, 140, 245, 50, 325]
 
 export const colourOf = (slot: number): CSSProperties => ({ "--hue": hues[slot % hues.length] }) as CSSProperties
 
-export const RunnerBadge = ({ slot }: { readonly slot: number }): ReactNode => (
-  <span className="cluster-badge" style={colourOf(slot)}>{letterOf(slot)}</span>
+/** Looks like the runner's shards. */
+export const RunnerBadge = ({ mark, slot }: Label): ReactNode => (
+  <span className="cluster-badge" style={colourOf(slot)} aria-hidden="true">{mark}</span>
 )
 
 export const Bar = ({ share }: { readonly share: number }): ReactNode => (

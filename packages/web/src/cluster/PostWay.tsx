@@ -1,4 +1,5 @@
 /** Shows how a public post reaches its readers. */
+import { nameOf } from "@rookery/domain/internal/cluster/ProcessNames"
 import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import { type ReactNode, type SubmitEvent, useState } from "react"
@@ -6,9 +7,10 @@ import { useAdmin } from "../api/Admin.ts"
 import { isId } from "../api/Ids.ts"
 import { isolated } from "../words/Grammar.ts"
 import { useWords } from "../words/Words.ts"
+import { CellState } from "./CellMap.tsx"
 import { Bar, StateMark } from "./Marks.tsx"
 import { filled, type Texts, useClusterTexts, useFormats } from "./Texts.ts"
-import type { Cluster, Delivery, Way } from "./View.ts"
+import type { Cluster, Delivery, Health, Way } from "./View.ts"
 
 /** Takes an id, or an address that ends with one. */
 const idIn = (text: string): string | undefined =>
@@ -17,10 +19,10 @@ const idIn = (text: string): string | undefined =>
 const hasStatus = (error: unknown, status: number): boolean =>
   error instanceof MastoHttpError && error.statusCode === status
 
-const runnerName = (texts: Texts, runner: string | null): string =>
-  runner === null ? texts.noRunner : runner || texts.way.singleProcess
+const runnerName = (texts: Texts, { runner, ...place }: Omit<Delivery["author"], "shard">): string =>
+  runner === null ? texts.noRunner : nameOf({ ...place, address: runner, kind: "runner" }) || texts.way.singleProcess
 
-const Place = ({ runner, shard }: Delivery["author"]): ReactNode => {
+const Place = ({ shard, ...runner }: Delivery["author"]): ReactNode => {
   const [texts, formats] = [useClusterTexts(), useFormats()]
   return (
     <p>
@@ -39,9 +41,9 @@ const Followers = ({ delivery, most }: { readonly delivery: Delivery; readonly m
       </p>
       <p className="quiet">{filled(texts.way.reasons[reason], formats.count(threshold))}</p>
       <ul className="cluster-shares">
-        {byRunner.map(({ followers: own, runner }) => (
-          <li key={String(runner)}>
-            <bdi>{runnerName(texts, runner)}</bdi> <Bar share={own / most} /> <span>{formats.count(own)}</span>
+        {byRunner.map(({ followers: own, ...place }) => (
+          <li key={String(place.runner)}>
+            <bdi>{runnerName(texts, place)}</bdi> <Bar share={own / most} /> <span>{formats.count(own)}</span>
           </li>
         ))}
       </ul>
@@ -49,12 +51,21 @@ const Followers = ({ delivery, most }: { readonly delivery: Delivery; readonly m
   )
 }
 
-const Steps = ({ way: { cell, cells, group, id, username } }: { readonly way: Way }): ReactNode => {
+interface StepsProps {
+  readonly way: Way
+  readonly cluster: Cluster
+}
+
+const Steps = ({ cluster, way: { cell, cells, group, id, username } }: StepsProps): ReactNode => {
   const texts = useClusterTexts()
+  const silence = (name: string, health: Health): ReactNode => {
+    const lost = cluster.cells.find((one) => one.name === name && one.summary === null)
+    return lost === undefined ? <StateMark state={health} /> : <CellState cell={lost} cells={cluster.cells} />
+  }
   const own = cells.find(({ name }) => name === cell)
   const most = Math.max(1, ...cells.flatMap(({ delivery }) => delivery?.byRunner ?? []).map((one) => one.followers))
   const place = (of: "author" | "sender"): ReactNode =>
-    own?.delivery ? <Place {...own.delivery[of]} /> : <StateMark state={own?.health ?? "silent"} />
+    own?.delivery ? <Place {...own.delivery[of]} /> : silence(cell, own?.health ?? "silent")
   return (
     <ol className="cluster-way">
       <li>
@@ -86,7 +97,7 @@ const Steps = ({ way: { cell, cells, group, id, username } }: { readonly way: Wa
                   )}
                 </span>
               )}
-              {delivery === null ? <StateMark state={health} /> : <Followers delivery={delivery} most={most} />}
+              {delivery === null ? silence(name, health) : <Followers delivery={delivery} most={most} />}
             </li>
           ))}
         </ul>
@@ -158,7 +169,7 @@ export const PostWay = ({ cluster }: { readonly cluster: Cluster }): ReactNode =
           <p className="field-error">{isOutOfReach ? texts.way.unreachable : words.notLoaded}</p>
         )}
         {trace.data === null && <p className="field-error">{texts.way.notFound}</p>}
-        {trace.data && <Steps way={trace.data} />}
+        {trace.data && <Steps cluster={cluster} way={trace.data} />}
       </div>
     </>
   )

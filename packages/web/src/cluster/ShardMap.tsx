@@ -1,18 +1,18 @@
-/** One square for each shard, with the letter and the colour of its runner. */
+/** One square for each shard, with the mark and the colour of its runner. */
 import type { ReactNode } from "react"
 import { colourOf } from "./Marks.tsx"
-import { letterOf, type Scene } from "./Scene.ts"
+import type { Scene } from "./Scene.ts"
 import { useClusterTexts, useFormats } from "./Texts.ts"
 
 /** More shards get smaller squares. */
 const largeSquaresMax = 300
 
-interface ShardMapProps extends Pick<Scene, "shards" | "slots"> {
+interface ShardMapProps extends Pick<Scene, "labels" | "shards"> {
   /** The address of the runner whose shards stand out. */
   readonly picked: string | undefined
 }
 
-export const ShardMap = ({ picked, shards, slots }: ShardMapProps): ReactNode => {
+export const ShardMap = ({ labels, picked, shards }: ShardMapProps): ReactNode => {
   const [texts, formats] = [useClusterTexts(), useFormats()]
   const moved = shards.filter(({ movedAt }) => movedAt !== undefined).length
   const free = shards.filter(({ runner }) => runner === undefined).length
@@ -21,15 +21,15 @@ export const ShardMap = ({ picked, shards, slots }: ShardMapProps): ReactNode =>
       {/* The runners' cards have the numbers. */}
       <div aria-hidden="true">
         {shards.map(({ movedAt, runner }, i) => {
-          const slot = runner === undefined ? undefined : slots.get(runner)
+          const label = runner === undefined ? undefined : labels.get(runner)
           return (
             <span
               // A new element plays the animation.
               key={`${i + 1} ${runner}`}
-              title={`${texts.shard(formats.count(i + 1))} · ${runner ?? texts.noRunner}`}
-              style={slot === undefined ? undefined : colourOf(slot)}
+              title={`${texts.shard(formats.count(i + 1))} · ${label?.name ?? texts.noRunner}`}
+              style={label && colourOf(label.slot)}
               data-runner={runner}
-              data-letter={slot === undefined ? undefined : letterOf(slot)}
+              data-mark={label?.mark}
               data-moved={movedAt !== undefined || undefined}
               data-dimmed={(picked !== undefined && picked !== runner) || undefined}
             />

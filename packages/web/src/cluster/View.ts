@@ -7,6 +7,7 @@ type Received<T> = T extends ReadonlyArray<infer Item> ? ReadonlyArray<Received<
   : T
 
 export type Health = ClusterView.Health
+export type Phase = ClusterView.Phase
 export type Cluster = Received<ClusterView.Cluster>
 export type Cell = Cluster["cells"][number]
 export type Details = Received<ClusterView.Details>

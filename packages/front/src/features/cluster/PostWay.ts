@@ -63,9 +63,13 @@ const deliveryHere = Effect.fnUntraced(function*(needs: Needs, { author, post, s
   ], { concurrency: 2 })
   const owners = new Map(members.flatMap(({ address, shards }) => shards.map((shard) => [shard, address])))
   const runnerOf = (shard: number): string | null => holdsAll ? "" : owners.get(shard) ?? null
+  const numberOf = (runner: string | null) => {
+    const number = members.find(({ address }) => address === runner)?.number
+    return number === undefined ? {} : { number }
+  }
   const placeOf = (account: bigint) => {
     const shard = directory.shardOf(String(account))
-    return { shard, runner: runnerOf(shard) }
+    return { shard, runner: runnerOf(shard), ...numberOf(runnerOf(shard)) }
   }
   const sum = (rows: typeof shards): number => rows.reduce((all, { followers }) => all + followers, 0)
   const delivery: Delivery = {
@@ -76,7 +80,7 @@ const deliveryHere = Effect.fnUntraced(function*(needs: Needs, { author, post, s
     followers: sum(shards),
     by_runner: Array.from(
       Map.groupBy(shards, ({ shard }) => runnerOf(shard)),
-      ([runner, own]) => ({ runner, followers: sum(own) })
+      ([runner, own]) => ({ runner, ...numberOf(runner), followers: sum(own) })
     ).sort((a, b) => b.followers - a.followers)
   }
   return delivery

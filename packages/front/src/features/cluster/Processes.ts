@@ -13,25 +13,23 @@ const healthOf = ({ healthy, heartbeatSeconds, session }: Member, lateSeconds: n
   return isLate ? "silent" : "not_reporting"
 }
 
-/** A process registers some seconds before it can report. */
-const startSecondsMax = 15
+/** A process that starts may be too busy to report, or to send its heartbeat. Only a runner shows that it is not done. */
+const startSecondsMax = { onStandby: 60, otherwise: 15 }
 
-const isStarting = (member: Member, lateSeconds: number): boolean =>
-  healthOf(member, lateSeconds) === "not_reporting" && member.shards.length === 0 &&
-  (member.connectedSeconds ?? Infinity) < startSecondsMax
+const isStarting = ({ connectedSeconds, healthy, isOnStandby, shards }: Member): boolean =>
+  healthy && shards.length === 0 &&
+  (connectedSeconds ?? Infinity) < startSecondsMax[isOnStandby ? "onStandby" : "otherwise"]
 
 /** Whether it is worth waiting for its report. */
 export const mayReport = (member: Member, lateSeconds: number): boolean => healthOf(member, lateSeconds) !== "gone"
 
-const reporting = ({ address, figures, shards }: Report): Process => ({
-  address,
-  kind: figures.runner === null ? "front" : "runner",
-  health: "healthy",
-  shards,
-  figures
+const reporting = (report: Report): Process => ({
+  ...report,
+  kind: report.figures?.runner === null ? "front" : "runner",
+  health: "healthy"
 })
 
-/** Without `members`, Postgres has not answered, and only those that reported are known. One that starts is left out. */
+/** Without `members`, Postgres has not answered, and only those that reported are known. */
 export const of = (
   members: ReadonlyArray<Member> | undefined,
   reports: ReadonlyMap<string, Report>,
@@ -39,12 +37,14 @@ export const of = (
 ): ReadonlyArray<Process> => {
   const all = new Map(Array.from(reports, ([address, report]) => [address, reporting(report)]))
   for (const member of members ?? []) {
-    const { address, heartbeatSeconds, kind, session, shards } = member
+    const { address, heartbeatSeconds, kind, number, session, shards } = member
+    const named = { address, ...number !== undefined && { number } }
     const known = all.get(address)
     // Locks decide, since a runner that wakes up may still believe in its shards. Postgres cuts long names of sessions.
-    if (known !== undefined) all.set(address, session === null ? known : { ...known, shards })
-    else if (!isStarting(member, lateSeconds) && (session !== null || heartbeatSeconds <= goneSecondsMax)) {
-      all.set(address, { address, kind, health: healthOf(member, lateSeconds), shards, figures: null })
+    if (known !== undefined) all.set(address, { ...known, ...named, ...session !== null && { shards } })
+    else if (session !== null || heartbeatSeconds <= goneSecondsMax) {
+      const phase = isStarting(member) && { phase: "starting" as const }
+      all.set(address, { ...named, kind, health: healthOf(member, lateSeconds), ...phase, shards, figures: null })
     }
   }
   return [...all.values()].sort((a, b) => a.address.localeCompare(b.address, "en", { numeric: true }))

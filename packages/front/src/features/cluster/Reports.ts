@@ -18,7 +18,9 @@ const Report = Schema.Struct({
   address: Schema.String,
   /** The shards that it believes to have. */
   shards: Schema.Array(Schema.Int),
-  figures: ClusterView.Figures
+  phase: Schema.optionalKey(ClusterView.Phase),
+  /** Null before a runner's actors have started, and after they have ended. Release 0.6 ignores such a report. */
+  figures: Schema.NullOr(ClusterView.Figures)
 })
 export type Report = typeof Report.Type
 
@@ -30,13 +32,20 @@ export interface Reporter {
   readonly address: string
   readonly version: string
   readonly directory: Pick<ShardDirectory, "holdsLock" | "shardCount">
+  readonly isRunner?: boolean
+  readonly phase?: () => ClusterView.Phase | undefined
 }
 
-export const own = ({ address, directory, version }: Reporter): Report => ({
-  address,
-  shards: Array.from({ length: directory.shardCount }, (_, i) => i + 1).filter(directory.holdsLock),
-  figures: Vitals.read(version)
-})
+export const own = (reporter: Reporter): Report => {
+  const { address, directory, isRunner = false, version } = reporter
+  const [figures, phase] = [Vitals.read(version), reporter.phase?.()]
+  return {
+    address,
+    shards: Array.from({ length: directory.shardCount }, (_, i) => i + 1).filter(directory.holdsLock),
+    ...phase && { phase },
+    figures: isRunner && figures.runner === null ? null : figures
+  }
+}
 
 /** Answers until the scope closes. */
 export const serve = (bus: Bus["Service"], reporter: Reporter): Effect.Effect<void, never, Scope.Scope> => {

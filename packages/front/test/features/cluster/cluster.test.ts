@@ -103,10 +103,13 @@ it.each([
 
 it.each([
   [{}, ["not_reporting"]],
-  [{ connectedSeconds: 3 }, []],
-  [{ connectedSeconds: 3, kind: "front" }, []],
+  [{ connectedSeconds: 3 }, ["starting"]],
+  [{ connectedSeconds: 3, kind: "front" }, ["starting"]],
+  [{ connectedSeconds: 40, heartbeatSeconds: 9, isOnStandby: true }, ["starting"]],
+  [{ connectedSeconds: 90, heartbeatSeconds: 9, isOnStandby: true }, ["silent"]],
+  [{ connectedSeconds: null, healthy: false, isOnStandby: true, session: null }, ["gone"]],
   [{ connectedSeconds: 3, shards: [1] }, ["not_reporting"]],
-  [{ connectedSeconds: 6, heartbeatSeconds: 5 }, ["silent"]],
+  [{ connectedSeconds: 6, heartbeatSeconds: 5, shards: [1] }, ["silent"]],
   [{ heartbeatSeconds: 5 }, ["silent"]],
   [{ heartbeatSeconds: 500 }, ["silent"]],
   [{ healthy: false, session: null }, ["gone"]],
@@ -115,5 +118,5 @@ it.each([
 ])("a member with %j and no report is %j", (row, expected) => {
   const member = { address: "a", kind: "runner", healthy: true, heartbeatSeconds: 1, session: "s", shards: [] }
   const found = Processes.of([{ ...member, connectedSeconds: 60, ...row }], new Map(), 4)
-  assert.deepStrictEqual(found.map(({ health }) => health), expected)
+  assert.deepStrictEqual(found.map(({ health, phase }) => phase ?? health), expected)
 })

@@ -27,6 +27,8 @@ export const cluster: WordsOf<typeof english> = {
   },
   states: {
     healthy: "سليم",
+    starting: "قيد البدء",
+    draining: "قيد التفريغ",
     attention: "يحتاج إلى انتباه",
     not_reporting: "لا يرسل بيانات",
     silent: "لا يستجيب",
@@ -37,6 +39,8 @@ export const cluster: WordsOf<typeof english> = {
   cell: (name) => `الخلية ${name}`,
   link: {
     between: (one, other) => `الوصلة بين ${one} و${other}:`,
+    detour: (from, other) => `لا تصل إليها ${from}؛ وتصل إليها ${other}`,
+    restore: (detour) => `${detour}. أصلح الوصلة: تنتظر التغييرات حتى تعود.`,
     lag: "التأخر",
     backlog: "المتراكم",
     cut: "مقطوعة"
@@ -59,13 +63,19 @@ export const cluster: WordsOf<typeof english> = {
   messages: (rate) => `${rate} رسالة/ث`,
   activeQueries: (count) => `الاستعلامات النشطة: ${count}`,
   connections: "الاتصالات",
-  mapHint: "كل مربع جزء، وفيه حرف مشغّله.",
+  mapHint: "كل مربع جزء، وعليه علامة مشغّله.",
   shard: (number) => `الجزء ${number}`,
   noRunner: "بلا مشغّل",
   moved: (count) => `انتقل للتو: ${count}`,
   withoutRunner: (count) => `بلا مشغّل: ${count}`,
   actors: "الفاعلون",
   actorsHint: "عددهم في الذاكرة وما يفعلونه",
+  actorJobs: {
+    author: "واحد لكل حساب ينشر الآن. يحفظ المنشورات بالترتيب ويوصلها.",
+    postOwner: "واحد لكل منشور يتغير. يرتّب الإعجابات والأصوات والتعديلات والحذف.",
+    userTimeline: "واحد لكل قارئ حديث. يحتفظ بخطه الزمني وبمن يتابعهم ويخفيهم.",
+    session: "واحد لكل شخص متصل. يرسل الأحداث المباشرة إلى واجهاته."
+  },
   timelines: "الخطوط الزمنية في الذاكرة",
   partOf: (part, whole) => `${part} من ${whole}`,
   deliveries: "التسليم في الثانية",

@@ -31,6 +31,8 @@ export const cluster: WordsOf<typeof english> = {
   },
   states: {
     healthy: "In Ordnung",
+    starting: "Startet",
+    draining: "Wird geleert",
     attention: "Bitte prüfen",
     not_reporting: "Keine Daten",
     silent: "Antwortet nicht",
@@ -41,6 +43,8 @@ export const cluster: WordsOf<typeof english> = {
   cell: (name) => `Zelle ${name}`,
   link: {
     between: (one, other) => `Verbindung zwischen ${one} und ${other}:`,
+    detour: (from, other) => `Von ${from} nicht erreichbar; ${other} erreicht sie`,
+    restore: (detour) => `${detour}. Stelle die Verbindung wieder her: Änderungen warten so lange.`,
     lag: "Verzug",
     backlog: "Rückstau",
     cut: "Getrennt"
@@ -63,13 +67,20 @@ export const cluster: WordsOf<typeof english> = {
   messages: (rate) => `${rate} Nachrichten/s`,
   activeQueries: (count) => `Laufende Abfragen: ${count}`,
   connections: "Verbindungen",
-  mapHint: "Jedes Feld ist ein Shard, mit dem Buchstaben seines Runners.",
+  mapHint: "Jedes Feld ist ein Shard, markiert wie sein Runner.",
   shard: (number) => `Shard ${number}`,
   noRunner: "Kein Runner",
   moved: (count) => `Gerade gewechselt: ${count}`,
   withoutRunner: (count) => `Ohne Runner: ${count}`,
   actors: "Aktoren",
   actorsHint: "Wie viele im Speicher sind und was sie tun",
+  actorJobs: {
+    author: "Einer je Konto, das gerade schreibt. Er speichert die Beiträge der Reihe nach und stellt sie zu.",
+    postOwner: "Einer je Beitrag, der sich ändert. Er ordnet „Gefällt mir“, Stimmen, Bearbeitungen und das Löschen.",
+    userTimeline:
+      "Einer je Person, die kürzlich gelesen hat. Er hält ihre Timeline und wem sie folgt oder wen sie ausblendet.",
+    session: "Einer je Person, die online ist. Er schickt Live-Ereignisse an ihre Fronts."
+  },
   timelines: "Timelines im Speicher",
   partOf: (part, whole) => `${part} von ${whole}`,
   deliveries: "Zustellungen pro Sekunde",

@@ -28,6 +28,8 @@ export const cluster = {
   },
   states: {
     healthy: "Healthy",
+    starting: "Starting",
+    draining: "Draining",
     attention: "Needs attention",
     not_reporting: "Not reporting",
     silent: "Not responding",
@@ -38,6 +40,8 @@ export const cluster = {
   cell: (name: string) => `Cell ${name}`,
   link: {
     between: (one: string, other: string) => `Link between ${one} and ${other}:`,
+    detour: (from: string, other: string) => `Not reachable from ${from}; ${other} reaches it`,
+    restore: (detour: string) => `${detour}. Restore the link: changes wait.`,
     lag: "Lag",
     backlog: "Backlog",
     cut: "Cut"
@@ -60,13 +64,19 @@ export const cluster = {
   messages: (rate: string) => `${rate} messages/s`,
   activeQueries: (count: string) => `Active queries: ${count}`,
   connections: "Connections",
-  mapHint: "Each square is a shard, with the letter of its runner.",
+  mapHint: "Each square is a shard, marked like its runner.",
   shard: (number: string) => `Shard ${number}`,
   noRunner: "No runner",
   moved: (count: string) => `Just moved: ${count}`,
   withoutRunner: (count: string) => `Without a runner: ${count}`,
   actors: "Actors",
   actorsHint: "How many are in memory, and what they do",
+  actorJobs: {
+    author: "One for each account that is posting. It commits the posts in order, and delivers them.",
+    postOwner: "One for each post that is changing. It puts likes, votes, edits and the deletion in order.",
+    userTimeline: "One for each recent reader. It keeps their home timeline, and whom they follow and hide.",
+    session: "One for each person who is online. It sends live events to their fronts."
+  },
   timelines: "Timelines in memory",
   partOf: (part: string, whole: string) => `${part} of ${whole}`,
   deliveries: "Deliveries per second",

@@ -29,6 +29,8 @@ export const cluster: WordsOf<typeof english> = {
   },
   states: {
     healthy: "Correcto",
+    starting: "Arrancando",
+    draining: "Vaciándose",
     attention: "Requiere atención",
     not_reporting: "No informa",
     silent: "No responde",
@@ -39,6 +41,8 @@ export const cluster: WordsOf<typeof english> = {
   cell: (name) => `Celda ${name}`,
   link: {
     between: (one, other) => `Enlace entre ${one} y ${other}:`,
+    detour: (from, other) => `Inaccesible desde ${from}; ${other} sí la alcanza`,
+    restore: (detour) => `${detour}. Restablece el enlace: los cambios esperan hasta entonces.`,
     lag: "Retraso",
     backlog: "En cola",
     cut: "Cortado"
@@ -61,13 +65,19 @@ export const cluster: WordsOf<typeof english> = {
   messages: (rate) => `${rate} mensajes/s`,
   activeQueries: (count) => `Consultas activas: ${count}`,
   connections: "Conexiones",
-  mapHint: "Cada casilla es un shard, con la letra de su runner.",
+  mapHint: "Cada casilla es un shard, con la marca de su runner.",
   shard: (number) => `Shard ${number}`,
   noRunner: "Sin runner",
   moved: (count) => `Recién movidos: ${count}`,
   withoutRunner: (count) => `Sin runner: ${count}`,
   actors: "Actores",
   actorsHint: "Cuántos hay en memoria y qué hacen",
+  actorJobs: {
+    author: "Uno por cuenta que está publicando. Guarda las publicaciones en orden y las entrega.",
+    postOwner: "Uno por publicación que cambia. Ordena los me gusta, los votos, las ediciones y el borrado.",
+    userTimeline: "Uno por lector reciente. Guarda su cronología de inicio y a quién sigue u oculta.",
+    session: "Uno por persona conectada. Envía los eventos en vivo a sus frontales."
+  },
   timelines: "Cronologías en memoria",
   partOf: (part, whole) => `${part} de ${whole}`,
   deliveries: "Entregas por segundo",

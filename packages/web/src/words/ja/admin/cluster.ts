@@ -32,6 +32,8 @@ export const cluster: WordsOf<typeof english> = {
   },
   states: {
     healthy: "正常",
+    starting: "起動中",
+    draining: "ドレイン中",
     attention: "要確認",
     not_reporting: "報告なし",
     silent: "応答なし",
@@ -42,6 +44,8 @@ export const cluster: WordsOf<typeof english> = {
   cell: (name) => `セル ${name}`,
   link: {
     between: (one, other) => `${one} と ${other} のリンク：`,
+    detour: (from, other) => `${from} からは到達不可、${other} からは到達可能`,
+    restore: (detour) => `${detour}です。リンクを復旧してください。変更は復旧まで待機します。`,
     lag: "遅延",
     backlog: "未処理",
     cut: "切断"
@@ -64,13 +68,19 @@ export const cluster: WordsOf<typeof english> = {
   messages: (rate) => `${rate} メッセージ/秒`,
   activeQueries: (count) => `実行中のクエリ：${count}`,
   connections: "接続",
-  mapHint: "各マスはシャードで、文字はそのランナーを表します。",
+  mapHint: "各マスはシャードで、そのランナーと同じ印が付いています。",
   shard: (number) => `シャード ${number}`,
   noRunner: "ランナーなし",
   moved: (count) => `移動直後：${count}`,
   withoutRunner: (count) => `ランナーなし：${count}`,
   actors: "アクター",
   actorsHint: "メモリ上の数とその動き",
+  actorJobs: {
+    author: "投稿中のアカウントごとに1つ。投稿を順番にコミットして配信します。",
+    postOwner: "変更中の投稿ごとに1つ。いいね、投票、編集、削除の順序を決めます。",
+    userTimeline: "最近の読者ごとに1つ。ホームタイムラインと、フォロー・非表示の相手を保持します。",
+    session: "オンラインの人ごとに1つ。ライブイベントをその人のフロントに送ります。"
+  },
   timelines: "メモリ上のタイムライン",
   partOf: (part, whole) => `${part} / ${whole}`,
   deliveries: "毎秒の配信",

@@ -27,6 +27,8 @@ export const cluster: WordsOf<typeof english> = {
   },
   states: {
     healthy: "正常",
+    starting: "正在启动",
+    draining: "正在排空",
     attention: "需要处理",
     not_reporting: "未上报",
     silent: "无响应",
@@ -37,6 +39,8 @@ export const cluster: WordsOf<typeof english> = {
   cell: (name) => `单元 ${name}`,
   link: {
     between: (one, other) => `${one} 与 ${other} 之间的链路：`,
+    detour: (from, other) => `从 ${from} 无法访问；${other} 可以访问`,
+    restore: (detour) => `${detour}。请恢复链路：变更会一直等到链路恢复。`,
     lag: "延迟",
     backlog: "积压",
     cut: "中断"
@@ -59,13 +63,19 @@ export const cluster: WordsOf<typeof english> = {
   messages: (rate) => `${rate} 消息/秒`,
   activeQueries: (count) => `活动查询：${count}`,
   connections: "连接",
-  mapHint: "每个方格是一个分片，字母表示它所在的运行节点。",
+  mapHint: "每个方格是一个分片，标记与它所在的运行节点相同。",
   shard: (number) => `分片 ${number}`,
   noRunner: "无运行节点",
   moved: (count) => `刚迁移：${count}`,
   withoutRunner: (count) => `无运行节点：${count}`,
   actors: "Actor",
   actorsHint: "内存中的数量及其工作情况",
+  actorJobs: {
+    author: "每个正在发帖的账号一个。按顺序提交帖子并投递。",
+    postOwner: "每个正在变化的帖子一个。为点赞、投票、编辑和删除排定顺序。",
+    userTimeline: "每位近期读者一个。保存其主页时间线，以及关注和隐藏的人。",
+    session: "每位在线用户一个。把实时事件发送到其前端节点。"
+  },
   timelines: "内存中的时间线",
   partOf: (part, whole) => `${part} / ${whole}`,
   deliveries: "每秒投递",
