@@ -12,7 +12,7 @@ import * as Program from "./Program.ts"
 
 const guide = Manual.read("docs/operations/tour.md").split("\n")
 const args = guide.find((line) => line.startsWith("npm run demo")).split(" ").slice(2).filter((word) => word !== "--")
-const [add, addAnother, drain, kill, cut, heal] = guide.filter((line) => line.startsWith("| `"))
+const [viral, add, addAnother, drain, kill, cut, heal] = guide.filter((line) => line.startsWith("| `"))
   .map((row) => row.split("`")[1])
 
 const until = (what, effect, isDone) =>
@@ -92,15 +92,37 @@ it.live(
         Effect.flatMap(metric(member, name), (before) => until(name, metric(member, name), (now) => now > before))
       yield* until("a stream", metric(runner(1), "rookery_sessions"), (count) => count > 0)
 
+      const cluster = read("/api/x/admin/cluster")
+      const shows = (number, what, isSo) =>
+        until(
+          `runner ${number} ${what}`,
+          cluster,
+          ({ details }) => details?.processes.some((one) => one.kind === "runner" && one.number === number && isSo(one))
+        )
+      yield* shows(1, "with authors", ({ figures }) => figures?.runner.actors.author > 1)
+
+      demo.tell(viral)
+      const [, viralPost] = yield* demo.says(/@tomas has posted http:\S{1,40}\/@tomas\/(\d+)/)
+      demo.tell(viral)
+      yield* demo.says(/the crowd is still at/)
+      for (const name of Object.keys(cells)) yield* demo.says(new RegExp(`${name} pulls @tomas`), 120_000)
+      const crowd = Number((yield* demo.says(/\b(\d{1,4}) people have followed @tomas/, 120_000))[1])
+      assert.isAtLeast(crowd, 60)
+      yield* until("all likes", read(`/api/v1/statuses/${viralPost}`), (post) => post.favourites_count >= crowd)
+      yield* until("the thread", read(`/api/v1/statuses/${viralPost}/context`), (all) => all.descendants.length >= 20)
+
       demo.tell(add)
+      yield* shows(2, "starting", ({ phase }) => phase === "starting")
       yield* demo.says(/runner 2 +pid/, 90_000)
       yield* grows(runner(2), "rookery_window_hits_total")
       demo.tell(addAnother)
       yield* demo.says(/runner 3 +pid/, 90_000)
       demo.tell(drain)
+      yield* shows(2, "draining", ({ phase }) => phase === "draining")
       yield* demo.says(/runner 2 stopped/)
       demo.tell(kill)
       yield* demo.says(/runner 3 has ended/)
+      yield* shows(3, "ended", ({ health }) => health === "gone")
       yield* grows(runner(1), "rookery_deliveries_total")
 
       demo.tell(cut)

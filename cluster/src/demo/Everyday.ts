@@ -140,8 +140,10 @@ const doings = [
   "supervising the traffic"
 ]
 
-/** Reports for the bird count. The lengths of the lists share no factor, so the first 693 texts all differ. */
-export const sighting = (n: number): Line => {
-  const pick = <A>(list: ReadonlyArray<A>): A => list[n % list.length]!
-  return [pick(watchers), `${pick(birds)} ${pick(places)}, ${pick(doings)}. #birds`]
-}
+const pick = <A>(list: ReadonlyArray<A>, n: number): A => list[n % list.length]!
+
+/** The lengths of the lists share no factor, so the first 693 texts all differ. */
+export const seen = (n: number): string => `${pick(birds, n)} ${pick(places, n)}, ${pick(doings, n)}.`
+
+/** A report for the bird count. */
+export const sighting = (n: number): Line => [pick(watchers, n), `${seen(n)} #birds`]

@@ -37,6 +37,8 @@ Open ${url}/log-in in a browser and choose an account, or use any Mastodon clien
 ${describeLogins(passwords)}
 
 All people and posts are sample data.
+As the owner, watch the actors at ${url}/admin/cluster
+To watch shards move between processes: ${CommandLine.rookery} demo --cells 3
 ${builds(postgresBuild)}
 Ctrl-C stops the demo and deletes its data. To run your own server: ${CommandLine.start}
 `

@@ -18,6 +18,8 @@ import * as Town from "../Town.ts"
 import * as DemoFronts from "./DemoFronts.ts"
 import * as Readers from "./Readers.ts"
 import * as Site from "./Site.ts"
+import * as Traffic from "./Traffic.ts"
+import * as Viral from "./Viral.ts"
 
 const servers = ["redis-server", "nats-server"] as const
 
@@ -39,6 +41,7 @@ const afterReplication = (call: Call): Call => async (method, path, token, body)
 const message = (url: string, cells: number, passwords: Town.Passwords): string => {
   const [first, second] = namesOf(cells)
   const commands = [
+    ["viral", "a crowd finds one post"],
     [`${first} add runner`, "shards move to it; do this twice"],
     [`${first} stop runner 2`, "it hands its shards over, and stops"],
     [`${first} kill runner 3`, "another runner takes its shards"],
@@ -86,10 +89,10 @@ export const program = (cells: number) =>
     const readers = yield* attempt(() => Readers.join(town, call, cells, cellOf))
     current = plain
 
-    const operatorConsole = yield* DatacentersConsole.start(local, folder)
+    const operatorConsole = yield* DatacentersConsole.start(local, folder, [yield* Viral.make(town, readers, url)])
     yield* operatorConsole.announce
     yield* Effect.forkScoped(Life.run(town))
-    yield* Effect.forkScoped(Readers.run(town, readers))
+    yield* Effect.forkScoped(Traffic.run(town, readers))
     say(message(url, cells, passwords))
     yield* operatorConsole.untilQuit
   })).pipe(Effect.provide(Logs.layer({ logFormat: "pretty", logLevel: "Warn" })))

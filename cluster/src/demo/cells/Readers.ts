@@ -1,16 +1,19 @@
-/** The demo's traffic across cells: quiet accounts that read, and that all follow one author, who is therefore pulled. */
-import { Effect, Schedule } from "effect"
-import { type Call, makeCall } from "../Client.ts"
-import { type Name, people, postOf, spammer } from "../Community.ts"
-import * as Everyday from "../Everyday.ts"
+/** The crowd of the demo with cells. Its accounts follow each other, and all follow one author, who is therefore pulled. */
+import type { Call } from "../Client.ts"
+import { type Name, people, spammer } from "../Community.ts"
 import type { Town } from "../Town.ts"
 
 /** Followers in one cell from which an author is pulled. The sample people alone stay below it, also in two cells. */
 export const threshold = 12
 
+const readersPerCell = 20
+/** In each cell, a reader has this many followers, so that their posts are pushed. */
+const followersPerCell = 4
+
 export const pulledAuthor: Name = "ada"
 
 export interface Reader {
+  readonly id: string
   readonly token: string
   /** The address of their cell's fronts. */
   readonly url: string
@@ -27,57 +30,24 @@ export const join = async (
 ): Promise<ReadonlyArray<Reader>> => {
   const readers: Array<Reader> = []
   const fullCells = () =>
-    [...Map.groupBy(readers, ({ url }) => url).values()].filter(({ length }) => length >= threshold)
+    [...Map.groupBy(readers, ({ url }) => url).values()].filter(({ length }) => length >= readersPerCell)
   while (fullCells().length < cells) {
     const n = readers.length + 1
-    if (n > 3 * cells * threshold) throw new Error("a cell gets no new accounts")
+    if (n > 3 * cells * readersPerCell) throw new Error("a cell gets no new accounts")
     const token = await town.register(`reader${n}`)
-    const profile = { display_name: `Reader ${n}`, note: "Sample data: only reads." }
+    const profile = { display_name: `Reader ${n}`, note: "Sample data: one of the crowd." }
     const { id } = await call("PATCH", "/api/v1/accounts/update_credentials", token, profile)
     for (const name of [pulledAuthor, pushedAuthors[n % pushedAuthors.length]!]) {
       await call("POST", `/api/v1/accounts/${town.idOf(name)}/follow`, token)
     }
-    readers.push({ token, url: cellOf(id) })
+    readers.push({ id, token, url: cellOf(id) })
+  }
+  const byCell = [...Map.groupBy(readers, ({ url }) => url).values()]
+  for (const [n, author] of readers.entries()) {
+    const followers = byCell.flatMap((own) =>
+      Array.from({ length: followersPerCell }, (_, i) => own[(n + i) % own.length]!)
+    ).filter((one) => one !== author)
+    await Promise.all(followers.map(({ token }) => call("POST", `/api/v1/accounts/${author.id}/follow`, token)))
   }
   return readers
-}
-
-/** In each cell. */
-const readMillis = 500
-const postMillis = 10_000
-const reconnectMillis = 2_000
-/** Every third reader keeps a stream open. */
-const readersPerStream = 3
-/** `Life.ts` begins with the first sightings. */
-const firstSighting = 350
-
-/** Requests fail while the visitor kills a runner or cuts a link. The next one goes on. */
-const keepDoing = (pauseMillis: number, act: (step: number, signal: AbortSignal) => Promise<unknown>) => {
-  let step = 0
-  return Effect.tryPromise((signal) => act(step++, signal)).pipe(
-    Effect.catch(({ cause }) => Effect.logInfo("a request of the demo failed", String(cause))),
-    Effect.repeat(Schedule.spaced(pauseMillis))
-  )
-}
-
-const listen = ({ token, url }: Reader) =>
-  keepDoing(reconnectMillis, async (_, signal) => {
-    const answer = await fetch(`${url}/api/v1/streaming/user`, {
-      headers: { authorization: `Bearer ${token}` },
-      signal
-    })
-    await answer.body?.pipeTo(new WritableStream())
-  })
-
-/** Each cell has its own loop, so that one in trouble does not stop the reads of the others. */
-export const run = (town: Town, readers: ReadonlyArray<Reader>): Effect.Effect<void> => {
-  const reads = Array.from(Map.groupBy(readers, ({ url }) => url), ([url, own]) => {
-    const read = (step: number) => makeCall(url)("GET", "/api/v1/timelines/home", own[step % own.length]!.token)
-    return [keepDoing(readMillis, read), ...own.filter((_, i) => i % readersPerStream === 0).map(listen)]
-  })
-  const posts = keepDoing(postMillis, (step) => {
-    const post = postOf(Everyday.sighting(firstSighting + step))
-    return town.publish(step % 2 === 0 ? { ...post, by: pulledAuthor } : post)
-  })
-  return Effect.all([...reads.flat(), posts], { concurrency: "unbounded", discard: true })
 }
