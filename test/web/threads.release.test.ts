@@ -12,7 +12,7 @@ import { seriousProblems } from "./Accessibility.ts"
 import { describeFiles } from "./Files.ts"
 import { listsThreads } from "./replies/ListsThreads.ts"
 import { limitsReplies, locksThread } from "./replies/ReplySteps.ts"
-import { readsTopReplies } from "./replies/TopReplies.ts"
+import { foldsAnswersToDeleted, readsTopReplies, unfoldsWithheld } from "./replies/TopReplies.ts"
 import { callAs, postWith, runSql, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
 let clips: Clips
@@ -88,6 +88,14 @@ describe("a long thread", () => {
 
   it("begins with the top replies, folds side discussions, and has one's new reply under the box", async () => {
     assert.deepStrictEqual(await readsTopReplies(site()), [])
+  }, 180_000)
+
+  it("folds the answers to a deleted reply, and does not take the author's for their own thread", async () => {
+    assert.deepStrictEqual(await foldsAnswersToDeleted(site()), [])
+  }, 180_000)
+
+  it("says why a fold opens to nothing, and offers its hidden replies", async () => {
+    assert.deepStrictEqual(await unfoldsWithheld(site()), [])
   }, 180_000)
 
   it("says that it begins earlier, not that a post was deleted", async () => {

@@ -48,6 +48,9 @@ export const useEntry = (): Entry => useSyncExternalStore(onNavigation, current,
 /** Opens a page of the app, and closes all overlays. With `replace`, going back skips the page before. */
 export const navigate = (address: string, { replace = false } = {}): void => stack().open(address, replace)
 
+/** Records a choice on the current page in its address, for a reload or a copied link. The page stays as it is. */
+export const setAddress = (address: string): void => stack().setAddress(address)
+
 /** Closes the current page: goes back, or to the start page if the app started here. */
 export const leave = (): void => stack().leave(startPage.path)
 

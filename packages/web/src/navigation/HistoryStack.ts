@@ -82,6 +82,14 @@ export class HistoryStack {
     })
   }
 
+  /** Changes the address of the current page, which stays the same visit. */
+  setAddress(address: string): void {
+    this.#fromDepth(0, () => {
+      this.#history.replaceState(this.#state(), "", address)
+      this.#onPage()
+    })
+  }
+
   /** Closes the current page: goes back, or to `start` if the app started here. */
   leave(start: string): void {
     const key = this.#key

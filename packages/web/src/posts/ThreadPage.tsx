@@ -9,6 +9,7 @@ import { isMissing } from "../api/Errors.ts"
 import { postQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { groupOf } from "../groups/Group.ts"
+import { setAddress } from "../navigation/History.ts"
 import { Missing } from "../navigation/MissingPage.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { Broken, Guard } from "../parts/Late.tsx"
@@ -16,7 +17,8 @@ import { ListEnd } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { isServer } from "../Platform.ts"
-import { Branches, Joined, type ThreadState } from "../replies/Branches.tsx"
+import { Joined, type ThreadState } from "../replies/Branch.tsx"
+import { Branches } from "../replies/Branches.tsx"
 import { isLong, type Order, orderOf, orders } from "../replies/Order.ts"
 import { rulesOf } from "../replies/Rules.ts"
 import { useReplies } from "../replies/useReplies.ts"
@@ -48,6 +50,7 @@ const OrderSwitch = ({ onChange, order, post }: OrderSwitchProps): ReactNode => 
           aria-current={one === order || undefined}
           onClick={(event) => {
             event.preventDefault()
+            setAddress(event.currentTarget.href)
             onChange(one)
           }}
         >
@@ -129,6 +132,7 @@ const Loaded = ({ post, query }: Pick<PageProps, "query"> & { readonly post: Pos
   const earlierNote = ancestors.length >= ancestorsMax ? words.beginsEarlier : words.earlierMissing
   const thread: ThreadState = {
     root: post,
+    own,
     withHidden,
     isComplete: !later.hasNextPage,
     // An only branch pushes nothing down.

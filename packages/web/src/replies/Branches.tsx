@@ -1,140 +1,66 @@
 /** The replies that branch off an opened post or its author's own thread. */
-import { type ReactNode, useEffect, useRef, useState } from "react"
-import type { Post } from "../api/Api.ts"
-import { addedReplies } from "../api/Cache.ts"
-import { itemsOf } from "../api/Pages.ts"
+import { type MouseEvent, type ReactNode, useState } from "react"
 import { useMe } from "../auth/Accounts.ts"
-import { Failed, PartialNote } from "../parts/States.tsx"
 import { isServer } from "../Platform.ts"
-import { pathOfPost } from "../posts/Addresses.ts"
-import { PostView } from "../posts/PostView.tsx"
-import { branchOf, type Column, postsOf } from "../posts/Thread.ts"
+import { type Column, postsOf } from "../posts/Thread.ts"
 import { useWords } from "../words/Words.ts"
-import { downTo, previewOf, unloadedBelow } from "./Folding.ts"
-import { useReplies } from "./useReplies.ts"
+import { Branch, More, type ThreadState } from "./Branch.tsx"
+import { wholeMax } from "./Folding.ts"
 
-/** Posts that answer one another, joined by a line. `above` is the id of the post that the first stands under. */
-export const Joined = ({ above, posts }: { readonly posts: ReadonlyArray<Post>; readonly above: string }): ReactNode =>
-  posts.map((post, i) => (
-    <PostView
-      key={post.id}
-      post={post}
-      isAnswer={post.inReplyToId === (posts[i - 1]?.id ?? above)}
-      isJoined={i < posts.length - 1}
-    />
-  ))
-
-/** A column and what branches off it. A reply to another post than the one above names the post that it answers. */
-const Tree = (
-  { above, column: { branches, posts } }: { readonly column: Column; readonly above: string }
-): ReactNode => (
-  <>
-    <Joined posts={posts} above={above} />
-    {branches.length > 0 && (
-      <ol className="branches">
-        {branches.map((branch) => (
-          <li key={branch.posts[0]!.id}>
-            <Tree column={branch} above={posts.at(-1)!.id} />
-          </li>
-        ))}
-      </ol>
-    )}
-  </>
-)
-
-export interface ThreadState {
-  readonly root: Post
-  readonly withHidden: boolean
-  /** Whether all its pages are loaded. */
-  readonly isComplete: boolean
-  /** Whether branches that appear now are folded. */
-  readonly folds: boolean
-}
-
-/** What the reader's press has begun. */
-interface Unfolding {
-  /** The column that was in view. The other replies come below it. */
-  readonly kept: ReadonlySet<string>
-  readonly needsRest: boolean
-}
-
-interface CompletedProps extends Pick<Unfolding, "kept"> {
-  readonly posts: Array<Post>
+interface Props {
+  readonly columns: ReadonlyArray<Column>
   readonly thread: ThreadState
 }
 
-/** A branch whose rest is on later pages of the thread, and is read on its own. */
-const Completed = ({ kept, posts, thread: { root, withHidden } }: CompletedProps): ReactNode => {
+const idOf = (column: Column): string => column.posts[0]!.id
+
+/**
+ * The answers to one reply that is missing, as when it is deleted or the reader has blocked its author. They were one
+ * side discussion, and are folded together. Without scripts, there is no page that the fold could link to.
+ */
+const Orphans = ({ columns, thread }: Props): ReactNode => {
   const words = useWords()
-  const { first, later, pages } = useReplies(posts[0]!.id, withHidden, "oldest")
-  const all = itemsOf({ pages: [{ items: posts, next: undefined }, ...pages] })
-  const isLoading = first.isPending || later.isFetchingNextPage
-  const load = (): void => void (first.isSuccess ? later.fetchNextPage : first.refetch)({ cancelRefetch: false })
+  const me = useMe()
+  const [isFolded, setFolded] = useState(thread.folds && !isServer)
+  // Later pages bring more of them, which must not move what the reader sees.
+  const [kept, setKept] = useState(() => {
+    const answer = columns.filter(({ posts }) => posts[0]!.account.id === thread.root.account.id).slice(0, 1)
+    return new Set((columns.length <= wholeMax ? columns : [columns[0]!, ...answer]).map(idOf))
+  })
+  const staysInView = (column: Column): boolean =>
+    kept.has(idOf(column)) || (isFolded && postsOf(column).some(({ account }) => account.id === me?.id))
+  const { folded = [], shown = [] } = Object.groupBy(columns, (column) => staysInView(column) ? "shown" : "folded")
+  const unfold = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
+    // The button disappears, and would take the focus with it.
+    currentTarget.parentElement!.previousElementSibling?.querySelector("article")?.focus({ preventScroll: true })
+    setKept(new Set(shown.map(idOf)))
+    setFolded(false)
+  }
+  const label = thread.isComplete ? words.moreReplies : words.moreRepliesAtLeast
   return (
     <>
-      <Tree column={branchOf(root, all, kept)} above={root.id} />
-      <PartialNote of={pages} />
-      {first.isError || later.isFetchNextPageError ?
-        <Failed onRetry={load} /> :
-        (isLoading || later.hasNextPage) && (
-          <button type="button" className="more-replies" onClick={load}>
-            {isLoading ? words.loading : words.moreReplies(Math.max(1, unloadedBelow(all)))}
-          </button>
-        )}
+      {(isFolded ? shown : [...shown, ...folded]).map((one) => <Branch key={idOf(one)} column={one} thread={thread} />)}
+      {isFolded && folded.length > 0 && (
+        <li>
+          <More onClick={unfold}>{label(folded.flatMap(postsOf).length)}</More>
+        </li>
+      )}
     </>
   )
 }
 
-const Branch = ({ column, thread }: { readonly column: Column; readonly thread: ThreadState }): ReactNode => {
-  const { folds, isComplete, root } = thread
-  const words = useWords()
-  const me = useMe()
-  const posts = postsOf(column)
-  const [wasFolded] = useState(folds)
-  const [unfolding, setUnfolding] = useState<Unfolding>()
-  // Later pages bring more of the branch, which must not move what the reader sees.
-  const [preview] = useState(() => previewOf(posts, root.account.id))
-  const staysInView = ({ account, id, inReplyToAccountId }: Post): boolean =>
-    preview.has(id) || account.id === me?.id || (inReplyToAccountId === me?.id && addedReplies.has(id))
-  const shown = wasFolded && unfolding === undefined ? downTo(posts, staysInView) : posts
-  const inView = branchOf(root, shown, unfolding?.kept)
-  const unloaded = isComplete ? 0 : unloadedBelow(posts)
-  const more = posts.length - shown.length + unloaded
-
-  // The button disappears, and would take the focus with it.
-  const frame = useRef<HTMLLIElement>(null)
-  const wasPressed = useRef(false)
-  useEffect(() => {
-    if (wasPressed.current) frame.current!.querySelector("article")!.focus({ preventScroll: true })
-    wasPressed.current = false
+export const Branches = ({ columns, thread }: Props): ReactNode => {
+  const present = new Set([thread.root, ...thread.own].map(({ id }) => id))
+  const groups = Map.groupBy(columns, (column) => {
+    const parent = column.posts[0]!.inReplyToId!
+    return present.has(parent) ? column : parent
   })
-  const unfold = (): void => {
-    wasPressed.current = true
-    setUnfolding({ kept: new Set(inView.posts.map(({ id }) => id)), needsRest: unloaded > 0 })
-  }
-
-  if (unfolding?.needsRest === true) {
-    return (
-      <li ref={frame}>
-        <Completed kept={unfolding.kept} posts={posts} thread={thread} />
-      </li>
-    )
-  }
-  return (
-    <li ref={frame}>
-      <Tree column={inView} above={root.id} />
-      {more > 0 && (isServer
-        ? <a className="more-replies" href={pathOfPost(posts[0]!)}>{words.moreReplies(more)}</a>
-        : <button type="button" className="more-replies" onClick={unfold}>{words.moreReplies(more)}</button>)}
-    </li>
-  )
-}
-
-export const Branches = (
-  { columns, thread }: { readonly columns: ReadonlyArray<Column>; readonly thread: ThreadState }
-): ReactNode =>
-  columns.length > 0 && (
+  return columns.length > 0 && (
     <ol className="branches">
-      {columns.map((column) => <Branch key={column.posts[0]!.id} column={column} thread={thread} />)}
+      {Array.from(groups, ([key, group]) =>
+        typeof key === "string"
+          ? <Orphans key={`below ${key}`} columns={group} thread={thread} />
+          : <Branch key={idOf(key)} column={key} thread={thread} />)}
     </ol>
   )
+}

@@ -2,7 +2,7 @@
 import type { Post } from "../api/Api.ts"
 
 /** A branch of this size is not worth folding. */
-const wholeMax = 3
+export const wholeMax = 3
 
 /** The first post, and the author's answer if it is near. */
 export const previewOf = (posts: ReadonlyArray<Post>, author: string): ReadonlySet<string> => {

@@ -200,6 +200,7 @@ export const ar: Required<Words> = {
   earlierMissing: "حُذف منشور سابق، أو لا يمكنك رؤيته.",
   beginsEarlier: "بدأت هذه المحادثة قبل ذلك. افتح المنشور الأول لقراءة ما سبقه.",
   repliesMissing: "تعرض هذه الصفحة بعض الردود فقط. افتح ردًا لقراءة الردود عليه.",
+  repliesWithheld: "الردود الأخرى غير مرئية لك.",
   replyOrder: { title: "ترتيب الردود", top: "أبرز الردود", oldest: "الأقدم أولًا" },
   replyRules: {
     blocked: "لا يمكنك الرد في هذه السلسلة بسبب حظر بينك وبين كاتبها.",
@@ -218,6 +219,13 @@ export const ar: Required<Words> = {
     few: "عرض # ردود أخرى",
     many: "عرض # ردًا آخر",
     other: "عرض # رد آخر"
+  }),
+  moreRepliesAtLeast: counted("ar", {
+    one: "عرض ردود أخرى",
+    two: "عرض ردّين آخرين أو أكثر",
+    few: "عرض # ردود أخرى أو أكثر",
+    many: "عرض # ردًا آخر أو أكثر",
+    other: "عرض # رد آخر أو أكثر"
   }),
   replyCount: counted("ar", { one: "رد واحد", two: "ردّان", few: "# ردود", many: "# ردًا", other: "# رد" }),
 

@@ -137,6 +137,7 @@ export const de: Required<Words> = {
   earlierMissing: "Ein früherer Beitrag wurde gelöscht oder ist für dich nicht sichtbar.",
   beginsEarlier: "Diese Unterhaltung beginnt früher. Öffne den ersten Beitrag, um zu lesen, was davor kam.",
   repliesMissing: "Diese Seite zeigt nur einen Teil der Antworten. Öffne eine Antwort, um zu lesen, was darauf folgt.",
+  repliesWithheld: "Die übrigen Antworten sind für dich nicht sichtbar.",
   replyOrder: { title: "Antworten sortieren", top: "Top-Antworten", oldest: "Älteste zuerst" },
   replyRules: {
     blocked:
@@ -151,6 +152,7 @@ export const de: Required<Words> = {
     showHidden: "Ausgeblendete Antworten anzeigen"
   },
   moreReplies: counted("de", { one: "# weitere Antwort anzeigen", other: "# weitere Antworten anzeigen" }),
+  moreRepliesAtLeast: counted("de", { one: "Weitere Antworten anzeigen", other: "#+ weitere Antworten anzeigen" }),
   replyCount: counted("de", { one: "# Antwort", other: "# Antworten" }),
 
   // Polls

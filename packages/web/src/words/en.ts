@@ -125,6 +125,7 @@ export const en = {
   earlierMissing: "An earlier post was deleted or isn’t visible to you.",
   beginsEarlier: "This conversation begins earlier. Open the first post to read what came before.",
   repliesMissing: "This page shows only some of the replies. Open a reply to read the answers to it.",
+  repliesWithheld: "The other replies aren’t visible to you.",
   replyOrder: { title: "Sort replies", top: "Top replies", oldest: "Oldest first" },
   replyRules: {
     blocked: "You can’t reply in this thread because of a block between you and its author.",
@@ -138,6 +139,7 @@ export const en = {
     showHidden: "Show hidden replies"
   },
   moreReplies: counted("en", { one: "Show # more reply", other: "Show # more replies" }),
+  moreRepliesAtLeast: counted("en", { one: "Show more replies", other: "Show #+ more replies" }),
   replyCount: counted("en", { one: "# reply", other: "# replies" }),
 
   // Polls

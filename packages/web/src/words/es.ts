@@ -138,6 +138,7 @@ export const es: Required<Words> = {
   earlierMissing: "Una publicación anterior se eliminó o no puedes verla.",
   beginsEarlier: "Esta conversación empieza antes. Abre la primera publicación para leer lo anterior.",
   repliesMissing: "Esta página muestra solo una parte de las respuestas. Abre una para leer lo que le contestaron.",
+  repliesWithheld: "Las demás respuestas no son visibles para ti.",
   replyOrder: { title: "Ordenar respuestas", top: "Destacadas", oldest: "Más antiguas" },
   replyRules: {
     blocked: "No puedes responder en este hilo porque hay un bloqueo entre tú y quien lo inició.",
@@ -151,6 +152,7 @@ export const es: Required<Words> = {
     showHidden: "Mostrar respuestas ocultas"
   },
   moreReplies: counted("es", { one: "Mostrar # respuesta más", other: "Mostrar # respuestas más" }),
+  moreRepliesAtLeast: counted("es", { one: "Mostrar más respuestas", other: "Mostrar al menos # respuestas más" }),
   replyCount: counted("es", { one: "# respuesta", other: "# respuestas" }),
 
   // Polls

@@ -131,6 +131,7 @@ export const ja: Required<Words> = {
   earlierMissing: "前の投稿は削除されたか、表示できません。",
   beginsEarlier: "この会話はもっと前から続いています。最初の投稿を開くと、その前を読めます。",
   repliesMissing: "このページには返信の一部だけが表示されています。返信を開くと、その続きを読めます。",
+  repliesWithheld: "ほかの返信は表示できません。",
   replyOrder: { title: "返信の並び順", top: "注目の返信", oldest: "古い順" },
   replyRules: {
     blocked: "スレッドの投稿者との間にブロックがあるため、返信できません。",
@@ -144,6 +145,7 @@ export const ja: Required<Words> = {
     showHidden: "非表示の返信を表示"
   },
   moreReplies: counted("ja", { other: "他#件の返信を表示" }),
+  moreRepliesAtLeast: counted("ja", { other: "他#件以上の返信を表示" }),
   replyCount: counted("ja", { other: "#件の返信" }),
 
   // Polls

@@ -126,6 +126,7 @@ export const zh: Required<Words> = {
   earlierMissing: "之前的帖子已被删除，或对你不可见。",
   beginsEarlier: "这段对话从更早开始。打开第一条帖子可查看之前的内容。",
   repliesMissing: "本页只显示了部分回复。打开某条回复可查看它的后续回复。",
+  repliesWithheld: "其余回复对你不可见。",
   replyOrder: { title: "回复排序", top: "热门回复", oldest: "最早回复" },
   replyRules: {
     blocked: "你与发起人之间存在屏蔽，因此无法在此回复。",
@@ -139,6 +140,7 @@ export const zh: Required<Words> = {
     showHidden: "显示隐藏的回复"
   },
   moreReplies: counted("zh", { other: "显示另外 # 条回复" }),
+  moreRepliesAtLeast: counted("zh", { other: "显示另外至少 # 条回复" }),
   replyCount: counted("zh", { other: "# 条回复" }),
 
   // Polls
