@@ -33,13 +33,11 @@ export const readsTopReplies = async (site: Site): Promise<ReadonlyArray<string>
   const top = topWith("Show 12+ more replies")
 
   const plain = await visit(site, `/@ada/${root}`, { javaScriptEnabled: false })
-  // The count is exact if the page has all replies.
-  const fold = await plain.page.getByText(/^Show 12\+? more replies$/).innerText()
-  await beginsWith(plain.page, "Ask me", ...topWith(fold))
+  await beginsWith(plain.page, "Ask me", ...top)
   await follow(plain.page, "Oldest first")
   await beginsWith(plain.page, "Ask me", "Reply 1")
   await follow(plain.page, "Top replies")
-  await follow(plain.page, fold)
+  await follow(plain.page, "Show 12+ more replies")
   await beginsWith(plain.page, "Ask me", "Why rooks?")
   await plain.close()
 

@@ -61,7 +61,7 @@ export const make = (workerData: ThreadData, millisMax = 30_000): RenderPage => 
     return started
   }
 
-  return (path, search, { description, publicUrl, theme, title }, read) => {
+  return (path, search, server, read) => {
     const { port1: port, port2: threadPort } = new MessageChannel()
     const page = new Promise<WebPage | undefined>((resolve, reject) => {
       port.on("message", (message: FromThread) => {
@@ -80,10 +80,7 @@ export const make = (workerData: ThreadData, millisMax = 30_000): RenderPage => 
       cause = new Error(`${path} took more than ${millisMax} ms`)
       void current.terminate()
     }, millisMax)
-    current.postMessage(
-      { path, search, server: { description, publicUrl, theme, title }, port: threadPort } satisfies PageRequest,
-      [threadPort]
-    )
+    current.postMessage({ path, search, server, port: threadPort } satisfies PageRequest, [threadPort])
     return page.finally(() => {
       clearTimeout(deadline)
       port.close()
