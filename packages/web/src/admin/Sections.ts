@@ -224,7 +224,7 @@ export const sections: ReadonlyArray<Section> = [
     name: "for-you",
     group: "server",
     may: isAdmin,
-    texts: (words) => pair(textsOf(words, "forYou", forYou).title, textsOf(words, "forYou", forYou).tuning.hint),
+    texts: (words) => pair(words.homeTabs.forYou, textsOf(words, "forYou", forYou).tuning.hint),
     Content: lazy(() => import("../forYou/TuningSection.tsx"))
   },
   {

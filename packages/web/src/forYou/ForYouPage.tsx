@@ -81,11 +81,12 @@ const Ranked = (): ReactNode => {
 }
 
 export default function ForYouPage(): ReactNode {
+  const words = useWords()
   const texts = useTexts("forYou", forYou)
   const isOff = useIsOff()
   return (
     <>
-      <PageHeader title={texts.title}>
+      <PageHeader title={words.homeTabs.forYou}>
         <a className="button-icon" href="/settings/for-you" aria-label={texts.adjust} title={texts.adjust}>
           <Icon name="gear" />
         </a>

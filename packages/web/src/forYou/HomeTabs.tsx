@@ -3,8 +3,6 @@ import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
-import { useTexts } from "../words/Areas.ts"
-import { forYou } from "../words/en/forYou.ts"
 import { useWords } from "../words/Words.ts"
 
 /** masto's type of the instance lacks this field of ours. */
@@ -15,14 +13,13 @@ export const useIsOff = (): boolean => {
 
 export const HomeTabs = ({ current }: { readonly current: "/" | "/for-you" }): ReactNode => {
   const words = useWords()
-  const texts = useTexts("forYou", forYou)
   const tab = (path: string, label: string) => (
     <a href={path} aria-current={path === current ? "page" : undefined}>{label}</a>
   )
   return !useIsOff() && (
     <nav className="tabs" aria-label={words.home}>
-      {tab("/", texts.chronological)}
-      {tab("/for-you", texts.title)}
+      {tab("/", words.homeTabs.latest)}
+      {tab("/for-you", words.homeTabs.forYou)}
     </nav>
   )
 }

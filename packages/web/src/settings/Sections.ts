@@ -46,7 +46,7 @@ export const sections: ReadonlyArray<Section> = [
   },
   {
     name: "for-you",
-    title: (words) => textsOf(words, "forYou", forYou).title,
+    title: (words) => words.homeTabs.forYou,
     hint: (words) => textsOf(words, "forYou", forYou).hint,
     Content: lazy(() => import("./sections/ForYou.tsx"))
   },

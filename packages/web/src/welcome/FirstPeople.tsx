@@ -2,16 +2,14 @@
  * Whom a new member can follow. Suggestions come from follows, so a young server has few: its directory fills the list.
  */
 import { useQuery } from "@tanstack/react-query"
-import { type ReactNode, useState } from "react"
+import type { ReactNode } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import type { Account, Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { accountQuery, home } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { shortLength, SuggestionRow, useSuggestions } from "../graph/Suggestions.tsx"
 import { NextStep } from "../parts/NextStep.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
-import { useTimeline } from "../timelines/Timeline.tsx"
 import { useWords } from "../words/Words.ts"
 
 const longLength = 8
@@ -63,7 +61,7 @@ export const FirstPeople = (): ReactNode => {
   )
 }
 
-const FewPeople = ({ onChoose }: { readonly onChoose: () => void }): ReactNode => {
+export const FewPeople = ({ onChoose }: { readonly onChoose: () => void }): ReactNode => {
   const { relations } = useWords()
   const { rows = [] } = useRows(shortLength)
   if (rows.length === 0) return null
@@ -74,17 +72,4 @@ const FewPeople = ({ onChoose }: { readonly onChoose: () => void }): ReactNode =
       {rows.length === shortLength && <a className="section-more" href="/people">{relations.moreSuggestions}</a>}
     </section>
   )
-}
-
-/**
- * Shown while home is empty, or the reader follows nobody. If they choose somebody in an empty home, posts come in below,
- * and the list stays for more choices until the app starts again. If it went earlier, Back would end at another line.
- */
-export const SuggestionsAboveHome = (): ReactNode => {
-  const { data: own } = useQuery(accountQuery(useApi(), useMe()!.acct))
-  const { posts, query } = useTimeline(home, false)
-  const isEmpty = query.data !== undefined && posts.length === 0 && !query.hasNextPage
-  const [isChoosing, setChoosing] = useState(false)
-  const isShown = isEmpty || isChoosing || (posts.length > 0 && own?.followingCount === 0)
-  return isShown && <FewPeople onChoose={() => setChoosing(isEmpty || isChoosing)} />
 }

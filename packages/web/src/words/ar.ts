@@ -58,6 +58,7 @@ const fromPeople = counted("ar", {
 export const ar: Required<Words> = {
   // Navigation
   home: "الرئيسية",
+  homeTabs: { latest: "أحدث المنشورات", forYou: "لك" },
   explore: "استكشاف",
   search: "بحث",
   notifications: "الإشعارات",

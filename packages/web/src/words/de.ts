@@ -39,6 +39,7 @@ const people = counted("de", { one: "# Person", other: "# Personen" })
 export const de: Required<Words> = {
   // Navigation
   home: "Startseite",
+  homeTabs: { latest: "Neueste Beiträge", forYou: "Für dich" },
   explore: "Entdecken",
   search: "Suche",
   notifications: "Mitteilungen",

@@ -35,6 +35,7 @@ const people = counted("en", { one: "# person", other: "# people" })
 export const en = {
   // Navigation
   home: "Home",
+  homeTabs: { latest: "Latest posts", forYou: "For you" },
   explore: "Explore",
   search: "Search",
   notifications: "Notifications",

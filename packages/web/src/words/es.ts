@@ -40,6 +40,7 @@ const people = counted("es", { one: "# persona", many: "# de personas", other: "
 export const es: Required<Words> = {
   // Navigation
   home: "Inicio",
+  homeTabs: { latest: "Últimas publicaciones", forYou: "Para ti" },
   explore: "Explorar",
   search: "Buscar",
   notifications: "Notificaciones",

@@ -36,6 +36,7 @@ const people = counted("ja", { other: "#人" })
 export const ja: Required<Words> = {
   // Navigation
   home: "ホーム",
+  homeTabs: { latest: "最新の投稿", forYou: "おすすめ" },
   explore: "発見",
   search: "検索",
   notifications: "通知",

@@ -36,6 +36,7 @@ const people = counted("zh", { other: "# 人" })
 export const zh: Required<Words> = {
   // Navigation
   home: "首页",
+  homeTabs: { latest: "最新帖子", forYou: "为你推荐" },
   explore: "发现",
   search: "搜索",
   notifications: "通知",

@@ -67,7 +67,11 @@ it.live("once its person has an account it is theirs alone, and closes when they
 it.live("without `exclusive` it admits whoever has it, as in 0.6", () =>
   withFront(Effect.fnUntraced(function*(client) {
     const { apply, invite, join, listed, sql } = yield* school(client)
-    const [toms, adas, bobs] = [yield* invite("tom", "@class5b", {}), yield* invite("ada", "@class5b", {}), yield* invite("bob", "", {})]
+    const [toms, adas, bobs] = [
+      yield* invite("tom", "@class5b", {}),
+      yield* invite("ada", "@class5b", {}),
+      yield* invite("bob", "", {})
+    ]
     const [tom, bob] = [yield* client.signUp("tom"), yield* client.signUp("bob")]
     yield* sweepSignUps(sql, 10)
     assert.deepStrictEqual(yield* listed, ["bob,valid,,", "ada,valid,,", "tom,valid,,"])

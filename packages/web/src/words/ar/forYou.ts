@@ -2,8 +2,6 @@
 import { isolated } from "../Grammar.ts"
 
 export const forYou = {
-  title: "لك",
-  chronological: "أحدث المنشورات",
   hint: "اضبط توصياتك",
   adjust: "ضبط هذا الخط الزمني",
   end: "فيما يلي أفضل المنشورات السابقة التي رأيتها أو فاتتك.",

@@ -1,7 +1,5 @@
 /** Texts about the ranked timeline. */
 export const forYou = {
-  title: "Für dich",
-  chronological: "Neueste Beiträge",
   hint: "Passe deine Empfehlungen an",
   adjust: "Diese Timeline anpassen",
   end: "Es folgen die besten früheren Beiträge, die du gesehen oder verpasst hast.",

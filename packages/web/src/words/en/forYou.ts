@@ -1,7 +1,5 @@
 /** Texts about the ranked timeline. */
 export const forYou = {
-  title: "For you",
-  chronological: "Latest posts",
   hint: "Tune your recommendations",
   adjust: "Adjust this timeline",
   end: "Below are the best earlier posts, which you have seen or missed.",

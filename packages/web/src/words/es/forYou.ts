@@ -1,7 +1,5 @@
 /** Texts about the ranked timeline. */
 export const forYou = {
-  title: "Para ti",
-  chronological: "Últimas publicaciones",
   hint: "Ajusta tus recomendaciones",
   adjust: "Ajustar esta cronología",
   end: "A continuación, las mejores publicaciones anteriores que viste o te perdiste.",

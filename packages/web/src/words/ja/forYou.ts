@@ -1,7 +1,5 @@
 /** Texts about the ranked timeline. */
 export const forYou = {
-  title: "おすすめ",
-  chronological: "最新の投稿",
   hint: "おすすめを調整",
   adjust: "このタイムラインを調整",
   end: "この先は、すでに見た投稿や見逃した投稿のおすすめです。",

@@ -1,7 +1,5 @@
 /** Texts about the ranked timeline. */
 export const forYou = {
-  title: "为你推荐",
-  chronological: "最新帖子",
   hint: "调整你的推荐",
   adjust: "调整此时间线",
   end: "下面是你看过或错过的较早的精选帖子。",
