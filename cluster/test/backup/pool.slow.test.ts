@@ -6,6 +6,8 @@ import { basename, dirname, join } from "node:path"
 import * as BackupFile from "../../src/backup/BackupFile.ts"
 import { VERIFY_ROUNDS } from "../../src/backup/pool/Pool.ts"
 import * as PooledFiles from "../../src/backup/pool/PooledFiles.ts"
+import * as Restore from "../../src/backup/Restore.ts"
+import * as Find from "../../src/backup/scheduled/Find.ts"
 import { makeServer, without } from "./Nights.ts"
 
 const env = { BACKUP_MEDIA_POOL: "true", BACKUP_KEEP: "2" }
@@ -225,3 +227,16 @@ it.live(
     }),
   600_000
 )
+
+it.live("a server that is restored from the place leaves the live one's pool alone", () =>
+  Effect.gen(function*() {
+    const live = yield* makeServer({ ...env, BACKUP_KEEP: "1" })
+    const [key] = [yield* live.add(), yield* live.add("mp4")]
+    const { address } = yield* live.night()
+    const copy = yield* makeServer({ ...env, BACKUP_KEEP: "1" }, live.place.address)
+    const checked = yield* Restore.check((yield* Find.one(live.place.address, undefined)).source, () => {})
+    yield* copy.provide(Restore.restore(checked, { replace: true, onStep: () => {} }))
+    yield* copy.remove(key)
+    assert.deepStrictEqual(yield* copy.filesIn((yield* copy.night()).address), without(live.files, [key]))
+    assert.deepStrictEqual(yield* live.filesIn(address), live.files)
+  }), 300_000)

@@ -48,7 +48,8 @@ export const complaintOf = ({ damaged, examples, missing }: Findings, backup = "
 
 /** Fills `findings`. */
 export const make = Effect.fnUntraced(function*(source: dump.Dump, findings: Findings, onStep: OnStep) {
-  let { mayRead, mayWrite } = yield* MediaRecords.access
+  const access = yield* MediaRecords.access
+  let { mayWrite } = access
   /** A database that cannot write, as on a full disk, needs its backup all the more. */
   const tryWriting = (write: Effect.Effect<unknown, SqlError.SqlError, SqlClient.SqlClient>) =>
     Effect.catch(mayWrite ? write : Effect.void, (error) => {
@@ -68,7 +69,7 @@ export const make = Effect.fnUntraced(function*(source: dump.Dump, findings: Fin
   return {
     files: source.pictures.pipe(
       Stream.grouped(BATCH_FILES),
-      Stream.mapEffect((keys) => MediaRecords.find(keys, mayRead)),
+      Stream.mapEffect((keys) => MediaRecords.find(keys, access.mayRead)),
       Stream.flattenIterable
     ),
     /** Call it at the end. */

@@ -8,11 +8,12 @@ import { AdminError } from "../../admin/AdminError.ts"
 import { pathArgument } from "../../admin/PathArgument.ts"
 import * as Places from "../../backup/scheduled/Places.ts"
 import * as Keys from "../../secrets/Keys.ts"
-import { findAndCheck, identity, toggle } from "./Backup.ts"
+import { acceptLostMedia, findAndCheck, identity, toggle, withLostMedia } from "./Backup.ts"
 
 const flags = {
   file: Argument.optional(pathArgument("file", "as for restore. Default: the newest backup in BACKUP_TO")),
   identity,
+  acceptLostMedia,
   serve: toggle("serve", "keep the copy running on 127.0.0.1, until Ctrl-C"),
   port: Flag.Int("port").pipe(
     Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 65_535 }))),
@@ -46,5 +47,5 @@ export const command = Command.make(
       port: Option.getOrElse(port, () => serve ? 0 : undefined)
     })
     yield* Console.log("the rehearsal has succeeded, and its copy is deleted")
-  })
+  }, withLostMedia)
 ).pipe(Command.withDescription("Try a backup: restore it into a scratch folder, and start a copy that sends nothing"))
