@@ -40,6 +40,7 @@ import { relations } from "./relations/Relations.ts"
 import { replicas } from "./replicas/Replicas.ts"
 import { restart } from "./restart/Restart.ts"
 import { scale } from "./scale/Scale.ts"
+import { search } from "./search/Search.ts"
 import { stars } from "./stars/Stars.ts"
 import { start as startTime } from "./start/Start.ts"
 import { stream } from "./stream/Stream.ts"
@@ -63,6 +64,7 @@ const single: ReadonlyArray<Bench> = [
   lists,
   groups,
   reactions,
+  search,
   forYou,
   graphJobs,
   notify,

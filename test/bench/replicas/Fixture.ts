@@ -31,7 +31,7 @@ const addLikes = `
   )
   INSERT INTO post_counts (post_id, likes) SELECT post_id, 1 FROM liked`
 
-const indexPosts = Effect.flatMap(
+export const indexPosts = Effect.flatMap(
   SearchStore,
   ({ index }) => Effect.repeat(index, { while: (done) => done?.more === true })
 )
