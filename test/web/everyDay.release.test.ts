@@ -38,6 +38,18 @@ it("marks other forms of a word, also in a group's search", async () => {
   await close()
 }, millisMax)
 
+it("marks matches in a content warning and in a poll", async () => {
+  const poll = { options: ["<i>Grey</i> herons", "No birds"], expires_in: 600 }
+  await post("lena", "Which?", { spoiler_text: "Heron's nest", poll })
+  await soon(async () => assert.lengthOf((await call("ada", "GET", "../v2/search?q=heron")).statuses, 1))
+  const { close, page } = await visitAs(site(), "ada", "/search?q=heron", phone)
+  await page.locator(".post-warning summary").click()
+  await shows(page, "mark", ["Heron", "herons"])
+  await sees(page, "<i>Grey</i> herons")
+  await look(page, "poll")
+  await close()
+}, millisMax)
+
 it("counts a chat only in Messages, shows what a reply answers, and opens no outdated list", async () => {
   const [bell, messages] = ["notifications", "conversations"].map((path) => `a[href='/${path}'] .badge`)
   const chat = (text) => post("lena", `@omar ${text}`, { visibility: "direct" })

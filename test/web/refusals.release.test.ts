@@ -49,6 +49,12 @@ const write = async (query, text = "Bis morgen") => {
 }
 const send = () => page.locator(".composer:visible .button-main").click()
 const submit = () => page.locator("form:visible .button-main").last().click()
+const createGroup = async (username) => {
+  await page.goto("/groups/new")
+  await page.getByLabel(groups.name).first().fill("Neu")
+  await page.locator("[name=username]").fill(username)
+  await submit()
+}
 const joinGroup = async (username) => {
   const { id } = await callX("ada", "POST", "groups", { username, visibility: "public", joining: "open" })
   await callX("omar", "POST", `groups/${id}/join`)
@@ -139,11 +145,13 @@ refuses("a group for announcements", de.replyRules.onlyModerators, async () => {
   await callX("ada", "PATCH", `groups/${await writeIn("aushang")}`, { posting: "moderators" })
   await send()
 })
-refuses("a taken name", "Benutzername ist schon vergeben", async () => {
-  await page.goto("/groups/new")
-  await page.getByLabel(groups.name).first().fill("Lena")
-  await page.locator("[name=username]").fill("lena")
-  await submit()
+refuses("a taken name", "Benutzername ist schon vergeben", () => createGroup("lena"))
+refuses("a reserved name", "Name ist reserviert", () => createGroup("admin"))
+refuses("a long name", "höchstens 30 Zeichen", () => createGroup("a".repeat(31)))
+refuses("equal options of a poll", "keine darf doppelt sein", async () => {
+  await write(`reply=${await post("lena")}`)
+  await press(page, de.write.addPoll)
+  for (const number of [1, 2]) await page.getByRole("textbox", { name: de.write.option(number) }).fill("Ja")
 })
 refuses("one list too many", "Du kannst 50 Listen haben.", async () => {
   await page.goto("/lists")

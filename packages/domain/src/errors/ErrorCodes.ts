@@ -75,6 +75,7 @@ export const codes = [
   "public_group",
   "too_many_groups",
   "username_taken",
+  "username_reserved",
   "group_too_large",
   "too_many_important",
   "too_many_group_pins",

@@ -21,6 +21,9 @@ import type { Group } from "./Group.ts"
 import { useGroupTexts } from "./Texts.ts"
 import { groupsRoute } from "./useChange.ts"
 
+/** These refusals stand at the username's field. */
+const nameCodes = ["username_taken", "username_reserved"] as const
+
 interface FieldProps {
   readonly label: string
   readonly hint?: string
@@ -114,7 +117,7 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
   const replyTexts = useReplyTexts()
   const [isSaving, setSaving] = useState(false)
   const [problem, setProblem] = useState<string>()
-  const isTaken = problem === words.refusals.codes.username_taken
+  const isOfName = nameCodes.some((code) => problem === words.refusals.codes[code])
   const save = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const form = event.currentTarget
@@ -133,7 +136,7 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
       onSaved(data as Group)
     }, (error: unknown) => {
       setProblem(explainFailure(error, words))
-      if (codeOf(error) !== "username_taken") return
+      if (!nameCodes.some((code) => code === codeOf(error))) return
       const field = form.elements.namedItem("username") as HTMLInputElement
       field.focus({ preventScroll: true })
       field.scrollIntoView({ block: "nearest" })
@@ -141,7 +144,7 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
   }
   return (
     <form className="form" onSubmit={save}>
-      <TextFields group={group} nameProblem={isTaken ? problem : undefined} />
+      <TextFields group={group} nameProblem={isOfName ? problem : undefined} />
       {group === undefined && (
         <fieldset className="field">
           <legend>{texts.whoReads}</legend>
@@ -168,7 +171,7 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
         isOn={posting === "moderators"}
         onChange={(isOn) => setPosting(isOn ? "moderators" : "members")}
       />
-      {problem !== undefined && !isTaken && <p className="field-error" role="alert">{problem}</p>}
+      {problem !== undefined && !isOfName && <p className="field-error" role="alert">{problem}</p>}
       <p className="form-actions">
         <button className="button button-main" disabled={isSaving}>{group ? words.save : texts.createNow}</button>
       </p>

@@ -4,7 +4,7 @@ import { limitedTo } from "../LimitedTo.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { directionOfField } from "../posts/Direction.ts"
 import { useLocale } from "../words/Words.ts"
-import type { DraftPoll } from "../write/drafts/Draft.ts"
+import { type DraftPoll, hasEqualOptions } from "../write/drafts/Draft.ts"
 import { WriteIcon } from "../write/Icons.tsx"
 import type { Limits } from "../write/Limits.ts"
 
@@ -30,7 +30,7 @@ const durations: ReadonlyArray<readonly [count: number, unit: keyof typeof units
 ]
 
 export const PollFields = ({ isPublished, limits, onChange, poll }: PollFieldsProps): ReactNode => {
-  const { code, words: { write: words } } = useLocale()
+  const { code, words: { refusals, write: words } } = useLocale()
   const { endsAt, hidesTotals, isMultiple, options, seconds } = poll
   const setOption = (i: number, text: string): void => onChange({ ...poll, options: options.with(i, text) })
   return (
@@ -59,6 +59,7 @@ export const PollFields = ({ isPublished, limits, onChange, poll }: PollFieldsPr
           )}
         </div>
       ))}
+      {hasEqualOptions(poll) && <p className="field-error" role="alert">{refusals.codes.poll_options}</p>}
       {options.length < limits.options && (
         <button
           type="button"

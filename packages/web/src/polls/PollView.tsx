@@ -5,13 +5,13 @@ import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
 import { useMe } from "../auth/Accounts.ts"
-import { WithEmoji } from "../community/CustomEmoji.tsx"
 import { useIsBanned } from "../groups/useIsBanned.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useNow } from "../parts/Time.tsx"
 import { isServer } from "../Platform.ts"
 import { directionOf } from "../posts/Direction.ts"
+import { MarkedText } from "../posts/Marks.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
 
@@ -29,7 +29,7 @@ const Results = ({ emojis, poll }: Pick<Post, "emojis"> & { readonly poll: Poll 
           <li key={i} className="poll-option">
             <progress max={1} value={part} aria-hidden="true" />
             <span dir={directionOf(title)}>
-              <WithEmoji text={title} emojis={emojis} />
+              <MarkedText text={title} emojis={emojis} />
               {poll.ownVotes?.includes(i) === true && " ✓"}
             </span>
             <span className="poll-share">{votesCount === null ? "" : share.format(part)}</span>
@@ -82,7 +82,7 @@ const PollOf = ({ poll, post }: { readonly poll: Poll; readonly post: Post }): R
               <label key={i} className="poll-choice">
                 <input type={poll.multiple ? "checkbox" : "radio"} name="choice" value={i} />
                 <span dir={directionOf(title)}>
-                  <WithEmoji text={title} emojis={post.emojis} />
+                  <MarkedText text={title} emojis={post.emojis} />
                 </span>
               </label>
             ))}

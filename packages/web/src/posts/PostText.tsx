@@ -1,15 +1,13 @@
 /** The text of a post. Long texts in lists are folded. */
-import { createContext, type ReactNode, useContext, useState } from "react"
+import { type ReactNode, useContext, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { withEmoji } from "../community/EmojiHtml.ts"
 import { isServer } from "../Platform.ts"
 import { withoutQuoteLink } from "../quotes/Quoted.ts"
 import { useWords } from "../words/Words.ts"
 import { directionOfHtml, withDirections } from "./Direction.ts"
+import { MarkContext } from "./Marks.tsx"
 import { isBareActivity, textlessLabel } from "./Textless.ts"
-
-/** Changes the HTML of the texts below it, to mark the matches of a search. */
-export const MarkContext = createContext((html: string): string => html)
 
 const linesMax = 12
 const charactersPerLine = 60
@@ -24,7 +22,7 @@ const linesOf = (html: string): number =>
 /** The server writes every tag itself, so the HTML contains nothing that others wrote as HTML. */
 export const PostText = ({ isWhole = false, post }: { readonly post: Post; readonly isWhole?: boolean }): ReactNode => {
   const words = useWords()
-  const mark = useContext(MarkContext)
+  const marks = useContext(MarkContext)
   const [isOpen, setOpen] = useState(isWhole || isServer)
   const html = withoutQuoteLink(post.content)
   const isLong = !isOpen && linesOf(html) > linesMax + 2
@@ -37,7 +35,7 @@ export const PostText = ({ isWhole = false, post }: { readonly post: Post; reado
         className={isLong ? "post-text folded" : "post-text"}
         lang={language}
         dir={directionOfHtml(html)}
-        dangerouslySetInnerHTML={{ __html: mark(withEmoji(withDirections(html), post.emojis)) }}
+        dangerouslySetInnerHTML={{ __html: marks.inHtml(withEmoji(withDirections(html), post.emojis)) }}
       />
       {isLong && <button type="button" className="button-quiet" onClick={() => setOpen(true)}>{words.showMore}</button>}
     </>

@@ -1,7 +1,7 @@
 /** One post, as in all lists and threads. */
 import { memo, type ReactNode, useCallback, useContext } from "react"
 import type { Post } from "../api/Api.ts"
-import { Name, WithEmoji } from "../community/CustomEmoji.tsx"
+import { Name } from "../community/CustomEmoji.tsx"
 import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
 import { GroupNote } from "../groups/GroupNote.tsx"
 import { IfImportant } from "../groups/important/IfImportant.tsx"
@@ -20,6 +20,7 @@ import { KindContext } from "../timelines/Kind.ts"
 import { useWords } from "../words/Words.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "./Addresses.ts"
 import { directionOf } from "./Direction.ts"
+import { MarkedText } from "./Marks.tsx"
 import { PostActions } from "./PostActions.tsx"
 import { PostText } from "./PostText.tsx"
 
@@ -54,7 +55,7 @@ export const Content = ({ isMain, isQuoted, post }: ContentProps): ReactNode => 
     : (
       <details className="post-warning">
         <summary dir={directionOf(spoilerText)}>
-          <WithEmoji text={spoilerText} emojis={post.emojis} />
+          <MarkedText text={spoilerText} emojis={post.emojis} />
         </summary>
         {content}
       </details>

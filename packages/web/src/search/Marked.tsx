@@ -2,7 +2,7 @@
 import { type ComponentProps, type ReactNode, useMemo } from "react"
 import type { TimelineName, WithWordForms } from "../api/Queries.ts"
 import { isServer } from "../Platform.ts"
-import { MarkContext } from "../posts/PostText.tsx"
+import { MarkContext, type Marks } from "../posts/Marks.tsx"
 import { Timeline, useTimeline } from "../timelines/Timeline.tsx"
 import { type Finder, makeFinder } from "./Matches.ts"
 
@@ -17,6 +17,15 @@ const markBelow = (node: Node, find: Finder): void => {
   }
 }
 
+const markText = (text: string, find: Finder): ReactNode => {
+  const ranges = find(text)
+  const parts = ranges.flatMap(([start, end], i) => [
+    text.slice(ranges[i - 1]?.[1] ?? 0, start),
+    <mark key={start}>{text.slice(start, end)}</mark>
+  ])
+  return [...parts, text.slice(ranges.at(-1)?.[1] ?? 0)]
+}
+
 interface MarkedProps {
   readonly query: string
   readonly pages: ReadonlyArray<object & WithWordForms>
@@ -25,16 +34,17 @@ interface MarkedProps {
 
 export const Marked = ({ children, pages, query }: MarkedProps): ReactNode => {
   const forms = [...new Set(pages.flatMap(({ wordForms = [] }) => wordForms))].join(" ")
-  const mark = useMemo(() => {
+  const marks = useMemo((): Marks => {
     const find = makeFinder(query, forms.split(" "))
-    return (html: string): string => {
+    const inHtml = (html: string): string => {
       const template = document.createElement("template")
       template.innerHTML = html
       markBelow(template.content, find)
       return template.innerHTML
     }
+    return { inHtml, inText: (text) => markText(text, find) }
   }, [forms, query])
-  return isServer ? children : <MarkContext value={mark}>{children}</MarkContext>
+  return isServer ? children : <MarkContext value={marks}>{children}</MarkContext>
 }
 
 export const SearchTimeline = (

@@ -2,7 +2,7 @@
 import type { Kind } from "@rookery/domain/internal/files/FileFormats"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { Instance } from "../api/Api.ts"
-import { type Draft, type Part, writtenOptions } from "./drafts/Draft.ts"
+import { type Draft, hasEqualOptions, type Part, writtenOptions } from "./drafts/Draft.ts"
 import { isTooSoon } from "./drafts/Schedule.ts"
 import { isBlank, partsOf } from "./drafts/ThreadParts.ts"
 
@@ -64,9 +64,7 @@ export const charactersLeft = ({ text, warning }: Part, { characters }: Limits):
 const isPartReady = ({ pictures, poll, text, warning = "" }: Part, limits: Limits): boolean => {
   if (text.trim() === "" && warning.trim() === "" && pictures.length === 0) return false
   if (!TextLength.fitsInPost(text, limits.characters, warning)) return false
-  if (poll === undefined) return true
-  const options = writtenOptions(poll)
-  return options.length >= 2 && new Set(options).size === options.length
+  return poll === undefined || writtenOptions(poll).length >= 2 && !hasEqualOptions(poll)
 }
 
 /** Whether the server would accept the draft. Blank posts of a thread are left out. */

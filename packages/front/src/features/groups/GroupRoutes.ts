@@ -27,11 +27,12 @@ import {
 import { optionsOf } from "../../Settings.ts"
 import * as ProfileInput from "../accounts/ProfileInput.ts"
 import type { Account } from "../auth/Identity.ts"
+import type { Detail } from "../logIn/passwords/NewPassword.ts"
 import type { MediaUpload } from "../media/MediaUpload.ts"
 import { moderating } from "../moderation/AdminAccess.ts"
 import * as RelationChanges from "../relations/RelationChanges.ts"
 import { anyAccount, viewerOf } from "../RouteSteps.ts"
-import { makeAccount, usernameProblem } from "../signUp/SignUpRoutes.ts"
+import { makeAccount, usernameMax, usernameProblem } from "../signUp/SignUpRoutes.ts"
 import * as GroupAccess from "./GroupAccess.ts"
 import * as GroupJson from "./GroupJson.ts"
 import * as GroupSchemas from "./GroupSchemas.ts"
@@ -109,6 +110,12 @@ const announce = (deps: Needs, me: Account, id: AccountId) =>
     Effect.map(() => RelationChanges.between(deps, me, id))
   )
 
+const refuseName = ({ description, error }: Detail) => {
+  const text = `Username ${description}`
+  if (error === "ERR_TOO_LONG") return refuse(text, "too_long", usernameMax)
+  return refuse(text, error === "ERR_RESERVED" ? "username_reserved" : "invalid_name")
+}
+
 const create = (deps: Needs) => {
   const isReserved = Usernames.makeIsReserved(deps.settings.reservedUsernames ?? Usernames.reservedByDefault)
   return personal("POST", path, "write:accounts", (request, me) =>
@@ -117,7 +124,7 @@ const create = (deps: Needs) => {
       if (refusal !== undefined) return yield* Effect.fail(refusal)
       const { username, visibility, ...input } = yield* decodeNew(request.fields)
       const problem = usernameProblem(username, isReserved)
-      if (problem !== undefined) return yield* refuse(`Username ${problem.description}`, "invalid_name")
+      if (problem !== undefined) return yield* refuseName(problem)
       const isPrivate = visibility === "private"
       const change = yield* changeOf(deps, input)
       const { displayName = "", joining = isPrivate ? "invitation" : "open", note = "", rules = "" } = change

@@ -17,7 +17,7 @@ export const formsOn = (
   )
   if (searched.length === 0 || page.length === 0) return Effect.succeed([])
   const posts = page.map(({ rendered: { post } }) => ({
-    words: Stems.candidatesIn(PostText.wordsOf(post), searched),
+    words: Stems.candidatesIn([PostText.wordsOf(post), post.spoiler, ...post.poll?.options ?? []].join("\n"), searched),
     language: post.language?.split("-", 1)[0]!.toLowerCase() ?? ""
   }))
   return search.formsIn(posts, searched)

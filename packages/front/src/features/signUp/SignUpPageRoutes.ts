@@ -53,7 +53,9 @@ const refusedPage = (settings: FrontSettings, words: Words, error: ApiError): An
   const [title, hint] = error === Joining.refusals.Blocked
     ? [texts.blockedNetwork, texts.blockedNetworkHint]
     : [error === Joining.refusals.NeedsInvitation ? texts.byInvitation : texts.badInvitation, texts.askForInvitation]
-  const body = html`<p>${hint}</p><p><a href="/">${words.backTo(settings.title)}</a></p>`
+  // People open the link of their invitation again to get back in.
+  const logIn = html`<p>${words.haveAccount} <a href="${AccountPages.logInPath}">${words.logIn}</a></p>`
+  const body = html`<p>${hint}</p>${logIn}<p><a href="/">${words.backTo(settings.title)}</a></p>`
   return notice({ settings, words }, title, body, { status: 403 })
 }
 

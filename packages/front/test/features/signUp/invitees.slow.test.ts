@@ -4,9 +4,10 @@ import { removeAccount } from "@rookery/store/internal/accounts/AccountRemoval"
 import * as Remains from "@rookery/store/internal/erasure/Remains"
 import { sweepLeftovers } from "@rookery/store/internal/moderation/Leftovers"
 import { sweepSignUps } from "@rookery/store/internal/signUp/SignUpStore"
+import { makeBrowser } from "@rookery/testkit/internal/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { withFront } from "../../fixtures/FrontFixture.ts"
+import { noPages, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
 import { makeApply, makeOwner, password, verify } from "../../fixtures/SignUps.ts"
 
@@ -78,6 +79,16 @@ it.live("without `exclusive` it admits whoever has it, as in 0.6", () =>
     assert.deepStrictEqual([yield* join(bob, toms), yield* join(tom, adas)], [200, 200])
     assert.strictEqual((yield* apply("eve", { invite_code: bobs.code })).status, 200)
   })))
+
+it.live("a link that is opened again on another device offers to log in", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const { apply, invite } = yield* school(client)
+    const { code } = yield* invite("tom")
+    yield* apply("tom", { invite_code: code })
+    const { status, text } = yield* makeBrowser(client.base).visit(`/sign-up?invite_code=${code}`)
+    assert.strictEqual(status, 403)
+    assert.match(text, /Already have an account\? <a href="\/log-in">/)
+  }), { web: noPages }))
 
 it.live("an account is erased with its invitations, and with nobody else's open one (I22)", () =>
   withFront(Effect.fnUntraced(function*(client) {

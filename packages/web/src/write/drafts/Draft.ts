@@ -166,6 +166,9 @@ export const focusText = ({ x, y }: DraftPicture["focus"]): string => `${x.toFix
 export const writtenOptions = ({ options }: DraftPoll): ReadonlyArray<string> =>
   options.map((option) => option.trim()).filter((option) => option !== "")
 
+export const hasEqualOptions = (poll: DraftPoll): boolean =>
+  new Set(writtenOptions(poll)).size < writtenOptions(poll).length
+
 /** Returns the fields that new and edited posts share. */
 export const fieldsOf = (
   { group, isSensitive, language, pictures, poll, quote, quotePolicy, recipients = [], text, visibility, warning = "" }:

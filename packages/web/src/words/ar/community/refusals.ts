@@ -68,6 +68,7 @@ export const refusals: Words["refusals"] = {
     other_group: "لا يمكن نقل هذا المنشور إلى المجموعة المذكورة. اكتب منشورًا جديدًا فيها.",
     public_group: "يمكن للجميع قراءة هذه المجموعة، فلا تكون منشوراتها خاصة.",
     too_many_groups: (limit) => `بلغت مجموعاتك الحد الأقصى وهو ${limit}.`,
+    username_reserved: "هذا الاسم محجوز.",
     username_taken: "اسم المستخدم هذا مستخدم بالفعل.",
     group_too_large: (limit) => `المنشورات المهمة متاحة فقط للمجموعات التي لا يزيد أعضاؤها على ${limit}.`,
     too_many_important: (limit) => `يمكن للمجموعة تمييز ${limit} منشورات كمهمة خلال 24 ساعة.`,

@@ -69,6 +69,7 @@ export const refusals: Words["refusals"] = {
     other_group: "Dieser Beitrag kann nicht in die genannte Gruppe. Schreib dort einen neuen.",
     public_group: "Alle können diese Gruppe lesen. Ihre Beiträge können deshalb nicht privat sein.",
     too_many_groups: (limit) => `Dir gehören schon ${limit} Gruppen.`,
+    username_reserved: "Dieser Name ist reserviert.",
     username_taken: "Dieser Benutzername ist schon vergeben.",
     group_too_large: (limit) => `Wichtige Beiträge gibt es nur in Gruppen mit bis zu ${limit} Mitgliedern.`,
     too_many_important: (limit) => `Eine Gruppe kann in 24 Stunden ${limit} Beiträge als wichtig markieren.`,

@@ -79,6 +79,7 @@ export const refusals = {
     other_group: "This post can’t go to the group that it names. Write a new post there.",
     public_group: "Everybody can read this group, so its posts must be public or unlisted.",
     too_many_groups: (limit: number) => `You own ${limit} groups already.`,
+    username_reserved: "This name is reserved.",
     username_taken: "This username is already taken.",
     group_too_large: (limit: number) => `Only groups with up to ${limit} members can have important posts.`,
     too_many_important: (limit: number) => `A group can mark ${limit} posts as important in 24 hours.`,

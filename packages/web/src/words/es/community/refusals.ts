@@ -68,6 +68,7 @@ export const refusals: Words["refusals"] = {
     other_group: "Esta publicación no puede ir al grupo que nombra. Escribe una nueva allí.",
     public_group: "Cualquiera puede leer este grupo, así que sus publicaciones no pueden ser privadas.",
     too_many_groups: (limit) => `Ya eres propietario de ${limit} grupos.`,
+    username_reserved: "Este nombre está reservado.",
     username_taken: "Este nombre de usuario ya está en uso.",
     group_too_large: (limit) => `Solo los grupos de hasta ${limit} miembros pueden tener publicaciones importantes.`,
     too_many_important: (limit) => `Un grupo puede marcar ${limit} publicaciones como importantes en 24 horas.`,

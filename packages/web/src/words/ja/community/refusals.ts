@@ -68,6 +68,7 @@ export const refusals: Words["refusals"] = {
     other_group: "この投稿は指定のグループには送れません。そこで新しく投稿してください。",
     public_group: "誰でも読めるグループのため、非公開の投稿はできません。",
     too_many_groups: (limit) => `すでに${limit}個のグループのオーナーです。`,
+    username_reserved: "この名前は予約されています。",
     username_taken: "このユーザー名はすでに使われています。",
     group_too_large: (limit) => `重要な投稿を使えるのは、メンバーが${limit}人までのグループです。`,
     too_many_important: (limit) => `重要な投稿にできるのは、グループごとに24時間で${limit}件までです。`,

@@ -68,6 +68,7 @@ export const refusals: Words["refusals"] = {
     other_group: "该帖子无法发到所提及的群组，请在那里另发新帖。",
     public_group: "所有人都能阅读该群组，因此帖子不能设为私密。",
     too_many_groups: (limit) => `你已经是 ${limit} 个群组的群主。`,
+    username_reserved: "此用户名已被保留。",
     username_taken: "该用户名已被使用。",
     group_too_large: (limit) => `只有成员不超过 ${limit} 人的群组才能使用重要帖子。`,
     too_many_important: (limit) => `每个群组在 24 小时内最多可将 ${limit} 条帖子标为重要。`,
