@@ -41,7 +41,7 @@ const text = (random: Seeded.Seeded): string =>
 
 const load = Effect.fnUntraced(function*(url: string, accounts: number, seed: number) {
   yield* BenchCluster.say(`loading and indexing ${accounts * postsPerAccount} posts`)
-  const graph = Graph.socialGraph({ accounts, followsMin: 10, followsMax: 50, seed })
+  const graph = Graph.socialGraph({ accounts, followsMin: 3, followsMax: 10, seed })
   yield* loadGraph(url, graph, { postsPerAccount: () => postsPerAccount, text, token: tokenOf, seed })
   const pool = { url: Redacted.make(url), maxConnections: 2, applicationName: "rookery bench" }
   yield* Effect.provide(indexPosts, Layer.provide(Stores.layer, Client.layer(pool)))
@@ -86,7 +86,7 @@ const report = (posts: number, steps: ReadonlyArray<Step>): Report => ({
 })
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
-  const accounts = Math.max(60, Math.round(full.posts * options.scale / postsPerAccount))
+  const accounts = Math.max(30, Math.round(full.posts * options.scale / postsPerAccount))
   const count = whole(options, "searches", full.searches)
   const cluster = yield* BenchCluster.make(options)
   yield* load(cluster.postgresUrl, accounts, options.seed)
