@@ -18,6 +18,7 @@ import { Context, Effect, Stream } from "effect"
 import * as ActorCalls from "./ActorCalls.ts"
 import * as Overload from "./admission/Overload.ts"
 import * as Peers from "./admission/Peers.ts"
+import * as RouteShares from "./admission/RouteShares.ts"
 import * as Throttle from "./admission/Throttle.ts"
 import * as Invalidations from "./cache/Invalidations.ts"
 import * as WatchedTables from "./cache/WatchedTables.ts"
@@ -147,6 +148,7 @@ export const RouteWrapper = Context.Reference<(route: Route) => Route>("@rookery
 const makeRouter = (
   features: AllFeatures.AllFeatures,
   overload: Overload.Overload,
+  shareOf: RouteShares.RouteShares,
   { availability }: OtherDatacenters
 ) =>
   Effect.gen(function*() {
@@ -157,7 +159,9 @@ const makeRouter = (
     const readAdmitted = PublicApi.make(
       api,
       services,
-      ({ priority }, from) => !overload.isSaving() || overload.admits(priority, ClientAddress.networkOf(from.address()))
+      ({ priority }, from) =>
+        !overload.isSaving() || overload.admits(priority, ClientAddress.networkOf(from.address())),
+      shareOf
     )
     const pages = features.pages({ readAdmitted, readAlways: PublicApi.make(api, services) })
     return Router.withPages(api, Router.make(pages.map(wrap)))
@@ -222,7 +226,8 @@ export const serve = (
     )
     const services = yield* Effect.context<never>()
     const forwarder = AppRouting.addTo(others.forwarder, deps.tokens.grants, others.registry.appCells, services)
-    const router = yield* makeRouter(features, overload, others)
+    const shareOf = RouteShares.make(limits)
+    const router = yield* makeRouter(features, overload, shareOf, others)
     const record = RequestLog.make({ accessLog: settings.accessLog, router, peers, addressOf, isStream, run })
     const handle = RequestHandler.make({
       forwarder,
@@ -233,6 +238,7 @@ export const serve = (
       peers,
       limits: PostLength.requestLimits(instance.settings),
       overload,
+      shareOf,
       compresses: settings.compressesApi,
       errorPage: Refusals.pageFor(instance.settings),
       uploads: Upload.make({

@@ -128,6 +128,8 @@ export interface FrontLimits {
    * requests.
    */
   readonly requestWaitMillisMax: number
+  /** How long a crowd may wait for connections to Postgres. By default it follows from `requestWaitMillisMax`. */
+  readonly connectionWaitMillisMax?: number
   readonly connectionsMax: number
   /**
    * Limits for one address: connections, new connections in `newConnectionsMillis`, active requests, and bytes of

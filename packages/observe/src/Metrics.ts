@@ -71,6 +71,15 @@ export const poolWaitSeconds = counter(
   "rookery_postgres_pool_wait_seconds_total",
   "Estimated time that operations waited for a connection"
 )
+export const poolQueued = gauge(
+  "rookery_postgres_pool_queued_requests",
+  "Requests outside the core routes that wait for a connection"
+)
+export const poolRefused = counters(
+  "rookery_postgres_pool_refused_total",
+  "Requests refused because their route waited too long for connections",
+  ["route"]
+)
 export const heavyReads = counters(
   "rookery_postgres_heavy_reads_total",
   "Reads that may use a replica, by the server that answered and the reason. Only counted with replicas",

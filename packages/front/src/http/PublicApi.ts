@@ -1,6 +1,8 @@
 /** Answers requests for the API inside this process, as if a client had sent them. */
+import * as ConnectionQueue from "@rookery/store/internal/admission/ConnectionQueue"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { type Context, Effect, Exit } from "effect"
+import type { RouteShares } from "../admission/RouteShares.ts"
 import type { Identity } from "../features/auth/Identity.ts"
 import type { PublicAnswer, ReadPublic } from "../features/pages/WebApp.ts"
 import { type Answer, isPartial } from "./Answer.ts"
@@ -34,11 +36,12 @@ const failureOf = (failure: ApiError): PublicAnswer => ({
  */
 export type ReadAs = (from: Request, identity?: Identity) => ReadPublic
 
-/** If `admits` returns false for a read, its answer is 503. */
+/** If `admits` returns false for a read, its answer is 503. Visitors share pages, so no read is dropped. */
 export const make = (
   router: Router,
   services: Context.Context<never>,
-  admits: (route: Route, from: Request) => boolean = () => true
+  admits: (route: Route, from: Request) => boolean = () => true,
+  shareOf: RouteShares = () => undefined
 ): ReadAs => {
   const run = Effect.runPromiseExitWith(services)
   const log = Failures.makeLog((effect) => void run(effect))
@@ -52,20 +55,22 @@ export const make = (
     const mayRead = match._tag === "Found" &&
       (identity !== undefined || match.route.access.kind === "open" || match.route.access.kind === "optional")
     if (!mayRead) return failureOf(notFound())
-    if (!admits(match.route, from)) return failureOf(overloaded())
+    const consumer = shareOf(match.route)
+    if (!admits(match.route, from) || consumer?.isBehind === true) return failureOf(overloaded())
+    const read = match.route.handle({
+      method: "GET",
+      path,
+      rawQuery,
+      params: match.params,
+      headers: {},
+      address: from.address,
+      isGone: from.isGone,
+      fields: Fields.ofQuery(rawQuery),
+      files: noFiles,
+      identity
+    })
     return resultOf(
-      await run(match.route.handle({
-        method: "GET",
-        path,
-        rawQuery,
-        params: match.params,
-        headers: {},
-        address: from.address,
-        isGone: from.isGone,
-        fields: Fields.ofQuery(rawQuery),
-        files: noFiles,
-        identity
-      }))
+      await run(consumer ? Effect.provideService(read, ConnectionQueue.CurrentCaller, { consumer }) : read)
     )
   }
 }

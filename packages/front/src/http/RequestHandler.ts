@@ -1,5 +1,4 @@
 /** Handles each request from Node: routing, body, token, handler, answer, errors and metrics. */
-import * as Metrics from "@rookery/observe/internal/Metrics"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { type Context, Effect, Exit } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
@@ -8,6 +7,8 @@ import * as ClientQueues from "../admission/ClientQueues.ts"
 import type { Overload } from "../admission/Overload.ts"
 import type { Peer, Peers } from "../admission/Peers.ts"
 import * as RestartedReads from "../admission/RestartedReads.ts"
+import * as RouteShares from "../admission/RouteShares.ts"
+import * as Shedding from "../admission/Shedding.ts"
 import * as Throttle from "../admission/Throttle.ts"
 import type { Identity } from "../features/auth/Identity.ts"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"
@@ -16,7 +17,7 @@ import type { Answer } from "./Answer.ts"
 import { hasToken } from "./Authorize.ts"
 import type { Client, ClientAddress } from "./ClientAddress.ts"
 import * as Compression from "./Compression.ts"
-import { ApiError, notFound, overloaded, requestTooSlow, timedOut, tooManyAtOnce, unavailable } from "./Errors.ts"
+import { ApiError, notFound, requestTooSlow, timedOut, tooManyAtOnce, unavailable } from "./Errors.ts"
 import * as Failures from "./Failures.ts"
 import * as Body from "./input/Body.ts"
 import * as Fields from "./input/Fields.ts"
@@ -38,6 +39,8 @@ export interface RequestHandlerOptions {
   readonly uploads: Upload.Uploads
   readonly limits: FrontLimits
   readonly overload: Overload
+  /** By default the handler makes its own. */
+  readonly shareOf?: RouteShares.RouteShares
   /** Whether answers of the API are compressed for clients that accept it. They are unless it is false. */
   readonly compresses?: boolean | undefined
   /** Returns the page that a browser gets instead of this error, if there is one. */
@@ -61,8 +64,6 @@ const fileNamesOf = (route: Route, request: IncomingMessage) => Upload.isMultipa
 
 const rateClassOf = ({ rateClass, rateException }: Route, { url }: IncomingMessage): Route["rateClass"] =>
   rateException !== undefined && url === rateException.url ? rateException.rateClass : rateClass
-
-const isRead = ({ rateClass }: Route): boolean => rateClass === "read" || rateClass === "search"
 
 const makeQueues = () => ClientQueues.make(({ body }: Answer) => body.length)
 
@@ -96,12 +97,11 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   const { addressOf, forwarder, limits, metrics, overload, peers, router, throttle } = options
   const run = Effect.runCallbackWith(services)
   const active = ActiveRequests.make(limits, peers)
+  const shedding = Shedding.make(overload, options.shareOf ?? RouteShares.make(limits), active)
   // Each class has its own queues, so that slow searches of a person do not delay their home timeline.
   const queues = { core: makeQueues(), normal: makeQueues(), extra: makeQueues() }
   const log = Failures.makeLog(run)
   const encode = Compression.forApi(options.compresses !== false, overload.isSaving)
-  /** Queued reads do not count as load. Otherwise one client could make the front refuse others. */
-  const running = (): number => active.slotsUsed() - ClientQueues.waiting()
   const wasForwarded = (request: IncomingMessage): boolean => forwarder.directing?.wasForwarded(request) === true
 
   /** Runs the route's handler. `body` is undefined if there is none, or if it contains files. */
@@ -131,7 +131,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         isExempt,
         prove: (proof) => throttle.prove(counted, proof)
       })
-      if (isExempt || !isRead(route)) return call()
+      if (isExempt || !Shedding.isRead(route)) return call()
       return queues[route.priority](
         identity?.account?.no ?? entry.peer.address,
         Effect.suspend(() => request.socket.destroyed ? Effect.interrupt : call())
@@ -230,10 +230,13 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     const hasFiles = fileNamesOf(route, request) !== undefined
     const entry = active.open(peer, hasFiles ? limits.uploadMillisMax : limits.requestMillisMax)
     const counted = Throttle.makeCounted(peer, rateClassOf(route, request), route.isEntrance)
+    const watch = shedding.watch(entry, route, response)
     const end = (exit: Exit.Exit<Answer, ApiError | StoreError>) => {
       const isFirst = active.isOpen(entry)
       Body.discard(request)
-      const status = finish(counted, routed, exit)
+      const reason = Exit.hasInterrupts(exit) ? watch.dropped : undefined
+      const written = finish(counted, routed, reason === "late" ? Exit.fail(Shedding.refusalByPool(route)) : exit)
+      const status = reason === "gone" ? RequestLog.clientLeft : written
       active.close(
         entry,
         response,
@@ -247,10 +250,10 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         if (WithoutDatabase.isActive() && !response.headersSent) response.setHeader(degradedHeader, "database")
         const answering = Effect.suspend(() => answer(routed, entry, counted, body))
         const paced = throttle.pace(counted, wasForwarded(request), answering)
-        const interrupt = run(RequestLog.within(request, paced), { onExit })
+        const interrupt = run(RequestLog.within(request, watch.inShare(paced)), { onExit })
         if (active.isOpen(entry)) entry.interrupt = interrupt
       }
-      if (request.method === "GET" && isRead(route)) RestartedReads.run(entry, attempt, end)
+      if (request.method === "GET" && Shedding.isRead(route)) RestartedReads.run(entry, attempt, end)
       else attempt(end)
     }
     // With files, `answer` reads the body, and takes a slot when it has arrived.
@@ -314,23 +317,6 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     metrics.record(route?.pattern ?? "none", failure.status, 0)
   }
 
-  /** Whether an overloaded front takes the request. */
-  const admits = (peer: Peer, { access, priority, rateClass }: Route, { headers }: IncomingMessage): boolean => {
-    if (!overload.mustDecide(running()) || rateClass === "probe") return true
-    // Open routes do not check tokens. There a client could choose a token text that is never refused.
-    return overload.admits(priority, access.kind === "open" ? peer.address : headers.authorization ?? peer.address)
-  }
-
-  /**
-   * Refuses a request because the front is overloaded. It counts for its address, so that a flood still reaches the
-   * rate limits, but not as a log-in or a sign-up, since nothing was tried.
-   */
-  const refuseByLoad = (response: ServerResponse, request: IncomingMessage, peer: Peer, route: Route): void => {
-    countForAddress(peer, "file")
-    Metrics.overloadRefused.at(route.priority).value++
-    refuse(response, request, overloaded(), route)
-  }
-
   /** Refuses a request over a limit. */
   const refuseByLimit = (
     response: ServerResponse,
@@ -384,9 +370,12 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         peers.end(peer)
         return refuseByLimit(response, request, refusal, match.route)
       }
-      if (!admits(peer, match.route, request)) {
+      const shed = shedding.refusalOf(peer, match.route, request)
+      if (shed !== undefined) {
         peers.end(peer)
-        return refuseByLoad(response, request, peer, match.route)
+        // So a flood still reaches the rate limits. It counts as no log-in or sign-up, since nothing was tried.
+        countForAddress(peer, "file")
+        return refuse(response, request, shed, match.route)
       }
       if (WithoutDatabase.isActive()) response.setHeader(degradedHeader, "database")
       else if (match.route.priority === "extra" && overload.isSaving()) {

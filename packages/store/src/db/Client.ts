@@ -4,6 +4,7 @@ import * as Limits from "@rookery/domain/internal/Limits"
 import * as PostgresUrl from "@rookery/domain/internal/servers/PostgresUrl"
 import { Cause, Effect, type Layer, Redacted, type Scope } from "effect"
 import { type SqlClient, SqlError } from "effect/sql"
+import * as ConnectionQueue from "../admission/ConnectionQueue.ts"
 import * as Durability from "./connections/Durability.ts"
 import * as Hosts from "./connections/Hosts.ts"
 import * as PooledClient from "./connections/PooledClient.ts"
@@ -99,7 +100,8 @@ const poolOn = (primary: Primary.Primary, maxConnections: number) =>
     maxConnections,
     isSynchronous: () => primary.isSynchronous,
     commitMillisMax: Limits.transactionMillisMax,
-    gate: primary.gate
+    gate: primary.gate,
+    queue: ConnectionQueue.make(maxConnections)
   })
 
 /**

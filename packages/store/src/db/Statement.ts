@@ -7,6 +7,7 @@ import * as Outages from "@rookery/observe/internal/Outages"
 import * as Tracing from "@rookery/observe/internal/Tracing"
 import { type Cause, Effect, Result, Schedule } from "effect"
 import type { SqlError } from "effect/sql"
+import { asOperation } from "../admission/ConnectionQueue.ts"
 import { StoreError } from "../StoreError.ts"
 import { measured } from "./PoolMetrics.ts"
 
@@ -78,6 +79,7 @@ export const operation = <A, R>(
         isContention,
         () => Effect.retry(effect, { while: isContention, times: retriesMax, schedule: backoff })
       ),
+      asOperation(name),
       measured(name),
       Tracing.span(name),
       Effect.tap(answered),

@@ -130,7 +130,8 @@ export const statusesPage = (
     const bounds = known === undefined ? {} : question.upwards ? { above: known } : { below: known }
     const found = yield* deps.searches(
       String(me.no),
-      deps.postSearch.page(me, { ...question, ...bounds, limit: question.limit + skipped }),
+      // Unlike a thread, a statement can be stopped when its client has gone.
+      Effect.interruptible(deps.postSearch.page(me, { ...question, ...bounds, limit: question.limit + skipped })),
       request.isGone
     )
     if (skipped > 0 && found.items.length <= skipped && !found.isWhole) return yield* Effect.fail(unavailable())

@@ -37,7 +37,7 @@ interface Recording {
 const recordings = new WeakMap<IncomingMessage, Recording>()
 
 /** The status of a request whose client left before the answer, as in nginx. */
-const clientLeft = 499
+export const clientLeft = 499
 const userAgentLengthMax = 200
 
 /**

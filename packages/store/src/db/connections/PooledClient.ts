@@ -3,6 +3,7 @@ import { PgClient, type PgConnection } from "@effect/sql-pg"
 import { Effect, Exit, type Latch, Option, Pool, Scope } from "effect"
 import { Reactivity } from "effect/reactivity"
 import { SqlClient, type SqlConnection, type SqlError, Statement } from "effect/sql"
+import * as ConnectionQueue from "../../admission/ConnectionQueue.ts"
 import * as Durability from "./Durability.ts"
 import type { Session } from "./Session.ts"
 
@@ -19,6 +20,8 @@ export interface Options {
   readonly commitMillisMax?: number
   /** Sessions are handed out only while it is open. */
   readonly gate?: Latch.Latch
+  /** Orders the callers. It has the size of the pool. */
+  readonly queue?: ConnectionQueue.ConnectionQueue
   /** Returns the sessions of `reserve` to the pool. Its users must then leave no settings or locks behind. */
   readonly keepsReserved?: boolean
 }
@@ -63,7 +66,7 @@ export const sessionOf = (connection: SqlConnection.Connection): Session => (con
 
 /** Connections open on first use. */
 export const make = Effect.fnUntraced(function*(options: Options) {
-  const { commitMillisMax, gate, isSynchronous } = options
+  const { commitMillisMax, gate, isSynchronous, queue = ConnectionQueue.none } = options
   const run = Effect.runForkWith(yield* Effect.context())
   const pool: Pool.Pool<Item, SqlError.SqlError> = yield* Pool.makeWithTTL({
     acquire: Effect.map(options.open, (session) => {
@@ -89,17 +92,19 @@ export const make = Effect.fnUntraced(function*(options: Options) {
     return Effect.flatMap(Effect.race(gate.await, item.session.ended), go)
   }
 
-  const borrower: SqlConnection.Borrower = (use) =>
+  const borrow: SqlConnection.Borrower = (use) =>
     Effect.flatMap(
       Pool.use(pool, (item) => ifUsable(item, ({ alone }) => use(alone))),
-      (result) => result === unusable ? borrower(use) : Effect.succeed(result)
+      (result) => result === unusable ? borrow(use) : Effect.succeed(result)
     )
+  const borrower: SqlConnection.Borrower = (use) => queue.during(borrow(use))
 
-  const get: Outcome<Item, Scope.Scope> = Effect.gen(function*() {
+  const getUsable: Outcome<Item, Scope.Scope> = Effect.gen(function*() {
     const scope = yield* Scope.fork(yield* Effect.scope)
     const item = yield* Effect.flatMap(Scope.provide(Pool.get(pool), scope), (got) => ifUsable(got, Effect.succeed))
-    return item === unusable ? yield* Effect.andThen(Scope.close(scope, Exit.void), get) : item
+    return item === unusable ? yield* Effect.andThen(Scope.close(scope, Exit.void), getUsable) : item
   })
+  const get = Effect.andThen(queue.take, getUsable)
 
   /** Its user may change settings or take locks. `RESET` would not bring our settings back. */
   const reserve = options.keepsReserved === true
