@@ -12,16 +12,16 @@ import { outboxOldestSeconds, outboxRows, outboxSwept } from "@rookery/observe/i
 import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import { type OutboxRow, OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
 import * as PendingWork from "@rookery/store/internal/PendingWork"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import { Effect } from "effect"
+import { Clock, Effect, Latch } from "effect"
 import { ShardId, Sharding } from "effect/cluster"
 import * as Invalidations from "../Invalidations.ts"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
+import * as BacklogPace from "./BacklogPace.ts"
 import type { OutboxClaims } from "./OutboxClaims.ts"
 
 type Needs = OutboxClaims & NotificationDelivery.Needs
 
-/** Maximum rows that one runner has sent to actors and that are not finished. */
+/** Maximum urgent rows that one runner has sent to actors and that are not finished. */
 const dispatchedMax = 512
 
 /** Tasks for the UserTimeline actor. The Author actor gets the others. */
@@ -60,40 +60,68 @@ const invalidateAccount = (
     Effect.andThen(runner.finishOutboxRow(id))
   )
 
+/** Returns the work for each of the rows that were claimed together. */
+const workFor = Effect.fnUntraced(function*(runner: Needs, bus: Bus["Service"], rows: ReadonlyArray<OutboxRow>) {
+  outboxSwept.value += rows.length
+  // It runs once for all deletions, and only they wait for it.
+  const deletions = yield* Effect.cached(
+    (yield* OutboxStore).finishDeletions(rows.flatMap((row) => deletedBy(row) ?? []))
+  )
+  return rows.map((row) =>
+    (deletedBy(row) === undefined ? Effect.void : deletions).pipe(
+      Effect.andThen(dispatch(runner, bus, row)),
+      Effect.catch(leaveForLater)
+    )
+  )
+})
+
 /**
- * Claims rows and sends them to actors in parallel, so that a stuck row does not delay others. It claims only as many
- * rows as it may send.
+ * Claims urgent rows and sends them to actors in parallel, so that a stuck row does not delay others. It claims only as
+ * many rows as it may send.
  */
 const makeSweep = (runner: Needs, bus: Bus["Service"]) => {
   let dispatched = 0
   let isFull = false
-  const dispatchLater = (row: OutboxRow, first: Effect.Effect<void, StoreError>) => {
-    dispatched++
-    const release = Effect.sync(() => {
-      dispatched--
-      // More rows are waiting in the outbox. Claim them now, not at the next sweep.
-      if (isFull && dispatched <= dispatchedMax / 2) {
-        isFull = false
-        wake(runner)
-      }
-    })
-    runner.runFork(
-      first.pipe(Effect.andThen(dispatch(runner, bus, row)), Effect.catch(leaveForLater), Effect.ensuring(release))
-    )
-  }
+  const release = Effect.sync(() => {
+    dispatched--
+    // More rows are waiting in the outbox. Claim them now, not at the next sweep.
+    if (isFull && dispatched <= dispatchedMax / 2) {
+      isFull = false
+      wake(runner)
+    }
+  })
   const claimOnce = Effect.gen(function*() {
     const free = dispatchedMax - dispatched
     if (free === 0) return false
-    const outbox = yield* OutboxStore
-    const rows = yield* outbox.claim(free, runner.settings.claimMillis)
-    outboxSwept.value += rows.length
-    // It runs once for all deletions, and only they wait for it.
-    const deletions = yield* Effect.cached(outbox.finishDeletions(rows.flatMap((row) => deletedBy(row) ?? [])))
-    for (const row of rows) dispatchLater(row, deletedBy(row) === undefined ? Effect.void : deletions)
+    const rows = yield* (yield* OutboxStore).claimUrgent(free, runner.settings.claimMillis)
+    dispatched += rows.length
+    for (const work of yield* workFor(runner, bus, rows)) runner.runFork(Effect.ensuring(work, release))
     isFull = rows.length === free
     return isFull
   })
   return Effect.asVoid(Effect.repeat(claimOnce, { while: (mayBeMore) => mayBeMore }))
+}
+
+/** Begins the next slice of the backlog, if its pause is over. The sweep goes on meanwhile. */
+const makeBacklogSweep = (runner: Needs, bus: Bus["Service"]) => {
+  const pace = BacklogPace.make()
+  let dueAt = 0
+  const resume = Effect.sync(() => {
+    dueAt = 0
+    wake(runner)
+  })
+  return Effect.gen(function*() {
+    const now = Number(yield* Clock.monotonicTimeNanos) / 1e6
+    if (now < dueAt) return
+    const rows = yield* (yield* OutboxStore).claimBacklog(pace.size(), runner.settings.claimMillis)
+    // Each post in a group wakes the sweep, and should not pay for this statement.
+    dueAt = rows.length === 0 ? now + runner.settings.sweepMillis / 2 : Infinity
+    if (rows.length === 0) return
+    const finished = yield* Latch.make()
+    const slice = Effect.all(yield* workFor(runner, bus, rows), { concurrency: "unbounded", discard: true })
+    runner.runFork(Effect.ensuring(slice, finished.open))
+    runner.runFork(Effect.ensuring(pace.after(rows.length, finished.await), resume))
+  })
 }
 
 /** Returns the shards that this runner gained since the last call. */
@@ -155,7 +183,8 @@ export const wake = (runner: Pick<OutboxClaims, "outboxDue">): void => {
 
 export const start = (runner: Needs) =>
   Effect.gen(function*() {
-    const sweep = makeSweep(runner, yield* Bus)
+    const bus = yield* Bus
+    const sweep = Effect.andThen(makeSweep(runner, bus), makeBacklogSweep(runner, bus))
     const takeOver = makeTakeover(runner, yield* Sharding.Sharding)
     const { claimMillis, sweepMillis } = runner.settings
     yield* Jobs.start(

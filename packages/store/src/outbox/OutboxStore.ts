@@ -28,6 +28,13 @@ const columns =
 
 const isKnown = `kind <= ${lastTaskKind}`
 
+/**
+ * Nobody waits for these rows: changes of mode, since timelines are right in every mode, and rows that are long overdue.
+ * New posts never count, since followers must get them within seconds after a crash too.
+ */
+const isBacklog = `(kind = ${taskKinds.Transition} OR
+  kind <> ${taskKinds.Fanout} AND created_at < now() - interval '5 minutes')`
+
 /** Limits the exponent, so that the power of 2 does not overflow. `maxMillis` is reached long before. */
 const doublingsMax = 30
 
@@ -143,6 +150,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
        * from the newest, so that new rows do not wait behind a backlog.
        */
       claim: (limit: number, claimMillis: number): Sql<ReadonlyArray<OutboxRow>> => claim(limit, claimMillis),
+      /** Claims only rows that somebody may wait for. */
+      claimUrgent: (limit: number, claimMillis: number): Sql<ReadonlyArray<OutboxRow>> =>
+        claim(limit, claimMillis, `${isKnown} AND NOT ${isBacklog}`),
+      /** Claims only the others. */
+      claimBacklog: (limit: number, claimMillis: number): Sql<ReadonlyArray<OutboxRow>> =>
+        claim(limit, claimMillis, `${isKnown} AND ${isBacklog}`),
       /** Claims only notification rows, which have no driver at first. */
       claimNotifications: (limit: number, claimMillis: number): Sql<ReadonlyArray<OutboxRow>> =>
         claim(limit, claimMillis, `kind = ${taskKinds.Notify}`),
