@@ -30,7 +30,7 @@ const keepStatistics = `
   SELECT format('ALTER TABLE %s SET (autovacuum_analyze_threshold = 2000000000)', oid::regclass) AS text
   FROM pg_class WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace`
 
-const load = Effect.fnUntraced(function*(folder: string, { followers, statistics }: Plan) {
+export const load = Effect.fnUntraced(function*(folder: string, { followers, statistics }: Plan) {
   const { url } = yield* EmbeddedPostgres.start({ folder: join(folder, "postgres"), settings: whileLoading })
   yield* Effect.provide(migrate, Client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery bench" }))
   const [names, sql] = [yield* HotData.load(url, usualSizes(followers), statistics), yield* connect(url)]

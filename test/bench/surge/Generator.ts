@@ -7,22 +7,11 @@ import { Effect } from "effect"
 import * as ChildTask from "../harness/ChildTask.ts"
 import * as Histogram from "../harness/Histogram.ts"
 import * as HttpConnection from "../load/HttpConnection.ts"
-import { type Kind, kinds, type Phase, type SurgePlan, type SurgeResult, type Tallies } from "./Plan.ts"
+import { goodMillisMax, kinds, type Phase, type SurgePlan, type SurgeResult, type Tallies } from "./Plan.ts"
+import * as Requests from "./Requests.ts"
 
 /** `main.ts` runs the generator when it gets this name. */
 export const surgeChild = "child:surge"
-
-const mix = { home: 0.55, post: 0.05, user: 0.15, notifications: 0.1, trends: 0.05, search: 0.05, directory: 0.05 }
-type Name = keyof typeof mix
-const kindOf: Readonly<Record<Name, Kind>> = {
-  home: "core",
-  post: "core",
-  user: "normal",
-  notifications: "normal",
-  trends: "extra",
-  search: "extra",
-  directory: "extra"
-}
 
 /** Longest queue. Later requests count as failed, as if people had given up. */
 const waitingMax = 20_000
@@ -35,56 +24,28 @@ const newConnectionMillis = 100
 
 interface Counts {
   good: number
+  late: number
   refused: number
   failed: number
   readonly latency: Histogram.Histogram
 }
 
-interface Due {
-  readonly kind: Kind
+interface Due extends Requests.Request {
   readonly at: number
-  readonly bytes: Buffer
 }
+
+const tallied = [...kinds, "home"] as const
+type AllCounts = Readonly<Record<keyof Tallies, Counts>>
 
 const newCounts = () =>
   Object.fromEntries(
-    kinds.map((kind) => [kind, { good: 0, refused: 0, failed: 0, latency: Histogram.make() }])
-  ) as Record<Kind, Counts>
+    tallied.map((kind) => [kind, { good: 0, late: 0, refused: 0, failed: 0, latency: Histogram.make() }])
+  ) as AllCounts
 
-const talliesOf = (counts: Readonly<Record<Kind, Counts>>): Tallies =>
+const talliesOf = (counts: AllCounts): Tallies =>
   Object.fromEntries(
-    kinds.map((kind) => [kind, { ...counts[kind], latency: Histogram.summary(counts[kind].latency) }])
-  ) as Record<Kind, Tallies[Kind]>
-
-const makeRequests = ({ only, people, port, seed }: SurgePlan) => {
-  const random = Seeded.make(seed)
-  const host = `127.0.0.1:${port}`
-  let posts = 0
-  const paths: Readonly<Record<Exclude<Name, "post">, () => string>> = {
-    home: () => "/api/v1/timelines/home?limit=20",
-    user: () => `/api/v1/accounts/${random.pick(people).accountId}/statuses?limit=20`,
-    notifications: () => "/api/v1/notifications?limit=20",
-    trends: () => "/api/v1/trends/tags",
-    search: () => `/api/v2/search?type=accounts&q=${String.fromCharCode(97 + Math.floor(random.next() * 26))}`,
-    directory: () => "/api/v1/directory?limit=20"
-  }
-  const weights = Object.fromEntries(
-    Object.entries(mix).filter(([name]) => only === undefined || kindOf[name as Name] === only)
-  ) as typeof mix
-  return (name: Name = random.weighted(weights)): Omit<Due, "at"> => {
-    const { token } = random.pick(people)
-    const bytes = name === "post"
-      ? HttpConnection.request(
-        "POST",
-        "/api/v1/statuses",
-        host,
-        token,
-        JSON.stringify({ status: `${seed} ${posts++} the quick brown fox` })
-      )
-      : HttpConnection.request("GET", paths[name](), host, token)
-    return { kind: kindOf[name], bytes }
-  }
-}
+    tallied.map((kind) => [kind, { ...counts[kind], latency: Histogram.summary(counts[kind].latency) }])
+  ) as Tallies
 
 /** Returns the index of the phase at a time, in seconds from the start. */
 const phaseAt = (phases: ReadonlyArray<Phase>, seconds: number): number => {
@@ -97,7 +58,7 @@ const execute = (plan: SurgePlan): Promise<SurgeResult> =>
     const { phases } = plan
     const cpuBefore = process.cpuUsage()
     const random = Seeded.make(plan.seed + 1)
-    const next = makeRequests(plan)
+    const next = Requests.make(plan)
     const total = phases.reduce((sum, { seconds }) => sum + seconds, 0)
     const byPhase = phases.map(newCounts)
     const bySecond = Array.from({ length: total }, newCounts)
@@ -110,17 +71,20 @@ const execute = (plan: SurgePlan): Promise<SurgeResult> =>
     let dueAt = start
     let newAt = start
 
-    const record = ({ at, kind }: Due, answer: HttpConnection.HttpAnswer | undefined): void => {
+    const record = ({ at, kind, name }: Due, answer: HttpConnection.HttpAnswer | undefined): void => {
       const seconds = (at - start) / 1_000
       const status = answer?.status ?? 0
-      for (const counts of [bySecond[Math.floor(seconds)], byPhase[phaseAt(phases, seconds)]]) {
-        const tally = counts?.[kind]
+      const millis = performance.now() - at
+      const periods = [bySecond[Math.floor(seconds)], byPhase[phaseAt(phases, seconds)]]
+      const isHome = name === "home" && kind === "core"
+      for (const tally of periods.flatMap((counts) => isHome ? [counts?.core, counts?.home] : [counts?.[kind]])) {
         if (tally === undefined) continue
         if (status === 503) tally.refused++
         else if (status !== 200) tally.failed++
         else {
           tally.good++
-          Histogram.record(tally.latency, performance.now() - at)
+          if (millis > goodMillisMax) tally.late++
+          Histogram.record(tally.latency, millis)
         }
       }
     }

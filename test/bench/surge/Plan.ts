@@ -9,6 +9,14 @@ import type { Person } from "../load/Plan.ts"
 export const kinds = ["core", "normal", "extra", "new"] as const
 export type Kind = (typeof kinds)[number]
 
+/** A later answer is of no use to anybody. */
+export const goodMillisMax = 2_000
+
+/** The mix of a day on the hot data set. Threads, likes and replies are those of one of `posts`. */
+export interface Day {
+  readonly posts: ReadonlyArray<string>
+}
+
 /** A part of the run with a fixed rate. */
 export interface Phase {
   readonly name: string
@@ -23,13 +31,16 @@ export interface SurgePlan {
   readonly phases: ReadonlyArray<Phase>
   readonly connections: number
   /** Only sends requests of these kinds. */
-  readonly only?: Kind
+  readonly only?: Kind | "home"
+  readonly day?: Day
   readonly seed: number
 }
 
 /** Requests that were planned for one second or phase. */
 export interface Tally {
   readonly good: number
+  /** Those of `good` that took longer than `goodMillisMax`. */
+  readonly late: number
   /** Answers with status 503. */
   readonly refused: number
   /** Other answers, broken connections, and requests that were never sent. */
@@ -38,7 +49,13 @@ export interface Tally {
   readonly latency: Summary
 }
 
-export type Tallies = Readonly<Record<Kind, Tally>>
+/** `home` is the part of `core` that reads the home timeline. */
+export type Tallies = Readonly<Record<Kind | "home", Tally>>
+
+export const inTime = ({ good, late }: Tally): number => good - late
+
+/** Answers that came in time, without those over new connections. */
+export const goodOf = ({ core, extra, normal }: Tallies): number => inTime(core) + inTime(normal) + inTime(extra)
 
 export interface SurgeResult {
   readonly phases: ReadonlyArray<Tallies>

@@ -1,9 +1,9 @@
-/** Makes the tables, the plots and the goals of `surge`. */
+/** Makes the tables, the plots and the goals of the part `capacity`. */
 import type { Goal, Report } from "../harness/Bench.ts"
 import type { Chart } from "../harness/Svg.ts"
 import { format } from "../harness/Table.ts"
-import { type Kind, kinds, type Tally } from "./Plan.ts"
-import type { Refusal, Surge } from "./Surge.ts"
+import type { Refusal, Surge } from "./Capacity.ts"
+import { inTime, type Kind, kinds, type Tally } from "./Plan.ts"
 
 const coreShareMin = 0.8
 const p99TimesMax = 10
@@ -18,8 +18,8 @@ const recoveredTimes = 2
 const recoveredSeconds = 5
 
 const [before, surging] = [0, 1]
-const sent = ({ failed, good, refused }: Tally): number => failed + good + refused
-const share = (tally: Tally, count: number): string =>
+export const sent = ({ failed, good, refused }: Tally): number => failed + good + refused
+export const share = (tally: Tally, count: number): string =>
   `${format(Math.round(1_000 * count / Math.max(1, sent(tally))) / 10)} %`
 
 const rowsOf = ({ phases, result }: Surge) =>
@@ -31,7 +31,7 @@ const rowsOf = ({ phases, result }: Surge) =>
         phase.name,
         kind,
         sent(tally) / phase.seconds,
-        tally.good / phase.seconds,
+        inTime(tally) / phase.seconds,
         share(tally, tally.refused),
         share(tally, tally.failed),
         p50,
@@ -60,11 +60,11 @@ const recoverySeconds = ({ phases, result }: Surge): number => {
 const goalsOf = (surge: Surge): ReadonlyArray<Goal> => {
   const { memory, peak, phases, result } = surge
   const [quiet, during] = [result.phases[before]!, result.phases[surging]!]
-  const coreShare = during.core.good / phases[surging]!.seconds / peak.core
+  const coreShare = inTime(during.core) / phases[surging]!.seconds / peak.core
   const times = during.core.latency.p99 / quiet.core.latency.p99
   // In whole percent. If both lower classes are refused entirely, chance decides which had more answers in the first
   // moment.
-  const answered = (kind: Kind): number => Math.round(100 * during[kind].good / Math.max(1, sent(during[kind])))
+  const answered = (kind: Kind): number => Math.round(100 * inTime(during[kind]) / Math.max(1, sent(during[kind])))
   const grown = Math.max(...memory.slice(phases[before]!.seconds)) /
     Math.max(...memory.slice(0, phases[before]!.seconds))
   const recovery = recoverySeconds(surge)
@@ -84,7 +84,7 @@ const goalsOf = (surge: Surge): ReadonlyArray<Goal> => {
     {
       what: "answered shares of core, normal and extra",
       goal: "in this order",
-      measured: kinds.slice(0, 3).map((kind) => share(during[kind], during[kind].good)).join(", "),
+      measured: kinds.slice(0, 3).map((kind) => share(during[kind], inTime(during[kind]))).join(", "),
       isMet: answered("core") > answered("normal") && answered("normal") >= answered("extra")
     },
     {
@@ -110,7 +110,7 @@ const chartsOf = ({ result: { seconds } }: Surge): ReadonlyArray<Chart> => [
     y: { label: "answers/s" },
     series: kinds.slice(0, 3).map((kind) => ({
       label: kind,
-      points: seconds.map((second, at) => [at, second[kind].good] as const)
+      points: seconds.map((second, at) => [at, inTime(second[kind])] as const)
     }))
   },
   {
@@ -134,7 +134,7 @@ export const surgeReport = (surge: Surge, refusal?: Refusal): Report => ({
     {
       title:
         "Requests/s, and ms from the planned time of a request to its answer. `new`: home over a new connection, ten times a second",
-      columns: ["phase", "requests", "sent/s", "answered/s", "refused", "failed", "p50", "p99", "most"],
+      columns: ["phase", "requests", "sent/s", "within 2 s, /s", "refused", "failed", "p50", "p99", "most"],
       rows: rowsOf(surge)
     },
     ...(refusal === undefined ? [] : [{
