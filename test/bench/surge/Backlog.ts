@@ -65,6 +65,11 @@ export const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const beside = yield* readHome("backlog")
   const times = beside.home.latency.p50 / usual.home.latency.p50
   const isServed = inTime(beside.home) > sent(beside.home) / 2
+  const caveat = !isServed
+    ? ", but most Homes were refused or late"
+    : beside.after === 0
+    ? ", but the backlog ended early"
+    : ""
   const report: Report = {
     tables: [{
       title: `${readers.rate} Homes a second, in ms`,
@@ -86,7 +91,7 @@ export const measure = Effect.fnUntraced(function*(options: BenchOptions) {
     goals: [{
       what: "Home's median beside a backlog that shrinks, compared with the usual",
       goal: `≤ ${timesMax} times`,
-      measured: `${format(times)} times${beside.after === 0 ? ", but the backlog ended early" : ""}`,
+      measured: `${format(times)} times${caveat}`,
       isMet: beside.after === 0 && times <= timesMax
         ? undefined
         : isServed && beside.after < beside.before && times <= timesMax

@@ -141,8 +141,11 @@ const execute = (plan: SurgePlan): Promise<SurgeResult> =>
     }, tickMillis)
   })
 
-/** Runs the plan in a separate process. */
+/** Starts the plan in a separate process. Returns when it has begun, with what waits for its result. */
+export const startPlan = (plan: SurgePlan) =>
+  Effect.tap(ChildTask.start<SurgeResult>(surgeChild, plan), Effect.sleep(connectMillis))
+
 export const runPlan = (plan: SurgePlan): Effect.Effect<SurgeResult, Error> =>
-  Effect.scoped(Effect.flatten(ChildTask.start<SurgeResult>(surgeChild, plan)))
+  Effect.scoped(Effect.flatten(startPlan(plan)))
 
 export const runSurgeChild = (): Promise<number> => ChildTask.serve(execute)

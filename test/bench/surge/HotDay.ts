@@ -7,7 +7,7 @@ import type { BenchOptions, Goal, Report } from "../harness/Bench.ts"
 import { requireOpenFiles } from "../harness/OpenFiles.ts"
 import { format } from "../harness/Table.ts"
 import * as HttpConnection from "../load/HttpConnection.ts"
-import { runPlan } from "./Generator.ts"
+import { startPlan } from "./Generator.ts"
 import { type Day, goodMillisMax, goodOf, inTime, type Phase } from "./Plan.ts"
 import { sent, share } from "./Report.ts"
 import * as Requests from "./Requests.ts"
@@ -46,12 +46,13 @@ const live = Effect.fnUntraced(
   function*(site: HotSite, name: string, day: Day, phases: ReadonlyArray<Phase>, seed: number) {
     yield* say(name)
     const needed: Array<ReadonlyArray<number>> = []
+    const finished = yield* startPlan({ port: site.port, people: site.people, day, phases, connections, seed })
     const began = performance.now()
     const sample = Effect.map(Metrics.read(site.opsUrl), (metrics) => {
       needed.push([Math.round((performance.now() - began) / 1_000), ...signals.map((one) => metrics.get(one) ?? NaN)])
     }).pipe(Effect.catch((error) => say(`no metrics: ${error.message}`)))
     const result = yield* Effect.raceFirst(
-      runPlan({ port: site.port, people: site.people, day, phases, connections, seed }),
+      finished,
       Effect.forever(Effect.andThen(sample, Effect.sleep(1_000 * sampleSeconds)))
     )
     return { name, phases, result, needed }
