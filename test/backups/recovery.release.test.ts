@@ -3,7 +3,7 @@ import { assert, it } from "@effect/vitest"
 import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
 import { Effect } from "effect"
 import { randomBytes } from "node:crypto"
-import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs"
+import { existsSync, readdirSync, readFileSync, rmSync, truncateSync } from "node:fs"
 import { join } from "node:path"
 import { ask, commandOn, homeAt, makeToken, startOne } from "../cluster/One.ts"
 import { typeAt, upload } from "../cluster/Pictures.ts"
@@ -146,6 +146,14 @@ it.live("neither an empty server nor a restored copy hides or replaces the real 
     yield* rookery(["restore", "--check", BACKUP_TO], 1, /several servers[^]*restored from backup 1 of/)
     yield* rookery(["backups", "now"], 0, /which still makes backups here/, copy)
     assert.deepStrictEqual([second, ofCopy].map(existsSync), [true, false])
+
+    const earlier = yield* backUp({ ...copy, BACKUP_TO: join(folder, "own") })
+    truncateSync(yield* backUp({ ...copy, BACKUP_TO: join(folder, "own"), BACKUP_KEEP: "2" }), 100)
+    yield* rookery(
+      ["restore", "--check", join(folder, "own")],
+      1,
+      new RegExp(`damaged[^]*an earlier one:\n  ${earlier}`)
+    )
 
     for (const name of readdirSync(BACKUP_TO)) {
       if (!join(BACKUP_TO, name).startsWith(ofEmpty)) rmSync(join(BACKUP_TO, name))

@@ -1,12 +1,15 @@
 /** The folder of a rehearsal. It has all data of a backup, so it must not outlive its command (I22). */
 import * as Paths from "@rookery/config/internal/Paths"
 import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
-import { Effect } from "effect"
+import { Clock, Effect, Schedule } from "effect"
 import { existsSync } from "node:fs"
-import { mkdir, rm } from "node:fs/promises"
+import { mkdir, rm, stat, utimes } from "node:fs/promises"
 import { join, resolve } from "node:path"
 import { AdminError } from "../../admin/AdminError.ts"
 import { lockFolder, recover } from "../../servers/PostgresFolder.ts"
+
+/** A rehearsal touches its folder every minute. The server cannot see its process from a sandbox or a container. */
+const ABANDONED_MS = 3_600_000
 
 const within = (parent: string): string => resolve(parent, "rookery-rehearsal")
 
@@ -33,15 +36,17 @@ export const make = Effect.fnUntraced(function*(parent: string) {
     () => Effect.promise(() => remove(folder).then(() => rm(folder, { recursive: true })))
   )
   yield* attempt(() => remove(folder).then(() => mkdir(dataIn(folder), 0o700)))
+  const touch = attempt(() => utimes(folder, new Date(), new Date()))
+  yield* Effect.forkScoped(Effect.repeat(Effect.ignore(touch, { log: "Warn" }), Schedule.spaced("1 minute")))
   return dataIn(folder)
 })
 
 /** Deletes what a killed rehearsal has left. */
-export const removeAbandoned = (parent: string): Effect.Effect<void> =>
-  Effect.suspend(() =>
-    !existsSync(within(parent)) ? Effect.void : Effect.catch(
-      Effect.scoped(Effect.asVoid(make(parent))),
-      // Most likely, the rehearsal still runs.
-      (error) => Effect.logInfo("the folder of a rehearsal stays for now", error.message)
-    )
-  )
+export const removeAbandoned = Effect.fnUntraced(function*(parent: string) {
+  const folder = within(parent)
+  if (!existsSync(folder)) return
+  const now = yield* Clock.currentTimeMillis
+  yield* Effect.tryPromise(async () => {
+    if (Math.abs(now - (await stat(folder)).mtimeMs) > ABANDONED_MS) await rm(folder, { recursive: true })
+  })
+}, Effect.catch(({ cause }) => Effect.logWarning("the folder of a rehearsal could not be deleted", cause)))

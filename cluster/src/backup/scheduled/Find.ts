@@ -91,6 +91,16 @@ const objectAt = Effect.fnUntraced(function*(address: string, name: string) {
   return file === undefined ? yield* refuse(`${address} does not exist`) : place.source(file)
 })
 
+/** For the error about a damaged backup. */
+export const adviceOnEarlier = Effect.fnUntraced(function*(address: string, damaged: string) {
+  const place = (yield* newestAt(address))?.place
+  if (place === undefined) return ""
+  const all = Names.backupsIn(yield* place.list)
+  const { number = 0, server } = all.find((one) => place.source(one).name === damaged) ?? {}
+  const earlier = all.filter((one) => one.server === server && one.number < number).slice(0, 3)
+  return earlier.length === 0 ? "" : `\nYou can name an earlier one:\n${describe(place, earlier)}`
+})
+
 /** The plain bytes of the one backup that `address` means. `isChosen` is false if it names a file. */
 export const one = Effect.fnUntraced(function*(address: string, identityFile: string | undefined) {
   const plainOf = yield* openerOf(identityFile)

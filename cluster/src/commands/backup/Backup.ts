@@ -134,7 +134,13 @@ export const findAndCheck = Effect.fnUntraced(function*(address: string, identit
     return yield* new AdminError({ message: `${address} is the backup of a site: use "rookery site restore"` })
   }
   const { isChosen, source } = yield* Find.one(address, identityFile)
-  const checked = yield* withSteps((onStep) => Restore.check(source, onStep))
+  const checked = yield* Effect.catch(
+    withSteps((onStep) => Restore.check(source, onStep)),
+    Effect.fnUntraced(function*({ message }) {
+      const advice = isChosen && message.includes("damaged") ? yield* Find.adviceOnEarlier(address, source.name) : ""
+      return yield* new AdminError({ message: message + advice })
+    })
+  )
   const { createdAt, hasPictures, keys = [], layout } = checked.header
   yield* Console.log(
     `${checked.path} is ${

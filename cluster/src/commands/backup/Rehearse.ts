@@ -2,9 +2,10 @@
 import { load } from "@rookery/config/internal/Load"
 import * as Paths from "@rookery/config/internal/Paths"
 import * as Keyring from "@rookery/store/internal/secrets/Keyring"
-import { Console, Effect, Option, Schema } from "effect"
+import { Clock, Console, Effect, Option, Schema } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import { AdminError } from "../../admin/AdminError.ts"
+import { duration } from "../../admin/Figures.ts"
 import { pathArgument } from "../../admin/PathArgument.ts"
 import * as Places from "../../backup/scheduled/Places.ts"
 import * as Keys from "../../secrets/Keys.ts"
@@ -35,6 +36,10 @@ export const command = Command.make(
     const configuration = yield* load
     const address = Option.isSome(file) ? file.value : (yield* Places.ofSettings(configuration)).address
     const { checked } = yield* findAndCheck(address, identity)
+    const ageMillis = (yield* Clock.currentTimeMillis) - Date.parse(checked.header.createdAt)
+    yield* Console.log(
+      ageMillis < 0 ? "its time is in the future: a clock is wrong" : `it is ${duration(ageMillis)} old`
+    )
     const keyring = Keys.keyringOf(configuration)
     const missing = Keys.missingOf(keyring, checked.header.keys ?? [])
     if (missing.length > 0) {
