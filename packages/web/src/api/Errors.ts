@@ -19,3 +19,9 @@ export const waitAfter = (error: unknown): number | undefined => {
   if (answer?.status !== 429) return undefined
   return Number(answer.headers.get("retry-after")) || 0
 }
+
+/** The seconds that a busy server or its proxy asks to wait. Undefined for other errors. */
+export const busySeconds = (error: unknown): number | undefined => {
+  const answer = responseOf(error)
+  return answer?.status === 503 && Number(answer.headers.get("retry-after")) || undefined
+}

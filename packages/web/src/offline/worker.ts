@@ -54,18 +54,26 @@ const keyOf = async (request: Request): Promise<string> => {
  */
 const refusals: ReadonlySet<number> = new Set([401, 403, 404, 410])
 
+const isBusy = (answer: Response | undefined): boolean => answer?.status === 503 && answer.headers.has("retry-after")
+
+/** Only for the API: a browser may add this header to pages and styles by itself, and the app must still start. */
+const forbidsCopy = (name: string, { headers }: Request): boolean =>
+  name === caches.answers && headers.get("cache-control") === "no-cache"
+
+/** A copy of these also stands in while the server is busy. The app then catches up with home, and says if it cannot. */
+const startPaths: ReadonlySet<string> = new Set(["/", "/theme.css", "/api/v1/timelines/home"])
+
 /** Returns the answer from the network. Without one, returns the stored copy, unless the request forbids that. */
 const networkFirst = async (name: string, event: FetchEvent, key: string): Promise<Response> => {
+  const copy = async () => forbidsCopy(name, event.request) ? undefined : (await openCache(name)).match(key)
   try {
     const answer = await fetch(event.request)
     // The reader does not wait for the copy, and a full disk fails no request. Caches refuse a 206.
     if (answer.status === 200) event.waitUntil(store(name, key, answer.clone()))
     else if (refusals.has(answer.status)) event.waitUntil(openCache(name).then((cache) => cache.delete(key)))
-    return answer
+    return isBusy(answer) && startPaths.has(new URL(event.request.url).pathname) ? await copy() ?? answer : answer
   } catch (error) {
-    // Only for the API: a browser may add this header to pages and styles by itself, and the app must still start.
-    if (name === caches.answers && event.request.headers.get("cache-control") === "no-cache") throw error
-    const known = await (await openCache(name)).match(key)
+    const known = await copy()
     if (known !== undefined) return known
     throw error
   }
@@ -82,7 +90,7 @@ const isOfApp = ({ pathname }: URL): boolean => !serverPaths.test(pathname) && !
 /** Starts the app from its stored copy if there is no network, or if an overloaded server refuses the page. */
 const pageOrStart = async (request: Request): Promise<Response> => {
   const answer = await fetch(request).catch(() => undefined)
-  const isRefused = answer?.status === 503 && answer.headers.has("retry-after") && isOfApp(new URL(request.url))
+  const isRefused = isBusy(answer) && isOfApp(new URL(request.url))
   if (answer !== undefined && !isRefused) return answer
   return await (await openCache(caches.pages)).match(startPage) ?? answer ?? Response.error()
 }

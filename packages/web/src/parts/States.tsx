@@ -3,6 +3,7 @@ import { type QueryClient, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useState } from "react"
 import { waitAfter } from "../api/Errors.ts"
 import type { MayBePartial } from "../api/Pages.ts"
+import { isWaiting } from "../offline/Busy.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 
@@ -45,12 +46,14 @@ const waitSeconds = (queries: QueryClient): number =>
     })
   )
 
-/** Says that something could not be loaded, and offers another attempt. */
+/** Says that something could not be loaded, and offers another attempt. A busy server gets that without a button. */
 export const Failed = (
   { message, onRetry }: { readonly message?: string | undefined; readonly onRetry: () => void }
 ): ReactNode => {
   const { code, words } = useLocale()
-  const seconds = waitSeconds(useQueryClient())
+  const queries = useQueryClient()
+  const seconds = waitSeconds(queries)
+  if (message === undefined && isWaiting(queries)) return <output className="state">{words.busy.waiting}</output>
   return (
     <div className="state" role="alert">
       <p>{message ?? (seconds > 0 ? words.tooManyRequests(Times.after(seconds, code)) : words.notLoaded)}</p>

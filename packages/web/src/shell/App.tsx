@@ -13,6 +13,7 @@ import { handleKeys } from "../navigation/Keys.ts"
 import { handleLinks } from "../navigation/Links.ts"
 import { NoSuchPage } from "../navigation/MissingPage.tsx"
 import { Pages } from "../navigation/Pages.tsx"
+import { repeatRefused } from "../offline/Busy.ts"
 import { OfflineNote } from "../offline/OfflineNote.tsx"
 import { Dialogs } from "../parts/Dialogs.tsx"
 import { Broken, Guard } from "../parts/Late.tsx"
@@ -76,6 +77,7 @@ const Session = ({ me }: { readonly me: SignedIn | undefined }): ReactNode => {
   const [{ api, queries, token }] = useState(() => sessionOf(me?.token))
   useRefusals(queries, me)
   useEffect(() => shareFreshCopies(queries), [queries])
+  useEffect(() => repeatRefused(queries), [queries])
   return (
     <QueryClientProvider client={queries}>
       <ApiContext value={api}>

@@ -2,7 +2,7 @@
 import { type DehydratedState, hydrate, QueryClient } from "@tanstack/react-query"
 import type { Api } from "../api/Api.ts"
 import { makeApi } from "../api/ApiContext.ts"
-import { isMissing } from "../api/Errors.ts"
+import { busySeconds, isMissing } from "../api/Errors.ts"
 import { isOnline } from "../offline/Network.ts"
 
 export interface Session {
@@ -15,8 +15,8 @@ export interface Session {
 /** Pages in memory keep their lists for as long. */
 const unusedMillis = 3_600_000
 
-/** Whether another attempt would get the same answer. */
-const isFinal = (error: Error): boolean => !isOnline() || isMissing(error)
+/** Whether another attempt after a second would get the same answer. `Busy.ts` repeats after longer waits. */
+const isFinal = (error: Error): boolean => !isOnline() || isMissing(error) || (busySeconds(error) ?? 0) > 1
 
 const makeQueries = (): QueryClient =>
   new QueryClient({

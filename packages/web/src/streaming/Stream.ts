@@ -5,13 +5,9 @@
 import { ownKinds } from "@rookery/domain/internal/notifications/Notification"
 import type { mastodon } from "masto"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
+import * as Backoff from "../api/Backoff.ts"
+import { busySeconds, waitAfter } from "../api/Errors.ts"
 import { groupOf } from "../groups/Group.ts"
-
-/**
- * Waits before another attempt, in milliseconds. They double, and chance spreads the browsers of a front that stopped.
- */
-const waitMillisMin = 1_000
-const waitMillisMax = 30_000
 
 const supported = ownKinds.map((kind) => `&supported_types[]=${kind}`).join("")
 
@@ -77,17 +73,18 @@ export const watchPosts = (ids: ReadonlyArray<string>): void => {
 }
 
 /**
- * Listens until the returned function is called. `onOpen` loads what was missed before each connection, and returns
- * whether that worked. If not, the stream connects again later.
+ * Listens until the returned function is called. `loadMissed` loads what was missed before each connection. If it
+ * fails, it is repeated while the connection stays open: connecting again would cost a busy server more.
  */
 export const listen = (
   token: string,
-  onOpen: () => Promise<boolean>,
+  loadMissed: (isRepeated: boolean) => Promise<void>,
   onEvent: (event: mastodon.streaming.Event) => void
 ): () => void => {
   const stopping = new AbortController()
   const { signal } = stopping
-  let wait = waitMillisMin
+  /** Connections that ended before they had caught up. */
+  let failures = 0
   let timer: ReturnType<typeof setTimeout> | undefined
   const receive = (event: mastodon.streaming.Event): void => {
     // An error names neither an event nor its stream.
@@ -101,21 +98,23 @@ export const listen = (
       `${location.origin.replace(/^http/, "ws")}/api/v1/streaming?stream=user${supported}`,
       token
     )
-    const begin = async (): Promise<void> => {
-      if (await onOpen()) wait = waitMillisMin
-      else socket.close()
-    }
+    const catchUp = (attempt: number): void =>
+      void loadMissed(attempt > 0).then(() => void (failures = 0), (error: unknown) => {
+        if (socket.readyState !== WebSocket.OPEN) return
+        const millis = Backoff.millisAfter(attempt, busySeconds(error) ?? waitAfter(error))
+        timer = setTimeout(() => catchUp(attempt + 1), millis)
+      })
     socket.addEventListener("open", () => {
       // Messages also come without a notification: from muted conversations, and from the person's other devices.
       socket.send(JSON.stringify({ type: "subscribe", stream: "direct" }))
       tellWatched("subscribe")
       if (watchedPosts !== "") tellPosts()
-      void begin()
+      catchUp(0)
     }, { signal })
     socket.addEventListener("message", ({ data }) => receive(eventOf(String(data))), { signal })
     socket.addEventListener("close", () => {
-      timer = setTimeout(connect, wait * (1 + Math.random()))
-      wait = Math.min(2 * wait, waitMillisMax)
+      clearTimeout(timer)
+      timer = setTimeout(connect, Backoff.millisAfter(failures++))
     }, { signal })
   }
   connect()

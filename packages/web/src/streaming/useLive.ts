@@ -7,15 +7,17 @@ import type { mastodon } from "masto"
 import { useEffect } from "react"
 import { makeApiWithoutCopies } from "../api/ApiContext.ts"
 import { addReply, changePost, removeIfHidden, removePost } from "../api/Cache.ts"
+import { busySeconds } from "../api/Errors.ts"
 import { renewAfter } from "../api/Freshness.ts"
 import { home } from "../api/Queries.ts"
 import { receiveAnnouncement } from "../community/Queries.ts"
 import { reloadMessages } from "../conversations/Queries.ts"
+import { setBehind } from "../offline/Busy.ts"
 import { isOnline, onNetworkChange } from "../offline/Network.ts"
 import { type Reaction, reactionsOf, withCounts } from "../reactions/Likes.ts"
 import { showRules } from "../replies/Changes.ts"
 import { breakMillis } from "../timelines/Away.ts"
-import { catchUp, catchUpWithOpening } from "../timelines/CatchUp.ts"
+import { catchUp, catchUpWithStream } from "../timelines/CatchUp.ts"
 import { reopenHome } from "../timelines/Opening.ts"
 import { addWaiting } from "../timelines/Waiting.ts"
 import { makePace } from "./Pace.ts"
@@ -97,25 +99,26 @@ export const useLive = (token: string): void => {
     const api = makeApiWithoutCopies(token)
     let stop: (() => void) | undefined
     let hiddenAt = Infinity
-    const loadMissed = (hasJustOpened = false): Promise<boolean> => {
+    const reloadOthers = (): void => {
       reloadNotifications(queries)
       void reloadMessages(queries)
-      return hasJustOpened ? catchUpWithOpening(api, queries) : catchUp(api, queries, home)
     }
     const begin = (): void => void queries.setQueryData(begunKey, true)
     const timer = setTimeout(begin, isOnline() && !document.hidden ? beginMillisMax : 0)
     let isStart = isOnline()
-    const onOpen = (): Promise<boolean> => {
-      const loading = loadMissed(isStart)
+    const loadMissed = (isRepeated: boolean): Promise<void> => {
+      if (!isRepeated) reloadOthers()
+      const loading = catchUpWithStream(api, queries, isRepeated ? "repetition" : isStart ? "opening" : "reconnection")
       isStart = false
       begin()
+      loading.then(() => setBehind(queries, false), (error) => setBehind(queries, busySeconds(error) !== undefined))
       return loading
     }
     const update = (): void => {
       stop?.()
       stop = document.hidden || !isOnline()
         ? undefined
-        : listen(token, onOpen, (event) => receive(queries, event))
+        : listen(token, loadMissed, (event) => receive(queries, event))
       // The reader may have used another device during a break.
       if (stop !== undefined && Date.now() - hiddenAt >= breakMillis) reopenHome(queries)
       hiddenAt = document.hidden ? Math.min(hiddenAt, Date.now()) : Infinity
@@ -127,7 +130,10 @@ export const useLive = (token: string): void => {
     signal.addEventListener("abort", onNetworkChange(update))
     // A new service worker has no copy of what loaded before it.
     if ("serviceWorker" in navigator) {
-      navigator.serviceWorker.addEventListener("controllerchange", () => void loadMissed(), { signal })
+      navigator.serviceWorker.addEventListener("controllerchange", () => {
+        reloadOthers()
+        void catchUp(api, queries, home)
+      }, { signal })
     }
     return () => {
       stop?.()

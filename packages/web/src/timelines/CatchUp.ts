@@ -12,28 +12,34 @@ import { addNewestPage, addWaiting, showWaiting } from "./Waiting.ts"
 const whenOpened = (queries: QueryClient) =>
   Promise.allSettled([queries.getQueryCache().find({ queryKey: openingKey })?.promise ?? Promise.resolve()])
 
-const readNewest = async (api: Api, queries: QueryClient, name: TimelineName, cursor?: Cursor): Promise<boolean> => {
-  if (loadedPosts(queries, name) === undefined) return true
-  const page = await loadPage(api, queries, name, cursor, true).catch(() => undefined)
-  if (page !== undefined) addNewestPage(queries, name, page.items)
-  return page !== undefined
+const readNewest = async (api: Api, queries: QueryClient, name: TimelineName, cursor?: Cursor, isLate = false) => {
+  if (loadedPosts(queries, name) === undefined) return
+  addNewestPage(queries, name, (await loadPage(api, queries, name, cursor, true)).items, isLate)
 }
 
 /**
  * Reads the newest page of a timeline that is loaded. The address has no cursor, so this also renews the copy that the
- * service worker keeps. Returns whether it worked.
+ * service worker keeps. After a failure the timeline stays as it is.
  */
-export const catchUp = async (api: Api, queries: QueryClient, name: TimelineName): Promise<boolean> => {
+export const catchUp = async (api: Api, queries: QueryClient, name: TimelineName): Promise<void> => {
   // Home may be opening with posts from before this call.
   await whenOpened(queries)
-  return readNewest(api, queries, name)
+  await readNewest(api, queries, name).catch(() => {})
 }
 
-/** The same for a home that has just opened. It asks only for newer posts, which mostly are none. */
-export const catchUpWithOpening = async (api: Api, queries: QueryClient): Promise<boolean> => {
+/**
+ * The same for home when its stream has begun, but it rejects after a failure. A home that has just opened asks only for
+ * newer posts, which mostly are none.
+ */
+export const catchUpWithStream = async (
+  api: Api,
+  queries: QueryClient,
+  when: "opening" | "reconnection" | "repetition"
+): Promise<void> => {
   await whenOpened(queries)
   const id = queries.getQueryData<{ readonly newestLoaded: string | undefined }>(openingKey)?.newestLoaded
-  return readNewest(api, queries, home, id === undefined ? undefined : { since_id: id })
+  const cursor = when === "opening" && id !== undefined ? { since_id: id } : undefined
+  await readNewest(api, queries, home, cursor, when === "repetition")
 }
 
 /**

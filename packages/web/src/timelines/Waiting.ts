@@ -45,11 +45,19 @@ export const addWaiting = (
   })
 }
 
-/** Compares the newest page of a timeline with what is loaded. The posts above that wait. */
-export const addNewestPage = (queries: QueryClient, name: TimelineName, page: ReadonlyArray<Post>): void => {
+/**
+ * Compares the newest page of a timeline with what is loaded. The posts above that wait. With `isLate`, the stream has
+ * been open for a while, so posts may be missing below those that it brought.
+ */
+export const addNewestPage = (
+  queries: QueryClient,
+  name: TimelineName,
+  page: ReadonlyArray<Post>,
+  isLate = false
+): void => {
   const top = loadedPosts(queries, name)?.[0]?.id ?? "0"
   const fresh = page.filter(({ id }) => isNewer(id, top))
-  const reachesWaiting = waitingOf(queries, name).items.some(({ id }) => id === fresh.at(-1)?.id)
+  const reachesWaiting = !isLate && waitingOf(queries, name).items.some(({ id }) => id === fresh.at(-1)?.id)
   addWaiting(queries, name, fresh, fresh.length === pageSizeOf(name) && !reachesWaiting)
 }
 

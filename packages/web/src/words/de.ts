@@ -69,6 +69,10 @@ export const de: Required<Words> = {
   reload: "Neu laden",
   tryAgain: "Erneut versuchen",
   offline: "Offline. Du siehst, was schon geladen war.",
+  busy: {
+    old: "Server ausgelastet. Das ist der letzte Stand.",
+    waiting: "Der Server ist gerade ausgelastet. Das lädt gleich von selbst."
+  },
   partial: "Ein Teil des Dienstes ist gerade nicht erreichbar. Hier kann etwas fehlen.",
   allCaughtUp: "Du bist auf dem neuesten Stand",
   readUntil: (when: string) => `Gelesen hattest du bis zum ${when}`,

@@ -65,6 +65,10 @@ export const en = {
   reload: "Reload",
   tryAgain: "Try again",
   offline: "Offline. Showing what was loaded.",
+  busy: {
+    old: "The server is busy. Showing what was loaded.",
+    waiting: "The server is busy. This will load by itself shortly."
+  },
   partial: "Part of the service can’t be reached right now. Something may be missing.",
   allCaughtUp: "You are all caught up",
   readUntil: (when: string) => `You last read up to ${when}`,

@@ -70,6 +70,10 @@ export const es: Required<Words> = {
   reload: "Recargar",
   tryAgain: "Reintentar",
   offline: "Sin conexión. Ves lo que ya se había cargado.",
+  busy: {
+    old: "Servidor ocupado. Ves lo que ya se cargó.",
+    waiting: "El servidor está ocupado. Esto se cargará solo en un momento."
+  },
   partial: "Una parte del servicio no está disponible ahora. Puede faltar algo.",
   allCaughtUp: "Estás al día",
   readUntil: (when: string) => `Habías leído hasta el ${when}`,

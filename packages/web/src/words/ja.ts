@@ -66,6 +66,10 @@ export const ja: Required<Words> = {
   reload: "再読み込み",
   tryAgain: "再試行",
   offline: "オフラインです。読み込み済みの内容を表示しています。",
+  busy: {
+    old: "混雑中です。読み込み済みの内容です。",
+    waiting: "サーバーが混雑しています。まもなく自動で読み込みます。"
+  },
   partial: "現在、サービスの一部に接続できません。表示されていない内容があるかもしれません。",
   allCaughtUp: "すべて読みました",
   readUntil: (when) => `前回は${when}の投稿まで読みました`,

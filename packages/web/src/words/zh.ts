@@ -66,6 +66,10 @@ export const zh: Required<Words> = {
   reload: "重新加载",
   tryAgain: "重试",
   offline: "当前离线，显示的是已加载的内容。",
+  busy: {
+    old: "服务器繁忙，显示的是已加载的内容。",
+    waiting: "服务器繁忙，稍后会自动加载。"
+  },
   partial: "部分服务暂时无法连接，可能缺少一些内容。",
   allCaughtUp: "新帖子都看完了",
   readUntil: (when) => `上次看到 ${when}`,

@@ -1,0 +1,77 @@
+/** The web app while the server refuses reads with 503 and `Retry-After`. */
+import { assert, it } from "@effect/vitest"
+import type { Page } from "playwright-core"
+import { isAccessible, sees } from "./PageSteps.ts"
+import { arriveInHome, callAs, postWith, soon, until, useSite, visitAs, withWorker } from "./Site.ts"
+
+const site = useSite()
+const phone = { viewport: { width: 390, height: 700 } }
+const [old, waiting] = ["The server is busy. Showing what was loaded.", "This will load by itself shortly."]
+const retrySeconds = 3
+
+/** Refuses the reads of a path while `isBusy`, also those of the service worker. Notes when each came. */
+const refuse = async (page: Page, path: string) => {
+  const server = { isBusy: true, times: [] }
+  await page.context().route(({ pathname }) => pathname === path, (route) => {
+    server.times.push(performance.now())
+    const refusal = { status: 503, headers: { "retry-after": String(retrySeconds) }, json: { error: "Overloaded" } }
+    return server.isBusy ? route.fulfill(refusal) : route.continue()
+  })
+  return server
+}
+
+const waitedForRetryAfter = ({ times }) => assert.isAtLeast(times.at(-1) - times.at(-2), 1_000 * retrySeconds)
+
+const write = async (status: string) => {
+  const { id } = await callAs(site(), "lena", "POST", "statuses", { status })
+  await arriveInHome(site(), "kenji", [id])
+}
+
+it("keeps its socket and its posts when home is refused after a reconnection, and catches up later", async () => {
+  const { close, page } = await visitAs(site(), "kenji", "/about", phone)
+  const sockets = []
+  await page.routeWebSocket(/streaming/, (socket) => void sockets.push(socket))
+  await page.goto("/", { waitUntil: "networkidle" })
+  await postWith(page, "").first().waitFor()
+  const server = await refuse(page, "/api/v1/timelines/home")
+  await write("Missed in the surge")
+  await sockets[0].close()
+  await sees(page, old)
+  assert.isAbove(await postWith(page, "").count(), 0)
+  await isAccessible(page)
+  server.isBusy = false
+  await page.getByRole("button", { name: "1 new post" }).waitFor()
+  await page.getByText(old).waitFor({ state: "detached" })
+  waitedForRetryAfter(server)
+  assert.lengthOf(sockets, 2)
+  await close()
+}, 120_000)
+
+it("says calmly that a page has to wait, and loads it by itself", async () => {
+  const { close, page } = await visitAs(site(), "kenji", "/about", phone)
+  const server = await refuse(page, "/api/v1/bookmarks")
+  await page.goto("/bookmarks")
+  await sees(page, waiting)
+  assert.strictEqual(await page.getByRole("alert").filter({ hasText: /\S/ }).count(), 0)
+  const answered = page.waitForResponse((one) => one.url().includes("/api/v1/bookmarks") && one.ok())
+  server.isBusy = false
+  await answered
+  await page.getByText(waiting).waitFor({ state: "detached" })
+  waitedForRetryAfter(server)
+  await close()
+}, 120_000)
+
+it("starts with its copy of home when home is refused", async () => {
+  await write("Read before the surge")
+  const { close, page } = await visitAs(site(), "kenji", "/", { ...phone, ...withWorker })
+  await until(page, "navigator.serviceWorker.controller !== null")
+  const copies = `caches.open("answers").then((cache) => cache.keys()).then((all) => all.map(({ url }) => url).join())`
+  await soon(async () => assert.include(await page.evaluate(copies), "timelines/home"))
+  const server = await refuse(page, "/api/v1/timelines/home")
+  await page.reload()
+  await sees(page, old)
+  await postWith(page, "").first().waitFor()
+  server.isBusy = false
+  await page.getByText(old).waitFor({ state: "detached" })
+  await close()
+}, 120_000)
