@@ -9,6 +9,7 @@ import { useMe } from "../auth/Accounts.ts"
 import { Name, WithEmoji } from "../community/CustomEmoji.tsx"
 import { withEmoji } from "../community/EmojiHtml.ts"
 import { pathOfChat } from "../conversations/Chats.ts"
+import { conversationsOf } from "../conversations/Texts.ts"
 import { Familiar } from "../graph/Familiar.tsx"
 import { pathOfGroup } from "../groups/Group.ts"
 import { StaffBadge } from "../moderation/sanctions/StaffBadge.tsx"
@@ -66,7 +67,7 @@ const useRelation = (account: Account): Relationship | undefined => {
 }
 
 const MessageButton = ({ account }: { readonly account: Account }): ReactNode => {
-  const label = useWords().conversations.writeTo(nameOf(account))
+  const label = conversationsOf(useWords()).writeTo(nameOf(account))
   const me = useMe()
   const relation = useRelation(account)
   const isBlocked = relation?.blocking === true || relation?.blockedBy === true

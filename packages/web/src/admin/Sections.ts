@@ -1,6 +1,7 @@
 /** The sections of the administration area. To add one, write its component and add it to `sections`. */
 import { type ComponentType, lazy } from "react"
 import { isAdmin, isModerator, isOwner } from "../auth/Roles.ts"
+import { serverOf } from "../instance/ServerTexts.ts"
 import { moderationOf } from "../moderation/Texts.ts"
 import { operationsOf } from "../operations/Texts.ts"
 import type { OwnAccount } from "../settings/useOwnAccount.ts"
@@ -170,9 +171,9 @@ export const sections: ReadonlyArray<Section> = [
     name: "server",
     group: "server",
     may: isOwner,
-    texts: (words) => words.setup.server,
+    texts: (words) => serverOf(words),
     contents: (words) =>
-      [words.setup.server, textsOf(words, "formatting", formatting).owner, textsOf(words, "admin", admin).files]
+      [serverOf(words), textsOf(words, "formatting", formatting).owner, textsOf(words, "admin", admin).files]
         .flatMap((texts) => Object.values(texts).filter((text) => typeof text === "string")),
     Content: lazy(() => import("../settings/sections/Server.tsx"))
   },

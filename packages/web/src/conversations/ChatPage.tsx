@@ -26,6 +26,7 @@ import { keyOf, titleOf } from "./Chats.ts"
 import { Message } from "./Message.tsx"
 import { MessageForm } from "./MessageForm.tsx"
 import { historyQuery, markRead, useChats } from "./Queries.ts"
+import { conversationsOf } from "./Texts.ts"
 import { useReadLines } from "./useReadLines.ts"
 
 type People = ReadonlyArray<Account>
@@ -48,7 +49,7 @@ const useMarkRead = (people: People, isShown: boolean): void => {
 
 /** Says why a message would not arrive. The server would accept it all the same. */
 const useObstacle = (others: People): string | undefined => {
-  const texts = useWords().conversations
+  const texts = conversationsOf(useWords())
   const api = useApi()
   const relations = useQueries({ queries: others.map(({ id }) => relationshipQuery(api, id)) })
   return others.map((account, i) => {
@@ -59,7 +60,7 @@ const useObstacle = (others: People): string | undefined => {
 }
 
 const Beginning = ({ names, others }: { readonly names: string; readonly others: People }): ReactNode => {
-  const texts = useWords().conversations
+  const texts = conversationsOf(useWords())
   return (
     <div className="chat-beginning">
       <p className="chat-people">
@@ -86,7 +87,7 @@ const Beginning = ({ names, others }: { readonly names: string; readonly others:
 const Chat = ({ people }: { readonly people: People }): ReactNode => {
   const locale = useLocale()
   const { words } = locale
-  const texts = words.conversations
+  const texts = conversationsOf(words)
   const me = useMe()!
   const others = people.filter(({ id }) => id !== me.id)
   const query = useInfiniteQuery(historyQuery(useApi(), people))
@@ -120,7 +121,7 @@ const Chat = ({ people }: { readonly people: People }): ReactNode => {
       <div ref={list} className="chat-list">
         <Loaded query={query}>
           {() => (
-            <div role="log" aria-label={texts.title}>
+            <div role="log" aria-label={words.messagesTitle}>
               {query.hasNextPage
                 ? <p className="chat-beginning">{earlier}</p>
                 : <Beginning names={names} others={others} />}

@@ -28,7 +28,7 @@ export const pathOfChat = (people: ReadonlyArray<Named>): string => `/conversati
 /** Names a chat by the people other than the viewer. */
 export const titleOf = (others: ReadonlyArray<Account>, { code, words }: Locale): string =>
   others.length === 0
-    ? words.conversations.withNobody
+    ? words.chatWithNobody
     : new Intl.ListFormat(code).format(others.map(nameOf).map(isolated))
 
 /** Every name takes room in each message, since the API finds recipients in the text. */

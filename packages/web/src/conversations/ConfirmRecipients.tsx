@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useId, useRef } from "react"
 import type { Account } from "../api/Api.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { useLocale } from "../words/Words.ts"
+import { conversationsOf } from "./Texts.ts"
 
 interface ConfirmRecipientsProps {
   readonly accounts: ReadonlyArray<Account>
@@ -16,7 +17,7 @@ interface ConfirmRecipientsProps {
 
 export const ConfirmRecipients = ({ accounts, onCancel, onInclude, onLeaveOut }: ConfirmRecipientsProps): ReactNode => {
   const { code, words } = useLocale()
-  const texts = words.conversations
+  const texts = conversationsOf(words)
   const title = useId()
   const frame = useRef<HTMLElement>(null)
   // No button takes the focus: a second press of Enter must not answer the question.

@@ -25,12 +25,13 @@ import { useLocale, useWords } from "../words/Words.ts"
 import { type Chat, pathOfChat, titleOf, withoutAddress } from "./Chats.ts"
 import { Faces } from "./Faces.tsx"
 import { markRead, reloadMessages, useChats } from "./Queries.ts"
+import { conversationsOf } from "./Texts.ts"
 
 const excerptMax = 160
 
 const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
   const words = useWords()
-  const texts = words.conversations
+  const texts = conversationsOf(words)
   const api = useApi()
   const queries = useQueryClient()
   const targets = chat.conversations.map(({ id }) => api.v1.conversations.$select(id))
@@ -57,7 +58,7 @@ const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
 const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
   const locale = useLocale()
   const { words } = locale
-  const texts = words.conversations
+  const texts = conversationsOf(words)
   const me = useMe()!
   const items = useItems(chat)
   const { isUnread, last } = chat
@@ -93,13 +94,14 @@ const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
 }
 
 export default function ConversationsPage(): ReactNode {
-  const { conversations: texts } = useWords()
+  const words = useWords()
+  const texts = conversationsOf(words)
   const query = useInfiniteQuery(conversationsQuery(useApi()))
   const chats = useChats()
   const isEmpty = query.data !== undefined && chats.length === 0 && !query.hasNextPage
   return (
     <>
-      <PageHeader title={texts.title}>
+      <PageHeader title={words.messagesTitle}>
         {!isEmpty && <a className="button button-main" href="/conversations/new">{texts.write}</a>}
       </PageHeader>
       <PartialNote of={query.data?.pages ?? []} />

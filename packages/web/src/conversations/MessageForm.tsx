@@ -26,6 +26,7 @@ import { useForm } from "../write/useForm.ts"
 import { addressed, keyOf, pathOfChat } from "./Chats.ts"
 import { ConfirmRecipients } from "./ConfirmRecipients.tsx"
 import { withoutMentions } from "./Recipients.ts"
+import { conversationsOf } from "./Texts.ts"
 import { type Outgoing, useSendMessage } from "./useSendMessage.ts"
 
 interface MessageFormProps {
@@ -129,13 +130,13 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
           rows={1}
           value={draft.text}
           dir={directionOfField(draft.text)}
-          aria-label={words.conversations.placeholder}
-          placeholder={words.conversations.placeholder}
+          aria-label={conversationsOf(words).placeholder}
+          placeholder={conversationsOf(words).placeholder}
           onChange={({ target }) => (dismiss(), change({ text: target.value }))}
           onKeyDown={(event) => isSendKey(event) && (event.preventDefault(), submit())}
           onPaste={pasteFilesTo(pictures.add)}
         />
-        <button className="button button-main" disabled={!maySend}>{words.conversations.send}</button>
+        <button className="button button-main" disabled={!maySend}>{conversationsOf(words).send}</button>
       </div>
     </form>
   )

@@ -15,6 +15,7 @@ import { Empty, Failed } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
 import { pathOfChat, peopleMax } from "./Chats.ts"
+import { conversationsOf } from "./Texts.ts"
 
 interface CandidatesProps {
   readonly text: string
@@ -33,7 +34,7 @@ const Candidates = ({ chosen, onChoose, text }: CandidatesProps): ReactNode => {
   const all = ((text === "" ? followed.data?.pages[0]?.items : found.data) ?? []).filter(({ group }) => !group)
   const offered = all.filter(({ id }) => id !== me.id && !chosen.some((one) => one.id === id))
   if (offered.length === 0 && text !== "") return found.isFetching ? null : <Empty title={words.nothingFound(text)} />
-  if (offered.length === 0 && chosen.length === 0) return <div className="state">{words.conversations.nobody}</div>
+  if (offered.length === 0 && chosen.length === 0) return <div className="state">{conversationsOf(words).nobody}</div>
   return offered.map((account) => (
     <button key={account.id} type="button" className="person candidate" onClick={() => onChoose(account)}>
       <Avatar account={account} />
@@ -49,7 +50,7 @@ const Candidates = ({ chosen, onChoose, text }: CandidatesProps): ReactNode => {
 
 export default function NewMessagePage(): ReactNode {
   const words = useWords()
-  const texts = words.conversations
+  const texts = conversationsOf(words)
   const [chosen, setChosen] = useState<ReadonlyArray<Account>>([])
   const [text, setText] = useState("")
   const asked = useDeferredValue(text.trim())

@@ -6,6 +6,7 @@ import { Panel } from "../admin/Panel.tsx"
 import type { ServerSettings } from "../api/Admin.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
+import { serverOf } from "../instance/ServerTexts.ts"
 import { Switch } from "../parts/Switch.tsx"
 import { type OwnersOptions, useOptions } from "../settings/useOptions.ts"
 import { useTexts } from "../words/Areas.ts"
@@ -48,7 +49,7 @@ export const WritingPanel = ({ settings }: { readonly settings: ServerSettings }
             aria-describedby="post-length-hint"
           />
           <p className="field-hint" id="post-length-hint">
-            {isFixed ? words.setup.server.fixed("POST_TEXT_MAX") : texts.lengthHint}
+            {isFixed ? serverOf(words).fixed("POST_TEXT_MAX") : texts.lengthHint}
           </p>
         </div>
         {!isFixed && (

@@ -1,6 +1,7 @@
 /** The owner's mail server, and the options for mails about activity. */
 import type { ReactNode } from "react"
 import { Panel } from "../admin/Panel.tsx"
+import { serverOf } from "../instance/ServerTexts.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Switch } from "../parts/Switch.tsx"
 import { useOptions } from "../settings/useOptions.ts"
@@ -29,7 +30,7 @@ export default function MailOptionsSection(): ReactNode {
             <DigestChoice value={options.mailDigest} onChange={(digest) => void save({ mail_digest: digest })} />
           </Panel>
           {options.membersOnly && (
-            <Panel title={words.setup.server.membersOnly}>
+            <Panel title={serverOf(words).membersOnly}>
               <Switch
                 label={texts.owner.postTexts}
                 hint={texts.owner.postTextsHint}

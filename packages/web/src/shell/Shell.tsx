@@ -53,7 +53,7 @@ const memberMenu = (words: Words, me: SignedIn, hasGroups: boolean): ReadonlyArr
   item("search", words.search, "/search"),
   item("users", words.group.title, groupsPath, hasGroups),
   item("bell", words.notifications, notificationsPath, true),
-  item("envelope", words.conversations.title, messagesPath, true),
+  item("envelope", words.messagesTitle, messagesPath, true),
   item("bookmark", words.bookmarks, "/bookmarks"),
   item("list", words.listsTitle, "/lists"),
   item("user", words.profile, pathOfAccount(me)),

@@ -5,6 +5,7 @@ import { formatting } from "./ar/community/formatting.ts"
 import { groups } from "./ar/community/groups.ts"
 import { refusals } from "./ar/community/refusals.ts"
 import { replies } from "./ar/community/replies.ts"
+import { server } from "./ar/community/server.ts"
 import { conversations } from "./ar/conversations.ts"
 import { forYou } from "./ar/forYou.ts"
 import { insights } from "./ar/insights.ts"
@@ -70,6 +71,8 @@ export const ar: Required<Words> = {
     many: "# إشعارًا غير مقروء",
     other: "# إشعار غير مقروء"
   }),
+  messagesTitle: "الرسائل",
+  chatWithNobody: "أنت فقط",
   listsTitle: "القوائم",
   bookmarks: "العلامات المرجعية",
   favourites: "الإعجابات",
@@ -504,7 +507,6 @@ export const ar: Required<Words> = {
   logOut: "تسجيل الخروج",
 
   // Larger areas have their own files.
-  conversations,
   refusals,
   relations,
   setup,
@@ -512,6 +514,7 @@ export const ar: Required<Words> = {
   areas: {
     admin,
     community,
+    conversations,
     formatting,
     forYou,
     groups,
@@ -529,6 +532,7 @@ export const ar: Required<Words> = {
     reports,
     sanctions,
     secondFactor,
+    server,
     signUp,
     transfer,
     video

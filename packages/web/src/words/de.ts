@@ -8,6 +8,7 @@ import { formatting } from "./de/community/formatting.ts"
 import { groups } from "./de/community/groups.ts"
 import { refusals } from "./de/community/refusals.ts"
 import { replies } from "./de/community/replies.ts"
+import { server } from "./de/community/server.ts"
 import { conversations } from "./de/conversations.ts"
 import { forYou } from "./de/forYou.ts"
 import { insights } from "./de/insights.ts"
@@ -44,6 +45,8 @@ export const de: Required<Words> = {
   search: "Suche",
   notifications: "Mitteilungen",
   unread: counted("de", { other: "# ungelesen" }),
+  messagesTitle: "Nachrichten",
+  chatWithNobody: "Nur du",
   listsTitle: "Listen",
   bookmarks: "Lesezeichen",
   favourites: "Gefällt mir",
@@ -393,7 +396,6 @@ export const de: Required<Words> = {
   logOut: "Abmelden",
 
   // Larger areas have their own files.
-  conversations,
   refusals,
   relations,
   setup,
@@ -401,6 +403,7 @@ export const de: Required<Words> = {
   areas: {
     admin,
     community,
+    conversations,
     formatting,
     forYou,
     groups,
@@ -418,6 +421,7 @@ export const de: Required<Words> = {
     reports,
     sanctions,
     secondFactor,
+    server,
     signUp,
     transfer,
     video

@@ -5,7 +5,8 @@ import type { formatting } from "./en/community/formatting.ts"
 import type { groups } from "./en/community/groups.ts"
 import { refusals } from "./en/community/refusals.ts"
 import type { replies } from "./en/community/replies.ts"
-import { conversations } from "./en/conversations.ts"
+import type { server } from "./en/community/server.ts"
+import type { conversations } from "./en/conversations.ts"
 import type { forYou } from "./en/forYou.ts"
 import type { insights } from "./en/insights.ts"
 import type { lists } from "./en/lists.ts"
@@ -40,6 +41,8 @@ export const en = {
   search: "Search",
   notifications: "Notifications",
   unread: counted("en", { one: "# unread", other: "# unread" }),
+  messagesTitle: "Messages",
+  chatWithNobody: "Only you",
   listsTitle: "Lists",
   bookmarks: "Bookmarks",
   favourites: "Likes",
@@ -377,7 +380,6 @@ export const en = {
   logOut: "Log out",
 
   // Larger areas have their own files.
-  conversations,
   refusals,
   relations,
   setup,
@@ -388,6 +390,7 @@ export const en = {
 export type AreaTexts = WordsOf<{
   admin: typeof admin
   community: typeof community
+  conversations: typeof conversations
   formatting: typeof formatting
   forYou: typeof forYou
   groups: typeof groups
@@ -405,6 +408,7 @@ export type AreaTexts = WordsOf<{
   reports: typeof reports
   sanctions: typeof sanctions
   secondFactor: typeof secondFactor
+  server: typeof server
   signUp: typeof signUp
   transfer: typeof transfer
   video: typeof video

@@ -10,6 +10,7 @@ import { formatting } from "./es/community/formatting.ts"
 import { groups } from "./es/community/groups.ts"
 import { refusals } from "./es/community/refusals.ts"
 import { replies } from "./es/community/replies.ts"
+import { server } from "./es/community/server.ts"
 import { conversations } from "./es/conversations.ts"
 import { forYou } from "./es/forYou.ts"
 import { insights } from "./es/insights.ts"
@@ -45,6 +46,8 @@ export const es: Required<Words> = {
   search: "Buscar",
   notifications: "Notificaciones",
   unread: counted("es", { other: "# sin leer" }),
+  messagesTitle: "Mensajes",
+  chatWithNobody: "Solo tú",
   listsTitle: "Listas",
   bookmarks: "Marcadores",
   favourites: "Me gusta",
@@ -392,7 +395,6 @@ export const es: Required<Words> = {
   logOut: "Cerrar sesión",
 
   // Larger areas have their own files.
-  conversations,
   refusals,
   relations,
   setup,
@@ -400,6 +402,7 @@ export const es: Required<Words> = {
   areas: {
     admin,
     community,
+    conversations,
     formatting,
     forYou,
     groups,
@@ -417,6 +420,7 @@ export const es: Required<Words> = {
     reports,
     sanctions,
     secondFactor,
+    server,
     signUp,
     transfer,
     video

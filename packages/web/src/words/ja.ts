@@ -7,6 +7,7 @@ import { formatting } from "./ja/community/formatting.ts"
 import { groups } from "./ja/community/groups.ts"
 import { refusals } from "./ja/community/refusals.ts"
 import { replies } from "./ja/community/replies.ts"
+import { server } from "./ja/community/server.ts"
 import { conversations } from "./ja/conversations.ts"
 import { forYou } from "./ja/forYou.ts"
 import { insights } from "./ja/insights.ts"
@@ -41,6 +42,8 @@ export const ja: Required<Words> = {
   search: "検索",
   notifications: "通知",
   unread: counted("ja", { other: "未読#件" }),
+  messagesTitle: "メッセージ",
+  chatWithNobody: "自分のみ",
   listsTitle: "リスト",
   bookmarks: "ブックマーク",
   favourites: "いいね",
@@ -383,7 +386,6 @@ export const ja: Required<Words> = {
   logOut: "ログアウト",
 
   // Larger areas have their own files.
-  conversations,
   refusals,
   relations,
   setup,
@@ -391,6 +393,7 @@ export const ja: Required<Words> = {
   areas: {
     admin,
     community,
+    conversations,
     formatting,
     forYou,
     groups,
@@ -408,6 +411,7 @@ export const ja: Required<Words> = {
     reports,
     sanctions,
     secondFactor,
+    server,
     signUp,
     transfer,
     video

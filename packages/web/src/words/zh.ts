@@ -7,6 +7,7 @@ import { formatting } from "./zh/community/formatting.ts"
 import { groups } from "./zh/community/groups.ts"
 import { refusals } from "./zh/community/refusals.ts"
 import { replies } from "./zh/community/replies.ts"
+import { server } from "./zh/community/server.ts"
 import { conversations } from "./zh/conversations.ts"
 import { forYou } from "./zh/forYou.ts"
 import { insights } from "./zh/insights.ts"
@@ -41,6 +42,8 @@ export const zh: Required<Words> = {
   search: "搜索",
   notifications: "通知",
   unread: counted("zh", { other: "# 条未读" }),
+  messagesTitle: "私信",
+  chatWithNobody: "仅自己",
   listsTitle: "列表",
   bookmarks: "收藏",
   favourites: "赞过",
@@ -377,7 +380,6 @@ export const zh: Required<Words> = {
   logOut: "退出登录",
 
   // Larger areas have their own files.
-  conversations,
   refusals,
   relations,
   setup,
@@ -385,6 +387,7 @@ export const zh: Required<Words> = {
   areas: {
     admin,
     community,
+    conversations,
     formatting,
     forYou,
     groups,
@@ -402,6 +405,7 @@ export const zh: Required<Words> = {
     reports,
     sanctions,
     secondFactor,
+    server,
     signUp,
     transfer,
     video

@@ -6,6 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import type { SignedIn } from "../auth/Accounts.ts"
 import { ConfirmRecipients } from "../conversations/ConfirmRecipients.tsx"
+import { conversationsOf } from "../conversations/Texts.ts"
 import { useFormatTools } from "../formatting/FormatTools.tsx"
 import { AudienceNote, useAudience } from "../groups/Audience.tsx"
 import { PictureList } from "../media/PictureList.tsx"
@@ -47,13 +48,14 @@ interface ComposerProps {
 }
 
 const labelOf = (
-  { conversations, threads, write }: Words,
+  words: Words,
   { more, scheduledAt, visibility }: Draft,
   { edit }: Target
 ): string => {
+  const { threads, write } = words
   if (edit !== undefined) return write.save
   if (scheduledAt !== undefined) return write.schedule
-  return visibility === "direct" ? conversations.send : more === undefined ? write.post : threads.postAll
+  return visibility === "direct" ? conversationsOf(words).send : more === undefined ? write.post : threads.postAll
 }
 
 const titleOf = (words: Words["write"], { edit, scheduled }: Target, parent: Post | undefined): string =>

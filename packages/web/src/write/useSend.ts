@@ -7,6 +7,7 @@ import { changePost } from "../api/Cache.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { unexpectedOf } from "../conversations/Recipients.ts"
+import { conversationsOf } from "../conversations/Texts.ts"
 import { leave, navigate } from "../navigation/History.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
@@ -113,7 +114,7 @@ export const useSend = (target: Target, key: string, address: string, onSent: ()
 
   const checkAndDeliver = async (draft: Draft): Promise<void> => {
     const obstacle = await checkRecipients(api, draft, me, host())
-    if (obstacle === "nobody") return report(locale.words.conversations.nobody)
+    if (obstacle === "nobody") return report(conversationsOf(locale.words).nobody)
     if (obstacle !== undefined) return ask(obstacle, draft)
     await deliver({ api, queries, locale, target, key, address }, draft)
     setSent(true)

@@ -8,6 +8,7 @@ import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
 import { FilesPanel } from "../../files/FilesPanel.tsx"
 import { WritingPanel } from "../../formatting/WritingPanel.tsx"
+import { serverOf } from "../../instance/ServerTexts.ts"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
@@ -26,7 +27,7 @@ interface FieldProps {
 }
 
 const Field = ({ hint, label, name, settings }: FieldProps): ReactNode => {
-  const texts = useWords().setup.server
+  const texts = serverOf(useWords())
   const id = `server-${name}`
   const variable = settings.fixedBy[name]
   const note = variable === null ? hint : texts.fixed(variable)
@@ -55,7 +56,7 @@ const Field = ({ hint, label, name, settings }: FieldProps): ReactNode => {
 
 const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactNode => {
   const words = useWords()
-  const texts = words.setup.server
+  const texts = serverOf(words)
   const api = useApi()
   const call = useAdmin()
   const queries = useQueryClient()
@@ -96,7 +97,7 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
 }
 
 export default function ServerSection(): ReactNode {
-  const texts = useWords().setup.server
+  const texts = serverOf(useWords())
   const { checklist, panels } = useTexts("admin", admin)
   const ranking = useTexts("forYou", forYou)
   const { query, save } = useOptions()

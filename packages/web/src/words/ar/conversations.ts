@@ -1,15 +1,13 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 import { isolated } from "../Grammar.ts"
 
-export const conversations: Words["conversations"] = {
-  title: "الرسائل",
+export const conversations: AreaTexts["conversations"] = {
   empty: "لا توجد رسائل بعد",
   emptyHint: "يمكنك مراسلة شخص واحد أو مجموعة صغيرة. لا تظهر الرسائل للعامة أبدًا.",
   write: "رسالة جديدة",
   writeTo: (name) => `مراسلة ${isolated(name)}`,
   unread: "غير مقروءة",
-  withNobody: "أنت فقط",
   options: "خيارات",
   markRead: "وضع علامة مقروءة",
   markUnread: "وضع علامة غير مقروءة",

@@ -1,12 +1,10 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
 export const conversations = {
-  title: "Nachrichten",
   empty: "Noch keine Nachrichten",
   emptyHint: "Schreib einer Person oder einer kleinen Gruppe. Nachrichten sind nie öffentlich.",
   write: "Neue Nachricht",
   writeTo: (name: string) => `Nachricht an ${name}`,
   unread: "Ungelesen",
-  withNobody: "Nur du",
   options: "Optionen",
   markRead: "Als gelesen markieren",
   markUnread: "Als ungelesen markieren",

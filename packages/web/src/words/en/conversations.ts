@@ -1,12 +1,10 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
 export const conversations = {
-  title: "Messages",
   empty: "No messages yet",
   emptyHint: "Write to one person or a small group. Messages never appear in public.",
   write: "New message",
   writeTo: (name: string) => `Message ${name}`,
   unread: "Unread",
-  withNobody: "Only you",
   options: "Options",
   markRead: "Mark as read",
   markUnread: "Mark as unread",

@@ -18,20 +18,6 @@ export const setup = {
     aloneHint: "Invite your friends, and write the first post.",
     invite: "Invite people"
   },
-  server: {
-    title: "Server",
-    hint: "Its name, description and contact email, and who may read it",
-    name: "Server name",
-    description: "Description",
-    descriptionHint: "One or two sentences. Visitors and apps see them.",
-    contact: "Contact email",
-    membersOnly: "Members only",
-    membersOnlyHint:
-      "Nothing is readable without logging in. While sign-up is open, anybody can still become a member.",
-    contactHint: "Everybody can see this email address.",
-    fixed: (variable: string) =>
-      `The environment variable ${variable} sets this. To change it here, remove the variable and restart the server.`
-  },
   membersOnly: "This server is for members only",
   administration: "Administration",
   notForRole: "Your role does not allow this page",

@@ -1,12 +1,10 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
 export const conversations = {
-  title: "Mensajes",
   empty: "Aún no hay mensajes",
   emptyHint: "Escribe a una persona o a un grupo pequeño. Los mensajes nunca son públicos.",
   write: "Nuevo mensaje",
   writeTo: (name: string) => `Enviar un mensaje a ${name}`,
   unread: "Sin leer",
-  withNobody: "Solo tú",
   options: "Opciones",
   markRead: "Marcar como leído",
   markUnread: "Marcar como no leído",

@@ -18,20 +18,6 @@ export const setup = {
     aloneHint: "Invita a tus amistades y escribe la primera publicación.",
     invite: "Invita a gente"
   },
-  server: {
-    title: "Servidor",
-    hint: "Nombre, descripción, contacto y quién puede leerlo",
-    name: "Nombre del servidor",
-    description: "Descripción",
-    descriptionHint: "Una o dos frases. Las ven los visitantes y las aplicaciones.",
-    contact: "Correo de contacto",
-    membersOnly: "Solo para miembros",
-    membersOnlyHint:
-      "No se puede leer nada sin iniciar sesión. Mientras el registro esté abierto, cualquiera puede hacerse miembro.",
-    contactHint: "Cualquiera puede ver esta dirección de correo.",
-    fixed: (variable: string) =>
-      `Lo fija la variable de entorno ${variable}. Para cambiarlo aquí, quita la variable y reinicia el servidor.`
-  },
   membersOnly: "Este servidor es solo para miembros",
   administration: "Administración",
   notForRole: "Tu rol no permite ver esta página",

@@ -1,14 +1,12 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 
-export const conversations: Words["conversations"] = {
-  title: "メッセージ",
+export const conversations: AreaTexts["conversations"] = {
   empty: "メッセージはまだありません",
   emptyHint: "1人または少人数のグループに送れます。メッセージが公開されることはありません。",
   write: "新しいメッセージ",
   writeTo: (name) => `${name}さんにメッセージ`,
   unread: "未読",
-  withNobody: "自分のみ",
   options: "オプション",
   markRead: "既読にする",
   markUnread: "未読にする",

@@ -17,19 +17,6 @@ export const setup = {
     aloneHint: "友だちを招待して、最初の投稿をしてみましょう。",
     invite: "メンバーを招待"
   },
-  server: {
-    title: "サーバー",
-    hint: "名前、説明、連絡先、閲覧できる人",
-    name: "サーバー名",
-    description: "説明",
-    descriptionHint: "1〜2文で書いてください。訪問者やアプリに表示されます。",
-    contact: "連絡先メールアドレス",
-    membersOnly: "メンバー限定",
-    membersOnlyHint: "ログインしないと何も読めません。新規登録を受け付けている間は、誰でもメンバーになれます。",
-    contactHint: "このメールアドレスはだれでも見られます。",
-    fixed: (variable: string) =>
-      `環境変数 ${variable} で設定されています。ここで変更するには、変数を削除してサーバーを再起動してください。`
-  },
   membersOnly: "このサーバーはメンバー限定です",
   administration: "管理",
   notForRole: "あなたの役割ではこのページを表示できません",

@@ -1,14 +1,12 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
-import type { Words } from "../en.ts"
+import type { AreaTexts } from "../en.ts"
 
-export const conversations: Words["conversations"] = {
-  title: "私信",
+export const conversations: AreaTexts["conversations"] = {
   empty: "还没有私信",
   emptyHint: "可以发给一个人，也可以发给几个人。私信不会公开。",
   write: "写私信",
   writeTo: (name) => `给 ${name} 发私信`,
   unread: "未读",
-  withNobody: "仅自己",
   options: "选项",
   markRead: "标为已读",
   markUnread: "标为未读",

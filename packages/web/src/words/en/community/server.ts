@@ -1,0 +1,14 @@
+/** Texts about the server's name, description and readers. */
+export const server = {
+  title: "Server",
+  hint: "Its name, description and contact email, and who may read it",
+  name: "Server name",
+  description: "Description",
+  descriptionHint: "One or two sentences. Visitors and apps see them.",
+  contact: "Contact email",
+  membersOnly: "Members only",
+  membersOnlyHint: "Nothing is readable without logging in. While sign-up is open, anybody can still become a member.",
+  contactHint: "Everybody can see this email address.",
+  fixed: (variable: string) =>
+    `The environment variable ${variable} sets this. To change it here, remove the variable and restart the server.`
+}
