@@ -59,29 +59,35 @@ export const measure = Effect.fnUntraced(function*(site: HotSite, options: Bench
     Effect.timeout(1_000 * secondsMax)
   )
   let server = yield* site.start
-  const afterRestart = Effect.fnUntraced(function*<E, R>(name: string, comeBack: Effect.Effect<void, E, R>) {
-    yield* say(`restarting; ${tokens.length} clients come back ${name}`)
-    yield* server.stop
-    const counts = seen.counts = makeCounts()
-    const stopped = performance.now()
-    server = yield* site.start
-    const listening = performance.now()
-    yield* comeBack
-    const [downSeconds, seconds] = [(listening - stopped) / 1_000, (performance.now() - listening) / 1_000]
-    return {
-      name,
-      downSeconds,
-      seconds,
-      connections: counts.connections / tokens.length,
-      refusals: counts.refusals,
-      failures: counts.failures
+  const afterRestart = Effect.fnUntraced(
+    function*<E, R>(name: string, start: HotSite["start"], comeBack: Effect.Effect<void, E, R>) {
+      yield* say(`restarting; ${tokens.length} clients come back ${name}`)
+      yield* server.stop
+      const counts = seen.counts = makeCounts()
+      const stopped = performance.now()
+      server = yield* start
+      const listening = performance.now()
+      yield* comeBack
+      const [downSeconds, seconds] = [(listening - stopped) / 1_000, (performance.now() - listening) / 1_000]
+      return {
+        name,
+        downSeconds,
+        seconds,
+        connections: counts.connections / tokens.length,
+        refusals: counts.refusals,
+        failures: counts.failures
+      }
     }
-  })
+  )
   const allAreBack = Effect.sync(() => seen.counts.back.size === tokens.length)
   const atOnce = yield* Effect.scoped(
-    Effect.andThen(comeInTurn, afterRestart("at once", Metrics.until("all are back", secondsMax, 100, allAreBack)))
+    Effect.andThen(
+      comeInTurn,
+      afterRestart("at once", site.start, Metrics.until("all are back", secondsMax, 100, allAreBack))
+    )
   )
-  const inTurn = yield* afterRestart("in turn", comeInTurn)
+  // Waits after refusals would lengthen the baseline.
+  const inTurn = yield* afterRestart("in turn", site.startWithoutShedding, comeInTurn)
   const report: Report = {
     tables: [{
       title: `${tokens.length} clients after a restart`,

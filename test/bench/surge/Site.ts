@@ -10,11 +10,17 @@ import { load } from "../hotDay/Site.ts"
 import { usualSettings } from "../million/Server.ts"
 import { launch } from "../neighbours/Server.ts"
 
-/** Each run of `start` starts a server on the same ports. */
+/** Each run of `start` or `startWithoutShedding` starts a server on the same ports. */
 export const on = Effect.fnUntraced(function*(postgresUrl: string, options: BenchOptions) {
   const [dataDir, port, opsPort] = [yield* temporaryFolder, yield* findFreePort, yield* findFreePort]
-  const start = launch({ postgresUrl, dataDir, port }, options, { ...usualSettings, OPS_PORT: `${opsPort}` })
-  return { port, opsUrl: `http://127.0.0.1:${opsPort}`, start }
+  const startWith = (more: Readonly<Record<string, string>>) =>
+    launch({ postgresUrl, dataDir, port }, options, { ...usualSettings, OPS_PORT: `${opsPort}`, ...more })
+  return {
+    port,
+    opsUrl: `http://127.0.0.1:${opsPort}`,
+    start: startWith({}),
+    startWithoutShedding: startWith({ REQUEST_WAIT_MILLIS_MAX: "0" })
+  }
 })
 
 const followersMin = 200
