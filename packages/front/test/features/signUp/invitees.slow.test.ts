@@ -81,14 +81,17 @@ it.live("without `exclusive` it admits whoever has it, as in 0.6", () =>
   })))
 
 it.live("a link that is opened again on another device offers to log in", () =>
-  withFront(Effect.fnUntraced(function*(client) {
-    const { apply, invite } = yield* school(client)
-    const { code } = yield* invite("tom")
-    yield* apply("tom", { invite_code: code })
-    const { status, text } = yield* makeBrowser(client.base).visit(`/sign-up?invite_code=${code}`)
-    assert.strictEqual(status, 403)
-    assert.match(text, /Already have an account\? <a href="\/log-in">/)
-  }), { web: noPages }))
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const { apply, invite } = yield* school(client)
+      const { code } = yield* invite("tom")
+      yield* apply("tom", { invite_code: code })
+      const { status, text } = yield* makeBrowser(client.base).visit(`/sign-up?invite_code=${code}`)
+      assert.strictEqual(status, 403)
+      assert.match(text, /Already have an account\? <a href="\/log-in">/)
+    }),
+    { web: noPages }
+  ))
 
 it.live("an account is erased with its invitations, and with nobody else's open one (I22)", () =>
   withFront(Effect.fnUntraced(function*(client) {
