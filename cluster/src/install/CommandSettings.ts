@@ -27,8 +27,9 @@ const placesOfServer = ([
   "linkNatsConfig"
 ] as const).map((key) => settings[key].name)
 
-/** They do no harm if they go to the server's database although another one was meant. */
-const harmless = ["backup", "backups", "config", "database", "doctor", "export", "status"]
+/** Other commands only warn of a `DATABASE_URL` in the shell, since scripts may have one for another program. */
+const isRestore = ([first, second]: ReadonlyArray<string>): boolean =>
+  first === "restore" || (first === "site" && second === "restore")
 
 /** The names of the settings to which `shell` gives another value than `server` has. */
 export const differing = (shell: Settings, server: Settings): ReadonlyArray<string> =>
@@ -55,7 +56,7 @@ export const choose = (all: ReadonlyArray<string>, shell: Settings, server: Sett
 
   const ignored = differing(shell, chosen).filter((name) => name !== "DATA_DIR" && !(name in given))
   const example = (name: string) => `"rookery ${name}=… ${args[0] ?? ""} …"`
-  if (ignored.includes("DATABASE_URL") && !harmless.includes(args[0] ?? "")) {
+  if (ignored.includes("DATABASE_URL") && isRestore(args)) {
     throw new AdminError({
       message: `this shell has another DATABASE_URL than ${PATH}, so it is unclear which database you mean. ` +
         `Unset it for the server's, or use it with ${example("DATABASE_URL")}`

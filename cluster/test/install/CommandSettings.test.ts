@@ -31,10 +31,13 @@ it("other settings of the shell are named, and apply only as arguments", () => {
   assert.throws(() => choose(["DATADIR=/other", "restore"], {}, server), "DATADIR is no setting")
 })
 
-it("with another DATABASE_URL in the shell, no command changes the server's database", () => {
+it("with another DATABASE_URL in the shell, a restore refuses, and other commands warn (I18)", () => {
   const shell = { DATABASE_URL: "postgres://scratch" }
   assert.throws(() => choose(["restore", "--replace", "file"], shell, server), "unclear which database")
-  assert.deepStrictEqual(choose(["backup", "file"], shell, server).settings, own)
+  assert.throws(() => choose(["site", "restore", "folder"], shell, server), "unclear which database")
+  const { notes, settings } = choose(["migrate"], shell, server)
+  assert.deepStrictEqual(settings, own)
+  assert.include(notes.join(), "ignore DATABASE_URL of this shell")
 })
 
 it.each([
