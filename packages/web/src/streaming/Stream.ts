@@ -114,7 +114,8 @@ export const listen = (
     socket.addEventListener("message", ({ data }) => receive(eventOf(String(data))), { signal })
     socket.addEventListener("close", () => {
       clearTimeout(timer)
-      timer = setTimeout(connect, Backoff.millisAfter(failures++))
+      // The wait doubles only with every second attempt, or it would last far longer than a restart.
+      timer = setTimeout(connect, Backoff.millisAfter(failures++ / 2))
     }, { signal })
   }
   connect()
