@@ -55,7 +55,7 @@ export const make = (overload: Overload, shareOf: RouteShares, active: ActiveReq
         watch.dropped ??= reason
         entry.interrupt()
       }
-      if (isDroppable(route)) response.on("close", drop("gone"))
+      if (isDroppable(route) && !response.destroyed) response.on("close", drop("gone"))
       const consumer = shareOf(route)
       const caller = consumer && { consumer, giveUp: isDroppable(route) ? drop("late") : undefined }
       const watch: Watch = {
