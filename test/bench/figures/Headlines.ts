@@ -17,6 +17,7 @@ export const headlines: ReadonlyArray<Headline> = [
   line("posts per second, each to 100 followers", "clients", "posts"),
   line("deliveries to timelines per second", "fanout", "deliveries"),
   line("from a star's post to the last of 10,000 sockets", "stream", "last"),
+  line("answers per second within 2 s, at ten times the usual load in one viral thread", "surge", "goodput"),
   line("slowest request when a runner is killed", "failover", "killed"),
   line("memory of a home timeline", "memory", "timeline"),
   line("memory with Postgres, for the million", "million", "memory")

@@ -13,6 +13,7 @@ import type { StreamResult } from "../stream/Stream.ts"
 import { clients, million, web } from "./OneProcess.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
 import { stars } from "./Stars.ts"
+import { surge } from "./Surge.ts"
 
 const fanout = {
   section: "Delivery and memory",
@@ -186,6 +187,7 @@ export const runs = {
   clients,
   million,
   stars,
+  surge,
   web,
   fanout,
   memory,

@@ -19,7 +19,8 @@ const baseClients = 12
 const connections = 4_000
 /** The signals for scaling look back for 30 s. */
 const seconds = { base: 10, before: 10, surge: 30, after: 35 }
-const surging = 1
+/** The index of that phase. */
+export const surging = 1
 const goodputShareMin = 0.7
 const signals = ["rookery_fronts_needed", "rookery_runners_needed"]
 const sampleSeconds = 5
@@ -59,7 +60,8 @@ const live = Effect.fnUntraced(
   }
 )
 
-type Lived = Effect.Success<ReturnType<typeof live>>
+export type Lived = Effect.Success<ReturnType<typeof live>>
+export type Days = Readonly<Record<"ordinary" | "hot", Lived>>
 
 const goalsOf = (ordinary: Lived, hot: Lived): ReadonlyArray<Goal> => {
   const [usual, during] = [ordinary.result.phases[surging]!, hot.result.phases[surging]!]
@@ -88,7 +90,7 @@ const rowsOf = ({ name, phases, result }: Lived) =>
     return [name, phase.name, rate, goodOf(all) / phase.seconds, ...shares, failed, p50, p99]
   })
 
-const reportOf = (ordinary: Lived, hot: Lived): Report => ({
+const reportOf = (ordinary: Lived, hot: Lived): Report<Days> => ({
   tables: [
     {
       title: "Goodput, the shares of requests that were answered within 2 s, and ms of answered Homes",

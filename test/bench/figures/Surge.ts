@@ -1,0 +1,32 @@
+/** The published figures of a surge. */
+import { type Days, type Lived, surging } from "../surge/HotDay.ts"
+import { goodOf } from "../surge/Plan.ts"
+import { type Figure, type Run, type Unit, unit } from "./Run.ts"
+
+interface Data {
+  readonly "hot-day": Days
+}
+
+const onBothDays = (what: string, as: Unit, of: (day: Lived) => number): Figure<Data> => ({
+  what,
+  unit: as,
+  of: (data) => of(data["hot-day"].hot),
+  baseline: { what: "spread over all posts", of: (data) => of(data["hot-day"].ordinary) }
+})
+
+export const surge = {
+  section: "A surge",
+  method: "One process gets ten times the load of twelve clients in a closed loop, for 30 s. Half of the requests " +
+    "are for Home. All threads, likes and replies are those of one viral post.",
+  command: "surge --parts hot-day",
+  trial: "surge --parts hot-day --scale 0.1 --seconds 1",
+  seconds: 240,
+  figures: {
+    goodput: onBothDays(
+      "requests per second that are answered within 2 s",
+      unit(),
+      ({ phases, result }) => goodOf(result.phases[surging]!) / phases[surging]!.seconds
+    ),
+    home: onBothDays("p99 of answered Homes", unit("ms"), ({ result }) => result.phases[surging]!.home.latency.p99)
+  }
+} satisfies Run<Data>
