@@ -18,5 +18,10 @@ export const outdatedTests: ReadonlyArray<Outdated> = [
     releases: ["0.4"],
     tests: /^packages\/web\/test\/Words\.test\.ts > /,
     why: "They find tables of texts by reading source files, and compare them with the release's screens"
+  },
+  {
+    releases: ["0.4", "0.5", "0.6"],
+    tests: /^cluster\/test\/backup\/BackupFile\.test\.ts > the file of a backup is refused with a reason if/,
+    why: "Its example of a later format is 3, which backups with a media pool now have"
   }
 ]

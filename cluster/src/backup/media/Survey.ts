@@ -23,6 +23,8 @@ export interface Findings {
   deleted: number
   /** Files that the backup should have and lacks. */
   missing: number
+  /** The key of the first. Only programs of earlier releases read it. */
+  missingKey?: string
   /** Files that are missing or damaged in the media store. */
   readonly damaged: Array<MediaRecords.Damaged & Pick<Fault, "kind">>
   /** Lines about the first of them. */
@@ -93,6 +95,7 @@ export const make = Effect.fnUntraced(function*(source: dump.Dump, findings: Fin
         return counted(hasCopy ? "pictures" : "deleted")
       }
       counted(hasCopy ? "pictures" : "missing")
+      if (!hasCopy) findings.missingKey ??= key
       if (findings.damaged.push({ key, kind, hasCopy }) > EXAMPLES_MAX) return
       const owner = yield* MediaRecords.ownerOf(key)
       findings.examples.push(`${owner}: ${key} ${reason}`)

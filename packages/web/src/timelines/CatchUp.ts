@@ -19,12 +19,12 @@ const readNewest = async (api: Api, queries: QueryClient, name: TimelineName, cu
 
 /**
  * Reads the newest page of a timeline that is loaded. The address has no cursor, so this also renews the copy that the
- * service worker keeps. After a failure the timeline stays as it is.
+ * service worker keeps. Returns whether it worked.
  */
-export const catchUp = async (api: Api, queries: QueryClient, name: TimelineName): Promise<void> => {
+export const catchUp = async (api: Api, queries: QueryClient, name: TimelineName): Promise<boolean> => {
   // Home may be opening with posts from before this call.
   await whenOpened(queries)
-  await readNewest(api, queries, name).catch(() => {})
+  return readNewest(api, queries, name).then(() => true, () => false)
 }
 
 /**
