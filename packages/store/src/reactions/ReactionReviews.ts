@@ -72,10 +72,12 @@ export const step = (sql: SqlClient.SqlClient): Sql<boolean> =>
     if (first === undefined) return false
     const { account, id } = first
     yield* sql.withTransaction(Effect.gen(function*() {
-      // The setting keeps webhooks from reporting that the person has changed their emoji.
+      // The first setting keeps webhooks from reporting that the person has changed their emoji. Without the second,
+      // Postgres may sort everybody's reactions instead of reading the index by account.
       const [taken] = yield* sql<{ after: bigint }>`
         WITH taken AS (DELETE FROM reaction_reviews WHERE id = ${id} OR account = ${account}::bigint RETURNING after)
-        SELECT min(after) AS after, set_config('rookery.importing', 'on', true) FROM taken HAVING count(*) > 0`
+        SELECT min(after) AS after, set_config('rookery.importing', 'on', true), set_config('enable_sort', 'off', true) AS sorts
+        FROM taken HAVING count(*) > 0`
       if (taken === undefined) return
       const { next } = (yield* account === null ? findEarlier(sql, taken.after) : review(sql, account, taken.after))[0]!
       if (next !== null) yield* sql`INSERT INTO reaction_reviews (account, after) VALUES (${account}::bigint, ${next})`

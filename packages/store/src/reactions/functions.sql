@@ -69,6 +69,19 @@ CREATE CONSTRAINT TRIGGER remote_reaction_added AFTER INSERT ON remote_likes DEF
 CREATE CONSTRAINT TRIGGER remote_reaction_changed AFTER UPDATE ON remote_likes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.emoji IS NOT NULL OR new.emoji IS NOT NULL) EXECUTE FUNCTION count_remote_reaction();
 CREATE CONSTRAINT TRIGGER remote_reaction_removed AFTER DELETE ON remote_likes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.emoji IS NOT NULL) EXECUTE FUNCTION count_remote_reaction();
 
+-- The emoji of a person's newest reactions by post id, or null. It may not sort, so only the index by account will do.
+CREATE FUNCTION newest_reactions(who bigint, most integer)
+ RETURNS json
+ LANGUAGE plpgsql
+ STABLE
+ SET enable_sort TO 'off'
+AS $function$
+BEGIN
+  RETURN (SELECT json_object_agg(post_id, emoji) FROM (
+    SELECT post_id, emoji FROM likes WHERE account = ANY (ARRAY[who]) AND emoji IS NOT NULL
+    ORDER BY account DESC, post_id DESC LIMIT most) newest);
+END $function$;
+
 -- Queues a person who has reactions, when a block, a ban or a suspension begins or ends (ReactionReviews.ts).
 CREATE FUNCTION review_reactions()
  RETURNS trigger
@@ -78,8 +91,7 @@ DECLARE
   who bigint := to_jsonb(coalesce(NEW, OLD)) ->> TG_ARGV[0];
 BEGIN
   INSERT INTO reaction_reviews (account) SELECT who
-  WHERE who = (SELECT account FROM likes WHERE account = ANY (ARRAY[who]) AND emoji IS NOT NULL ORDER BY account LIMIT 1)
-    OR EXISTS (SELECT FROM withheld_reactions WHERE account = who);
+  WHERE newest_reactions(who, 1) IS NOT NULL OR EXISTS (SELECT FROM withheld_reactions WHERE account = who);
   RETURN NULL;
 END $function$;
 CREATE TRIGGER review_reactions AFTER UPDATE OF disabled ON authors FOR EACH ROW WHEN (old.disabled <> new.disabled) EXECUTE FUNCTION review_reactions('account');
