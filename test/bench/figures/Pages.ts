@@ -68,7 +68,7 @@ const readme = (published: Published): string =>
     }\nThe baseline "bare" is a server with only HTTP and SQL, and no search, streams or delivery.`,
     markdownTable(columns, headlines.map(({ figure, run, what }) => [what, ...cellsOf(published, run, figure)])),
     ...otherOrigins(published, headlines.map(({ run }) => run)),
-    "Plain SQL needs less where readers come rarely and follow few. " +
+    "Plain SQL wins for writes, and where readers come rarely and follow few. " +
     "[Benchmarks](docs/operations/benchmarks.md) has the methods and all other figures."
   ].join("\n\n")
 
