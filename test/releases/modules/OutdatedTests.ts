@@ -15,7 +15,7 @@ export const outdatedTests: ReadonlyArray<Outdated> = [
     why: "It computes this repository's own `exports`, which since 0.5 are a closed list and `./internal/*`"
   },
   {
-    releases: ["0.4"],
+    releases: ["0.4", "0.5"],
     tests: /^packages\/web\/test\/Words\.test\.ts > /,
     why: "They find tables of texts by reading source files, and compare them with the release's screens"
   },
