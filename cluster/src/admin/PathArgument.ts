@@ -1,11 +1,17 @@
-/** The path of a file or folder, as an argument of a command. */
+/** The path of a file or folder, as an argument or a flag of a command. */
 import * as Paths from "@rookery/config/internal/Paths"
-import { Argument } from "effect/cli"
+import { Argument, Flag } from "effect/cli"
+
+/** A script passes an empty value if its variable is not set. */
+const isGiven = (path: string): boolean => path.trim() !== ""
+const expected = (): string => "a path that is not empty"
 
 export const pathArgument = (name: string, description: string): Argument.Argument<string> =>
   Argument.String(name).pipe(
     Argument.withDescription(description),
-    // A script passes an empty argument if its variable is not set.
-    Argument.filter((path) => path.trim() !== "", () => "a path that is not empty"),
+    Argument.filter(isGiven, expected),
     Argument.map(Paths.expand)
   )
+
+export const pathFlag = (name: string): Flag.Flag<string> =>
+  Flag.String(name).pipe(Flag.filter(isGiven, expected), Flag.map(Paths.expand))

@@ -1,11 +1,11 @@
 /** `rookery install` */
 import { hasScheme } from "@rookery/config/internal/BackupSettings"
-import * as Paths from "@rookery/config/internal/Paths"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect, Option, Schema } from "effect"
 import { Command, Flag } from "effect/cli"
 import { join, resolve } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
+import { pathFlag } from "../admin/PathArgument.ts"
 import { install } from "../install/Install.ts"
 import * as Machine from "../install/Machine.ts"
 import { packaged } from "../programs/Packaged.ts"
@@ -21,9 +21,7 @@ const flags = {
     Flag.optional,
     Flag.withDescription('use more cores, as "start --fronts" does; 0 returns to one process. Default: as installed')
   ),
-  restore: Flag.String("restore").pipe(
-    Flag.filter((path) => path.trim() !== "", () => "a path that is not empty"),
-    Flag.map(Paths.expand),
+  restore: pathFlag("restore").pipe(
     Flag.optional,
     Flag.withDescription(
       "recover a server: first restore this backup, or the newest in this folder or s3://BUCKET/PATH"
@@ -34,9 +32,7 @@ const flags = {
   eraseAgain,
   acceptLostMedia,
   dryRun: Flag.Boolean("dry-run").pipe(Flag.withDefault(false), Flag.withDescription("show the plan; change nothing")),
-  root: Flag.String("root").pipe(
-    // A script passes an empty value if its variable is not set.
-    Flag.filter((path) => path.trim() !== "", () => "a path that is not empty"),
+  root: pathFlag("root").pipe(
     Flag.withDefault("/"),
     Flag.withDescription("install into the system in this folder, such as an image, and start nothing")
   )
@@ -74,7 +70,7 @@ export const command = Command.make(
       shell: process.env
     }
     yield* Effect.tryPromise({
-      try: () => install(Machine.at(Paths.expand(root)), source, options, console.log),
+      try: () => install(Machine.at(root), source, options, console.log),
       catch: (cause) =>
         cause instanceof AdminError ? cause : new AdminError({
           message: `${reasonOf(cause)}. Correct that, and run this again as root`

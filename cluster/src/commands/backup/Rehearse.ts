@@ -1,12 +1,11 @@
 /** `rookery backups rehearse` */
 import { load } from "@rookery/config/internal/Load"
-import * as Paths from "@rookery/config/internal/Paths"
 import * as Keyring from "@rookery/store/internal/secrets/Keyring"
 import { Clock, Console, Effect, Option, Schema } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import { AdminError } from "../../admin/AdminError.ts"
 import { duration } from "../../admin/Figures.ts"
-import { pathArgument } from "../../admin/PathArgument.ts"
+import { pathArgument, pathFlag } from "../../admin/PathArgument.ts"
 import * as Places from "../../backup/scheduled/Places.ts"
 import * as Keys from "../../secrets/Keys.ts"
 import { acceptLostMedia, findAndCheck, identity, toggle, withLostMedia } from "./Backup.ts"
@@ -21,9 +20,7 @@ const flags = {
     Flag.optional,
     Flag.withDescription("like --serve, on this port instead of a free one")
   ),
-  folder: Flag.String("in").pipe(
-    Flag.filter((path) => path.trim() !== "", () => "a path that is not empty"),
-    Flag.map(Paths.expand),
+  folder: pathFlag("in").pipe(
     Flag.optional,
     Flag.withDescription("a folder with space for the copy. Default: DATA_DIR")
   )
