@@ -19,6 +19,12 @@ const unlessGone = (cause: NodeJS.ErrnoException): undefined => {
   return undefined
 }
 
+/** Why a folder stays: it has files, or an operator has put a link or another disk in its place. */
+const IN_USE: ReadonlyArray<string | undefined> = ["ENOTEMPTY", "EEXIST", "ENOTDIR", "EBUSY"]
+
+const removeIfEmpty = (folder: string): Promise<void> =>
+  rmdir(folder).catch((cause: NodeJS.ErrnoException) => IN_USE.includes(cause.code) ? undefined : unlessGone(cause))
+
 const filesIn = async (folder: string): Promise<ReadonlyArray<File>> => {
   const files: Array<File> = []
   for (const name of existsSync(folder) ? await readdir(folder) : []) {
@@ -59,7 +65,7 @@ export const make = (folder: string, settings: Disk.Settings = {}): Place => {
       await rm(join(folder, name), { force: true })
       // As in a bucket, a folder goes with its last file.
       for (let parent = dirname(name); parent !== "."; parent = dirname(parent)) {
-        await rmdir(join(folder, parent)).catch(() => {})
+        await removeIfEmpty(join(folder, parent))
       }
     })
   const below = (name: string) =>
