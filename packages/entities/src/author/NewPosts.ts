@@ -42,6 +42,9 @@ interface Delivery {
   hasFailed: boolean
 }
 
+/** Numbers of parts: all, and the author's window alone. */
+const parts = { all: 3, own: 1 }
+
 type Done = (isDelivered: boolean) => void
 
 const toAuthor = (runner: Needs, { answer, post }: NewPost, done?: Done): void => {
@@ -96,11 +99,13 @@ const deliverAll = (runner: Needs, deliveries: ReadonlyArray<Delivery>, isFull: 
       toAuthor(runner, delivery.of, ends[i])
     })
     if (isFull) return
-    const streamed = deliveries.filter((delivery, i) => {
+    const toStream: Array<Post> = []
+    deliveries.forEach((delivery, i) => {
+      const { post } = delivery.of
       toFollowers(runner, delivery, ends[i]!)
-      return toPublicTimelines(runner, delivery.of.post, ends[i]!)
+      if (toPublicTimelines(runner, post, ends[i]!)) toStream.push(post)
     })
-    runner.runFork(Effect.forEach(streamed, ({ of }) => runner.publicTimelines.toStreams(of.post), { discard: true }))
+    runner.runFork(Effect.forEach(toStream, (post) => runner.publicTimelines.toStreams(post), { discard: true }))
   })
 
 /** Returns the function that starts the delivery of the posts of one commit, which must be in the order of their ids. */
@@ -113,7 +118,7 @@ export const make = (runner: Needs, outbox: Pick<OutboxStore["Service"], "splitF
     const deliveries = posts.map((of): Delivery => ({
       of,
       progress: ShardBitmap.make(runner.directory.shardCount, FanoutDriver.noProgress),
-      open: isFull ? 1 : 3,
+      open: isFull ? parts.own : parts.all,
       hasFailed: isFull
     }))
     const finish = () => {
