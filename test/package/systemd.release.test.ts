@@ -109,6 +109,7 @@ const live = Effect.gen(function*() {
 
     // From the next boot on, the machine has no dbus.
     yield* type(`rookery backups new-key /var/lib/rookery/key.txt >> ${ENV}; mv /var/lib/rookery/key.txt /root`)
+    yield* type(`echo BACKUP_MEDIA_POOL=true >> ${ENV}`)
     yield* type("systemctl mask dbus.socket dbus.service")
     return token
   }))
@@ -119,6 +120,7 @@ const live = Effect.gen(function*() {
   const [, file] = /wrote and checked (\S+):/.exec(
     yield* type("test ! -e /run/dbus/system_bus_socket; rookery backups now")
   )
+  yield* type("ls -d /var/backups/rookery/*.pool")
   yield* post("lost")
   assert.match(
     yield* type("rookery backups rehearse --identity /root/key.txt"),
