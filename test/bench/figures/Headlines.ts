@@ -12,13 +12,14 @@ const line = <Run extends RunName>(what: string, run: Run, figure: FigureName<Ru
 
 export const headlines: ReadonlyArray<Headline> = [
   line("home timelines per second, for 2,000 people who read all the time", "clients", "reads"),
-  line("CPU time of three pages, for a rare reader who follows 200", "stars", "cold"),
-  line("requests per second with p99 under 100 ms, for a million rare readers who follow 20", "million", "rate"),
+  line("CPU time of a visit after a long absence: three pages of home, following 200", "stars", "cold"),
+  line("mixed requests per second with p99 under 100 ms, from a million rare readers who follow 20", "million", "rate"),
   line("posts per second, each to 100 followers", "clients", "posts"),
-  line("deliveries to timelines per second", "fanout", "deliveries"),
-  line("from a star's post to the last of 10,000 sockets", "stream", "last"),
-  line("answers per second within 2 s, at ten times the usual load in one viral thread", "surge", "goodput"),
+  line("inserts into timelines per second (fan-out alone)", "fanout", "deliveries"),
+  line("from a celebrity's post to the last of 10,000 WebSockets", "stream", "last"),
+  line("requests per second answered within 2 s, in a tenfold surge on one viral post", "surge", "goodput"),
   line("slowest request when a runner is killed", "failover", "killed"),
+  line("when it freezes instead", "failover", "frozen"),
   line("memory of a home timeline", "memory", "timeline"),
-  line("memory with Postgres, for the million", "million", "memory")
+  line("memory including Postgres, with a million accounts", "million", "memory")
 ]

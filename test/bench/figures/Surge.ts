@@ -11,7 +11,7 @@ const onBothDays = (what: string, as: Unit, of: (day: Lived) => number): Figure<
   what,
   unit: as,
   of: (data) => of(data["hot-day"].hot),
-  baseline: { what: "spread over all posts", of: (data) => of(data["hot-day"].ordinary) }
+  baseline: { what: "the same surge over all posts", of: (data) => of(data["hot-day"].ordinary) }
 })
 
 export const surge = {
