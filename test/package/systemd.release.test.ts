@@ -152,14 +152,20 @@ const recovered = Effect.fnUntraced(function*({ saved, token }) {
   )
   yield* type(`test ! -e /opt/rookery; install -D saved/rookery.env ${ENV}`)
   assert.include(yield* type(install, 1), "add --identity")
+  const requireRestored = Effect.gen(function*() {
+    assert.deepStrictEqual(yield* home, ["third", "second", "first"])
+    const [picture] = (yield* json(`${API}/v1/timelines/home`)).at(-1).media_attachments
+    assert.strictEqual(yield* curl(`-o /dev/null -w '%{content_type}' '${picture.url}'`), "image/webp")
+  })
+  yield* type(`${install} --identity saved/key.txt`)
+  yield* requireRestored
 
-  // Folders that the unit could not use by default.
+  // The guide's way to remove it all. Then again, with folders that the unit could not use by default.
+  yield* type(`${Steps.uninstall}\ninstall -D saved/rookery.env ${ENV}`)
   const folders = ["DATA_DIR=/srv/data", "BACKUP_TO=/var/tmp/bk", "MEDIA_FOLDER=/home/media"]
   const said = yield* type(`printf '%s\\n' ${folders.join(" ")} >> ${ENV}; ${install} --identity saved/key.txt`)
   assert.include(said, "the system deletes files in /var/tmp/bk")
-  assert.deepStrictEqual(yield* home, ["third", "second", "first"])
-  const [picture] = (yield* json(`${API}/v1/timelines/home`)).at(-1).media_attachments
-  assert.strictEqual(yield* curl(`-o /dev/null -w '%{content_type}' '${picture.url}'`), "image/webp")
+  yield* requireRestored
   yield* post("recovered")
   yield* type("until ls /var/tmp/bk/*.sha256; do systemctl is-active rookery-single; sleep 1; done")
   yield* type("systemctl restart rookery-single; ls /var/tmp/bk/*.age /srv/data/postgres /home/media/*")
@@ -170,7 +176,7 @@ const recovered = Effect.fnUntraced(function*({ saved, token }) {
   assert.include(moved, "https://new.localhost/")
   assert.notInclude(moved, "https://localhost")
 
-  // The guide's way to remove it all, and then a new server.
+  // A new server.
   yield* type(Steps.uninstall)
   assert.include(yield* type(`${current} install --domain localhost`), "/setup?key=")
   assert.include(yield* type(`cat ${ENV}`), "BACKUP_MEDIA_POOL=true")

@@ -56,7 +56,8 @@ const become = (all: ReadonlyArray<string>): void => {
   const [uid, gid] = [idOf("-u"), idOf("-g")]
   const folders = [HOME, CACHE, ...args[0] === "restore" && !args.includes("--check") ? [settings["DATA_DIR"]!] : []]
   process.umask(0o022)
-  for (const folder of folders.filter((one) => !existsSync(one))) {
+  for (const folder of folders) {
+    if (existsSync(folder)) continue
     mkdirSync(join(folder, ".."), { recursive: true })
     mkdirSync(folder, 0o700)
     chownSync(folder, uid, gid)
