@@ -55,10 +55,14 @@ it.live(
       // Its disk is no longer mounted.
       rmSync(place, { recursive: true })
       yield* rookery(["backups", "now"], 1, /000009[^]*all earlier ones are gone/, env)
+      // The owner learns of it also if the command came from a timer of the operator's.
+      const failure = Effect.map(query("SELECT failure FROM backup_schedule"), ([row]) => row!["failure"])
+      assert.match(String(yield* failure), /all earlier ones are gone/)
       // The key has dropped out of the settings.
       yield* query("UPDATE scheduled_backups SET name = name || '.age' WHERE name LIKE '%.000009.%'")
       yield* rookery(["backups", "now"], 1, /the last backup is encrypted/, env)
       yield* rookery(["backups", "now", "--unencrypted"], 0, /wrote and checked/, { ...env, BACKUP_TO: `${place}2` })
+      assert.isNull(yield* failure)
     }),
   300_000
 )

@@ -20,7 +20,6 @@ const RETRY_MS = 1_800_000
 const LIMIT_HOURS = 20
 /** With 19, a busy server could keep a backup, and so its snapshot, open all day. */
 const NICENESS = 10
-const FAILURE_LENGTH_MAX = 500
 
 const program = (): string =>
   packaged === undefined ? join(import.meta.dirname, "..", "rookery.ts") : join(dirname(packaged.webApp), "main.js")
@@ -42,7 +41,7 @@ const runChild = Effect.fnUntraced(function*(configuration: Configuration, datab
     Effect.mapError(({ reason }) => {
       const at = lines.findIndex((line) => line.startsWith(errorStart))
       const said = at === -1 ? [`its process ended with ${reason}`, ...lines].join(" ") : lines.slice(at).join(" ")
-      return new AdminError({ message: said.replace(errorStart, "").slice(0, FAILURE_LENGTH_MAX) })
+      return new AdminError({ message: said.replace(errorStart, "").slice(0, ScheduledBackups.FAILURE_LENGTH_MAX) })
     }),
     Effect.timeoutOrElse({
       duration: LIMIT_HOURS * 3_600_000,

@@ -136,9 +136,10 @@ export const findAndCheck = Effect.fnUntraced(function*(address: string, identit
   const { isChosen, source } = yield* Find.one(address, identityFile)
   const checked = yield* Effect.catch(
     withSteps((onStep) => Restore.check(source, onStep)),
-    Effect.fnUntraced(function*({ message }) {
-      const advice = isChosen && message.includes("damaged") ? yield* Find.adviceOnEarlier(address, source.name) : ""
-      return yield* new AdminError({ message: message + advice })
+    Effect.fnUntraced(function*(error) {
+      const isDamaged = error.message.includes("damaged") && !(error instanceof PooledFiles.LostFiles)
+      const advice = isChosen && isDamaged ? yield* Find.adviceOnEarlier(address, source.name) : ""
+      return yield* new AdminError({ message: error.message + advice })
     })
   )
   const { createdAt, hasPictures, keys = [], layout } = checked.header

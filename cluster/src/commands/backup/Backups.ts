@@ -6,14 +6,13 @@ import { requireSchema } from "@rookery/store/internal/db/Migrate"
 import { Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import { resolve } from "node:path"
-import { AdminError } from "../../admin/AdminError.ts"
 import * as AdminLayer from "../../admin/AdminLayer.ts"
 import { bytes, count } from "../../admin/Figures.ts"
 import { pathArgument } from "../../admin/PathArgument.ts"
 import { type OnStep, withSteps } from "../../admin/ProgressBar.ts"
 import { withReplicas } from "../../admin/ReadReplicas.ts"
 import * as Age from "../../backup/Age.ts"
-import * as Survey from "../../backup/media/Survey.ts"
+import * as Complaint from "../../backup/scheduled/Complaint.ts"
 import * as Due from "../../backup/scheduled/Due.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
 import * as Lineage from "../../backup/scheduled/Lineage.ts"
@@ -47,10 +46,14 @@ const now = Command.make(
       if (acceptChangedMedia) yield* MediaRecords.forgetDamaged
       const run = (onStep: OnStep) => Run.run(place, configuration, onStep)
       // The server logs this output, where progress bars would bury an error.
-      return { ...yield* ifDue ? run(() => {}) : withSteps(run), areEarlierGone }
+      const stored = yield* ifDue ? run(() => {}) : withSteps(run)
+      const complaint = Complaint.of(stored, place, areEarlierGone)
+      // Storing has cleared the last failure, and tonight's backup may no longer be due.
+      if (complaint !== undefined) yield* ScheduledBackups.noteFailure(complaint.message)
+      return { ...stored, complaint }
     }).pipe(Effect.scoped, withReplicas, AdminLayer.withMedia, AdminLayer.withAnySchema({ mustExist: true }))
     if (written === undefined) return yield* Console.log("no backup is due")
-    const { address, pictures, pool, problems, rows, size } = written
+    const { address, complaint, pictures, pool, rows, size } = written
     yield* Console.log(
       `wrote and checked ${address}: ${count(rows)} rows, ${count(pictures)} files of pictures, ${bytes(size)}`
     )
@@ -59,21 +62,7 @@ const now = Command.make(
         `its media are in the pool: ${count(pool.added)} files added, ${count(pool.verified)} verified`
       )
     }
-    if (written.damaged.length > 0) return yield* Survey.complaintOf(written)
-    if (written.areEarlierGone) {
-      return yield* new AdminError({
-        message: `the backup is stored, but all earlier ones are gone from ${place.address}: is its disk mounted?`
-      })
-    }
-    if (pool !== undefined && pool.repaired > 0) {
-      return yield* new AdminError({
-        message:
-          `the backup is stored, but ${count(pool.repaired)} files of its pool were missing or damaged, and are ` +
-          `stored again: check the storage of ${place.address}`
-      })
-    }
-    if (problems.length === 0) return
-    return yield* new AdminError({ message: `the backup is stored, but older ones were not removed: ${problems[0]}` })
+    if (complaint !== undefined) return yield* complaint
   })
 ).pipe(Command.withDescription("Make a backup as the server does at night, after one that is running"))
 

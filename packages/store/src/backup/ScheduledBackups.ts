@@ -53,9 +53,12 @@ export const noteStored = (name: string, { beganAt, setup }: Last) =>
     INSERT INTO backup_schedule (began_at, setup) VALUES (${new Date(beganAt)}, ${setup})
     ON CONFLICT (single) DO UPDATE SET began_at = excluded.began_at, setup = excluded.setup, failure = NULL, failed_at = NULL`)
 
+/** Characters of a failure that are kept. */
+export const FAILURE_LENGTH_MAX = 500
+
 export const noteFailure = (failure: string) =>
   Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
-    INSERT INTO backup_schedule (failure, failed_at) VALUES (${failure}, now())
+    INSERT INTO backup_schedule (failure, failed_at) VALUES (left(${failure}, ${FAILURE_LENGTH_MAX}::int), now())
     ON CONFLICT (single) DO UPDATE SET failure = excluded.failure, failed_at = now()`)
 
 /** The last backup that was stored. Undefined before the first, and after a restore. */
