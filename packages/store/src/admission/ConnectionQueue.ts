@@ -2,7 +2,7 @@
  * Decides who gets the next connection of a pool, so that one slow statement cannot stop the whole process.
  *
  * A consumer is a route that is not `core`, or else an operation of a store. Each may hold only a multiple of the
- * connections that are still free (Choudhury and Hahne, Dynamic Queue Length Thresholds for Shared-Memory Packet
+ * connections that are still free for it (Choudhury and Hahne, Dynamic Queue Length Thresholds for Shared-Memory Packet
  * Switches, 1998). So some stay free for the others, whatever the size of the pool, and however much of it is reserved.
  */
 import * as Metrics from "@rookery/observe/internal/Metrics"
@@ -11,7 +11,7 @@ import { Context, Effect, type Scope } from "effect"
 export interface Consumer {
   /** Lower ranks go first. Rank 0 has core routes, actors, jobs, and the loads that requests share. */
   readonly rank: number
-  /** It gets another connection while it holds fewer than this many times the free ones. */
+  /** It gets another connection while it holds fewer than this many times those that are free for its rank. */
   readonly timesFree: number
   /** Its requests are late after this wait. */
   readonly waitMillisMax: number
@@ -39,17 +39,17 @@ export const CurrentCaller = Context.Reference<Caller>("@rookery/store/db/Connec
   defaultValue: () => anybody
 })
 
-/** A route holds at most half of an otherwise idle pool. `rank` is at least 1. */
+/** A route holds at most two thirds of what the routes may have: half of an otherwise idle pool. `rank` is at least 1. */
 export const route = (rank: number, waitMillisMax: number): Consumer => ({
   rank,
-  timesFree: 1,
+  timesFree: 2,
   waitMillisMax,
   isBehind: false
 })
 
-/** All routes together hold at most three quarters of it. */
-const routesTimesFree = 3
-/** An operation holds at most two thirds of it. */
+/** All routes together hold at most this share of what the others leave. */
+const routesShare = 0.75
+/** An operation holds at most two thirds of the pool. */
 const operationTimesFree = 2
 
 const operations = new Map<string, Caller>()
@@ -125,8 +125,8 @@ export const make = (size: number, now: () => number = () => performance.now()):
   let tickets = 0
   const clock = { millis: 0, answeredAt: now(), lookedAt: 0 }
 
-  const hasRoom = ({ consumer, held }: Line): boolean =>
-    free > 0 && held < consumer.timesFree * free && (consumer.rank === 0 || routes.held < routesTimesFree * free)
+  const freeFor = ({ rank }: Consumer): number => rank === 0 ? free : routesShare * (free + routes.held) - routes.held
+  const hasRoom = ({ consumer, held }: Line): boolean => free > 0 && held < consumer.timesFree * freeFor(consumer)
   const hold = (line: Line, by: 1 | -1): void => {
     free -= by
     line.held += by

@@ -56,6 +56,16 @@ describe("the queue for connections", () => {
       })()
   )
 
+  it.each([10, 20, 100])(
+    "serves a quick route beside two slow ones in a pool of %i",
+    (size) =>
+      withPool(size, ({ begin, reads }) => {
+        reads(200, normal())
+        reads(200, normal())
+        assert.deepStrictEqual([reads(1, normal())[0].state, begin().state], ["running", "running"])
+      })()
+  )
+
   it(
     "keeps a part of the pool from many slow routes",
     withPool(10, ({ reads, times }) => {
