@@ -104,7 +104,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       })
     ),
     documented(
-      read(deps, "/api/v1/preferences", "read:accounts", (row) => Effect.succeed(AccountJson.preferences(row))),
+      // Clients need it to post: it has the default audience.
+      core(read(deps, "/api/v1/preferences", "read:accounts", (row) => Effect.succeed(AccountJson.preferences(row)))),
       { summary: "My defaults for all clients", answer: AccountSchemas.Preferences }
     )
   ]
