@@ -274,6 +274,8 @@ export const de: Required<Words> = {
     offline: "Du bist offline. Dein Text ist gespeichert. Poste ihn, wenn du wieder online bist.",
     tooMany:
       "Du hast in kurzer Zeit viel gepostet. Dein Text ist gespeichert. Versuch es in ein paar Minuten noch einmal.",
+    busyUntil: (when: string) =>
+      `Der Server ist ausgelastet. Dein Text ist gespeichert. Versuch es ${when} noch einmal.`,
     tooManyUntil: (when: string) =>
       `Du hast in kurzer Zeit viel gepostet. Dein Text ist gespeichert. Versuch es ${when} noch einmal.`,
     loggedOut: "Deine Anmeldung ist abgelaufen. Dein Text ist gespeichert. Melde dich an und komm zurück.",

@@ -260,6 +260,7 @@ export const en = {
     notSent: "The server didn’t respond. Your text is saved. Try again.",
     offline: "You’re offline. Your text is saved, so you can send it once you’re back online.",
     tooMany: "You’ve posted a lot in a short time. Your text is saved. Try again in a few minutes.",
+    busyUntil: (when: string) => `The server is busy. Your text is saved. Try again ${when}.`,
     tooManyUntil: (when: string) => `You’ve posted a lot in a short time. Your text is saved. Try again ${when}.`,
     loggedOut: "Your session has expired. Your text is saved. Log in again to send it.",
     refused: (reason: string) => `This couldn’t be sent: ${reason}`,

@@ -273,6 +273,7 @@ export const es: Required<Words> = {
     notSent: "El servidor no respondió. Tu texto está guardado. Inténtalo de nuevo.",
     offline: "No tienes conexión. Tu texto está guardado. Publícalo cuando vuelvas a tenerla.",
     tooMany: "Has publicado mucho en poco tiempo. Tu texto está guardado. Inténtalo de nuevo en unos minutos.",
+    busyUntil: (when: string) => `El servidor está ocupado. Tu texto está guardado. Inténtalo de nuevo ${when}.`,
     tooManyUntil: (when: string) =>
       `Has publicado mucho en poco tiempo. Tu texto está guardado. Inténtalo de nuevo ${when}.`,
     loggedOut: "Tu sesión ha caducado. Tu texto está guardado. Inicia sesión y vuelve.",

@@ -261,6 +261,7 @@ export const zh: Required<Words> = {
     notSent: "服务器没有响应。内容已保存，请重试。",
     offline: "当前离线。内容已保存，联网后即可发送。",
     tooMany: "你发得太频繁了。内容已保存，请过几分钟再试。",
+    busyUntil: (when: string) => `服务器繁忙。内容已保存，请在${when}再试。`,
     tooManyUntil: (when: string) => `你发得太频繁了。内容已保存，请在${when}再试。`,
     loggedOut: "登录已过期。内容已保存，请重新登录后发送。",
     refused: (reason) => `无法发送：${reason}`,

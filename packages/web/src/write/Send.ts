@@ -11,7 +11,7 @@ import type { QueryClient } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
 import type { Api, Post } from "../api/Api.ts"
 import { addNewest, addReply, changePost } from "../api/Cache.ts"
-import { unlessMissing, waitAfter } from "../api/Errors.ts"
+import { busySeconds, unlessMissing, waitAfter } from "../api/Errors.ts"
 import { showQuoted } from "../api/Freshness.ts"
 import { isInPrivateGroup } from "../groups/Group.ts"
 import { addToThreads, removeFromThreads } from "../groups/threads/Threads.ts"
@@ -156,6 +156,8 @@ export const problemOf = (error: unknown, words: Words["write"], language?: stri
     return seconds && language ? words.tooManyUntil(Times.after(seconds, language)) : words.tooMany
   }
   if (error.statusCode === 404) return words.parentMissing
+  const busy = busySeconds(error)
+  if (busy && language) return words.busyUntil(Times.after(busy, language))
   return error.statusCode >= 500 ? words.notSent : words.refused(error.message.replace(/^Validation failed: /, ""))
 }
 
