@@ -66,12 +66,38 @@ it("starts with its copy of home when home is refused", async () => {
   const { close, page } = await visitAs(site(), "kenji", "/", { ...phone, ...withWorker })
   await until(page, "navigator.serviceWorker.controller !== null")
   const copies = `caches.open("answers").then((cache) => cache.keys()).then((all) => all.map(({ url }) => url).join())`
-  await soon(async () => assert.include(await page.evaluate(copies), "timelines/home"))
+  await soon(async () => assert.include(await page.evaluate(copies), "timelines/home?limit=40&account="))
   const server = await refuse(page, "/api/v1/timelines/home")
   await page.reload()
   await sees(page, old)
   await postWith(page, "").first().waitFor()
   server.isBusy = false
   await page.getByText(old).waitFor({ state: "detached" })
+  await close()
+}, 120_000)
+
+it("says that a refused post is saved, and how long to wait", async () => {
+  const { close, page } = await visitAs(site(), "kenji", "/write", phone)
+  await refuse(page, "/api/v1/statuses")
+  await page.getByLabel("Text of the post").fill("Written in the surge")
+  await page.keyboard.press("Control+Enter")
+  await page.getByText(/^The server is busy\. Your text is saved\. Try again in /).waitFor()
+  await close()
+}, 120_000)
+
+it("covers nothing with its note on a wide screen", async () => {
+  const { close, page } = await visitAs(site(), "kenji", "/about", { viewport: { width: 1_280, height: 800 } })
+  const sockets = []
+  await page.routeWebSocket(/streaming/, (socket) => void sockets.push(socket))
+  await page.goto("/", { waitUntil: "networkidle" })
+  await refuse(page, "/api/v1/timelines/home")
+  await sockets[0].close()
+  await sees(page, old)
+  const note = await page.getByText(old).boundingBox()
+  for (const part of [".menu", ".aside", ".page-header"]) {
+    const { height, y } = await page.locator(part).boundingBox()
+    assert.isAtLeast(y, note.height, part)
+    assert.isAtMost(y + height, 800, part)
+  }
   await close()
 }, 120_000)
