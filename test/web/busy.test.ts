@@ -82,6 +82,7 @@ it("says that a refused post is saved, and how long to wait", async () => {
   await page.getByLabel("Text of the post").fill("Written in the surge")
   await page.keyboard.press("Control+Enter")
   await page.getByText(/^The server is busy\. Your text is saved\. Try again in /).waitFor()
+  assert.strictEqual(await page.getByLabel("Text of the post").inputValue(), "Written in the surge")
   await close()
 }, 120_000)
 
