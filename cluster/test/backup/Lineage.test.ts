@@ -15,7 +15,7 @@ import { isPrivateTmp } from "../../src/backup/scheduled/Safeguards.ts"
 
 const live = "0123abcd"
 
-const story = Effect.gen(function*() {
+const setUp = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const folder = mkdtempSync(join(tmpdir(), "rookery-lineage-"))
   yield* Effect.addFinalizer(() => Effect.sync(() => rmSync(folder, { recursive: true })))
@@ -36,6 +36,11 @@ const story = Effect.gen(function*() {
     Effect.flatMap(place.list, (files) => Lineage.prepare(place, files, "home")),
     ({ next, own }) => ({ ...next, own: own.map(({ name }) => name) })
   )
+  return { folder, place, prepare, restore, sql, store }
+})
+
+const story = Effect.gen(function*() {
+  const { folder, place, prepare, restore, sql, store } = yield* setUp
   const first = store(1, 30)
 
   // A server that goes back to its own backup stays itself.
@@ -63,11 +68,52 @@ const story = Effect.gen(function*() {
   assert.isEmpty(readdirSync(folder))
 })
 
-it.live("a restored server leaves the backups of the earlier one alone, until that has been silent for a week", () =>
+const withDatabase = (effect) => () =>
   Effect.flatMap(
     TestCluster.database(inject("postgresUrl")),
-    (url) => Effect.provide(story, TestCluster.stores(url, "test"))
-  ))
+    (url) => Effect.provide(effect, TestCluster.stores(url, "test"))
+  )
+
+it.live(
+  "a restored server leaves the backups of the earlier one alone, until that has been silent for a week",
+  withDatabase(story)
+)
+
+for (const [when, number] of [["in the same night", 5], ["later", 6]]) {
+  it.live(
+    `a server takes a new id when a clone of its disk has made a backup ${when}`,
+    withDatabase(Effect.gen(function*() {
+      const { place, prepare, store } = yield* setUp
+      const own = store(5, 2)
+      yield* ScheduledBackups.begin(own)
+      // The operator has put an old one back.
+      store(1, 9)
+      assert.deepStrictEqual(yield* prepare, { server: live, number: 6, own: [own] })
+
+      store(number, 1)
+      const next = yield* prepare
+      assert.notStrictEqual(next.server, live)
+      assert.deepStrictEqual([next.own, yield* prepare], [[], next])
+      const notes = Lineage.notesIn(yield* place.list)
+      assert.deepStrictEqual(notes, [{ server: next.server, restoredFrom: { server: live, number: number - 1 } }])
+      const name = Names.format({ cell: "home", ...next }, Date.now(), false)
+      const backups = [...Names.backupsIn(yield* place.list), { ...Names.parse(name), state: "complete" }]
+      // A restore does not choose between them.
+      assert.isUndefined(Lineage.successorOf(Names.newestOfEach(backups)[0], backups, notes))
+    }))
+  )
+}
+
+it.live(
+  "a server that has gone back to an earlier backup takes its later ones for no clone's",
+  withDatabase(Effect.gen(function*() {
+    const { prepare, restore, store } = yield* setUp
+    const names = [store(1, 2), store(2, 1)]
+    yield* Effect.forEach(names, ScheduledBackups.begin)
+    yield* restore([names[0]])
+    assert.deepStrictEqual(yield* prepare, { server: live, number: 3, own: [names[0]] })
+  }))
+)
 
 it("knows the folders that systemd empties", () => {
   const mounts = [

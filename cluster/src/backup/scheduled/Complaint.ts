@@ -14,7 +14,11 @@ const storedBut = (text: string): AdminError => new AdminError({ message: `the b
 export const of = (written: Written, { address }: Place, areEarlierGone: boolean): AdminError | undefined => {
   const { damaged, pool, problems } = written
   if (damaged.length > 0) return Survey.complaintOf(written)
-  if (areEarlierGone) return storedBut(`all earlier ones are gone from ${address}: is its disk mounted?`)
+  if (areEarlierGone) {
+    return storedBut(
+      `all earlier ones are gone from ${address}: is its disk mounted? Does a clone of this server delete them?`
+    )
+  }
   if (pool !== undefined && pool.repaired > 0) {
     return storedBut(
       `${count(pool.repaired)} files of its pool were missing or damaged, and are stored again: ` +

@@ -4,6 +4,8 @@
  * file beside the backups says where it came from:
  *
  *     CELL.SERVER.restored-from.SERVER.NUMBER
+ *
+ * A clone of a server's disk has the same id. Whichever of the two first finds a backup of the other takes a new one.
  */
 import * as BackupServer from "@rookery/store/internal/backup/BackupServer"
 import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
@@ -16,6 +18,8 @@ import * as Names from "./Names.ts"
 import type { Place } from "./Place.ts"
 
 const SILENT_MS = 7 * DAY_MS
+
+const twoServers = 'Both send mail, pushes and webhooks: stop one. To try a backup, use "rookery backups rehearse"'
 
 const newId = (): string => randomBytes(4).toString("hex")
 
@@ -80,25 +84,39 @@ const updateNote = Effect.fnUntraced(
   }
 )
 
+/** Takes a new id if another database has made backups under this one's, since its last backup and its last restore. */
+const partFromClone = Effect.fnUntraced(
+  function*(stored: ReadonlyArray<Names.Stored>, rows: ReadonlyArray<ScheduledBackups.Own>, restoredAt: number) {
+    const { newest, server } = yield* identify
+    const first = stored.findLast(({ name, number, server: id }) =>
+      id === server && number >= (newest?.number ?? 0) && Names.timeOf(name) > restoredAt &&
+      !rows.some((row) => row.name === name)
+    )
+    if (first === undefined) return
+    const restoredFrom = { server: first.server, number: first.number - 1 }
+    yield* BackupServer.write({ server: newId(), restoredFrom, partedAt: yield* Clock.currentTimeMillis })
+    yield* Console.warn(`warning: ${first.name} comes from a clone of this server. ${twoServers}`)
+  }
+)
+
 /** Returns the server and number of the next backup, and the earlier ones that this server may delete. */
 export const prepare = Effect.fnUntraced(function*(place: Place, files: ReadonlyArray<Names.File>, cell: string) {
   const [rows, stored] = [yield* ScheduledBackups.own, Names.backupsIn(files)]
+  const restoredAt = yield* BackupServer.restoredAt
+  yield* partFromClone(stored, rows, restoredAt)
   const { newest, noted, server = newId() } = yield* identify
   const number = Math.max(newest?.number ?? 0, stored.find((one) => one.server === server)?.number ?? 0) + 1
   if (noted === undefined) return { next: { server, number }, own: rows }
 
   yield* updateNote(place, files, cell, noted)
   const weekAgo = (yield* Clock.currentTimeMillis) - SILENT_MS
-  const { restoredAt, restoredFrom } = noted
-  if (
-    stored.some((one) => one.server === restoredFrom.server && Names.timeOf(one.name) > Math.max(restoredAt, weekAgo))
-  ) {
+  const [earlier, since] = [noted.restoredFrom.server, Math.max(restoredAt, noted.partedAt ?? 0)]
+  if (stored.some((one) => one.server === earlier && Names.timeOf(one.name) > Math.max(since, weekAgo))) {
     yield* Console.warn(
-      `warning: this server was restored from a backup of ${restoredFrom.server}, which still makes backups here. ` +
-        'Both send mail, pushes and webhooks: stop one. To try a backup, use "rookery backups rehearse"'
+      `warning: this server has the same origin as ${earlier}, which still makes backups here. ${twoServers}`
     )
   }
-  const hasWaited = restoredAt < weekAgo && (yield* DeletionPause.allows(yield* SqlClient.SqlClient, SILENT_MS))
+  const hasWaited = since < weekAgo && (yield* DeletionPause.allows(yield* SqlClient.SqlClient, SILENT_MS))
   const isOwn = (id: string | undefined) =>
     id === server || (hasWaited && !stored.some((one) => one.server === id && Names.timeOf(one.name) > weekAgo))
   return { next: { server, number }, own: rows.filter(({ name }) => isOwn(Names.parse(name)?.server)) }

@@ -1,4 +1,4 @@
-/** The id under which a restored database makes its scheduled backups. Others take it from the names of their backups. */
+/** The id under which a restored or cloned database makes its scheduled backups. Others take it from the names of their backups. */
 import { Effect, Schema } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Moments from "../db/Moments.ts"
@@ -8,24 +8,30 @@ const setting = "backupServer"
 const BackupServer = Schema.Struct({
   server: Schema.String,
   /** The newest scheduled backup that the restored rows knew of. */
-  restoredFrom: Schema.Struct({ server: Schema.String, number: Schema.Int })
+  restoredFrom: Schema.Struct({ server: Schema.String, number: Schema.Int }),
+  /** When it met a clone, in milliseconds since 1970. It then counts as restored from their last common backup. */
+  partedAt: Schema.optionalKey(Schema.Finite)
 })
 export type BackupServer = typeof BackupServer.Type
 
 const asText = Schema.fromJsonString(BackupServer)
 
-/** `restoredAt` is in milliseconds since 1970. */
 export const read = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  const [row] = yield* sql<{ value: string; restoredAt: number }>`
-    SELECT value, ${sql.literal(Moments.millisOf("restoredAt"))}::float8 AS "restoredAt"
-    FROM cluster_settings WHERE name = ${setting}`
-  return row && { ...Schema.decodeSync(asText)(row.value), restoredAt: row.restoredAt }
+  const [row] = yield* sql<{ value: string }>`SELECT value FROM cluster_settings WHERE name = ${setting}`
+  return row && Schema.decodeSync(asText)(row.value)
 })
 
-export const write = ({ restoredFrom, server }: BackupServer) =>
+/** In milliseconds since 1970; 0 if it never was. */
+export const restoredAt = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  const [row] = yield* sql<{ at: number }>`SELECT ${sql.literal(Moments.millisOf("restoredAt"))}::float8 AS at`
+  return row!.at
+})
+
+export const write = (server: BackupServer) =>
   Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
-    INSERT INTO cluster_settings (name, value) VALUES (${setting}, ${JSON.stringify({ server, restoredFrom })})
+    INSERT INTO cluster_settings (name, value) VALUES (${setting}, ${JSON.stringify(server)})
     ON CONFLICT (name) DO UPDATE SET value = excluded.value`)
 
 /** False for an empty database, and for a schema from before scheduled backups. */
