@@ -29,6 +29,14 @@ const inDropIns = async (machine: Machine.Machine): Promise<ReadonlyArray<string
   return warnings
 }
 
+/** Both may be meant, as in a title. The value is not shown, since it may be a secret. */
+const inValue = (name: string, value = ""): ReadonlyArray<string> => [
+  .../\s#/.test(value)
+    ? [`Warning: a comment after ${name} in ${PATH} is part of its value. Give it a line of its own.`]
+    : [],
+  .../^[“”„‘’«]/.test(value) ? [`Warning: the curly quotes around ${name} in ${PATH} are part of its value.`] : []
+]
+
 export const warningsOn = async (machine: Machine.Machine, settings: Settings, shell: Settings) => {
   const ofShell = differing(shell, settings).filter((name) => names.includes(name))
   return [
@@ -36,6 +44,7 @@ export const warningsOn = async (machine: Machine.Machine, settings: Settings, s
       const meant = similarKey(name, names) ?? name
       return meant === name ? [] : [`Warning: ${name} in ${PATH} is no setting. Did you mean ${meant}?`]
     }),
+    ...Object.entries(settings).flatMap(([name, value]) => inValue(name, value)),
     ...ofShell.length === 0
       ? []
       : [`Warning: ${ofShell.join(", ")} of this shell had no effect. Settings go into ${PATH}.`],

@@ -225,6 +225,8 @@ describe("settings", () => {
     const own = read(ENV)
     put(at(ENV), `${own}BACKUP_KEEP=7 # a week\n`)
     await refuses({}, `BACKUP_KEEP in ${ENV} is "7 # a week"`)
+    put(at(ENV), `${own}BACKUP_TO=/mnt/b # second disk\nMEDIA_FOLDER=“/srv/media”\n`)
+    assert.match(await go(), /comment after BACKUP_TO .* part of its value[^]*quotes around MEDIA_FOLDER /)
     put(at(ENV), `${own}BACKUP_KEP=7\n`)
     put(at(`${UNIT}.d/override.conf`), "[Service]\nEnvironment=MEDIA_FOLDER=/srv/media\n")
     const said = await go({ shell: { DATA_DIR: "/srv/data" } })
