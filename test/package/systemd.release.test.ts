@@ -160,7 +160,11 @@ const recovered = Effect.fnUntraced(function*({ saved, token }) {
   yield* type(`${install} --identity saved/key.txt`)
   yield* requireRestored
 
-  // The guide's way to remove it all. Then again, with folders that the unit could not use by default.
+  // The guide's way to remove it all. Now the settings are lost, and the encryption key with them.
+  yield* type(`${Steps.uninstall}\n${install} --domain localhost --identity saved/key.txt --without-key`)
+  yield* requireRestored
+
+  // Again, with folders that the unit could not use by default.
   yield* type(`${Steps.uninstall}\ninstall -D saved/rookery.env ${ENV}`)
   const folders = ["DATA_DIR=/srv/data", "BACKUP_TO=/var/tmp/bk", "MEDIA_FOLDER=/home/media"]
   const said = yield* type(`printf '%s\\n' ${folders.join(" ")} >> ${ENV}; ${install} --identity saved/key.txt`)

@@ -29,6 +29,7 @@ const flags = {
   ),
   identity,
   replace: toggle("replace", "with --restore: delete everything that the installed server has"),
+  withoutKey: toggle("without-key", "with --restore: give up the secrets of a lost ENCRYPTION_KEY"),
   eraseAgain,
   acceptLostMedia,
   dryRun: Flag.Boolean("dry-run").pipe(Flag.withDefault(false), Flag.withDescription("show the plan; change nothing")),
@@ -44,7 +45,7 @@ export const command = Command.make(
   Effect.fnUntraced(function*({ domain, dryRun, fronts, identity, restore, root, ...toggles }) {
     if (Option.isNone(restore) && (identity !== undefined || Object.values(toggles).includes(true))) {
       return yield* new AdminError({
-        message: "--identity, --replace, --erase-again and --accept-lost-media need --restore"
+        message: "--identity, --replace, --without-key, --erase-again and --accept-lost-media need --restore"
       })
     }
     if (packaged === undefined) {

@@ -23,6 +23,7 @@ export interface Options {
   readonly address: string
   readonly identity: string | undefined
   readonly replace: boolean
+  readonly withoutKey: boolean
   readonly eraseAgain: boolean
   readonly acceptLostMedia: boolean
 }
@@ -35,16 +36,16 @@ const ofSeveral = (name: string) =>
       "docs/operations/backup.md"
   )
 
-const examine = Effect.fnUntraced(function*({ address, identity }: Options) {
+const examine = Effect.fnUntraced(function*({ address, identity, withoutKey }: Options) {
   if (Manifest.isIn(address)) return yield* ofSeveral(address)
   const [configuration, { source }] = [yield* load, yield* Find.one(address, identity)]
   const { header } = yield* Preview.of(source)
   yield* Restore.requireKnownSchema(source.name, header)
   const missing = Keys.missingOf(Keys.keyringOf(configuration), header.keys ?? [])
-  if (missing.length > 0) {
+  if (missing.length > 0 && !withoutKey) {
     return yield* refuse(
       `${source.name} needs the encryption key ${missing.join(" and ")}: put your copy of the server's settings at ` +
-        `${PATH}. See also "If the key is lost" in docs/operations/encryption.md`
+        `${PATH}. If it is lost, add --without-key: see "If the key is lost" in docs/operations/encryption.md`
     )
   }
   const { shardsPerGroup = configuration.shardsPerGroup } = header.cell ?? {}
@@ -52,11 +53,11 @@ const examine = Effect.fnUntraced(function*({ address, identity }: Options) {
   if (shardsPerGroup !== configuration.shardsPerGroup) {
     return yield* refuse(`${source.name} needs SHARDS_PER_GROUP=${shardsPerGroup} in ${PATH}`)
   }
-  return `${source.name}, a backup of ${header.createdAt}`
+  return { backup: `${source.name}, a backup of ${header.createdAt}`, lostKeys: missing }
 })
 
-/** Reads the start of the backup, so that a missing file or key is found before anything changes. Returns its name. */
-const describe = (options: Options, settings: Settings): Promise<string> =>
+/** Reads the start of the backup, so that a missing file or key is found before anything changes. */
+const describe = (options: Options, settings: Settings) =>
   examine(options).pipe(
     CellFolder.withEnvironment(settings),
     Effect.catchCause((cause) => Effect.fail(refuse(`nothing was changed: ${failureText(cause)}`))),
@@ -82,8 +83,8 @@ export const plan = async (
   { isInstalled, release, settings }: { isInstalled: boolean; release: string; settings: Settings }
 ) => {
   if (!machine.isRunning) throw refuse("--restore needs a running machine, and does not work with --root")
-  const { acceptLostMedia, address, eraseAgain, identity, replace } = options
-  const backup = await describe(options, settings)
+  const { acceptLostMedia, address, eraseAgain, identity, replace, withoutKey } = options
+  const { backup, lostKeys } = await describe(options, settings)
   const requireEmpty = async () => {
     const { description, hasAccounts } = await Commands.askDatabase(machine, release)
     if (!hasAccounts) return
@@ -95,6 +96,7 @@ export const plan = async (
   const flags = [
     ...identity === undefined ? [] : ["--identity", identity],
     ...replace ? ["--replace"] : [],
+    ...withoutKey ? ["--without-key"] : [],
     ...eraseAgain ? ["--erase-again"] : [],
     ...acceptLostMedia ? ["--accept-lost-media"] : []
   ]
@@ -107,7 +109,11 @@ export const plan = async (
     restoring: [
       ...isInstalled ? [Machine.command(machine, "systemctl", "stop", UNIT)] : [],
       ...await takeOverBackups(machine, settings["BACKUP_TO"] || BACKUPS),
-      { text: `restore ${backup}`, apply: restore }
+      { text: `restore ${backup}`, apply: restore },
+      ...lostKeys.map((id) => ({
+        text: `give up the secrets of the key ${id}`,
+        apply: () => machine.show(...Commands.lineOf(release, "secrets", "forget-key", id))
+      }))
     ]
   }
 }

@@ -10,6 +10,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
+import { rookery } from "../programs/CommandLine.ts"
 
 /** Keeps a process from passing its check just before another changes the key. */
 const changeLock = DatabaseLock.LOCK + 39n
@@ -24,7 +25,7 @@ export const attach = (keyring: Keyring.Keyring) =>
 export const missingOf = (keyring: Keyring.Keyring, needed: ReadonlyArray<string>): ReadonlyArray<string> =>
   needed.filter((id) => !keyring.all.has(id))
 
-export const ifLost = (id: string): string => `If it is lost, run "npm run rookery -- secrets forget-key ${id}"`
+export const ifLost = (id: string): string => `If it is lost, run "${rookery} secrets forget-key ${id}"`
 
 /** Fails unless this process can read all secrets. A server calls it once it holds the `DatabaseLock`. */
 export const requireAll = Effect.gen(function*() {

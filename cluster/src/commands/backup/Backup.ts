@@ -46,11 +46,11 @@ export const withLostMedia = <A, E, R>(command: Effect.Effect<A, E, R>, flags: {
 
 const needs = (keys: ReadonlyArray<string>): string => `it needs the encryption key ${keys.join(" and ")}`
 
-const printWithNextStep = (result: string) =>
-  Effect.flatMap(
-    mustRejoin,
-    (must) => Console.log(`${result}. ${must ? 'Run "rookery datacenters rejoin" now' : "You can start Rookery now"}`)
-  )
+const printWithNextStep = (result: string, hasKeys = true) =>
+  Effect.flatMap(mustRejoin, (must) => {
+    if (must) return Console.log(`${result}. Run "rookery datacenters rejoin" now`)
+    return Console.log(hasKeys ? `${result}. You can start Rookery now` : result)
+  })
 
 export const backup = Command.make(
   "backup",
@@ -112,9 +112,9 @@ const restoreChecked = Effect.fnUntraced(
       )
       onRestored()
       if (leftOut.length > 0) yield* Console.log(`left out, since they are not Rookery's: ${leftOut.join(", ")}`)
-      for (const id of missing) yield* Console.log(`Rookery starts only with the key ${id}. ${Keys.ifLost(id)}`)
       yield* Erased.offer(deletions, eraseAgain)
-      yield* printWithNextStep("restored")
+      yield* printWithNextStep("restored", missing.length === 0)
+      for (const id of missing) yield* Console.log(`Rookery starts only with the key ${id}. ${Keys.ifLost(id)}`)
       yield* Effect.catchTag(
         checkShardCount((yield* load).shardsPerGroup),
         "ShardCountMismatch",
