@@ -180,8 +180,8 @@ const recovered = Effect.fnUntraced(function*({ saved, token }) {
   assert.include(moved, "https://new.localhost/")
   assert.notInclude(moved, "https://localhost")
 
-  // A new server.
-  yield* type(Steps.uninstall)
+  // A new server. The guide leaves it to the operator to remove Caddy's site, which has the other domain.
+  yield* type(`${Steps.uninstall}\nrm /etc/caddy/Caddyfile`)
   assert.include(yield* type(`${current} install --domain localhost`), "/setup?key=")
   assert.include(yield* type(`cat ${ENV}`), "BACKUP_MEDIA_POOL=true")
 }, Effect.scoped)
