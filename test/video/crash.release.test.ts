@@ -79,10 +79,12 @@ describe("a conversion", () => {
         const key = new URL(body.url).pathname.replace("/media/", "")
         assert.strictEqual(bucket.objects.get(key)!.headers["content-type"], "video/mp4")
 
-        // Large enough for many lines of a backup.
+        // Large enough for many lines of a backup. With a box of padding, it is still a whole MP4 file.
         const large = Buffer.alloc(1_000_000, bytes)
+        large.writeUInt32BE(large.length - bytes.length, bytes.length)
+        large.write("free", bytes.length + 4)
         bucket.objects.set(key, { ...bucket.objects.get(key)!, bytes: large })
-        yield* rookery(["backup", backup], 0, /3 files of pictures/, env)
+        yield* rookery(["backup", backup, "--accept-changed-media"], 0, /3 files of pictures/, env)
         yield* rookery(["restore", backup], 0, /restored/, {
           DATABASE_URL: yield* TestCluster.database(inject("postgresUrl"))
         })

@@ -3,7 +3,7 @@ import * as Paths from "@rookery/config/internal/Paths"
 import * as Disk from "@rookery/observe/internal/Disk"
 import * as dump from "@rookery/store/internal/backup/Dump"
 import * as LastBackup from "@rookery/store/internal/backup/LastBackup"
-import type { Known } from "@rookery/store/internal/backup/MediaRecords"
+import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
 import type { MediaStore } from "@rookery/store/internal/media/MediaStore"
 import { Clock, Effect, Stream } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
@@ -25,7 +25,7 @@ export interface Counts extends Survey.Findings {
 export const noCounts = (): Counts => ({ rows: 0, ...Survey.noFindings() })
 
 const contentsOf = (survey: Survey.Survey) => {
-  const read = (file: Known) => {
+  const read = (file: MediaRecords.Known) => {
     const { key } = file
     const { bytes, checksum } = MediaFile.read(file)
     let isGood = false
@@ -81,8 +81,10 @@ export const entriesOf = (
   return Stream.succeed(header).pipe(Stream.concat(rows), Stream.concat(hasPictures ? pictures : Stream.empty))
 }
 
-interface Options {
+export interface Options {
   readonly withPictures: boolean
+  /** Takes media files as they are, although an earlier backup has seen other content. */
+  readonly acceptChangedMedia?: boolean
   readonly onStep: OnStep
   /** With these settings, it stops at the reserve of the file's disk. */
   readonly reserve?: Disk.Settings
@@ -113,6 +115,7 @@ export const backup = Effect.fnUntraced(
       attempt(() => open(draft, "ax", 0o600)),
       (file) => Effect.ensuring(Effect.promise(() => file.close()), Effect.promise(() => rm(draft, { force: true })))
     )
+    if (options.acceptChangedMedia === true) yield* MediaRecords.forgetUnpooled
     const counts = yield* dump.read(Effect.fnUntraced(function*(source) {
       yield* attempt(() => file.truncate())
       const counted = noCounts()

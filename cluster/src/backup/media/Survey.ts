@@ -44,7 +44,8 @@ export const complaintOf = ({ damaged, examples, missing }: Findings, backup = "
     : `lacks ${files(missing)}${damaged.length > missing ? `, and ${copies}` : ""}`
   const check = areAllGone ? "Check MEDIA_STORE and MEDIA_FOLDER, put" : "Put"
   const more = damaged.length > examples.length ? ["…"] : []
-  const advice = `${check} the files back, or delete what has them:`
+  const orAccept = areAllGone ? "" : " (--accept-changed-media takes changed ones as they are)"
+  const advice = `${check} the files back, or delete what has them${orAccept}:`
   return new AdminError({ message: [`${backup} ${what}. ${advice}`, ...examples, ...more].join("\n  ") })
 }
 

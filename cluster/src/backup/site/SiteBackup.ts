@@ -26,7 +26,7 @@ const partsOf = (manifest: string): Effect.Effect<ReadonlyArray<string>> =>
  * An earlier backup in the folder stays whole until this one is. If pictures are missing, it stays for good, and this one
  * gets another manifest.
  */
-export const backup = Effect.fnUntraced(function*(folder: string, options: { readonly withPictures: boolean }) {
+export const backup = Effect.fnUntraced(function*(folder: string, options: Omit<Backup.Options, "onStep">) {
   const attempt = (run: () => Promise<unknown>) =>
     Effect.tryPromise({
       try: run,

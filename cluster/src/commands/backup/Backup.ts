@@ -52,14 +52,20 @@ const printWithNextStep = (result: string, hasKeys = true) =>
     return Console.log(hasKeys ? `${result}. You can start Rookery now` : result)
   })
 
+export const acceptChangedMedia = toggle(
+  "accept-changed-media",
+  "take media files that the last backup found changed as they are"
+)
+
 export const backup = Command.make(
   "backup",
   {
     file,
-    withoutPictures: toggle("without-pictures", "only the database, if you copy the pictures in another way")
+    withoutPictures: toggle("without-pictures", "only the database, if you copy the pictures in another way"),
+    acceptChangedMedia
   },
-  Effect.fnUntraced(function*({ file, withoutPictures }) {
-    const options = { withPictures: !withoutPictures, reserve: yield* load }
+  Effect.fnUntraced(function*({ acceptChangedMedia, file, withoutPictures }) {
+    const options = { acceptChangedMedia, withPictures: !withoutPictures, reserve: yield* load }
     const written = yield* DefaultReserve.load.pipe(
       Effect.andThen(Safeguards.requireNoRealBackupAt(file)),
       Effect.andThen(withSteps((onStep) => Backup.backup(file, { ...options, onStep }))),

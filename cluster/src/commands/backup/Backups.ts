@@ -20,7 +20,7 @@ import * as Names from "../../backup/scheduled/Names.ts"
 import * as Places from "../../backup/scheduled/Places.ts"
 import * as Run from "../../backup/scheduled/Run.ts"
 import * as Safeguards from "../../backup/scheduled/Safeguards.ts"
-import { toggle } from "./Backup.ts"
+import { acceptChangedMedia, toggle } from "./Backup.ts"
 import * as Rehearse from "./Rehearse.ts"
 
 const now = Command.make(
@@ -28,10 +28,7 @@ const now = Command.make(
   {
     ifDue: toggle("if-due", "only if the schedule asks for one"),
     unencrypted: toggle("unencrypted", "go on without BACKUP_PUBLIC_KEY, although the last backup is encrypted"),
-    acceptChangedMedia: toggle(
-      "accept-changed-media",
-      "take media files that the last backup found changed as they are"
-    )
+    acceptChangedMedia
   },
   Effect.fnUntraced(function*({ acceptChangedMedia, ifDue, unencrypted }) {
     const configuration = yield* load

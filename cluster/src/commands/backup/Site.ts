@@ -14,7 +14,7 @@ import * as NewestOfCells from "../../backup/site/NewestOfCells.ts"
 import * as SiteBackup from "../../backup/site/SiteBackup.ts"
 import type * as SiteRejoin from "../../backup/site/SiteRejoin.ts"
 import * as SiteRestore from "../../backup/site/SiteRestore.ts"
-import { acceptLostMedia, identity, toggle, withLostMedia, withoutKey } from "./Backup.ts"
+import { acceptChangedMedia, acceptLostMedia, identity, toggle, withLostMedia, withoutKey } from "./Backup.ts"
 
 const folder = pathArgument("folder", "the folder of the backup")
 
@@ -25,10 +25,14 @@ const backup = Command.make(
   "backup",
   {
     folder,
-    withoutPictures: toggle("without-pictures", "only the databases, if you copy the pictures in another way")
+    withoutPictures: toggle("without-pictures", "only the databases, if you copy the pictures in another way"),
+    acceptChangedMedia
   },
-  Effect.fnUntraced(function*({ folder, withoutPictures }) {
-    const { manifest, written } = yield* SiteBackup.backup(folder, { withPictures: !withoutPictures })
+  Effect.fnUntraced(function*({ acceptChangedMedia, folder, withoutPictures }) {
+    const { manifest, written } = yield* SiteBackup.backup(folder, {
+      acceptChangedMedia,
+      withPictures: !withoutPictures
+    })
     for (const { bytes: size, cell, pictures, rows } of written) {
       yield* Console.log(`${cell.name}: ${count(rows)} rows, ${count(pictures)} files of pictures, ${bytes(size)}`)
     }

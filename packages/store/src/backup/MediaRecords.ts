@@ -82,6 +82,12 @@ export const forgetDamaged = Effect.flatMap(
   (sql) => sql`DELETE FROM backup_media WHERE key IN (SELECT key FROM backup_damage)`
 )
 
+/** The same for all files that have no copy in a pool. A backup by hand leaves no list of damaged ones. */
+export const forgetUnpooled = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  if ((yield* access).mayWrite) yield* sql`DELETE FROM backup_media WHERE pool IS NULL`
+})
+
 /**
  * The keys of the copies that the backup with this number verifies: those that have waited longest, up to one part in
  * `rounds` of the bytes. Of the files that are larger than that part, it adds one that has waited for `rounds` backups.
