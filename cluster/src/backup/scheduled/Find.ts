@@ -101,8 +101,11 @@ export const adviceOnEarlier = Effect.fnUntraced(function*(address: string, dama
   return earlier.length === 0 ? "" : `\nYou can name an earlier one:\n${describe(place, earlier)}`
 })
 
-/** The plain bytes of the one backup that `address` means. `isChosen` is false if it names a file. */
-export const one = Effect.fnUntraced(function*(address: string, identityFile: string | undefined) {
+/**
+ * The plain bytes of the one backup that `address` means. `isChosen` is false if it names a file. If the place has backups
+ * of `cell`, those of other cells do not count.
+ */
+export const one = Effect.fnUntraced(function*(address: string, identityFile: string | undefined, cell?: string) {
   const plainOf = yield* openerOf(identityFile)
   const name = bucketAddressOf(address)?.path.split("/").at(-1) ?? ""
   const isObject = name.endsWith(".backup") || name.endsWith(".age")
@@ -110,7 +113,8 @@ export const one = Effect.fnUntraced(function*(address: string, identityFile: st
   if (newest === undefined) {
     return { source: plainOf(isObject ? yield* objectAt(address, name) : Source.ofFile(address)), isChosen: false }
   }
-  const [{ notes, place }, backups] = [newest, yield* candidates(newest, plainOf)]
+  const [{ notes, place }, all] = [newest, yield* candidates(newest, plainOf)]
+  const backups = Map.groupBy(all, (one): string | undefined => one.cell).get(cell) ?? all
   if (backups.length === 1) return { source: plainOf(yield* sourceOf(place, backups[0]!)), isChosen: true }
   return yield* refuse(
     `${address} has backups of several servers or cells. Name one, or use "rookery site restore" for all cells. ` +

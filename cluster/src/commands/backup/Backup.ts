@@ -135,30 +135,32 @@ export const withoutKey = toggle("without-key", "restore although an encryption 
 export const eraseAgain = toggle("erase-again", "with --replace: delete the accounts and posts that were deleted since")
 
 /** Finds the backup that `address` means, reads all of it, and says what it is. */
-export const findAndCheck = Effect.fnUntraced(function*(address: string, identityFile: string | undefined) {
-  if (Manifest.isIn(address)) {
-    return yield* new AdminError({ message: `${address} is the backup of a site: use "rookery site restore"` })
+export const findAndCheck = Effect.fnUntraced(
+  function*(address: string, identityFile: string | undefined, cell?: string) {
+    if (Manifest.isIn(address)) {
+      return yield* new AdminError({ message: `${address} is the backup of a site: use "rookery site restore"` })
+    }
+    const { isChosen, source } = yield* Find.one(address, identityFile, cell)
+    const checked = yield* Effect.catch(
+      withSteps((onStep) => Restore.check(source, onStep)),
+      Effect.fnUntraced(function*(error) {
+        const isDamaged = error.message.includes("damaged") && !(error instanceof PooledFiles.LostFiles)
+        const advice = isChosen && isDamaged ? yield* Find.adviceOnEarlier(address, source.name) : ""
+        return yield* new AdminError({ message: error.message + advice })
+      })
+    )
+    const { createdAt, hasPictures, keys = [], layout } = checked.header
+    yield* Console.log(
+      `${checked.path} is ${
+        (yield* PooledFiles.AcceptsLost) ? "usable" : "complete"
+      }: a backup of ${createdAt}, schema ${layout.schema}, ${hasPictures ? "with" : "without"} pictures`
+    )
+    if (!checked.hasAccounts) yield* Console.log("it is the backup of an empty server")
+    if (keys.length > 0) yield* Console.log(needs(keys))
+    if (checked.owner !== undefined) yield* Console.log(`it comes from the datacenter ${checked.owner}`)
+    return { checked, isChosen }
   }
-  const { isChosen, source } = yield* Find.one(address, identityFile)
-  const checked = yield* Effect.catch(
-    withSteps((onStep) => Restore.check(source, onStep)),
-    Effect.fnUntraced(function*(error) {
-      const isDamaged = error.message.includes("damaged") && !(error instanceof PooledFiles.LostFiles)
-      const advice = isChosen && isDamaged ? yield* Find.adviceOnEarlier(address, source.name) : ""
-      return yield* new AdminError({ message: error.message + advice })
-    })
-  )
-  const { createdAt, hasPictures, keys = [], layout } = checked.header
-  yield* Console.log(
-    `${checked.path} is ${
-      (yield* PooledFiles.AcceptsLost) ? "usable" : "complete"
-    }: a backup of ${createdAt}, schema ${layout.schema}, ${hasPictures ? "with" : "without"} pictures`
-  )
-  if (!checked.hasAccounts) yield* Console.log("it is the backup of an empty server")
-  if (keys.length > 0) yield* Console.log(needs(keys))
-  if (checked.owner !== undefined) yield* Console.log(`it comes from the datacenter ${checked.owner}`)
-  return { checked, isChosen }
-})
+)
 
 export const restore = Command.make(
   "restore",

@@ -11,7 +11,7 @@ import * as Keys from "../../secrets/Keys.ts"
 import { acceptLostMedia, findAndCheck, identity, toggle, withLostMedia } from "./Backup.ts"
 
 const flags = {
-  file: Argument.optional(pathArgument("file", "as for restore. Default: the newest backup in BACKUP_TO")),
+  file: Argument.optional(pathArgument("file", "as for restore. Default: this cell's newest backup in BACKUP_TO")),
   identity,
   acceptLostMedia,
   serve: toggle("serve", "keep the copy running on 127.0.0.1, until Ctrl-C"),
@@ -32,7 +32,7 @@ export const command = Command.make(
   Effect.fnUntraced(function*({ file, folder, identity, port, serve }) {
     const configuration = yield* load
     const address = Option.isSome(file) ? file.value : (yield* Places.ofSettings(configuration)).address
-    const { checked } = yield* findAndCheck(address, identity)
+    const { checked } = yield* findAndCheck(address, identity, configuration.datacenter)
     const ageMillis = (yield* Clock.currentTimeMillis) - Date.parse(checked.header.createdAt)
     yield* Console.log(
       ageMillis < 0 ? "its time is in the future: a clock is wrong" : `it is ${duration(ageMillis)} old`
