@@ -22,8 +22,10 @@ const selections: Readonly<Record<RecordKind, string>> = {
       WHERE (v.choices >> (o.place - 1)::int) & 1 = 1 ORDER BY o.place
     ) AS choices
     FROM poll_votes v JOIN polls q ON q.post_id = v.post_id AND q.ballot = v.ballot WHERE v.account = $1`,
+  // This condition fits no partial index, so it reads the person's own likes. With statistics from before the first
+  // reaction, Postgres would read everybody's by post.
   reactions: `
-    SELECT post_id AS cursor, post_id::text, emoji FROM likes WHERE account = $1 AND emoji IS NOT NULL
+    SELECT post_id AS cursor, post_id::text, emoji FROM likes WHERE account = $1 AND coalesce(emoji, '') <> ''
     UNION ALL SELECT post_id, post_id::text, emoji FROM withheld_reactions WHERE account = $1`,
   announcement_reactions: `
     SELECT announcement AS cursor, announcement::text AS announcement_id, array_agg(name ORDER BY name) AS emoji
