@@ -17,6 +17,12 @@ const bounded = [
   allow("a page counts up to 1,001 notifications of each group", 5_005, "(group_key = reps.key)"),
   allow("a runner loads the recent post ids in pages", 10_000, "AS generation", "AS floor FROM"),
   allow("finished outbox rows are deleted together", 20_000, "DELETE FROM outbox o", "Cond: (id = ANY"),
+  allow(
+    "512 claims are renewed together, and the index has their dead versions",
+    4_000,
+    "progress = (",
+    "Cond: (id = ANY"
+  ),
   allow("a slice of the search index", 4_000, 'AS "pollOptions"', "post_search"),
   allow("a slice of members, with three follows each", 2_000, "UPDATE readers r SET private_groups"),
   allow("trends rank the newest posts", 100_000, "SELECT post_id, likes, reposts FROM post_counts"),
