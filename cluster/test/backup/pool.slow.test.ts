@@ -154,7 +154,7 @@ it.live("nothing is pruned while the index of a kept backup is damaged", () =>
   }), 300_000)
 
 it.live(
-  "a server and a clone of its machine share a pool, and neither prunes what the other needs",
+  "a server and a clone of its machine share a pool until they meet, and neither prunes what the other needs",
   () =>
     Effect.gen(function*() {
       const live = yield* makeServer({ ...env, BACKUP_KEEP: "1" })
@@ -178,15 +178,19 @@ it.live(
       const media = { ...clone.media, get: (key, range) => Effect.andThen(waiting, clone.media.get(key, range)) }
       const running = yield* Effect.forkScoped(clone.night({ media }))
       yield* Deferred.await(reached)
-      yield* live.night()
+      const ofLive = yield* live.night()
       yield* Deferred.succeed(released, undefined)
-      assert.deepInclude((yield* Fiber.join(running)).pool, { added: 0, repaired: 0 })
+      const ofClone = yield* Fiber.join(running)
+      assert.deepInclude(ofClone.pool, { added: 0, repaired: 0 })
+      const [shared, earlier] = [live.pooled(), [[ofLive, new Map(live.files)], [ofClone, new Map(clone.files)]]]
 
+      // Each finds a backup of the other, and begins a pool of its own. The shared one stays for a week.
       for (const { address, files } of [{ ...yield* clone.night(), ...clone }, { ...yield* live.night(), ...live }]) {
         assert.deepStrictEqual(yield* live.filesIn(address), files)
       }
       yield* Effect.andThen(clone.remove(first), clone.night())
-      assert.lengthOf(live.pooled(), 1)
+      assert.lengthOf(live.pooled().filter((path) => !shared.includes(path)), 1)
+      for (const [{ address }, files] of earlier) assert.deepStrictEqual(yield* live.filesIn(address), files)
     }),
   300_000
 )
