@@ -103,7 +103,7 @@ const live = Effect.gen(function*() {
       "restore --replace /var/lib/rookery/before-upgrade/0130"
     )
     yield* post("second")
-    yield* requireVersion("0.7.0", ["second", "first"])
+    yield* requireVersion("0.8.0", ["second", "first"])
     assert.notInclude(yield* type(`cat ${ENV}`), "BACKUP_MEDIA_POOL")
     assert.include(yield* type("systemctl show -p OOMPolicy rookery-single"), "continue")
 

@@ -312,7 +312,7 @@ describe("an upgrade", () => {
     answers["journalctl"] = `  DATA_DIR=/var/lib/rookery rookery restore --replace ${file}\nMetrics, for operators`
 
     const said = await go({}, release(7, changeUnits))
-    assert.include(read("/opt/rookery/current/dist/main.js"), "0.7.0")
+    assert.include(read("/opt/rookery/current/dist/main.js"), "0.8.0")
     assert.deepStrictEqual(
       [UNIT, `${UNIT}.new`, `${UNITS}/${common}`].map((path) => read(path).split("\n").at(-1)),
       ["# mine", "# new", "# new"]
@@ -320,7 +320,7 @@ describe("an upgrade", () => {
     assert.strictEqual(read(ENV), settings)
     assert.include(said, `ln -sfn /opt/rookery/${previous} /opt/rookery/current\n  rookery restore --replace ${file}\n`)
     assert.notInclude(said, "become the server's owner")
-    await refuses({}, "older than the installed 0.7.0")
+    await refuses({}, "older than the installed 0.8.0")
   })
 
   it("goes back by itself, with the units, if the new version does not start on the same schema", async (test) => {
