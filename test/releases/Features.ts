@@ -211,6 +211,33 @@ const features: Record<string, { since: Version; store: (context: Context) => Pr
         async ({ send }) => (await send(owner, "GET x/admin/storage")).accounts
       ]
     }
+  },
+  "top replies, and the stems of words": {
+    since: "0.7",
+    store: async ({ ivy, joe, owner, send }) => {
+      const { id } = await send(ivy, "POST v1/statuses", { status: "Trees for gardens?", language: "en" })
+      await send(joe, "POST v1/statuses", { status: "Oak", in_reply_to_id: id })
+      const liked = await send(joe, "POST v1/statuses", { status: "Elm", in_reply_to_id: id })
+      await send(owner, `POST v1/statuses/${liked.id}/favourite`)
+      const top = `v1/statuses/${id}/context?order=top`
+      const search = "v2/search?type=statuses&q=gardening&word_forms=true"
+      const isIndexed = async () =>
+        (await send(ivy, `GET ${top}`)).descendants[0]?.id === liked.id &&
+        (await send(ivy, `GET ${search}`)).statuses.length > 0
+      await vi.waitUntil(isIndexed, { timeout: 60_000 })
+      return get(ivy, top, search)
+    }
+  },
+  "exclusive invitations": {
+    since: "0.7",
+    store: async ({ joe, owner, send }) => {
+      await send(owner, "POST x/groups", { username: "quartet", visibility: "private" })
+      const list = { people: [{ email: "lea@example.org", name: "Lea", groups: "@quartet" }], exclusive: true }
+      const { people } = await send(owner, "POST x/admin/personal_invitations", list)
+      const path = `x/join/${people[0].invitation.url.split("/").at(-1)}`
+      const refusal: Probe = ({ send }) => send(joe, `POST ${path}`).then(assert.fail, (error) => error.actual)
+      return [...get(joe, `${path}/invitee`), refusal]
+    }
   }
 }
 

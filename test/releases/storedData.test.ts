@@ -41,7 +41,7 @@ type Backups = ReturnType<typeof backupsIn>
 
 /** Runs the command that the release's server runs at night, with a key that the release has made. */
 const backUpNightly = Effect.fnUntraced(
-  function*(checkout: string, env: Readonly<Record<string, string>>, { key, nightly }: Backups) {
+  function*(checkout: string, env: Readonly<Record<string, string>>, { key, nightly }: Backups, hasPool: boolean) {
     const backups = (args: ReadonlyArray<string>, more = {}) =>
       Program.startCommand(process.execPath, [join(checkout, "cluster/src/rookery.ts"), "backups", ...args], {
         ...env,
@@ -51,9 +51,9 @@ const backUpNightly = Effect.fnUntraced(
     const made = yield* backups(["new-key", key])
     succeeds(made)
     mkdirSync(nightly)
-    succeeds(
-      yield* backups(["now", "--if-due"], { BACKUP_TO: nightly, BACKUP_PUBLIC_KEY: made.stdout.trim().split("=")[1] })
-    )
+    const settings = { BACKUP_TO: nightly, BACKUP_PUBLIC_KEY: made.stdout.trim().split("=")[1] }
+    succeeds(yield* backups(["now", "--if-due"], { ...settings, ...hasPool && { BACKUP_MEDIA_POOL: "true" } }))
+    assert.strictEqual(readdirSync(nightly).some((name) => name.endsWith(".pool")), hasPool)
     const file = readdirSync(nightly).find((name) => name.endsWith(".age")) ?? assert.fail("no encrypted backup")
     assert.strictEqual(readFileSync(join(nightly, file), "latin1").split("\n", 1)[0], "age-encryption.org/v1")
   }
@@ -81,7 +81,8 @@ const runRelease = Effect.fnUntraced(
     const shown = { ...yield* read(url, filled), ...yield* Features.read(url, probes) }
     if (release.hasBackup) yield* rookery("backup", backups.byHand)
     else succeeds(yield* Program.run("rookery", ["backup", backups.byHand], { DATA_DIR: dataDir }))
-    if (isAtLeast(release.version, "0.6")) yield* backUpNightly(checkout, env, backups)
+    const hasPool = isAtLeast(release.version, "0.7")
+    if (isAtLeast(release.version, "0.6")) yield* backUpNightly(checkout, env, backups, hasPool)
     server.kill("SIGTERM")
     succeeds(yield* server.ended)
     return { stored: { filled, moderated, probes }, shown }

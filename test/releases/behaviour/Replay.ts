@@ -91,7 +91,8 @@ export const replay = async (
     if (step === undefined && !response.ok) throw new Error(`${request}: ${text}`)
     // The words of an error may improve.
     const recorded = { status: response.status, ...response.ok && { body: normalised(text, word) } }
-    if (step !== undefined) answers[`${scenario}/${step}`] = recorded
+    const code = response.headers.get("x-rookery-error")
+    if (step !== undefined) answers[`${scenario}/${step}`] = { ...recorded, ...code !== null && { code } }
     return JSON.parse(text)
   }
 

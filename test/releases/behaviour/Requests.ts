@@ -1,6 +1,7 @@
 /** What clients of the releases send. To cover more, add a step or a scenario: the release supplies the answers. */
 import * as AppRequests from "./AppRequests.ts"
 import * as CommunityRequests from "./CommunityRequests.ts"
+import * as CrowdRequests from "./CrowdRequests.ts"
 import * as MemberRequests from "./MemberRequests.ts"
 import * as PostRequests from "./PostRequests.ts"
 import type { Scenario } from "./Replay.ts"
@@ -92,5 +93,6 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   ...CommunityRequests.scenarios,
   ...AppRequests.scenarios,
   ...PostRequests.scenarios,
-  ...MemberRequests.scenarios
+  ...MemberRequests.scenarios,
+  ...CrowdRequests.scenarios
 }
