@@ -270,6 +270,17 @@ describe("files that exist", () => {
     }
   })
 
+  it("an upgrade replaces an untouched Caddyfile that has the request limit of 0.7, and reloads Caddy", async (test) => {
+    const { go, ran, read, release } = setUp(test)
+    const limit = "unhealthy_request_count 1024"
+    const limited = `https://{$DOMAIN:social.example} {\n\treverse_proxy {$FRONTS:a b} {\n\t\t${limit}\n\t}\n}\n`
+    await go({ domain }, release(7, (folder) => put(join(folder, "Caddyfile"), limited)))
+    assert.include(read(CADDYFILE), limit)
+    assert.notInclude(await go({}, release(8)), ".new")
+    assert.notInclude(read(CADDYFILE), limit)
+    assert.match(ran.join("\n"), /systemctl reload\S{0,20} caddy/)
+  })
+
   it("a link and another program stay", async (test) => {
     const { at, go, read } = setUp(test)
     put(at("/usr/local/bin/rookery"), "mine")
@@ -312,7 +323,7 @@ describe("an upgrade", () => {
     answers["journalctl"] = `  DATA_DIR=/var/lib/rookery rookery restore --replace ${file}\nMetrics, for operators`
 
     const said = await go({}, release(7, changeUnits))
-    assert.include(read("/opt/rookery/current/dist/main.js"), "0.8.0")
+    assert.include(read("/opt/rookery/current/dist/main.js"), "0.7.0")
     assert.deepStrictEqual(
       [UNIT, `${UNIT}.new`, `${UNITS}/${common}`].map((path) => read(path).split("\n").at(-1)),
       ["# mine", "# new", "# new"]

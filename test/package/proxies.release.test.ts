@@ -1,0 +1,159 @@
+/** The Caddyfile and the manual's HAProxy configuration, in the real proxies. The fronts are stand-ins. */
+import { assert, describe, it } from "@effect/vitest"
+import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import { requireServer } from "@rookery/cluster/internal/servers/Debian"
+import { awaitReady } from "@rookery/cluster/internal/servers/Readiness"
+import { spawn } from "@rookery/cluster/internal/servers/ServerProcess"
+import * as KeyFormat from "@rookery/front/internal/features/apps/KeyFormat"
+import * as Secrets from "@rookery/front/internal/features/auth/Secrets"
+import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import { Effect } from "effect"
+import { once } from "node:events"
+import { readFileSync, writeFileSync } from "node:fs"
+import { createServer } from "node:http"
+import { connect } from "node:http2"
+import { join } from "node:path"
+import * as Program from "../cluster/Program.ts"
+
+const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8")
+const edit = (original: string, ...changes) =>
+  changes.reduce((before, [from, to]) => {
+    assert.notStrictEqual(before.replace(from, to), before, `${from} is not there`)
+    return before.replace(from, to)
+  }, original)
+const blockWith = (page: string, word: string) => read(page).split("```").find((part) => part.includes(word))
+
+const times = (count: number, make) => Array.from({ length: count }, make)
+
+const caddy = Effect.fnUntraced(function*(cwd: string, port: number, fronts: Array<string>) {
+  const configuration = edit(
+    read("cluster/deploy/Caddyfile"),
+    ["\n{\n", "\n{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\nservers {\nprotocols h1 h2 h2c\n}\n"],
+    ["http://{$DOMAIN:social.example}", `http://127.0.0.1:${yield* findFreePort}`],
+    ["https://{$DOMAIN:social.example}", `http://127.0.0.1:${port}`]
+  )
+  writeFileSync(join(cwd, "Caddyfile"), configuration)
+  const { env, file } = yield* requireServer("caddy")
+  const folders = { HOME: cwd, XDG_DATA_HOME: cwd, XDG_CONFIG_HOME: cwd }
+  return { file, args: ["run"], env: { ...env, ...folders, FRONTS: fronts.join(" ") } }
+})
+
+const haproxy = Effect.fnUntraced(function*(cwd: string, port: number, fronts: Array<string>, hasCells = false) {
+  const network = (word: string) => blockWith("docs/operations/network.md", word)
+  const frontend = blockWith("docs/operations/security.md", "frontend clients")
+  const rest = hasCells
+    ? network("\nbackend cell0") + edit(frontend, ["  default_backend", (line) => network("use_backend cell0") + line])
+    : frontend
+  const configuration = edit(
+    network("backend fronts") + rest,
+    [/^.{0,200}ssl.{0,200}\n/gm, ""],
+    ["bind :80", `bind 127.0.0.1:${port}`],
+    [/10\.0\.0\.11:8080/g, fronts[0]],
+    fronts.length === 1 ? [/^ {2}server front2.{0,200}\n/gm, ""] : [/10\.0\.0\.12:8080/g, fronts[1]]
+  )
+  assert.notInclude(configuration, "10.0.")
+  writeFileSync(join(cwd, "haproxy.cfg"), `global\n  maxconn 1500\n${configuration}`)
+  return { ...yield* requireServer("haproxy"), args: ["-db", "-f", "haproxy.cfg"] }
+})
+
+/** The front answers with its number. A response to a URL that ends with `?hold` never ends. */
+const startFront = Effect.fnUntraced(function*(number: number) {
+  const front = { held: 0, isReady: true, stop: () => server.close().closeAllConnections() }
+  const server = createServer(({ url }, response) => {
+    if (url === "/ready" && !front.isReady) response.statusCode = 503
+    if (!url.endsWith("?hold")) return void response.end(String(number))
+    front.held++
+    response.write(Buffer.alloc(8_192))
+  })
+  yield* Effect.promise(() => once(server.listen(0, "127.0.0.1", 2_048), "listening"))
+  yield* Effect.addFinalizer(() => Effect.sync(front.stop))
+  return Object.assign(front, { address: `127.0.0.1:${server.address().port}` })
+})
+
+const startSite = Effect.fnUntraced(function*(configure, frontCount: number) {
+  const fronts = yield* Effect.forEach(Array(frontCount).keys(), startFront)
+  const cwd = yield* Program.folder
+  const port = yield* findFreePort
+  const url = `http://127.0.0.1:${port}`
+  const program = yield* configure(cwd, port, fronts.map(({ address }) => address))
+  const proxy = yield* spawn({ ...program, name: "proxy", cwd, stop: [["SIGKILL", 5_000]] })
+  yield* awaitReady(proxy, () => fetch(`${url}/health`).then(({ ok }) => ok, () => false), 30_000)
+  const headersOf = (token) => token === undefined ? {} : { authorization: `Bearer ${token}` }
+
+  /** Reads Home four times. Returns the sorted numbers of the fronts that answered, such as "0011". */
+  const frontsFor = (token?: string) =>
+    Effect.promise(async () => {
+      const numbers = []
+      while (numbers.length < 4) {
+        const response = await fetch(`${url}/api/v1/timelines/home`, { headers: headersOf(token) })
+        assert.strictEqual(response.status, 200)
+        numbers.push(await response.text())
+      }
+      return numbers.toSorted((a, b) => a - b).join("")
+    })
+
+  /** Sends 100 requests on one HTTP/2 connection, and reads no body. */
+  const holdHundred = Effect.fnUntraced(function*(path: string, token?: string) {
+    const session = connect(url, { settings: { initialWindowSize: 1 } })
+    yield* Effect.addFinalizer(() => Effect.sync(() => session.destroy()))
+    const streams = times(100, () => session.request({ ":path": `${path}?hold`, ...headersOf(token) }))
+    yield* Effect.promise(() => Promise.all(streams.map((stream) => once(stream, "response"))))
+  })
+  return { fronts, frontsFor, holdHundred }
+})
+
+it.live.each([{ name: "Caddy", configure: caddy }, { name: "HAProxy", configure: haproxy }])(
+  "$name serves others while a visitor leaves 1,100 pictures unread (I14)",
+  ({ configure }) =>
+    Effect.gen(function*() {
+      const { fronts, frontsFor, holdHundred } = yield* startSite(configure, 1)
+      yield* Effect.replicateEffect(holdHundred("/media/1/picture.jpg"), 11)
+      assert.deepStrictEqual([yield* frontsFor(), yield* frontsFor(Secrets.mint())], ["0000", "0000"])
+      assert.strictEqual(fronts[0].held, 1_100)
+    }),
+  120_000
+)
+
+describe("HAProxy", () => {
+  const serverKey = KeyFormat.newServerKey(KeyFormat.newKeyId(1))
+
+  it.live("keeps a person on one front until it fails, and spreads keys and visitors", () =>
+    Effect.gen(function*() {
+      const { fronts, frontsFor } = yield* startSite(haproxy, 2)
+      const tokens = times(40, () => Secrets.mint())
+      const chosen = yield* Effect.forEach(tokens, frontsFor)
+      assert.sameMembers([...new Set(chosen)], ["0000", "1111"])
+      for (const token of [undefined, serverKey, `${serverKey}:ann`]) {
+        assert.strictEqual(yield* frontsFor(token), "0011")
+      }
+      fronts[0].stop()
+      assert.strictEqual(yield* frontsFor(tokens[chosen.indexOf("0000")]), "1111")
+    }), 120_000)
+
+  it.live("spreads streams, and the requests that would overload a person's front", () =>
+    Effect.gen(function*() {
+      const { fronts, holdHundred } = yield* startSite(haproxy, 2)
+      const token = Secrets.mint()
+      yield* holdHundred("/api/v1/streaming/user", token)
+      yield* holdHundred("/api/x/stream", token)
+      assert.closeTo(fronts[0].held, 100, 5)
+      for (const front of fronts) front.held = 0
+      yield* holdHundred("/api/v1/timelines/home", token)
+      assert.closeTo(Math.max(fronts[0].held, fronts[1].held), 75, 5)
+    }), 120_000)
+
+  it.live("sends a token to its own cell while that is up", () =>
+    Effect.gen(function*() {
+      const { fronts, frontsFor } = yield* startSite((...args) => haproxy(...args, true), 2)
+      const ofTwenty = (prefix) =>
+        Effect.map(Effect.all(times(20, () => frontsFor(Secrets.mint(prefix)))), (all) => [...new Set(all)])
+      assert.deepStrictEqual(yield* Effect.forEach(["", "0.", "1."], ofTwenty), [["0000"], ["0000"], ["1111"]])
+      assert.oneOf(yield* frontsFor(Secrets.mint("12.")), ["0000", "1111"])
+      assert.strictEqual(yield* frontsFor(serverKey), "0011")
+      const token = Secrets.mint("1.")
+      fronts[1].isReady = false
+      yield* eventually(frontsFor(token), (numbers) => numbers === "0000")
+      fronts[1].isReady = true
+      yield* eventually(frontsFor(token), (numbers) => numbers === "1111")
+    }), 120_000)
+})
