@@ -3,11 +3,11 @@ import { PgConnection } from "@effect/sql-pg"
 import type { PostgresUrl } from "@rookery/domain/internal/servers/PostgresUrl"
 import { Deferred, Effect, Fiber, Predicate, Redacted, type Scope } from "effect"
 import { SqlError } from "effect/sql"
-import type { Socket } from "node:net"
 import { userInfo } from "node:os"
-import { Duplex } from "node:stream"
+import type { Duplex } from "node:stream"
 import { TLSSocket } from "node:tls"
 import { makeScanner } from "./CancelledWaits.ts"
+import * as CancelRequest from "./CancelRequest.ts"
 import { passwordFor } from "./Credentials.ts"
 import * as Sockets from "./Socket.ts"
 
@@ -32,7 +32,7 @@ export interface Session {
   readonly endpoint: Sockets.Endpoint
   /** As it was when the session began. */
   readonly server: ServerState
-  /** False once it is closed. Also after a request to cancel, which may arrive late and hit the next statement. */
+  /** False once the session is closed, and after a cancel request that the server has not confirmed. */
   readonly isUsable: () => boolean
   /** Whether one of its commits stopped waiting for standbys. */
   readonly wasCutShort: () => boolean
@@ -70,20 +70,6 @@ const setUp = (driver: PgConnection.PgConnection, settings: Options["settings"])
   const calls = Object.keys(settings).map((_, i) => `, set_config($${2 * i + 1}, $${2 * i + 2}, false)`)
   const text = `SELECT ${stateColumns}${calls.join("")}`
   return Effect.map(driver.query(text, Object.entries(settings).flat(), false), firstState)
-}
-
-/** The driver writes its request to cancel into this, and waits until the server closes the connection. */
-const cancelStream = (openSocket: (signal: AbortSignal) => Promise<Socket>): Duplex => {
-  const done = new AbortController()
-  const stream: Duplex = new Duplex({
-    read: () => {},
-    write: (request: Buffer, _, written) =>
-      void openSocket(done.signal).then((socket) => {
-        stream.once("close", () => socket.destroy())
-        socket.once("close", () => stream.destroy()).resume().write(request)
-      }, written)
-  })
-  return stream.once("close", () => done.abort())
 }
 
 const openWith = Effect.fnUntraced(function*(
@@ -125,10 +111,13 @@ const openWith = Effect.fnUntraced(function*(
         scan(chunk)
       })
     }
-    end()
-    const cancel = cancelStream((signal) => Sockets.open(endpoint, url.tls, isEncrypted ? "required" : "none", signal))
-    socket.once("close", () => cancel.destroy())
-    return cancel
+    // The driver asks for further streams only to cancel a statement.
+    const openSocket = (signal: AbortSignal) =>
+      Sockets.open(endpoint, url.tls, isEncrypted ? "required" : "none", signal)
+    const cancel = CancelRequest.makeStream(openSocket, end)
+    const stopWaiting = () => void cancel.destroy()
+    socket.once("close", stopWaiting)
+    return cancel.once("close", () => socket.off("close", stopWaiting))
   }
   const driver = yield* PgConnection.make({
     stream,
