@@ -1,21 +1,24 @@
 /**
- * Works off a backlog in slices, with pauses that leave most of the time to requests. It goes by the duration of a slice,
- * not by a rate: one row may cost a thousand times as much as another, in this process, in Postgres or in other runners.
+ * Drains a backlog in slices. While clients send requests, pauses leave most of the time to those requests. The pace
+ * depends on the duration of a slice, not on a rate: one row may cost a thousand times as much as another.
  */
+import * as ClientRequests from "@rookery/observe/internal/ClientRequests"
 import { Duration, Effect } from "effect"
 
-/** A slice should take about this long. */
-export const sliceMillis = 200
-/** The minimum is what no load can take away. */
+/** Target duration of a slice. Longer slices share more statements, but delay the requests that arrive meanwhile. */
+const sliceMillis = { withRequests: 200, idle: 600 }
+/** Rows in a slice. The minimum guarantees progress under any load. */
 export const rows = { min: 4, max: 512 }
 /** Longest wait for a slice, since a row may be stuck, and longest pause. */
 export const millisMax = 1_000
 
 /**
- * A pause is so many times as long as its slice: in a process without other work, and in one that never rests. With at
- * least 2, most requests meet no slice.
+ * Length of a pause as a multiple of its slice: for an event loop that mostly rests, and for one that never rests. With
+ * at least 2, most requests meet no slice.
  */
-const pauseTimes = { idle: 2, busy: 9 }
+const pauseTimes = { calm: 2, busy: 9 }
+/** Longest pause for each recent request, so that an occasional request hardly slows the backlog. */
+const pauseMillisPerRequest = 100
 
 /** Runs `effect`, and returns the share of that time in which the event loop worked. */
 const busyShareDuring = (effect: Effect.Effect<void>): Effect.Effect<number> =>
@@ -27,22 +30,27 @@ const busyShareDuring = (effect: Effect.Effect<void>): Effect.Effect<number> =>
 export interface BacklogPace {
   /** Number of rows for the next slice. */
   readonly size: () => number
-  /** Waits until a slice of `count` rows is `finished`, and then pauses. */
+  /** Waits until a slice of `count` rows is `finished`, and then pauses if clients have sent requests. */
   readonly after: (count: number, finished: Effect.Effect<unknown>) => Effect.Effect<void>
 }
 
-export const make = (measure = busyShareDuring): BacklogPace => {
+export const make = (measure = busyShareDuring, totalRequests = ClientRequests.total): BacklogPace => {
   let size = rows.min
   /** Measured in the last pause, so it is the load of everything else. A process that starts is busy. */
   let load = 1
+  let requestsBefore = totalRequests()
   return {
     size: () => size,
     after: Effect.fnUntraced(function*(count, finished) {
       const millis = Duration.toMillis((yield* Effect.timed(Effect.timeoutOption(finished, millisMax)))[0])
-      const fitting = Math.floor(count * Math.min(2, sliceMillis / millis))
+      const requests = totalRequests() - requestsBefore
+      requestsBefore += requests
+      const targetMillis = requests === 0 ? sliceMillis.idle : sliceMillis.withRequests
+      const fitting = Math.floor(count * Math.min(2, targetMillis / millis))
       size = Math.min(rows.max, Math.max(rows.min, fitting))
-      const times = pauseTimes.idle + load * (pauseTimes.busy - pauseTimes.idle)
-      load = yield* measure(Effect.sleep(Math.min(millisMax, times * millis)))
+      if (requests === 0) return
+      const times = pauseTimes.calm + load * (pauseTimes.busy - pauseTimes.calm)
+      load = yield* measure(Effect.sleep(Math.min(millisMax, times * millis, requests * pauseMillisPerRequest)))
     })
   }
 }

@@ -3,6 +3,7 @@
  * the front's slots only when its body has arrived, so slow clients hold none. Each address and each account has its
  * own limit.
  */
+import * as ClientRequests from "@rookery/observe/internal/ClientRequests"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import * as Outages from "@rookery/observe/internal/Outages"
 import type { ServerResponse } from "node:http"
@@ -166,6 +167,7 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
     takeSlot: (entry, priority) => {
       if (slotsUsed >= limits.requestsInFlightMax * slotShares[priority] || !entries.has(entry)) return false
       slotsUsed++
+      ClientRequests.countHttpRequest()
       entry.hasSlot = true
       return true
     },

@@ -1,4 +1,5 @@
 import { assert, it } from "@effect/vitest"
+import * as ClientRequests from "@rookery/observe/internal/ClientRequests"
 import { taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -29,5 +30,18 @@ it.live("a backlog is claimed in slices, and work that people wait for passes it
       assert.isAbove(untouched, backlog / 2)
       yield* sql`DELETE FROM outbox WHERE attempts = 0 AND id % 10 <> 0`
       yield* drain(sql, "outbox")
+    })
+  ))
+
+it.live("a backlog yields to the requests of clients, but not to health checks", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const before = ClientRequests.total()
+      for (const path of ["/health", "/ready"]) {
+        yield* Effect.promise(async () => (await fetch(client.base + path)).text())
+      }
+      assert.strictEqual(ClientRequests.total(), before)
+      yield* client.ok("GET", "/api/v1/timelines/public")
+      assert.strictEqual(ClientRequests.total(), before + 1)
     })
   ))
