@@ -168,7 +168,9 @@ const cacheLimits = (
 ) => ({ edgeCacheSeconds, edgeCacheStaleSeconds, homeCheckMillis, viewCountFlushMillis })
 
 const waitLimit = ({ requestWaitMillisMax }: Configuration) => ({
-  requestWaitMillisMax: requestWaitMillisMax === 0 ? Infinity : requestWaitMillisMax
+  requestWaitMillisMax: requestWaitMillisMax === 0 ? Infinity : requestWaitMillisMax,
+  // Thirty people who log in and load the web app with its files.
+  warmUpRequests: 2_000
 })
 
 /** True if an item is an IP address or network. Usernames and account ids contain no dots or colons. */

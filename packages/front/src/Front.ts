@@ -20,6 +20,7 @@ import * as Overload from "./admission/Overload.ts"
 import * as Peers from "./admission/Peers.ts"
 import * as RouteShares from "./admission/RouteShares.ts"
 import * as Throttle from "./admission/Throttle.ts"
+import * as WarmUp from "./admission/WarmUp.ts"
 import * as Invalidations from "./cache/Invalidations.ts"
 import * as WatchedTables from "./cache/WatchedTables.ts"
 import * as PartialAnswers from "./datacenters/PartialAnswers.ts"
@@ -188,7 +189,8 @@ export const serve = (
     const isShared = settings.sharedAddresses ?? !(yield* (yield* InstanceStore).beganBefore06())
     const rateLimits = isShared ? given : RequestLimits.asSet(given)
     const crowdCaching = settings.crowdCaching ?? !(yield* (yield* InstanceStore).beganBefore07())
-    const overload = yield* Overload.make(settings.limits.requestWaitMillisMax, levelsByHand)
+    const isWarmingUp = WarmUp.make(settings.limits.warmUpRequests)
+    const overload = yield* Overload.make(settings.limits.requestWaitMillisMax, levelsByHand, isWarmingUp)
     const tables = yield* WatchedTables.start(yield* InstanceStore)
     const community = yield* Community.load(tables, settings.publicUrl)
     const instance = yield* Instance.start(
@@ -226,7 +228,7 @@ export const serve = (
     )
     const services = yield* Effect.context<never>()
     const forwarder = AppRouting.addTo(others.forwarder, deps.tokens.grants, others.registry.appCells, services)
-    const shareOf = RouteShares.make(limits)
+    const shareOf = RouteShares.make(limits, isWarmingUp)
     const router = yield* makeRouter(features, overload, shareOf, others)
     const record = RequestLog.make({ accessLog: settings.accessLog, router, peers, addressOf, isStream, run })
     const handle = RequestHandler.make({

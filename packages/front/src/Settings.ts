@@ -130,6 +130,8 @@ export interface FrontLimits {
   readonly requestWaitMillisMax: number
   /** How long a crowd may wait for connections to Postgres. By default it follows from `requestWaitMillisMax`. */
   readonly connectionWaitMillisMax?: number
+  /** Number of requests after the start that are not refused for long waits (`WarmUp.ts`). None by default. */
+  readonly warmUpRequests?: number
   readonly connectionsMax: number
   /**
    * Limits for one address: connections, new connections in `newConnectionsMillis`, active requests, and bytes of

@@ -51,7 +51,11 @@ const longWaitsMax = 4
  * Makes the decisions without timers. `observe` gets the same numbers as `Admission.observe`, and the time in
  * milliseconds.
  */
-export const makeState = (waitMillisMax: number, onChange: (level: Levels.Level) => void = () => {}) => {
+export const makeState = (
+  waitMillisMax: number,
+  onChange: (level: Levels.Level) => void = () => {},
+  isWarmingUp: () => boolean = () => false
+) => {
   const admission = Admission.make(waitMillisMax)
   let byHand: Levels.Level = "normal"
   let byLoad: Levels.Level = "normal"
@@ -92,7 +96,7 @@ export const makeState = (waitMillisMax: number, onChange: (level: Levels.Level)
       return level !== "normal"
     },
     admits: (priority: Admission.Priority, sender: string): boolean => {
-      const limit = Admission.limitAtBacklog(longWaits > 0 ? underWay - waitingElsewhere : 0)
+      const limit = Admission.limitAtBacklog(longWaits > 0 && !isWarmingUp() ? underWay - waitingElsewhere : 0)
       lowestLimit = Math.min(lowestLimit, limit)
       return admission.admits(priority, personNumber(sender, Date.now()), Math.min(Levels.limitOf[byHand], limit))
     },
@@ -109,7 +113,7 @@ export const makeState = (waitMillisMax: number, onChange: (level: Levels.Level)
     },
     observe: (waitMillis: number, busyShare: number, now: number): void => {
       // First shed load with simpler answers. Refuse requests if that does not help.
-      const isGettingWorse = admission.observe(waitMillis, busyShare, level !== "normal")
+      const isGettingWorse = admission.observe(waitMillis, busyShare, level !== "normal" && !isWarmingUp())
       const isLong = waitMillis > waitMillisMax
       if (isLong) longWaits++
       else requests = 0
@@ -153,10 +157,18 @@ export const makeLog = () => {
  * Measures until the scope closes. `waitMillisMax` is the longest acceptable wait of a request before it starts;
  * `Infinity` never refuses any.
  */
-export const make = (waitMillisMax: number, levelsByHand: LevelsByHand): Effect.Effect<Overload, never, Scope.Scope> =>
+export const make = (
+  waitMillisMax: number,
+  levelsByHand: LevelsByHand,
+  isWarmingUp: () => boolean = () => false
+): Effect.Effect<Overload, never, Scope.Scope> =>
   Effect.gen(function*() {
     const run = Effect.runForkWith(yield* Effect.context<never>())
-    const state = makeState(waitMillisMax, (level) => void (Metrics.overloadLevel.value = Levels.rankOf(level)))
+    const state = makeState(
+      waitMillisMax,
+      (level) => void (Metrics.overloadLevel.value = Levels.rankOf(level)),
+      isWarmingUp
+    )
     const lineFor = makeLog()
     let last = performance.now()
     let lastUse = performance.eventLoopUtilization()

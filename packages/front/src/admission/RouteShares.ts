@@ -12,9 +12,13 @@ const waitTimes = 50
 const ranks = { normal: 1, extra: 2 }
 
 /** While load shedding is off, no route has a share. */
-export const make = ({ connectionWaitMillisMax, requestWaitMillisMax }: FrontLimits): RouteShares => {
+export const make = (
+  { connectionWaitMillisMax, requestWaitMillisMax }: FrontLimits,
+  isWarmingUp: () => boolean = () => false
+): RouteShares => {
   if (!Number.isFinite(requestWaitMillisMax)) return () => undefined
-  const waitMillisMax = connectionWaitMillisMax ?? waitTimes * requestWaitMillisMax
+  const waitMillisMax = (): number =>
+    isWarmingUp() ? Infinity : connectionWaitMillisMax ?? waitTimes * requestWaitMillisMax
   const shares = new Map<Route, ConnectionQueue.Consumer>()
   return (route) => {
     const { priority, rateClass } = route

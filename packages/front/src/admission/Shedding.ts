@@ -16,6 +16,9 @@ export const isRead = ({ rateClass }: Route): boolean => rateClass === "read" ||
 /** Whether a request may be stopped at any point. Writes always finish. */
 const isDroppable = (route: Route): boolean => route.method === "GET" && isRead(route)
 
+/** An abandoned read may run until this age: finishing a short statement costs Postgres less than cancelling it. */
+const abandonedReadMillis = 1_000
+
 /** Counted apart from the front's own overload, since more fronts would not help. */
 export const refusalByPool = ({ pattern }: Route): ApiError => {
   Metrics.poolRefused.at(pattern).value++
@@ -23,7 +26,7 @@ export const refusalByPool = ({ pattern }: Route): ApiError => {
 }
 
 export interface Watch {
-  /** Why the read was interrupted: its client has gone, or it has waited too long for a connection. */
+  /** Why the read was dropped: its client has gone, or it has waited too long for a connection. */
   dropped: "gone" | "late" | undefined
   /** Makes the statements of the handler count for its route. */
   readonly inShare: <A, E>(handler: Effect.Effect<A, E>) => Effect.Effect<A, E>
@@ -50,14 +53,20 @@ export const make = (overload: Overload, shareOf: RouteShares, active: ActiveReq
       return overloaded()
     },
     watch: (entry, route, response) => {
-      const drop = (reason: Watch["dropped"]) => () => {
+      const onLate = (): void => {
         if (!active.isOpen(entry)) return
-        watch.dropped ??= reason
+        watch.dropped ??= "late"
         entry.interrupt()
       }
-      if (isDroppable(route) && !response.destroyed) response.on("close", drop("gone"))
+      const onClose = (): void => {
+        if (!active.isOpen(entry)) return
+        watch.dropped ??= "gone"
+        const millisLeft = Math.ceil(entry.since + abandonedReadMillis - performance.now())
+        setTimeout(() => entry.interrupt(), Math.max(0, millisLeft)).unref()
+      }
+      if (isDroppable(route) && !response.destroyed) response.on("close", onClose)
       const consumer = shareOf(route)
-      const caller = consumer && { consumer, giveUp: isDroppable(route) ? drop("late") : undefined }
+      const caller = consumer && { consumer, abort: isDroppable(route) ? onLate : undefined }
       const watch: Watch = {
         dropped: undefined,
         inShare: (handler) => caller ? Effect.provideService(handler, ConnectionQueue.CurrentCaller, caller) : handler

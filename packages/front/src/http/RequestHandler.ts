@@ -234,9 +234,9 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     const end = (exit: Exit.Exit<Answer, ApiError | StoreError>) => {
       const isFirst = active.isOpen(entry)
       Body.discard(request)
-      const reason = Exit.hasInterrupts(exit) ? watch.dropped : undefined
-      const written = finish(counted, routed, reason === "late" ? Exit.fail(Shedding.refusalByPool(route)) : exit)
-      const status = reason === "gone" ? RequestLog.clientLeft : written
+      const isRefused = watch.dropped === "late" && Exit.hasInterrupts(exit)
+      const written = finish(counted, routed, isRefused ? Exit.fail(Shedding.refusalByPool(route)) : exit)
+      const status = watch.dropped === "gone" ? RequestLog.clientLeft : written
       active.close(
         entry,
         response,

@@ -11,7 +11,7 @@ const options = {
   limits: { requestWaitMillisMax: 60_000, connectionWaitMillisMax: 100 },
   settings: { exemptAddresses: ["127.0.0.1"] }
 }
-const crowdSize = ConnectionQueue.calmMax + 40
+const crowdSize = ConnectionQueue.shedThreshold + 40
 const markers = "/api/v1/markers?timeline[]=home"
 
 /** Locks a table, and returns what ends that. */
@@ -32,7 +32,7 @@ const lock = Effect.fnUntraced(function*(table: string) {
 const blocked = (count: number) =>
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
     eventually(
-      sql`SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'relation'`,
+      sql`SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'relation'`,
       (rows) => rows.length === count
     ))
 
@@ -85,7 +85,7 @@ describe("while one route's statement is slow", () => {
         const home = client.ok("GET", "/api/v1/timelines/home", { token })
         assert.strictEqual((yield* home)[0].id, post.id)
 
-        const refused = crowdSize - 2 - ConnectionQueue.calmMax
+        const refused = crowdSize - 2 - ConnectionQueue.shedThreshold
         yield* eventually(home, () => replies.length === refused)
         assert.match(replies[0].headers.get("retry-after"), /^[0-9]+$/)
         yield* unlock
@@ -104,7 +104,7 @@ describe("while one route's statement is slow", () => {
         yield* eventually(Effect.andThen(blocked(2), write({ raw: "{" })), ({ status }) => status === 503)
         yield* unlock
         const [answered, refused] = yield* counts
-        assert.isAbove(answered, ConnectionQueue.calmMax)
+        assert.isAbove(answered, ConnectionQueue.shedThreshold)
         // Each write that was made has raised the version.
         const last = yield* write({ json: { home: { last_read_id: "2" } } })
         assert.deepStrictEqual([answered + refused, last.body.home.version], [crowdSize, answered + 1])
@@ -123,6 +123,21 @@ describe("while one route's statement is slow", () => {
         const writer = leaving(client, "/api/v1/markers", ann.token, { home: { last_read_id: "7" } })
         yield* Effect.all([blocked(1), writer, client.ok("GET", "/api/v1/timelines/home", ann), blocked(1), unlock])
         yield* eventually(client.ok("GET", markers, ann), ({ home }) => home?.last_read_id === "7")
+      }), options))
+
+  it.live("an abandoned read has a second to finish, and its cancellation closes no connection", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const sql = yield* SqlClient.SqlClient
+        const ann = yield* client.signUp("ann")
+        yield* lock("markers")
+        const sentAt = performance.now()
+        const leave = leaving(client, markers, ann.token)
+        const [{ pid }] = yield* blocked(1)
+        yield* Effect.andThen(leave, active(0))
+        assert.isAbove(performance.now() - sentAt, 900)
+        yield* blocked(0)
+        assert.lengthOf(yield* sql`SELECT FROM pg_stat_activity WHERE pid = ${pid}::int`, 1)
       }), options))
 
   it.live("a shared load goes on when the client that began it has gone (I13)", () =>

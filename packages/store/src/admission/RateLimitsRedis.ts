@@ -17,7 +17,7 @@ export interface Settings extends Connection {
 }
 
 /** How long a request waits for Redis, in milliseconds. After that the process's own count decides. */
-const waitMillis = 250
+const timeoutMillis = 250
 
 const limiter = (redis: Redis, { keyPrefix }: Settings) => (rule: Rule): Limiter => {
   const windows = RateWindows.make(rule.windowSeconds * 1_000, keysMax)
@@ -29,9 +29,9 @@ const limiter = (redis: Redis, { keyPrefix }: Settings) => (rule: Rule): Limiter
     duration: rule.windowSeconds,
     rejectIfRedisNotReady: true
   })
-  const ask = <A>(run: () => Promise<A>): Effect.Effect<A | undefined> =>
+  const callRedis = <A>(run: () => Promise<A>): Effect.Effect<A | undefined> =>
     attempt("RateLimits", run).pipe(
-      Effect.timeout(waitMillis),
+      Effect.timeout(timeoutMillis),
       // Does not log: the check that `requestCheck` starts logs the outage.
       Effect.catch(() => Effect.as(Effect.sync(() => Outages.requestCheck("Redis")), undefined))
     )
@@ -39,7 +39,7 @@ const limiter = (redis: Redis, { keyPrefix }: Settings) => (rule: Rule): Limiter
   const report = (key: string, window: RateWindows.RateWindow): Effect.Effect<Usage> => {
     const points = window.unshared
     window.unshared = 0
-    return Effect.map(ask(() => shared.penalty(key, points)), (all) => {
+    return Effect.map(callRedis(() => shared.penalty(key, points)), (all) => {
       if (all !== undefined) {
         window.used = all.consumedPoints + window.unshared
         window.resetAt = Date.now() + all.msBeforeNext
@@ -61,8 +61,8 @@ const limiter = (redis: Redis, { keyPrefix }: Settings) => (rule: Rule): Limiter
     takeLocally,
     take: (key) =>
       Effect.suspend(() => {
-        const here = takeLocally(key)
-        if (here !== undefined) return Effect.succeed(here)
+        const localUsage = takeLocally(key)
+        if (localUsage !== undefined) return Effect.succeed(localUsage)
         const window = windows.at(key)
         window.used++
         window.unshared++
@@ -73,14 +73,14 @@ const limiter = (redis: Redis, { keyPrefix }: Settings) => (rule: Rule): Limiter
       Effect.suspend(() => {
         const window = windows.at(key)
         if (window.used > 0) window.used--
-        if (window.unshared === 0) return Effect.asVoid(ask(() => shared.reward(key, 1)))
+        if (window.unshared === 0) return Effect.asVoid(callRedis(() => shared.reward(key, 1)))
         window.unshared--
         return Effect.void
       }),
     reset: (key) =>
       Effect.suspend(() => {
         windows.forget(key)
-        return Effect.asVoid(ask(() => shared.delete(key)))
+        return Effect.asVoid(callRedis(() => shared.delete(key)))
       })
   }
 }

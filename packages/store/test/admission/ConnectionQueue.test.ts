@@ -2,9 +2,9 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import * as ConnectionQueue from "../../src/admission/ConnectionQueue.ts"
 
-const { calmMax, silenceMillisMax } = ConnectionQueue
+const { shedThreshold, stallMillisMax } = ConnectionQueue
 const waitMillisMax = 1_000
-const [normal, extra] = [1, 2].map((rank) => () => ConnectionQueue.route(rank, waitMillisMax))
+const [normal, extra] = [1, 2].map((rank) => () => ConnectionQueue.route(rank, () => waitMillisMax))
 
 /** Runs `use` with a pool whose statements last until the test ends them. */
 const withPool = (size: number, use) => () => {
@@ -28,7 +28,7 @@ const withPool = (size: number, use) => () => {
       times,
       time,
       reads: (count: number, consumer) =>
-        times(count, (effect, one) => by({ consumer, giveUp: () => one.end() })(effect)),
+        times(count, (effect, one) => by({ consumer, abort: () => one.end() })(effect)),
       writes: (count: number, consumer) => times(count, (effect) => by({ consumer })(effect)),
       /** Time passes while Postgres answers others. */
       pass: (millis: number) => {
@@ -104,13 +104,13 @@ describe("the queue for connections", () => {
     "refuses the oldest reads of a crowd once they are late",
     withPool(4, ({ pass, reads }) => {
       const route = normal()
-      const crowd = reads(2 + calmMax + 30, route)
+      const crowd = reads(2 + shedThreshold + 30, route)
       pass(waitMillisMax)
       assert.strictEqual(count(crowd, "refused"), 0)
       pass(100)
       assert.deepStrictEqual([count(crowd, "refused"), count(crowd.slice(2, 32), "refused")], [30, 30])
       pass(5_000)
-      assert.deepStrictEqual([count(crowd, "waiting"), route.isBehind], [calmMax, false])
+      assert.deepStrictEqual([count(crowd, "waiting"), route.isBehind], [shedThreshold, false])
     })
   )
 
@@ -118,7 +118,7 @@ describe("the queue for connections", () => {
     "lets late writes wait, and marks their route until the crowd has gone",
     withPool(4, ({ pass, writes }) => {
       const route = normal()
-      const crowd = writes(2 * calmMax, route)
+      const crowd = writes(2 * shedThreshold, route)
       pass(2 * waitMillisMax)
       assert.deepStrictEqual([count(crowd, "refused"), route.isBehind], [0, true])
       for (const one of crowd) one.end()
@@ -129,9 +129,9 @@ describe("the queue for connections", () => {
   it(
     "refuses nobody because of a stall",
     withPool(4, ({ pass, reads, time }) => {
-      const crowd = reads(10 * calmMax, normal())
+      const crowd = reads(10 * shedThreshold, normal())
       time.now += 8 * waitMillisMax
-      pass(waitMillisMax - silenceMillisMax)
+      pass(waitMillisMax - stallMillisMax)
       for (const one of crowd) one.end()
       assert.strictEqual(count(crowd, "ended"), crowd.length)
     })
