@@ -17,4 +17,7 @@ export const entriesOf = (
   counts: Counts,
   onStep: Arguments[3],
   cell?: Arguments[4]
-) => Live.entriesOf(source, hasPictures, Object.assign(counts, { ...Live.noCounts(), ...counts }), onStep, cell)
+) => {
+  const allCounts = Object.assign(counts, { ...Live.noCounts(), ...counts })
+  return Live.entriesOf(source, hasPictures, allCounts, onStep, cell, { pool: undefined, accepted: "none" })
+}

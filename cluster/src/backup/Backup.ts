@@ -3,7 +3,7 @@ import * as Paths from "@rookery/config/internal/Paths"
 import * as Disk from "@rookery/observe/internal/Disk"
 import * as dump from "@rookery/store/internal/backup/Dump"
 import * as LastBackup from "@rookery/store/internal/backup/LastBackup"
-import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
+import type * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
 import type { MediaStore } from "@rookery/store/internal/media/MediaStore"
 import { Clock, Effect, Stream } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
@@ -12,6 +12,7 @@ import { dirname, sep } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import type { OnStep } from "../admin/ProgressBar.ts"
 import * as BackupFile from "./BackupFile.ts"
+import type * as ChangedMedia from "./media/ChangedMedia.ts"
 import * as MediaEntries from "./media/MediaEntries.ts"
 import * as MediaFile from "./media/MediaFile.ts"
 import * as Survey from "./media/Survey.ts"
@@ -47,14 +48,20 @@ const namesIn = (pool: Pool, survey: Survey.Survey) =>
     Stream.onEnd(pool.finish)
   )
 
-/** The content of a backup. It fills `counts` while it is read. With a pool, the media go there. */
+interface MediaOptions {
+  /** Takes the media files, which the backup then only names. */
+  readonly pool: Pool | undefined
+  readonly accepted: ChangedMedia.Accepted
+}
+
+/** The content of a backup. Reading the stream fills `counts`. */
 export const entriesOf = (
   source: dump.Dump,
   hasPictures: boolean,
   counts: Counts,
   onStep: OnStep,
-  cell?: Cell,
-  pool?: Pool
+  cell: Cell | undefined,
+  { accepted, pool }: MediaOptions
 ) => {
   const header: BackupFile.Entry = {
     kind: "header",
@@ -73,7 +80,7 @@ export const entriesOf = (
     onStep("rows", counts.rows / Math.max(counts.rows, source.estimatedRows))
     return { kind: "rows", table, json }
   })
-  const pictures = Stream.unwrap(Effect.map(Survey.make(source, counts, onStep), (survey) => {
+  const pictures = Stream.unwrap(Effect.map(Survey.make(source, counts, onStep, accepted), (survey) => {
     const lines: Stream.Stream<BackupFile.Line, AdminError | SqlError.SqlError, MediaStore | SqlClient.SqlClient> =
       pool === undefined ? contentsOf(survey) : namesIn(pool, survey)
     return Stream.onEnd(lines, survey.save)
@@ -115,12 +122,12 @@ export const backup = Effect.fnUntraced(
       attempt(() => open(draft, "ax", 0o600)),
       (file) => Effect.ensuring(Effect.promise(() => file.close()), Effect.promise(() => rm(draft, { force: true })))
     )
-    if (options.acceptChangedMedia === true) yield* MediaRecords.forgetUnpooled
+    const media: MediaOptions = { pool: undefined, accepted: options.acceptChangedMedia === true ? "all" : "none" }
     const counts = yield* dump.read(Effect.fnUntraced(function*(source) {
       yield* attempt(() => file.truncate())
       const counted = noCounts()
       yield* Stream.runForEach(
-        BackupFile.encode(entriesOf(source, options.withPictures, counted, options.onStep)),
+        BackupFile.encode(entriesOf(source, options.withPictures, counted, options.onStep, undefined, media)),
         (bytes) => Effect.andThen(requireRoom(bytes.length), attempt(() => file.appendFile(bytes)))
       )
       return counted

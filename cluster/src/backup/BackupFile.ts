@@ -155,14 +155,16 @@ async function* decompressed({ name, open }: Source.Source, onProgress: OnProgre
   }
 }
 
+/** The backup's own file is corrupt, so an earlier backup may still be usable. */
+export class Damaged extends AdminError {}
+
 const readLines = (source: Source.Source, onProgress: OnProgress): Stream.Stream<Line, AdminError> =>
   Stream.suspend(() =>
     Stream.fromAsyncIterable(entriesOf(linesOf(decompressed(source, onProgress))), (cause) => {
       if (cause instanceof AdminError) return cause
-      const problem = cause instanceof Error && "syscall" in cause
-        ? `cannot be read: ${Paths.failureOf(source.name, cause)}`
-        : `is damaged, or is not a backup of Rookery: ${reasonOf(cause)}`
-      return new AdminError({ message: `${source.name} ${problem}` })
+      return cause instanceof Error && "syscall" in cause
+        ? new AdminError({ message: `${source.name} cannot be read: ${Paths.failureOf(source.name, cause)}` })
+        : new Damaged({ message: `${source.name} is damaged, or is not a backup of Rookery: ${reasonOf(cause)}` })
     })
   )
 

@@ -95,11 +95,16 @@ for (const [when, number] of [["in the same night", 5], ["later", 6]]) {
       assert.notStrictEqual(next.server, live)
       assert.deepStrictEqual([next.own, yield* prepare], [[], next])
       const notes = Lineage.notesIn(yield* place.list)
-      assert.deepStrictEqual(notes, [{ server: next.server, restoredFrom: { server: live, number: number - 1 } }])
+      assert.deepStrictEqual(notes, [{ server: next.server, restoredFrom: { server: live, number } }])
       const name = Names.format({ cell: "home", ...next }, Date.now(), false)
-      const backups = [...Names.backupsIn(yield* place.list), { ...Names.parse(name), state: "complete" }]
-      // A restore does not choose between them.
-      assert.isUndefined(Lineage.successorOf(Names.newestOfEach(backups)[0], backups, notes))
+      const successor = Effect.map(
+        place.list,
+        (files) => Lineage.successorOf(Names.backupsIn(files)[0], [{ ...Names.parse(name), state: "complete" }], notes)
+      )
+      // So far, this may be a rollback. Once the clone goes on, a restore does not choose between the two.
+      assert.strictEqual(yield* successor, next.server)
+      store(number + 1, 0)
+      assert.isUndefined(yield* successor)
     }))
   )
 }

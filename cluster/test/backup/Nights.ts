@@ -76,10 +76,13 @@ export const makeServer = Effect.fnUntraced(function*(env: Readonly<Record<strin
       files.delete(key)
       return Effect.andThen(sql`DELETE FROM media WHERE id = ${Media.idOf(key)}`, media.remove([key]))
     },
-    night: (changed: { env?: object; place?: typeof place; media?: typeof media } = {}) =>
+    night: (changed: { env?: object; place?: typeof place; media?: typeof media; acceptChangedMedia?: boolean } = {}) =>
       Effect.flatMap(
         CellFolder.withEnvironment({ DATA_DIR: folder, ...env, ...changed.env })(load),
-        (configuration) => provide(Run.run(changed.place ?? place, configuration, () => {}), changed.media)
+        (configuration) => {
+          const options = { acceptChangedMedia: changed.acceptChangedMedia ?? false, onStep: () => {} }
+          return provide(Run.run(changed.place ?? place, configuration, options), changed.media)
+        }
       ),
     /** The newest first. */
     backups: Effect.map(place.list, (all) => Names.backupsIn(all).map(({ name }) => join(placeFolder, name))),

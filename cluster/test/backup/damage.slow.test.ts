@@ -1,7 +1,6 @@
 /** Whatever is wrong with a media file, a backup stores the rest, names the post, and keeps the good copy. */
 import { assert, describe, it } from "@effect/vitest"
 import * as Media from "@rookery/domain/internal/media/Media"
-import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
 import { Effect } from "effect"
 import { mkdirSync, readFileSync, rmSync, symlinkSync, truncateSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -119,7 +118,7 @@ it.live("the backup before a loss is held for 30 days, also if it is incomplete 
     yield* requireAfter(29, held, complete)
     yield* requireAfter(2, complete)
     yield* server.remove(second)
-    yield* server.provide(MediaRecords.forgetDamaged)
+    yield* server.night({ acceptChangedMedia: true })
     yield* requireAfter(0)
   }), 300_000)
 

@@ -7,6 +7,8 @@ import type { SqlClient, SqlError } from "effect/sql"
 import { AdminError } from "../../admin/AdminError.ts"
 import { count } from "../../admin/Figures.ts"
 import type { OnStep } from "../../admin/ProgressBar.ts"
+import * as ChangedMedia from "./ChangedMedia.ts"
+import { FILES_AT_ONCE } from "./MediaEntries.ts"
 import type { Fault } from "./MediaFile.ts"
 
 /** Records are read and saved in batches of so many files. Those of so many bytes are saved too: a crash loses them. */
@@ -50,7 +52,12 @@ export const complaintOf = ({ damaged, examples, missing }: Findings, backup = "
 }
 
 /** Fills `findings`. */
-export const make = Effect.fnUntraced(function*(source: dump.Dump, findings: Findings, onStep: OnStep) {
+export const make = Effect.fnUntraced(function*(
+  source: dump.Dump,
+  findings: Findings,
+  onStep: OnStep,
+  accepted: ChangedMedia.Accepted
+) {
   const access = yield* MediaRecords.access
   let { mayWrite } = access
   /** A database that cannot write, as on a full disk, needs its backup all the more. */
@@ -69,12 +76,19 @@ export const make = Effect.fnUntraced(function*(source: dump.Dump, findings: Fin
     findings[how]++
     onStep("pictures", (findings.pictures + findings.missing + findings.deleted) / source.pictureCount)
   }
+  const acceptIfChanged = Effect.fnUntraced(function*(file: MediaRecords.Known) {
+    if (!(yield* ChangedMedia.isAccepted(file, accepted))) return file
+    // Only a scheduled backup can replace a copy in the pool.
+    if (accepted === "reported" || file.copy === null) yield* tryWriting(MediaRecords.forget(file.key))
+    return ChangedMedia.asNew(file)
+  })
+  const files = source.pictures.pipe(
+    Stream.grouped(BATCH_FILES),
+    Stream.mapEffect((keys) => MediaRecords.find(keys, access.mayRead)),
+    Stream.flattenIterable
+  )
   return {
-    files: source.pictures.pipe(
-      Stream.grouped(BATCH_FILES),
-      Stream.mapEffect((keys) => MediaRecords.find(keys, access.mayRead)),
-      Stream.flattenIterable
-    ),
+    files: accepted === "none" ? files : Stream.mapEffect(files, acceptIfChanged, { concurrency: FILES_AT_ONCE }),
     /** Call it at the end. */
     save,
     record: (record: MediaRecords.Recorded) =>

@@ -2,6 +2,8 @@
  * Deletes the files of pools that no backup names. It goes by the indexes in the place, not by the database, so it also
  * spares the backups of another server that began as a copy of this one.
  */
+import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
+import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
 import { Clock, Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import { FILES_AT_ONCE } from "../media/MediaEntries.ts"
@@ -41,10 +43,17 @@ const deleteOthers = (
     Stream.runFold(() => true, (_, isDone) => isDone)
   )
 
-const pruneServer = Effect.fnUntraced(function*(place: Place, server: string, own: ReadonlySet<string>) {
-  const [files, now] = [yield* place.list, yield* Clock.currentTimeMillis]
+const pruneServer = Effect.fnUntraced(function*(
+  place: Place,
+  server: string,
+  own: ReadonlySet<string>,
+  spared: ReadonlyArray<string>
+) {
+  const files = yield* place.list
+  const now = yield* Clock.currentTimeMillis
   const present = new Set(files.map(({ name }) => name))
-  const [named, pools] = [new Set<string>(), new Set<string>()]
+  const named = new Set(spared)
+  const pools = new Set<string>()
   const released: Array<string> = []
   for (const { name } of PoolIndex.backupsIn(files).filter((one) => one.server === server)) {
     const mayRun = !own.has(name) && now - Names.timeOf(name) < RUNNING_MILLIS_MAX
@@ -66,14 +75,37 @@ const pruneServer = Effect.fnUntraced(function*(place: Place, server: string, ow
     if (!(yield* deleteOthers(place, pool, named, isUnchanged))) return []
     yield* place.abortBelow(pool)
   }
-  // They go last: after a crash, they say which pool is still to be pruned.
-  for (const name of released) yield* place.remove(Names.indexFileOf(name))
   return released
 })
 
-/** Prunes the pools of the backups in `own`. Returns those of which nothing is left now. */
-export const prune = Effect.fnUntraced(function*(place: Place, own: ReadonlySet<string>) {
+/**
+ * Prunes the pools of the backups in `own`, except for the files in `spared`. Returns the deleted and failed backups whose
+ * pools are now pruned.
+ */
+const prune = Effect.fnUntraced(function*(place: Place, own: ReadonlySet<string>, spared: ReadonlyArray<string>) {
   const indexed = PoolIndex.backupsIn(yield* place.list).filter(({ name }) => own.has(name))
   const servers = new Set(indexed.map(({ server }) => server))
-  return (yield* Effect.forEach(servers, (server) => pruneServer(place, server, own))).flat()
+  return (yield* Effect.forEach(servers, (server) => pruneServer(place, server, own, spared))).flat()
+})
+
+/** A backup's index is removed last: after a crash, the index says which pool is still to be pruned. */
+export const afterSuccess = Effect.fnUntraced(function*(place: Place, own: ReadonlySet<string>) {
+  for (const name of yield* prune(place, own, [])) {
+    yield* place.remove(Names.indexFileOf(name))
+    yield* ScheduledBackups.forget(name)
+  }
+})
+
+/** Deletes what interrupted backups have added, except for the recorded copies, which the next backup reuses. */
+export const afterInterruption = Effect.fnUntraced(function*(place: Place, own: ReadonlySet<string>) {
+  const copies = yield* MediaRecords.copies
+  yield* prune(place, own, copies.map(({ name }) => name))
+})
+
+/** Deletes all that the failed backup has added, since the files may have filled the database's disk. */
+export const afterFailure = Effect.fnUntraced(function*(place: Place, own: ReadonlySet<string>, failed: Names.Name) {
+  const copies = yield* MediaRecords.copies
+  const earlier = copies.filter(({ key, name }) => name !== PoolNames.nameOf(key, failed))
+  const released = yield* prune(place, own, earlier.map(({ name }) => name))
+  if (released.includes(failed.name)) yield* place.remove(Names.indexFileOf(failed.name))
 })

@@ -24,9 +24,6 @@ export const AcceptsLost = Context.Reference<boolean>("rookery/cluster/PooledFil
   defaultValue: () => false
 })
 
-/** Earlier backups are no way out, since they share the pool. */
-export class LostFiles extends AdminError {}
-
 /** Fails with a line for people. */
 const contentOf = (backup: Source, pool: string, { name, sha256, size }: Pooled): Stream.Stream<Uint8Array, string> => {
   const path = PoolNames.pathOf(pool, name)
@@ -50,7 +47,7 @@ export const makeReader = Effect.fnUntraced(function*(backup: Source) {
   const lost: Array<string> = []
   let lostCount = 0
   const refuse = () =>
-    new LostFiles({
+    new AdminError({
       message: [
         `${backup.name} has its media in a folder beside it, where ${lostCount >= LOST_MAX ? "at least " : ""}` +
         `${count(lostCount)} files are missing or damaged. Copy that folder with the backup, or restore the rest ` +

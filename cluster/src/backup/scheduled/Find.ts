@@ -65,7 +65,7 @@ export const candidates = Effect.fnUntraced(function*({ backups, notes, place }:
   for (const backup of backups) {
     const successor = Lineage.successorOf(backup, backups, notes)
     if (successor === undefined) current.push(backup)
-    else yield* Console.log(`passing over ${backup.name}: the server ${successor} was restored from it, and went on`)
+    else yield* Console.log(`passing over ${backup.name}: its server was replaced by the server ${successor}`)
   }
   const rivalsOf = (backup: Names.Stored) => current.filter((one) => one !== backup && one.cell === backup.cell)
   const empty = yield* Effect.filter(
@@ -77,13 +77,16 @@ export const candidates = Effect.fnUntraced(function*({ backups, notes, place }:
   return current.filter((one) => !hiding.includes(one))
 })
 
-export const sourceOf = (place: Place, backup: Names.Stored): Effect.Effect<Source.Source> =>
-  Effect.as(
-    backup.state === "incomplete"
-      ? Console.warn(`warning: ${backup.name} lacks media that were missing or damaged when it was made`)
-      : Effect.void,
-    place.source(backup)
-  )
+/** Warns of an incomplete backup, and names the last complete backup of the same server. */
+export const sourceOf = Effect.fnUntraced(function*(place: Place, backup: Names.Stored) {
+  if (backup.state === "incomplete") {
+    const all = Names.backupsIn(yield* place.list)
+    const complete = all.find(({ server, state }) => server === backup.server && state === "complete")
+    const advice = complete === undefined ? "" : `. The last complete backup is ${place.source(complete).name}`
+    yield* Console.warn(`warning: ${backup.name} lacks media that were missing or damaged when it was made${advice}`)
+  }
+  return place.source(backup)
+})
 
 const objectAt = Effect.fnUntraced(function*(address: string, name: string) {
   const place = yield* bucketAt(address.slice(0, address.lastIndexOf(name)))
@@ -113,13 +116,16 @@ export const one = Effect.fnUntraced(function*(address: string, identityFile: st
   if (newest === undefined) {
     return { source: plainOf(isObject ? yield* objectAt(address, name) : Source.ofFile(address)), isChosen: false }
   }
-  const [{ notes, place }, all] = [newest, yield* candidates(newest, plainOf)]
+  const { notes, place } = newest
+  const all = yield* candidates(newest, plainOf)
   const backups = Map.groupBy(all, (one): string | undefined => one.cell).get(cell) ?? all
   if (backups.length === 1) return { source: plainOf(yield* sourceOf(place, backups[0]!)), isChosen: true }
+  const lines = backups.map((one) => `${describe(place, [one])}, ${serverText(one.server, notes)}`)
+  if (backups.some(({ state }) => state === "incomplete")) {
+    lines.push("An incomplete backup lacks media, for example because its server had a wrong MEDIA_FOLDER.")
+  }
   return yield* refuse(
     `${address} has backups of several servers or cells. Name one, or use "rookery site restore" for all cells. ` +
-      `The newest are:\n${
-        backups.map((one) => `${describe(place, [one])}, ${serverText(one.server, notes)}`).join("\n")
-      }`
+      `The newest are:\n${lines.join("\n")}`
   )
 })

@@ -1,18 +1,19 @@
 /**
- * Tells a restored server from the one that made its backup. That one may be lost, or may go on: a restore cannot know. So
- * the restored one gets an id of its own, and leaves the other's backups alone until no new ones have come for a week. A
- * file beside the backups says where it came from:
+ * Tells a restored server from the original server, which made the backup. A restore cannot know whether the original
+ * still runs. So the restored server gets a new id, and deletes no backup of the original until the original has made
+ * none for a week. A file beside the backups records the origin:
  *
  *     CELL.SERVER.restored-from.SERVER.NUMBER
  *
- * A clone of a server's disk has the same id. Whichever of the two first finds a backup of the other takes a new one.
+ * A server that finds unknown backups under its own id was rolled back to a snapshot, or has a clone. The two cases look
+ * the same, and both count as a restore.
  */
 import * as BackupServer from "@rookery/store/internal/backup/BackupServer"
 import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
 import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
 import { Clock, Console, Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
-import { randomBytes } from "node:crypto"
+import { hash, randomBytes } from "node:crypto"
 import { DAY_MS } from "./Due.ts"
 import * as Names from "./Names.ts"
 import type { Place } from "./Place.ts"
@@ -27,7 +28,8 @@ const newestFirst = (rows: ReadonlyArray<ScheduledBackups.Own>): ReadonlyArray<N
   rows.flatMap(({ name }) => Names.parse(name) ?? []).sort((one, other) => other.number - one.number)
 
 const identify = Effect.gen(function*() {
-  const [noted, [newest]] = [yield* BackupServer.read, newestFirst(yield* ScheduledBackups.own)]
+  const noted = yield* BackupServer.read
+  const [newest] = newestFirst(yield* ScheduledBackups.own)
   return { noted, newest, server: noted?.server ?? newest?.server }
 })
 
@@ -60,7 +62,10 @@ export const notesIn = (files: ReadonlyArray<Names.File>): ReadonlyArray<BackupS
     return found === null ? [] : [{ server: found[1]!, restoredFrom: { server: found[2]!, number: Number(found[3]) } }]
   })
 
-/** The server that has taken the place of the one that made `newest`: it was restored, and has lost no later backup. */
+/**
+ * The server that has replaced the maker of `newest`, which has made no backup since. `backups` has the newest backup of
+ * each server. The successor's backup must be complete: otherwise only `newest` may have the media.
+ */
 export const successorOf = (
   newest: Names.Name,
   backups: ReadonlyArray<Names.Stored>,
@@ -68,13 +73,14 @@ export const successorOf = (
 ): string | undefined =>
   notes.find(({ restoredFrom, server }) =>
     restoredFrom.server === newest.server && restoredFrom.number >= newest.number &&
-    backups.some((one) => one.server === server && one.state !== "unchecked")
+    backups.some((one) => one.server === server && one.state === "complete")
   )?.server
 
 /** The note is needed while the place has backups of the earlier server. */
 const updateNote = Effect.fnUntraced(
   function*(place: Place, files: ReadonlyArray<Names.File>, cell: string, noted: BackupServer.BackupServer) {
-    const [name, { server }] = [noteOf(cell, noted), noted.restoredFrom]
+    const name = noteOf(cell, noted)
+    const { server } = noted.restoredFrom
     const isNeeded = Names.backupsIn(files).some((one) => one.server === server)
     if (isNeeded === files.some((one) => one.name === name)) return
     if (!isNeeded) return yield* place.remove(name)
@@ -84,33 +90,42 @@ const updateNote = Effect.fnUntraced(
   }
 )
 
-/** Takes a new id if another database has made backups under this one's, since its last backup and its last restore. */
-const partFromClone = Effect.fnUntraced(
+/** Takes a new id if unknown backups have this server's id, and are newer than its last backup and its last restore. */
+const changeIdIfDiverged = Effect.fnUntraced(
   function*(stored: ReadonlyArray<Names.Stored>, rows: ReadonlyArray<ScheduledBackups.Own>, restoredAt: number) {
     const { newest, server } = yield* identify
-    const first = stored.findLast(({ name, number, server: id }) =>
+    const unknown = stored.find(({ name, number, server: id }) =>
       id === server && number >= (newest?.number ?? 0) && Names.timeOf(name) > restoredAt &&
       !rows.some((row) => row.name === name)
     )
-    if (first === undefined) return
-    const restoredFrom = { server: first.server, number: first.number - 1 }
-    yield* BackupServer.write({ server: newId(), restoredFrom, partedAt: yield* Clock.currentTimeMillis })
-    yield* Console.warn(`warning: ${first.name} comes from a clone of this server. ${twoServers}`)
+    if (unknown === undefined) return
+    yield* BackupServer.write({
+      // Not random: a second rollback forgets the id, and must choose the same id again.
+      server: hash("sha256", unknown.name).slice(0, 8),
+      restoredFrom: { server: unknown.server, number: unknown.number },
+      partedAt: yield* Clock.currentTimeMillis
+    })
+    yield* Console.warn(
+      `warning: this database does not know the backup ${unknown.name}. That is normal after a rollback to a snapshot. ` +
+        `Otherwise a clone runs beside this server. ${twoServers}`
+    )
   }
 )
 
 /** Returns the server and number of the next backup, and the earlier ones that this server may delete. */
 export const prepare = Effect.fnUntraced(function*(place: Place, files: ReadonlyArray<Names.File>, cell: string) {
-  const [rows, stored] = [yield* ScheduledBackups.own, Names.backupsIn(files)]
+  const rows = yield* ScheduledBackups.own
+  const stored = Names.backupsIn(files)
   const restoredAt = yield* BackupServer.restoredAt
-  yield* partFromClone(stored, rows, restoredAt)
+  yield* changeIdIfDiverged(stored, rows, restoredAt)
   const { newest, noted, server = newId() } = yield* identify
   const number = Math.max(newest?.number ?? 0, stored.find((one) => one.server === server)?.number ?? 0) + 1
   if (noted === undefined) return { next: { server, number }, own: rows }
 
   yield* updateNote(place, files, cell, noted)
   const weekAgo = (yield* Clock.currentTimeMillis) - SILENT_MS
-  const [earlier, since] = [noted.restoredFrom.server, Math.max(restoredAt, noted.partedAt ?? 0)]
+  const earlier = noted.restoredFrom.server
+  const since = Math.max(restoredAt, noted.partedAt ?? 0)
   if (stored.some((one) => one.server === earlier && Names.timeOf(one.name) > Math.max(since, weekAgo))) {
     yield* Console.warn(
       `warning: this server has the same origin as ${earlier}, which still makes backups here. ${twoServers}`

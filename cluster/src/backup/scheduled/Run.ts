@@ -33,16 +33,24 @@ const abort = (place: Place, name: string) =>
     place.abort
   )
 
-/** `previous` is the newest backup that this server has in the place. */
+interface Options {
+  readonly acceptChangedMedia: boolean
+  readonly onStep: OnStep
+}
+
+/** `previous` is the newest stored backup of this server, or of the server that it was restored from. */
 const store = Effect.fnUntraced(
-  function*(place: Place, name: string, previous: string | undefined, configuration: Configuration, onStep: OnStep) {
+  function*(place: Place, name: string, previous: string | undefined, configuration: Configuration, options: Options) {
+    const { onStep } = options
+    const accepted = options.acceptChangedMedia ? "reported" : "none"
     const { backupMediaPool, backupPublicKeys } = configuration
     const encrypt: Age.Encrypt = backupPublicKeys.length === 0 ? identity : yield* Age.encrypterOf(backupPublicKeys)
     const cell = yield* Cells.describeOwn(configuration)
     const written = yield* dump.read(Effect.fnUntraced(function*(source) {
       const counts = Backup.noCounts()
       const pool = backupMediaPool ? yield* Pool.open(place, Names.parse(name)!, backupPublicKeys, encrypt) : undefined
-      const plain = BackupFile.checking(BackupFile.encode(Backup.entriesOf(source, true, counts, onStep, cell, pool)))
+      const entries = Backup.entriesOf(source, true, counts, onStep, cell, { accepted, pool })
+      const plain = BackupFile.checking(BackupFile.encode(entries))
       // After a failure of a replica, this runs again.
       const checksum = yield* Effect.tapErrorTag(
         Verified.write(place, name, encrypt(plain)),
@@ -64,7 +72,7 @@ const store = Effect.fnUntraced(
  * Needs the lock of `ScheduledBackups`. A failure leaves all earlier backups as they are. `problems` are those of
  * removing files, which do the new backup no harm.
  */
-export const run = Effect.fnUntraced(function*(place: Place, configuration: Configuration, onStep: OnStep) {
+export const run = Effect.fnUntraced(function*(place: Place, configuration: Configuration, options: Options) {
   const problems: Array<string> = []
   const noting = <E, R>(removal: Effect.Effect<unknown, E | AdminError, R>) =>
     Effect.catchIf(
@@ -84,6 +92,7 @@ export const run = Effect.fnUntraced(function*(place: Place, configuration: Conf
   const { backupPublicKeys, datacenter: cell } = configuration
   const name = Names.format({ cell, ...next }, beganAt, backupPublicKeys.length > 0)
   yield* ScheduledBackups.begin(name)
+  names.add(name)
 
   // What a crash has left goes first: the new backup may need the space.
   for (const abandoned of own.filter(({ isStored }) => !isStored)) {
@@ -92,13 +101,22 @@ export const run = Effect.fnUntraced(function*(place: Place, configuration: Conf
       Effect.andThen(abort(place, abandoned.name), isWhole ? Effect.void : forget(abandoned.name))
     )
   }
+  if (own.some(({ isStored }) => !isStored)) yield* noting(PoolPruning.afterInterruption(place, names))
   const cleanUp = Effect.all([abort(place, name), remove(place, name)]).pipe(
     Effect.interruptible,
     Effect.timeout(CLEAN_UP_LIMIT),
     Effect.ignore
   )
-  const previous = ownBefore.find(({ state }) => state !== "unchecked")?.name
-  const written = yield* Effect.onError(store(place, name, previous, configuration, onStep), () => cleanUp)
+  const freePool = Effect.catch(
+    PoolPruning.afterFailure(place, names, { name, cell, ...next }),
+    (error) => Effect.logWarning("the media files of the failed backup could not be removed", error)
+  )
+  const known = new Set((yield* ScheduledBackups.own).map((one) => one.name))
+  const previous = before.find((one) => known.has(one.name) && one.state !== "unchecked")?.name
+  const written = yield* store(place, name, previous, configuration, options).pipe(
+    Effect.onError(() => cleanUp),
+    Effect.tapError(() => configuration.backupMediaPool ? freePool : Effect.void)
+  )
   yield* ScheduledBackups.noteStored(name, { beganAt, setup: Due.setupOf(place, configuration) })
   if (written.missing === 0) yield* LastBackup.note
 
@@ -107,6 +125,6 @@ export const run = Effect.fnUntraced(function*(place: Place, configuration: Conf
   for (const old of Retention.surplus(all, yield* MediaRecords.heldBackups(Retention.HOLD_DAYS), configuration)) {
     yield* noting(Effect.andThen(remove(place, old.name), forget(old.name)))
   }
-  yield* noting(Effect.flatMap(PoolPruning.prune(place, names.add(name)), Effect.forEach(ScheduledBackups.forget)))
+  yield* noting(PoolPruning.afterSuccess(place, names))
   return { ...written, problems }
 })

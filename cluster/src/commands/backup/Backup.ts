@@ -14,6 +14,7 @@ import { pathArgument } from "../../admin/PathArgument.ts"
 import { withSteps } from "../../admin/ProgressBar.ts"
 import { withReplicas } from "../../admin/ReadReplicas.ts"
 import * as Backup from "../../backup/Backup.ts"
+import * as BackupFile from "../../backup/BackupFile.ts"
 import * as Survey from "../../backup/media/Survey.ts"
 import * as PooledFiles from "../../backup/pool/PooledFiles.ts"
 import * as Restore from "../../backup/Restore.ts"
@@ -54,7 +55,7 @@ const printWithNextStep = (result: string, hasKeys = true) =>
 
 export const acceptChangedMedia = toggle(
   "accept-changed-media",
-  "take media files that the last backup found changed as they are"
+  "back up the new content of media files that were changed on purpose"
 )
 
 export const backup = Command.make(
@@ -144,7 +145,7 @@ export const findAndCheck = Effect.fnUntraced(
     const checked = yield* Effect.catch(
       withSteps((onStep) => Restore.check(source, onStep)),
       Effect.fnUntraced(function*(error) {
-        const isDamaged = error.message.includes("damaged") && !(error instanceof PooledFiles.LostFiles)
+        const isDamaged = error instanceof BackupFile.Damaged
         const advice = isChosen && isDamaged ? yield* Find.adviceOnEarlier(address, source.name) : ""
         return yield* new AdminError({ message: error.message + advice })
       })
@@ -176,7 +177,8 @@ export const restore = Command.make(
   Effect.fnUntraced(function*({ check, file, ...flags }) {
     const { checked, isChosen } = yield* findAndCheck(file, flags.identity)
     if (check) return
-    const [options, files] = [{ ...flags, isChosen }, checked.header.cell?.files ?? []]
+    const options = { ...flags, isChosen }
+    const files = checked.header.cell?.files ?? []
     yield* files.length === 0
       ? restoreChecked(checked, options, () => {})
       : SiteFiles.withFiles(files, (keep) => restoreChecked(checked, options, keep))

@@ -1,6 +1,5 @@
 /** `rookery backups …` */
 import { load } from "@rookery/config/internal/Load"
-import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
 import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
 import { requireSchema } from "@rookery/store/internal/db/Migrate"
 import { Console, Effect } from "effect"
@@ -40,8 +39,7 @@ const now = Command.make(
       yield* Safeguards.requireLasting(place)
       if (!unencrypted) yield* Safeguards.requireIntendedKey(configuration)
       const areEarlierGone = yield* Safeguards.areEarlierGone(place, configuration)
-      if (acceptChangedMedia) yield* MediaRecords.forgetDamaged
-      const run = (onStep: OnStep) => Run.run(place, configuration, onStep)
+      const run = (onStep: OnStep) => Run.run(place, configuration, { acceptChangedMedia, onStep })
       // The server logs this output, where progress bars would bury an error.
       const stored = yield* ifDue ? run(() => {}) : withSteps(run)
       const complaint = Complaint.of(stored, place, areEarlierGone)

@@ -9,7 +9,7 @@ const BackupServer = Schema.Struct({
   server: Schema.String,
   /** The newest scheduled backup that the restored rows knew of. */
   restoredFrom: Schema.Struct({ server: Schema.String, number: Schema.Int }),
-  /** When it met a clone, in milliseconds since 1970. It then counts as restored from their last common backup. */
+  /** When the server found unknown backups under its id, in milliseconds since 1970. `restoredFrom` is the newest. */
   partedAt: Schema.optionalKey(Schema.Finite)
 })
 export type BackupServer = typeof BackupServer.Type

@@ -76,17 +76,15 @@ export const forgetDeleted = Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
   DELETE FROM backup_media b WHERE NOT EXISTS (
     SELECT FROM (SELECT unnest(objects) FROM media UNION ALL SELECT copy FROM kept_files) o (key) WHERE o.key = b.key)`)
 
-/** The next backup takes the files that the last one has found damaged as if it had never seen them. */
-export const forgetDamaged = Effect.flatMap(
-  SqlClient.SqlClient,
-  (sql) => sql`DELETE FROM backup_media WHERE key IN (SELECT key FROM backup_damage)`
-)
+/** Backups then treat the file as new. */
+export const forget = (key: string) =>
+  Effect.flatMap(SqlClient.SqlClient, (sql) => sql`DELETE FROM backup_media WHERE key = ${key}`)
 
-/** The same for all files that have no copy in a pool. A backup by hand leaves no list of damaged ones. */
-export const forgetUnpooled = Effect.gen(function*() {
-  const sql = yield* SqlClient.SqlClient
-  if ((yield* access).mayWrite) yield* sql`DELETE FROM backup_media WHERE pool IS NULL`
-})
+/** The key of each file that has a copy in a pool, and the copy's name. */
+export const copies = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => sql<{ key: string; name: string }>`SELECT key, copy_name AS name FROM backup_media WHERE pool IS NOT NULL`
+)
 
 /**
  * The keys of the copies that the backup with this number verifies: those that have waited longest, up to one part in
