@@ -5,6 +5,7 @@ import * as MediaStoreFolder from "@rookery/store/internal/media/MediaStoreFolde
 import * as MediaStoreS3 from "@rookery/store/internal/media/MediaStoreS3"
 import { refusalOf } from "@rookery/store/internal/s3/Requests"
 import { Data, Effect, Layer } from "effect"
+import { chownAdvice, isDenied } from "../servers/Ownership.ts"
 import { awaitDependency, type DependencyError, type RetryPolicy } from "./AwaitDependency.ts"
 import * as DependencyWatch from "./DependencyWatch.ts"
 
@@ -20,7 +21,7 @@ class MediaFolderUnusable
   override get message(): string {
     return `MEDIA_FOLDER ${this.folder} cannot be used: ${
       this.cause instanceof Error ? this.cause.message : String(this.cause)
-    }`
+    }${isDenied(this.cause) ? `: ${chownAdvice(this.folder)}` : ""}`
   }
 }
 

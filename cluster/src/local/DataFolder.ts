@@ -5,10 +5,12 @@
 import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
 import { Effect, type Scope } from "effect"
 import { AdminError } from "../admin/AdminError.ts"
+import { chownAdvice } from "../servers/Ownership.ts"
 import { lockFolder } from "../servers/PostgresFolder.ts"
 
-const adviceOn = (cause: unknown): string => {
+const adviceOn = (folder: string, cause: unknown): string => {
   const code = cause instanceof Error && "code" in cause ? cause.code : undefined
+  if (code === "EACCES") return `: ${chownAdvice(folder)}`
   if (code === "ENOSPC") return ": free some space, or name a folder on another disk"
   if (code === "EROFS") return ': name a folder that can be written. Under systemd, "rookery install" allows this one'
   return code === undefined ? "" : ": name a folder that this user may write to"
@@ -23,7 +25,7 @@ export const lock = (folder: string): Effect.Effect<void, AdminError, Scope.Scop
       try: () => makeFolder(folder).then(() => lockFolder(folder)),
       catch: (cause) =>
         new AdminError({
-          message: `DATA_DIR: ${cause instanceof Error ? cause.message : String(cause)}${adviceOn(cause)}`
+          message: `DATA_DIR: ${cause instanceof Error ? cause.message : String(cause)}${adviceOn(folder, cause)}`
         })
     }),
     (release) => Effect.promise(release)

@@ -9,6 +9,7 @@ import { Effect, Schedule, type Scope } from "effect"
 import { existsSync } from "node:fs"
 import { readFile, realpath } from "node:fs/promises"
 import { join } from "node:path"
+import { chownAdvice, isDenied, makePrivate } from "./Ownership.ts"
 import { binariesIn, findPostgres, isReachable, type PostgresBinaries } from "./PostgresBinaries.ts"
 import * as PostgresBuild from "./PostgresBuild.ts"
 import {
@@ -96,17 +97,24 @@ export const start = (
   options: Options,
   supervision?: Supervision
 ): Effect.Effect<EmbeddedPostgres, ServerError, Scope.Scope> =>
-  supervision === undefined
-    ? startOnce(options)
-    : supervise(
+  Effect.gen(function*() {
+    // The lock also covers the pauses between restarts.
+    yield* Effect.acquireRelease(attempt(() => lock(options)), (release) => Effect.promise(release))
+    if (supervision === undefined) return yield* startOnce(options)
+    return yield* supervise<EmbeddedPostgres>(
       NAME,
       (previous) => startOnce(previous === undefined ? options : { ...options, port: previous.port, mustExist: true }),
       supervision
     )
+  })
+
+const lock = (options: Options): Promise<() => Promise<void>> =>
+  folderOf(options).then(lockFolder).catch((cause: Error) => {
+    throw isDenied(cause) ? new Error(`${cause.message}: ${chownAdvice(options.folder)}`, { cause }) : cause
+  })
 
 const startOnce = Effect.fnUntraced(function*(options: StartOptions) {
   const folder = yield* attempt(() => folderOf(options))
-  yield* Effect.acquireRelease(attempt(() => lockFolder(folder)), (release) => Effect.promise(release))
   const setting = yield* Effect.mapError(loadOne("postgresPrograms"), toServerError)
   const prepared = yield* attempt(() => prepare(folder, options, setting))
   const server = yield* onPort(NAME, options.port, (port) => startOn(prepared, port))
@@ -133,6 +141,8 @@ const folderOf = async ({ folder }: Options): Promise<string> => {
 const prepare = async (folder: string, options: StartOptions, setting: string): Promise<Prepared> => {
   const uid = await serverUid(folder, options.uid ?? NOBODY)
   if (options.mustExist === true) await requireData(folder)
+  if (existsSync(join(folder, "data"))) await makePrivate(folder, uid)
+  await recover(folder)
   const preferred = options.preferredPrograms
   const chosen = preferred !== undefined && (await isReachable(preferred, uid)) ? preferred : setting
   const build = await PostgresBuild.choose(folder, uid, chosen)
@@ -141,7 +151,6 @@ const prepare = async (folder: string, options: StartOptions, setting: string): 
     await PostgresBuild.record(folder, build)
     await initialise(folder, binaries, uid)
   }
-  await recover(folder)
   const password = await readPassword(folder)
   return {
     folder,

@@ -98,6 +98,11 @@ const makeLinks = async (folder: string, mayWrite: boolean): Promise<boolean> =>
 
 /** Copies under a temporary name first, so that an interrupted copy is never used. */
 const copyTo = async (target: string, source: string): Promise<string> => {
+  const found = await lstat(target).catch(() => undefined)
+  // Kubernetes' `fsGroup` lets a group write to the copy, which can then no longer be trusted.
+  if (found?.isDirectory() === true && found.uid === process.getuid?.() && (found.mode & 0o022) !== 0) {
+    await rm(target, { recursive: true })
+  }
   if (await isOurs(target)) return target
   const draft = `${target}.new-${process.pid}`
   await rm(draft, { recursive: true, force: true })

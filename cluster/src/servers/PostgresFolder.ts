@@ -10,6 +10,8 @@ import { chmod, chown, mkdir, mkdtemp, readFile, rename, rm, stat, writeFile } f
 import { join } from "node:path"
 import { setTimeout as delay } from "node:timers/promises"
 import { promisify } from "node:util"
+import * as FolderGuards from "./FolderGuards.ts"
+import { hasUserName, lendUserName } from "./Ownership.ts"
 import type { PostgresBinaries } from "./PostgresBinaries.ts"
 import { isPostgresOf, startTime } from "./ProcessIdentity.ts"
 
@@ -25,15 +27,28 @@ const INIT_LIMIT_MS = 120_000
 
 /**
  * Locks the folder for this process. Fails while another living process uses it. Returns a function that unlocks it.
+ * The file `owner` is for earlier releases, and for systems without the kernel's lock.
  */
 export const lockFolder = async (folder: string): Promise<() => Promise<void>> => {
   const file = join(folder, "owner")
   const [pid, started] = (await readOptional(file)).split(" ")
   if (pid !== undefined && started !== undefined && startTime(Number(pid)) === started) {
-    throw new Error(`another Rookery (process ${pid}) uses ${folder}`)
+    throw new Error(`another Rookery (process ${pid}) uses ${folder}: stop it first`)
   }
-  await writeWhole(file, `${process.pid} ${startTime(process.pid)}`)
-  return () => rm(file, { force: true })
+  const lock = await FolderGuards.lock(folder)
+  try {
+    await writeWhole(file, `${process.pid} ${startTime(process.pid)}`)
+  } catch (error) {
+    await lock?.close()
+    throw error
+  }
+  return async () => {
+    try {
+      await rm(file, { force: true })
+    } finally {
+      await lock?.close()
+    }
+  }
 }
 
 /**
@@ -61,11 +76,20 @@ export const initialise = async (
     await writeFile(join(draft, "password"), await makePassword(folder), { mode: 0o600 })
     await mkdir(join(draft, "data"), { mode: 0o700 })
     if (uid !== undefined) await giveTo(uid, [draft, join(draft, "password"), join(draft, "data")])
-    await runAs(uid, join(draft, "data"), binaries.initdb, initArguments(join(draft, "data")), INIT_LIMIT_MS)
+    await runInitdb(draft, binaries, uid)
     await rename(join(draft, "data"), join(folder, "data"))
   } finally {
     await rm(draft, { recursive: true, force: true })
   }
+}
+
+const runInitdb = async (draft: string, { initdb }: PostgresBinaries, uid: number | undefined): Promise<string> => {
+  const data = join(draft, "data")
+  const args = initArguments(data)
+  if (hasUserName()) return runAs(uid, data, initdb, args, INIT_LIMIT_MS)
+  return runAs(uid, data, initdb, args, INIT_LIMIT_MS, await lendUserName(draft)).catch((cause: Error) => {
+    throw new Error(`${cause.message}\nFor a user who is not in /etc/passwd, initdb needs libnss-wrapper`, { cause })
+  })
 }
 
 /** Fails if the folder has no database, for example because its disk is not mounted. */
@@ -87,15 +111,20 @@ export const readPassword = (folder: string): Promise<string> =>
  * Cleans up after a killed run. It stops a server that still runs, and waits for it. The lock file may contain a
  * process id that now belongs to another program, and then PostgreSQL refuses to start. So this writes our own id into
  * it, which PostgreSQL recognises as stale. The file must stay: PostgreSQL uses it to find backends that outlived their
- * server.
+ * server. Fails, and changes nothing, if the server runs in another container.
  */
 export const recover = async (folder: string): Promise<void> => {
   const data = join(folder, "data")
   const file = join(data, "postmaster.pid")
   const lines = (await readOptional(file)).split("\n")
   const pid = Number(lines[0])
-  if (!Number.isSafeInteger(pid) || pid <= 1 || startTime(pid) === undefined) return
-  if (!isPostgresOf(pid, data)) return writeFile(file, [process.pid, ...lines.slice(1)].join("\n"))
+  const isInUse = Number.isSafeInteger(pid) && pid > 1 && startTime(pid) !== undefined
+  if (isInUse && isPostgresOf(pid, data)) return stopOrphan(pid)
+  await FolderGuards.requireNoPostgres(data)
+  if (isInUse) await writeFile(file, [process.pid, ...lines.slice(1)].join("\n"))
+}
+
+const stopOrphan = async (pid: number): Promise<void> => {
   process.kill(pid, "SIGINT")
   const deadline = performance.now() + ORPHAN_LIMIT_MS
   while (startTime(pid) !== undefined) {
@@ -141,10 +170,11 @@ export const runAs = async (
   cwd: string,
   file: string,
   args: ReadonlyArray<string>,
-  limitMillis: number
+  limitMillis: number,
+  moreEnv: Readonly<Record<string, string>> = {}
 ): Promise<string> => {
   const identity = uid === undefined ? {} : { uid, gid: uid }
-  const env = { ...process.env, LC_ALL: "C", TZ: "UTC" }
+  const env = { ...process.env, ...moreEnv, LC_ALL: "C", TZ: "UTC" }
   return (await run(file, args, { cwd, env, timeout: limitMillis, ...identity })).stdout
 }
 

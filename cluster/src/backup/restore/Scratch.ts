@@ -33,7 +33,7 @@ export const make = Effect.fnUntraced(function*(parent: string) {
     })
   yield* Effect.acquireRelease(
     attempt(() => makeFolder(folder).then(() => lockFolder(folder))),
-    () => Effect.promise(() => remove(folder).then(() => rm(folder, { recursive: true })))
+    (unlock) => Effect.promise(() => remove(folder).then(() => rm(folder, { recursive: true })).then(unlock))
   )
   yield* attempt(() => remove(folder).then(() => mkdir(dataIn(folder), 0o700)))
   const touch = attempt(() => utimes(folder, new Date(), new Date()))
