@@ -28,7 +28,8 @@ x-rookery: &rookery
   read_only: true
   cap_drop: [ALL]
   tmpfs: [/tmp]
-  volumes: ["data:/data"]
+  # With BACKUP_TO=/backups in `.env`, the second volume gets a backup every night.
+  volumes: ["data:/data", "backups:/backups"]
   # A process ends by itself within 20 s.
   stop_grace_period: 30s
   depends_on:
@@ -111,6 +112,7 @@ networks:
   servers:
 
 volumes:
+  backups:
   certificates:
   data:
   postgres:

@@ -5,6 +5,8 @@ import { PodMonitor } from "@kubernetes-models/prometheus-operator/monitoring.co
 import { STOP_LIMIT_MS } from "@rookery/cluster/internal/programs/Main"
 import { load } from "@rookery/config/internal/Load"
 import { settings } from "@rookery/config/internal/Settings"
+import * as WorkFolder from "@rookery/front/internal/features/video/WorkFolder"
+import { arrivingBytesMax } from "@rookery/front/internal/http/input/Upload"
 import { defaultLimits } from "@rookery/front/internal/Settings"
 import * as Counters from "@rookery/observe/internal/Counters"
 import "@rookery/observe/internal/Metrics"
@@ -22,6 +24,7 @@ import { basename, dirname, join } from "node:path"
 import { parseEnv } from "node:util"
 import { parse, parseAllDocuments } from "yaml"
 import { add } from "../src/admin/datacenters/AddDatacenters.ts"
+import { fileBeforeRestore } from "../src/upgrade/SavedRows.ts"
 
 const folder = join(import.meta.dirname, "../deploy")
 const read = (path: string): string => readFileSync(join(folder, path), "utf8")
@@ -169,6 +172,17 @@ describe("ports and paths", () => {
     assert.includeMembers(matches(read("kubernetes/base/network.yaml"), /port: (\d+)/g), ports)
   })
 
+  it("a new Compose server makes backups on a volume that its user owns", () => {
+    const guide = read("../../docs/operations/install.md").split("## With Docker Compose")[1]
+    const [place] = matches(guide, /^BACKUP_TO=(.*)/gm)
+    const compose = parse(read("compose.yaml"), { merge: true })
+    assert.property(compose.volumes, "backups")
+    for (const name of ["runner", "migrate"].flatMap(servicesWith)) {
+      assert.include(compose.services[name].volumes, `backups:${place}`)
+    }
+    assert.include(matches(read("Containerfile"), /install -d -o rookery (.*)/g)[0].split(" "), place)
+  })
+
   it("commands in the image can write their compile cache", () => {
     assert.match(compileCache ?? "", /^\/tmp\//)
   })
@@ -205,6 +219,22 @@ describe("Kubernetes", () => {
     new Model(
       object.metadata.name === "every-deployment" ? { ...object, spec: { ...object.spec, selector: {} } } : object
     ).validate()
+  })
+
+  it("a restore in the admin pod saves the replaced rows on its persistent volume", () => {
+    const [{ spec }] = ofKind("StatefulSet")
+    const file = fileBeforeRestore({ dataDir: image["DATA_DIR"], datacenter: "a" } as never, 0)
+    const mount = spec.template.spec.containers[0].volumeMounts.find((one) => file.startsWith(`${one.mountPath}/`))
+    assert.strictEqual(mount?.name, spec.volumeClaimTemplates[0].metadata.name)
+  })
+
+  it("uploads and conversions at their limits fit into the emptyDir", () => {
+    const videoBytes = settings.videoMaxBytes.fallback
+    const { totalBytesMax } = WorkFolder.spool("", videoBytes, "file", () => true)
+    const [factor] = matches(read("../../docs/community/video.md"), /and (\d+) times for each conversion/g)
+    const convertingBytes = settings.videoConversions.fallback * Number(factor) * videoBytes
+    const [gigabytes] = matches(read("kubernetes/base/member.yaml"), /sizeLimit: (\d+)Gi/g)
+    assert.isAbove(Number(gigabytes) * 2 ** 30, arrivingBytesMax + totalBytesMax + convertingBytes)
   })
 
   it.each(["front", "runner"])("the budget and the scaler of %ss point at their deployment", (program) => {

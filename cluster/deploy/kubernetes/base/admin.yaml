@@ -38,6 +38,8 @@ spec:
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
             - { name: backups, mountPath: /backups }
+            # `restore --replace` first saves the rows that it replaces.
+            - { name: backups, mountPath: /data/before-restore, subPath: before-restore }
           resources:
             requests: { cpu: 100m, memory: 1Gi }
             limits: { memory: 2Gi }

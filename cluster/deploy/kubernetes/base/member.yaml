@@ -28,8 +28,8 @@ spec:
           matchLabelKeys: [pod-template-hash]
       volumes:
         - name: tmp
-          # Fronts keep videos here while they arrive and are converted.
-          emptyDir: { sizeLimit: 4Gi }
+          # Arriving uploads take up to 4 GiB and 20 times VIDEO_MAX_BYTES, and each conversion 7 times. Above the limit, the pod is evicted.
+          emptyDir: { sizeLimit: 8Gi }
       # The first pod of a new version migrates, and the others wait for it. Kustomize cannot order a Job before a Deployment.
       initContainers:
         - name: migrate

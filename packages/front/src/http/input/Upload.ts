@@ -81,7 +81,7 @@ const slowestBytesPerMilli = 16
 /** An upload that others wait for must keep that speed, measured over this part of the longest wait. */
 const checksPerWait = 12
 /** Bytes of arriving files on disk: enough for forty people with four photos of 25 MB each. */
-const arrivingBytesMax = 4 * 1024 ** 3
+export const arrivingBytesMax = 4 * 1024 ** 3
 
 export const isMultipart = (request: IncomingMessage): boolean =>
   /^multipart\/form-data *;/i.test(request.headers["content-type"] ?? "")
