@@ -57,6 +57,7 @@ const groupsOf = Effect.fnUntraced(function*(configuration: Configuration, milli
     natsUrl === undefined ? [] : NatsChecks.make(natsUrl),
     ...LinkChecks.make(configuration),
     MediaChecks.storage(yield* Database.findMedia(configuration)),
+    [FolderChecks.persistence(configuration)],
     [MediaChecks.processing()],
     configuration.videoMaxBytes === 0
       ? []

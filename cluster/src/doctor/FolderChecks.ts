@@ -1,5 +1,5 @@
 /** Checks folders, and the embedded database while it does not run. It creates neither. */
-import { loadOne } from "@rookery/config/internal/Load"
+import { type Configuration, loadOne } from "@rookery/config/internal/Load"
 import * as Disk from "@rookery/observe/internal/Disk"
 import { Effect } from "effect"
 import { randomUUID } from "node:crypto"
@@ -7,6 +7,8 @@ import { existsSync } from "node:fs"
 import { open, rm, statfs } from "node:fs/promises"
 import { dirname, join, resolve } from "node:path"
 import { embeddedFolder } from "../admin/Database.ts"
+import * as TemporaryStorage from "../health/TemporaryStorage.ts"
+import { chownAdvice, isDenied } from "../servers/Ownership.ts"
 import * as PostgresBuild from "../servers/PostgresBuild.ts"
 import { NOBODY, readPassword, requireData, serverUid } from "../servers/PostgresFolder.ts"
 import { type Check, failure, type Finding, type Group, ok, sizeOf, warning } from "./Check.ts"
@@ -25,9 +27,17 @@ const writeAndRead = async (folder: string): Promise<void> => {
   if ((await file.read({ position: 0 })).bytesRead !== 1) throw new Error(`a file in ${folder} lost its content`)
 }
 
-const examine = async (folder: string): Promise<Finding> => {
+const examine = async (folder: string, setting: string): Promise<Finding> => {
   const existing = nearestExisting(folder)
-  await writeAndRead(existing)
+  try {
+    await writeAndRead(existing)
+  } catch (cause) {
+    if (!isDenied(cause)) throw cause
+    return failure(
+      `this user may not write to ${existing}`,
+      `name a folder in ${setting} that it may write to, ${chownAdvice(folder)}`
+    )
+  }
   const { freeBytes, totalBytes } = Disk.bytesOf(await statfs(existing))
   const free = totalBytes === 0 ? "its size is unknown" : `${sizeOf(freeBytes)} free`
   const message = `${folder} can be ${existing === folder ? "written" : "created"}; ${free}`
@@ -36,11 +46,22 @@ const examine = async (folder: string): Promise<Finding> => {
 
 export const folder = (name: string, setting: string, path: string): Check => ({
   name,
-  run: Effect.uninterruptible(Effect.tryPromise(() => examine(resolve(path)))),
+  run: Effect.uninterruptible(Effect.tryPromise(() => examine(resolve(path), setting))),
   advise: (reason) =>
     reason.includes("ENOSPC")
       ? `free some space, or name a folder on another disk in ${setting}`
       : `name a folder in ${setting} that this user may write to`
+})
+
+export const persistence = (configuration: Configuration): Check => ({
+  name: "Persistent storage",
+  run: Effect.sync(() => {
+    const problem = TemporaryStorage.problemOf(configuration)
+    return problem === undefined
+      ? ok("no data is in a place known to be temporary")
+      : warning(problem, TemporaryStorage.advice)
+  }),
+  advise: () => "run this command as the user of the server"
 })
 
 const examineEmbedded = async (dataDir: string, chosen: string): Promise<Finding> => {

@@ -208,6 +208,7 @@ export const make = (configuration: Configuration, url: string, isCluster: boole
     check(poolerName, shared(ServerChecks.requireSessions, sessions(url))),
     check("Postgres encoding", shared(ServerChecks.requireUtf8, fine("UTF8"))),
     check("Postgres permissions", shared(ServerChecks.requireRights, fine("may create and change tables"))),
+    check("Postgres grants", shared(ServerChecks.requirePrivateTables, fine("none to other roles"), warning)),
     check("Postgres writes", shared(ServerChecks.requireWrites, fine("it is a primary that takes writes"))),
     check("Postgres durability", durability),
     check("Postgres limits", limits, poolerName),

@@ -15,6 +15,7 @@ import * as Derive from "./Derive.ts"
 import * as Member from "./Member.ts"
 import { serveClients } from "./ServeClients.ts"
 import * as ServerDefaults from "./ServerDefaults.ts"
+import * as StartWarnings from "./StartWarnings.ts"
 
 const logSetupLink = (setupLink: Effect.Effect<string | undefined, StoreError>): Effect.Effect<void> =>
   Effect.matchEffect(setupLink, {
@@ -40,6 +41,7 @@ export const program = Effect.gen(function*() {
     const ended = Stream.provideService(MemberExits.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
     const ports = yield* others.connectFront(settings)
     const { readiness, setupLink } = yield* serveClients(settings, ports, ended, web)
+    yield* Effect.forkScoped(StartWarnings.log(configuration))
     yield* CheckJob.start(configuration, "front", ports)
     // The parent puts the link into its start message.
     if (isPartOfServer) process.send?.({ setupLink: yield* setupLink })

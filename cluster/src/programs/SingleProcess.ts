@@ -47,6 +47,7 @@ import { announceReady } from "./Main.ts"
 import * as Migrate from "./Migrate.ts"
 import { serveClients } from "./ServeClients.ts"
 import * as ServerDefaults from "./ServerDefaults.ts"
+import * as StartWarnings from "./StartWarnings.ts"
 import { type Addresses, welcome } from "./Welcome.ts"
 
 const nameOf = (configuration: derive.WithPorts): string =>
@@ -104,6 +105,7 @@ export const serve = (
     yield* TraceExport.start(configuration, { serviceName: "rookery", serviceVersion: derive.version })
     const built = yield* Layer.build(layerInfrastructure(configuration, postgresUrl))
     const infrastructure = variant ? Context.add(built, IdSource, variant.ids(Context.get(built, IdSource))) : built
+    if (variant === undefined) yield* Effect.provideContext(StartWarnings.log(configuration), infrastructure)
     const others = yield* OtherDatacenters.make(configuration, nameOf(configuration), derive.retryPolicy(configuration))
       .pipe(
         Effect.provideService(SqlClient.SqlClient, Context.get(infrastructure, SqlClient.SqlClient))

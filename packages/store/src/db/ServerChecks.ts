@@ -4,6 +4,7 @@
  */
 import { Effect, Schema } from "effect"
 import { SqlClient, type SqlConnection, type SqlError } from "effect/sql"
+import { isOurs } from "../backup/Layout.ts"
 import * as Durability from "./connections/Durability.ts"
 import * as Hosts from "./connections/Hosts.ts"
 import { sessionOf } from "./connections/PooledClient.ts"
@@ -122,5 +123,40 @@ export const requireNumbersLeft: Check = Effect.gen(function*() {
   return yield* unsuitable(
     `the sequence ${row.name} has only ${row.left} numbers left`,
     "when they are used up, its table takes no new rows; see Limits in docs/operations/postgres.md"
+  )
+})
+
+/**
+ * No other role has a grant on the tables, or gets one on new tables. Supabase grants all to `anon`, the role of its
+ * public API.
+ */
+export const requirePrivateTables: Check = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  const rows = yield* sql<{ role: string; owner: string; schema: string; inAllSchemas: boolean }>`
+    WITH own AS (SELECT oid FROM pg_namespace WHERE nspname = current_schema()), lists AS (
+      SELECT relacl AS acl, relowner AS owner, false AS global FROM pg_class
+      WHERE ${
+        sql.literal(isOurs("oid", "relnamespace"))
+      } AND relkind IN ('r', 'p', 'v', 'm') AND pg_has_role(relowner, 'USAGE')
+      UNION ALL
+      SELECT defaclacl, defaclrole, defaclnamespace = 0 FROM pg_default_acl
+      WHERE defaclobjtype = 'r' AND pg_get_userbyid(defaclrole) = current_user AND defaclnamespace IN (0, (TABLE own))
+    )
+    SELECT coalesce(quote_ident(rolname), 'PUBLIC') AS role, quote_ident(current_user) AS owner,
+      quote_ident(current_schema()) AS schema, bool_or(global) AS "inAllSchemas"
+    FROM lists CROSS JOIN aclexplode(acl) LEFT JOIN pg_roles r ON r.oid = grantee
+    WHERE grantee <> owner AND (grantee = 0 OR NOT rolsuper AND rolname <> current_user)
+    GROUP BY 1 ORDER BY 1`
+  if (rows.length === 0) return
+  const { owner, schema } = rows[0]!
+  const roles = rows.map(({ role }) => role).join(", ")
+  const scopes = [` IN SCHEMA ${schema}`, ...rows.some(({ inAllSchemas }) => inAllSchemas) ? [""] : []]
+  const statements = [
+    `REVOKE ALL ON ALL TABLES IN SCHEMA ${schema} FROM ${roles};`,
+    ...scopes.map((scope) => `ALTER DEFAULT PRIVILEGES FOR ROLE ${owner}${scope} REVOKE ALL ON TABLES FROM ${roles};`)
+  ]
+  return yield* unsuitable(
+    `other roles (${roles}) have access to Rookery's tables, which hold private posts and password hashes`,
+    `unless these roles need tables of this schema, run ${statements.join(" ")}`
   )
 })

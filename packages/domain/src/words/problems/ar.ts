@@ -38,6 +38,11 @@ export const problems: ProblemTexts = {
       text: () => "لم ينشئ هذا الخادم أي نسخة احتياطية.",
       advice: makeBackups
     },
+    "media-missing": {
+      text: ({ folder }) => `هناك ملفات مرفوعة مفقودة من ${isolated(folder)}. ربما فُقد المجلد عند استبدال حاوية.`,
+      advice:
+        "ضع MEDIA_FOLDER على وحدة تخزين دائمة تتشاركها كل العمليات، أو استخدم مخزن كائنات. ثم استعد الملفات من المجلد القديم أو من نسخة احتياطية."
+    },
     "clock-jumped": {
       text: ({ endAt, fromAt, toAt }) =>
         `قفزت ساعة الخادم من ${isolated(fromAt)} إلى ${

@@ -35,6 +35,12 @@ export const problems: ProblemTexts = {
       text: () => "Dieser Server hat noch keine Sicherung erstellt.",
       advice: makeBackups
     },
+    "media-missing": {
+      text: ({ folder }) =>
+        `In ${folder} fehlen hochgeladene Dateien. Der Ordner ging möglicherweise beim Ersetzen eines Containers verloren.`,
+      advice:
+        "Lege MEDIA_FOLDER auf ein dauerhaftes Volume, das alle Prozesse teilen, oder nutze einen Bucket. Hole die Dateien dann aus dem alten Ordner oder einer Sicherung zurück."
+    },
     "clock-jumped": {
       text: ({ endAt, fromAt, toAt }) =>
         `Die Uhr des Servers ist von ${fromAt} auf ${toAt} gesprungen. Entweder geht sie falsch, oder der Server war ausgeschaltet. Alte Daten werden vorerst nicht gelöscht, längstens bis ${endAt}.`,

@@ -36,6 +36,12 @@ export const problems = {
       text: () => "This server has made no backup.",
       advice: makeBackups
     },
+    "media-missing": {
+      text: ({ folder }: Values<"folder">) =>
+        `Uploaded files are missing in ${folder}. The folder may have been lost when a container was replaced.`,
+      advice:
+        "Put MEDIA_FOLDER on a persistent volume that all processes share, or use a bucket. Then bring the files back from the old folder or a backup."
+    },
     "clock-jumped": {
       text: ({ endAt, fromAt, toAt }: Values<"endAt" | "fromAt" | "toAt">) =>
         `The server’s clock jumped from ${fromAt} to ${toAt}. Either it is wrong, or the server was switched off. Old data is not deleted until ${endAt} at the latest.`,

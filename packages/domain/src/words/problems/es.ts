@@ -35,6 +35,12 @@ export const problems: ProblemTexts = {
       text: () => "Este servidor no ha hecho ninguna copia de seguridad.",
       advice: makeBackups
     },
+    "media-missing": {
+      text: ({ folder }) =>
+        `Faltan archivos subidos en ${folder}. Puede que la carpeta se haya perdido al sustituir un contenedor.`,
+      advice:
+        "Pon MEDIA_FOLDER en un volumen persistente que compartan todos los procesos, o usa un bucket. Después recupera los archivos de la carpeta anterior o de una copia de seguridad."
+    },
     "clock-jumped": {
       text: ({ endAt, fromAt, toAt }) =>
         `El reloj del servidor saltó de ${fromAt} a ${toAt}. O está mal, o el servidor estuvo apagado. El borrado de datos antiguos queda en pausa, como mucho hasta ${endAt}.`,

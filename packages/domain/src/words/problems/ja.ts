@@ -36,6 +36,12 @@ export const problems: ProblemTexts = {
       text: () => "このサーバーはまだバックアップを作成していません。",
       advice: makeBackups
     },
+    "media-missing": {
+      text: ({ folder }) =>
+        `アップロードされたファイルが ${folder} にありません。コンテナの置き換え時にフォルダーが失われた可能性があります。`,
+      advice:
+        "MEDIA_FOLDER をすべてのプロセスが共有する永続ボリュームに置くか、バケットを使ってください。その後、以前のフォルダーかバックアップからファイルを戻してください。"
+    },
     "clock-jumped": {
       text: ({ endAt, fromAt, toAt }) =>
         `サーバーの時計が ${fromAt} から ${toAt} に飛びました。時計が間違っているか、サーバーが停止していました。古いデータの削除を最長で ${endAt} まで停止します。`,

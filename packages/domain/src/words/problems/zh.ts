@@ -33,6 +33,10 @@ export const problems: ProblemTexts = {
       text: () => "此服务器还没有创建过备份。",
       advice: makeBackups
     },
+    "media-missing": {
+      text: ({ folder }) => `${folder} 中缺少已上传的文件。该文件夹可能在替换容器时丢失了。`,
+      advice: "请将 MEDIA_FOLDER 放在所有进程共享的持久卷上，或使用存储桶，然后从原文件夹或备份中恢复文件。"
+    },
     "clock-jumped": {
       text: ({ endAt, fromAt, toAt }) =>
         `服务器时钟从 ${fromAt} 跳到了 ${toAt}。可能是时钟有误，也可能是服务器曾经关机。旧数据的删除已暂停，最迟到 ${endAt} 恢复。`,

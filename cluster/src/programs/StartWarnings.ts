@@ -1,0 +1,17 @@
+/** Logs the risks of a deployment that do not stop a start. `rookery doctor` shows them too. */
+import type { Configuration } from "@rookery/config/internal/Load"
+import { requirePrivateTables } from "@rookery/store/internal/db/ServerChecks"
+import { Effect } from "effect"
+import * as TemporaryStorage from "../health/TemporaryStorage.ts"
+
+const warn = (problem: string, todo: string) => Effect.annotateLogs(Effect.logWarning(problem), { todo })
+
+export const log = Effect.fnUntraced(function*(configuration: Configuration) {
+  const temporary = TemporaryStorage.problemOf(configuration)
+  if (temporary !== undefined) yield* warn(temporary, TemporaryStorage.advice)
+  if (configuration.databaseUrl === undefined) return
+  yield* Effect.catchTags(requirePrivateTables, {
+    ServerUnsuitable: ({ advice, problem }) => warn(problem, advice),
+    SqlError: (error) => Effect.logWarning("the grants on the tables could not be checked", error)
+  })
+})
