@@ -331,7 +331,7 @@ describe("an upgrade", () => {
     assert.strictEqual(read(ENV), settings)
     assert.include(said, `ln -sfn /opt/rookery/${previous} /opt/rookery/current\n  rookery restore --replace ${file}\n`)
     assert.notInclude(said, "become the server's owner")
-    await refuses({}, "older than the installed 0.8.0")
+    await refuses({}, "older than the installed 0.7.0")
   })
 
   it("goes back by itself, with the units, if the new version does not start on the same schema", async (test) => {

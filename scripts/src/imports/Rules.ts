@@ -52,6 +52,7 @@ const SEES_IMPLEMENTATIONS = new Set(["store", "bus", "datacenters", "testkit", 
 
 /** The ports of `store` whose names do not end with `Store`, and the modules that use nothing but ports. */
 const OTHER_PORTS = new Set([
+  "ClientRequests",
   "ConnectionQueue",
   "IdSource",
   "LeasedIds",

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import * as ClientRequests from "@rookery/observe/internal/ClientRequests"
+import * as ClientRequests from "@rookery/store/internal/admission/ClientRequests"
 import { taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
