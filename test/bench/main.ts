@@ -20,6 +20,7 @@ import { forYou } from "./forYou/ForYou.ts"
 import { gossip } from "./gossip/Gossip.ts"
 import { graphJobs } from "./graphJobs/GraphJobs.ts"
 import { groups } from "./groups/Groups.ts"
+import { growth } from "./growth/Growth.ts"
 import type { Bench } from "./harness/Bench.ts"
 import * as Machine from "./harness/Machine.ts"
 import { help, parse, UsageError } from "./harness/Options.ts"
@@ -72,6 +73,7 @@ const single: ReadonlyArray<Bench> = [
   hotPost,
   hotDay,
   cells,
+  growth,
   gossip,
   archive,
   datacenterLatency,

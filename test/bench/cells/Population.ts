@@ -16,7 +16,7 @@ export interface Person {
   readonly cell: Cell
 }
 
-const edgesAtOnce = 5_000
+const edgesAtOnce = 1_000
 const dayMillis = 86_400_000
 
 /** Processes lease the lowest machine numbers of their cell, so the highest is free. */

@@ -1,0 +1,75 @@
+/** Counts the work of each database with `pg_stat_statements`. Repair is counted apart: it does not depend on requests. */
+import { Effect } from "effect"
+import { connect } from "../clients/Query.ts"
+import * as Statements from "../million/Statements.ts"
+
+export interface Work {
+  readonly statements: number
+  readonly buffers: number
+}
+
+interface Row extends Work {
+  readonly database: string
+  readonly query: string
+}
+
+export interface Counted {
+  readonly seconds: number
+  /** For each database, without repair. */
+  readonly work: ReadonlyArray<Work>
+  readonly repair: Work
+  /** The statements with the most buffers or calls, summed over all databases. */
+  readonly heaviest: ReadonlyArray<Work & { readonly query: string }>
+}
+
+/** A comparison of `postgres/Repair.ts` also takes `BEGIN`, a setting and `COMMIT`. */
+const statementsOfComparison = 4
+const isComparison = ({ query }: Row): boolean => /\) found(?: WHERE asked|$)/.test(query)
+
+const heaviestMax = 15
+
+export const sum = (all: ReadonlyArray<Work>): Work => ({
+  statements: all.reduce((total, { statements }) => total + statements, 0),
+  buffers: all.reduce((total, { buffers }) => total + buffers, 0)
+})
+
+export const scaled = ({ buffers, statements }: Work, factor: number): Work => ({
+  statements: statements * factor,
+  buffers: buffers * factor
+})
+
+const repairIn = (rows: ReadonlyArray<Row>): Work => {
+  const { buffers, statements } = sum(rows.filter(isComparison))
+  return { statements: statementsOfComparison * statements, buffers }
+}
+
+const heaviestIn = (rows: ReadonlyArray<Row>): Counted["heaviest"] => {
+  const all = Array.from(Map.groupBy(rows, ({ query }) => query), ([query, same]) => ({ ...sum(same), query }))
+  const most = (name: keyof Work) => all.toSorted((a, b) => b[name] - a[name]).slice(0, heaviestMax)
+  return [...new Set([...most("buffers"), ...most("statements")])]
+}
+
+/** Returns a function that counts the work of these databases while an effect runs. */
+export const counter = Effect.fnUntraced(function*(postgresUrl: string, databases: ReadonlyArray<string>) {
+  const sql = yield* connect(yield* Statements.install(postgresUrl))
+  return Effect.fnUntraced(function*<A, E>(effect: Effect.Effect<A, E>) {
+    yield* sql`SELECT 1 FROM pg_stat_statements_reset()`
+    const startedAt = performance.now()
+    const result = yield* effect
+    const seconds = (performance.now() - startedAt) / 1_000
+    const rows = yield* sql<Row>`
+      SELECT datname::text AS database, query, calls::float8 AS statements,
+        (shared_blks_hit + shared_blks_read)::float8 AS buffers
+      FROM pg_stat_statements JOIN pg_database d ON d.oid = dbid WHERE datname <> current_database()`
+    const work = databases.map((name) => {
+      const own = rows.filter(({ database }) => database === name)
+      return sum([...own, scaled(repairIn(own), -1)])
+    })
+    const heaviest = heaviestIn(rows.filter((row) => !isComparison(row)))
+    return [result, { seconds, work, repair: repairIn(rows), heaviest } satisfies Counted] as const
+  })
+})
+
+/** The work of one request in each database, less the work that the database does at rest. */
+export const perRequest = (busy: Counted, rest: Counted, requests: number): ReadonlyArray<Work> =>
+  busy.work.map((work, i) => scaled(sum([work, scaled(rest.work[i]!, -busy.seconds / rest.seconds)]), 1 / requests))
