@@ -41,6 +41,7 @@ it.live(
           "One runner at a time",
           "One runner at a time, with several datacenters"
         ).filter((name) => name !== "runner-ping") // A runner does not ping itself.
+          .concat("member-exits")
       )
       const ofFront = yield* ThrowingJobs.assertAllGoOn(
         front.opsUrl,

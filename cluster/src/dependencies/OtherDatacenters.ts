@@ -112,6 +112,7 @@ export const connected = (configuration: Configuration, linked: TopologyWatch.Gr
     const forFronts = yield* Effect.promise(() => import("@rookery/datacenters/internal/ForFronts"))
     const Trends = yield* Effect.promise(() => import("@rookery/datacenters/internal/discovery/TrendsElsewhere"))
     const { cellAccountsMax } = configuration
+    const { copyAgeMillis } = gossipSettings(configuration)
     // A single process is runner and front, which then share the cache.
     const copies = yield* Effect.cached(Scope.provide(remotePostCache(configuration), yield* Effect.scope))
     return {
@@ -123,7 +124,8 @@ export const connected = (configuration: Configuration, linked: TopologyWatch.Gr
       connectFront: (settings: FrontSettings) =>
         Effect.flatMap(
           Effect.andThen(Restored.requireRejoined, copies),
-          (cache) => forFronts.connect(settings, { ...linked, ...addresses, copies: cache, cellAccountsMax })
+          (cache) =>
+            forFronts.connect(settings, { ...linked, ...addresses, copies: cache, cellAccountsMax, copyAgeMillis })
         )
     }
   })

@@ -13,6 +13,8 @@ export interface Topology {
   readonly links: Links["Service"]
   /** Cached contents of remote posts. */
   readonly copies: RemotePostCache["Service"]
+  /** The contents of older posts get no copy, in milliseconds. Default: as in `GossipSettings`. */
+  readonly copyAgeMillis?: number
   /** How old the posts of other sites may be that a search finds, in milliseconds. Default: as in `GossipSettings`. */
   readonly searchAgeMillis?: number
   /** The number of accounts at which this cell is full. With 0 or undefined it never is. */

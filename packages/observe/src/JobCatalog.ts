@@ -93,7 +93,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "ended-runners": "frees the shards of ended runners"
   },
   "Fronts of a cluster": {
-    "member-exits": "revalidates caches after a process ends"
+    "member-exits": "revalidates caches after a process ends; with several datacenters also on runners"
   },
   "Runners, with an encryption key": {
     "secrets": "encrypts secrets with the current key"
@@ -112,14 +112,18 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "topology-report": "records the known topology"
   },
   "Fronts, with several datacenters": {
-    "datacenter-probes": "probes other datacenters' runners and fronts"
+    "datacenter-probes": "probes other datacenters' runners and fronts",
+    "owner-probe:DATACENTER": "probes an owner that has not answered a read",
+    "change-feed-receive": "learns which remote posts have changed"
   },
   "Runners, with several datacenters": {
+    "owner-invalidations": "drops changed posts from the cache that answers other datacenters",
     "owner-requests": "fetches missing accounts and old posts",
     "remote-posts": "delivers remote posts to public timelines",
     "remote-prefetch": "prefetches popular remote posts"
   },
   "One runner at a time, with several datacenters": {
+    "change-feed-send": "tells other datacenters which posts have changed",
     "gossip-send": "sends changes",
     "gossip-counters": "sends counters",
     "gossip-backlog": "measures unsent changes",

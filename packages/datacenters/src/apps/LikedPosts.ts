@@ -23,7 +23,7 @@ export const makeKeep = Effect.fnUntraced(function*(topology: Linked) {
       SELECT id FROM unnest(${ids}) AS id WHERE is_remote(id) EXCEPT SELECT id FROM posts WHERE id = ANY(${ids})`
     for (const [owner, all] of Map.groupBy(missing.map(({ id }) => id), (id) => ownerOf(datacenters, id)!)) {
       for (const some of Array.chunksOf(all, postsMax)) {
-        const { changes } = yield* StateRequests.ask(topology, owner, some)
+        const { changes } = yield* StateRequests.ask(topology, owner, { ids: some })
         yield* apply(sql, settings, owner, changes, true, some)
       }
     }

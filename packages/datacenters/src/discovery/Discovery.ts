@@ -11,7 +11,7 @@ import { isAtSite } from "../Datacenters.ts"
 import * as GossipContext from "../gossip/GossipContext.ts"
 import type { RequestKind } from "../messages/JsonMessage.ts"
 import * as Requests from "../messages/requests/DiscoveryRequests.ts"
-import type { Patience } from "../rows/Patience.ts"
+import type { OwnerGuard } from "../rows/OwnerGuard.ts"
 import type { RetentionWatch } from "../rows/RetentionWatch.ts"
 import * as Topology from "../Topology.ts"
 import * as FoundPosts from "./FoundPosts.ts"
@@ -159,8 +159,8 @@ const forYou = Effect.fnUntraced(function*(lists: Lists) {
 })
 
 export const make = Effect.fnUntraced(
-  function*(topology: Topology.Topology, retention: RetentionWatch, patiently: Patience, lifetimes: Lifetimes) {
-    const gathering = Gathering.make(topology, retention, patiently)
+  function*(topology: Topology.Topology, retention: RetentionWatch, guard: OwnerGuard, lifetimes: Lifetimes) {
+    const gathering = Gathering.make(topology, retention, guard)
     let partialUntil = 0
     const lists: Lists = (kind, times = { cacheMillis: shortMillis }) =>
       Effect.map(

@@ -3,7 +3,7 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { PostHit, PostHits, PostSearch, SearchStore } from "@rookery/store/internal/search/SearchStore"
 import { Clock, Effect } from "effect"
 import * as DiscoveryRequests from "../messages/requests/DiscoveryRequests.ts"
-import * as Patience from "../rows/Patience.ts"
+import * as OwnerGuard from "../rows/OwnerGuard.ts"
 import type { Linked } from "../Topology.ts"
 import type { Gathering } from "./Gathering.ts"
 
@@ -37,7 +37,7 @@ export const make = Effect.fnUntraced(function*({ datacenters }: Linked, gatheri
   const isCell = (datacenter: number): boolean => datacenters.cells.includes(datacenter)
 
   const elsewhere = Effect.fnUntraced(function*(search: PostSearch) {
-    const millis = Math.ceil(Math.min(search.millis, Patience.waitMillis - travelMillis))
+    const millis = Math.ceil(Math.min(search.millis, OwnerGuard.waitMillis - travelMillis))
     const ask = (above: bigint, among: (datacenter: number) => boolean) =>
       gather({ ...search, above, millis }, { among, waitMillis: millis + travelMillis })
     const oldest = Snowflake.floorAt(Math.max(Snowflake.epochMillis, (yield* Clock.currentTimeMillis) - ageMillis))

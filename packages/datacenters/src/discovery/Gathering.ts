@@ -7,7 +7,7 @@ import { Effect } from "effect"
 import * as AskAll from "../links/AskAll.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as JsonMessage from "../messages/JsonMessage.ts"
-import * as Patience from "../rows/Patience.ts"
+import * as OwnerGuard from "../rows/OwnerGuard.ts"
 import type { RetentionWatch } from "../rows/RetentionWatch.ts"
 import { type Linked, nameOf } from "../Topology.ts"
 
@@ -39,13 +39,13 @@ export interface Times {
 const cacheBytes = 8 * 1024 * 1024
 const requestsAtOnce = 256
 
-/** With `shared`, a datacenter that has failed gets no request for a second. So a reader waits for it only once. */
-export const make = (topology: Linked, retention: RetentionWatch, shared = Patience.make(topology)) => {
+/** Quick requests share the guard `shared`, so a reader waits only once for a silent datacenter. */
+export const make = (topology: Linked, retention: RetentionWatch, shared = OwnerGuard.make(topology)) => {
   const asked = Effect.map(retention.current, ({ askedOwners }) => [...askedOwners])
 
   const of = Effect.fnUntraced(function*<Q, A>(kind: JsonMessage.RequestKind<Q, A>, times: Times) {
-    const { cacheMillis, waitMillis = Patience.waitMillis } = times
-    const patiently = times.waitMillis === undefined ? shared : Patience.make(topology, waitMillis)
+    const { cacheMillis, waitMillis = OwnerGuard.waitMillis } = times
+    const guard = times.waitMillis === undefined ? shared : OwnerGuard.make(topology, waitMillis)
     const load = ([key = ""]: ReadonlyArray<string>) => {
       const to = Number.parseInt(key)
       const request = Effect.flatMap(
@@ -56,7 +56,7 @@ export const make = (topology: Linked, retention: RetentionWatch, shared = Patie
         answer,
         bytes: cacheMillis === 0 ? 0 : 2 * (key.length + JsonMessage.encodeText(kind.answer, answer).length)
       })
-      return Effect.map(patiently(to, request), (answer) => new Map(answer === undefined ? [] : [[key, sized(answer)]]))
+      return Effect.map(guard(to, request), (answer) => new Map(answer === undefined ? [] : [[key, sized(answer)]]))
     }
     const cache = yield* LoadingCache.make<string, { readonly answer: A; readonly bytes: number }>({
       bytesMax: cacheBytes,

@@ -10,10 +10,14 @@ import { PollStore } from "@rookery/store/internal/polls/PollStore"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect, Latch, Queue } from "effect"
 import type { ShardingConfig } from "effect/cluster"
+import * as FeedSender from "../changeFeed/FeedSender.ts"
 import * as DiscoveryAnswers from "../discovery/DiscoveryAnswers.ts"
 import * as RemainsElsewhere from "../erasure/RemainsElsewhere.ts"
 import { encodeWants, wantsMax } from "../messages/PostContentCodec.ts"
 import * as Moves from "../moves/Moves.ts"
+import * as OwnChanges from "../owner/OwnChanges.ts"
+import * as OwnerCache from "../owner/OwnerCache.ts"
+import * as StateAnswers from "../owner/StateAnswers.ts"
 import * as ContentAnswers from "../posts/ContentAnswers.ts"
 import * as ContentPrefetch from "../posts/ContentPrefetch.ts"
 import { fetcherIdOf, RemoteContentFetcher } from "../posts/RemoteContentFetcher.ts"
@@ -93,6 +97,9 @@ const start = (runner: ReplicationRunner, context: GossipContext, due: Latch.Lat
     const contents = yield* RemoteContents.make(context, listener)
     const askPosts = (origin: number, ids: ReadonlyArray<PostId>) =>
       askLater(OwnerRequests.posts(context, listener, origin, ids))
+    const ownerCache = yield* OwnerCache.make
+    yield* OwnChanges.listen(context, [ownerCache, yield* FeedSender.start(context, ownerCache)])
+    yield* StateAnswers.start(context, ownerCache)
     yield* OwnerAnswers.start(context)
     yield* ContentAnswers.start(context, yield* PostStore)
     yield* ReadAnswers.start(context)

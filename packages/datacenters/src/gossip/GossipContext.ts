@@ -1,4 +1,5 @@
 /** State and settings that all gossip loops share. */
+import { Context, Stream } from "effect"
 import type { Topology } from "../Topology.ts"
 import type { GossipStore } from "./GossipStore.ts"
 
@@ -60,6 +61,11 @@ export const defaults: GossipSettings = {
   searchAgeMillis: 90 * 86_400_000,
   searchTextMillis: 1_000
 }
+
+/** In a cluster, it emits when a process may have ended between a commit and its invalidation. */
+export const EndedProcesses = Context.Reference<Stream.Stream<unknown>>("@rookery/datacenters/EndedProcesses", {
+  defaultValue: () => Stream.never
+})
 
 export interface GossipContext extends Pick<Topology, "copies" | "datacenters" | "links"> {
   readonly gossip: GossipStore["Service"]

@@ -1,7 +1,7 @@
 /** Implements the port `ScatterGather` of fronts. */
 import type { ScatterGather } from "@rookery/front/internal/datacenters/ScatterGather"
 import { Effect, Schema } from "effect"
-import { waitMillis } from "../rows/Patience.ts"
+import { waitMillis } from "../rows/OwnerGuard.ts"
 import { answerCells } from "../site/CellCalls.ts"
 import * as Topology from "../Topology.ts"
 import { askAll, gather } from "./AskAll.ts"

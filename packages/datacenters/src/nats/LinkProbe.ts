@@ -10,6 +10,8 @@ import * as LinkNames from "./LinkNames.ts"
 /** Milliseconds. The timeout allows for a round trip between continents with a lost packet. */
 const checkMillis = 1_000
 const answerMillisMax = 2_000
+/** The pause while the link is down. Replication resumes without this probe, and requests must not lag behind it. */
+const retryMillis = 200
 
 interface ConsumerInfo {
   readonly num_pending?: number
@@ -50,7 +52,7 @@ export const run = (
     const check = Effect.forEach(LinkNames.consumers(own), ({ name }) => ask(name), { concurrency: "unbounded" }).pipe(
       Effect.matchEffect({
         onSuccess: (counts) => set(true, counts.reduce((sum, count) => sum + count, 0)),
-        onFailure: () => set(false, state.pending)
+        onFailure: () => Effect.as(set(false, state.pending), Jobs.after(retryMillis))
       })
     )
     // Check once before returning. Otherwise the first request would be refused, since the state is unknown.

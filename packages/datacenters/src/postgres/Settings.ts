@@ -37,6 +37,7 @@ const tags = [
 /** Rows of higher kinds come from a later version, and wait for a runner that has it. */
 export const lastKind = tags.length
 
+export const postKind = tags.indexOf("Post") + 1
 export const pollKind = tags.indexOf("Poll") + 1
 
 const idNames = new Set([

@@ -10,11 +10,12 @@ import type { PostSource } from "@rookery/front/internal/read/RemotePosts"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect } from "effect"
+import { defaults } from "../gossip/GossipContext.ts"
 import * as PostContentCodec from "../messages/PostContentCodec.ts"
-import { remoteOwnerOf, type Topology } from "../Topology.ts"
+import { nameOf, remoteOwnerOf, type Topology } from "../Topology.ts"
 import type { PostContent } from "./PostContent.ts"
 import { fetcherIdOf, RemoteContentFetcher } from "./RemoteContentFetcher.ts"
-import type { CachedContent } from "./RemotePostCache.ts"
+import { type CachedContent, saveCopies } from "./RemotePostCache.ts"
 
 export interface PostContents {
   /** Returns posts with their contents. `later` lists posts whose content is not available yet. */
@@ -23,9 +24,19 @@ export interface PostContents {
   readonly fill: (post: Post) => Effect.Effect<Post>
 }
 
+/** The steps of a sparse datacenter, whose requests for states bring the contents. */
 export interface Completing {
-  /** Like `byIds`, for posts that need no row. */
-  readonly complete: (posts: ReadonlyArray<Post>) => Effect.Effect<Effect.Success<ReturnType<PostSource["byIds"]>>>
+  /** Returns the copies that this datacenter has. */
+  readonly copiesOf: (ids: ReadonlyArray<PostId>) => Effect.Effect<Found>
+  /**
+   * Adds the contents to posts, and stores those in `received`. The fetchers get only what an available owner has not
+   * sent: releases up to 0.7 send no contents, and long texts may not fit into an answer.
+   */
+  readonly complete: (
+    posts: ReadonlyArray<Post>,
+    cached?: Found,
+    received?: ReadonlyArray<PostContent>
+  ) => Effect.Effect<Effect.Success<ReturnType<PostSource["byIds"]>>>
 }
 
 /** Adds the content to a post that was announced without it. Returns any other post unchanged. */
@@ -45,22 +56,10 @@ const none: Found = new Map()
 const isEnough = (copy: CachedContent | undefined, { version }: PostContentCodec.Want): copy is CachedContent =>
   copy !== undefined && (copy === "missing" || copy.version >= version)
 
-const fetchersOf = (
-  topology: Topology,
-  wants: ReadonlyArray<PostContentCodec.Want>
-): ReadonlyMap<string, ReadonlyArray<PostContentCodec.Want>> => {
-  const fetchers = Map.groupBy(wants, ({ id }) => {
-    const owner = remoteOwnerOf(topology, id)
-    return owner === undefined ? "" : fetcherIdOf(owner, id)
-  })
-  fetchers.delete("")
-  return fetchers
-}
-
-/** A page waits at most `waitMillis` for contents. */
-export const make = (topology: Topology, waitMillis: number) =>
+/** A page waits at most `waitMillis` for contents, and not at all for an owner that `isUnavailable`. */
+export const make = (topology: Topology, waitMillis: number, isUnavailable: (owner: number) => boolean = () => false) =>
   Effect.gen(function*() {
-    const { copies } = topology
+    const { copies, copyAgeMillis = defaults.copyAgeMillis } = topology
     const posts = yield* PostStore
     const fetcher = yield* RemoteContentFetcher.client
 
@@ -83,7 +82,13 @@ export const make = (topology: Topology, waitMillis: number) =>
 
     /** Asks all fetchers at once. Each has `waitMillis` to answer. */
     const askFetchers = (wants: ReadonlyArray<PostContentCodec.Want>) => {
-      const parts = [...fetchersOf(topology, wants)].flatMap(([id, own]) =>
+      const available = wants.filter(({ id }) => {
+        const owner = remoteOwnerOf(topology, id)
+        return owner !== undefined && !isUnavailable(owner)
+      })
+      const parts = [...Map.groupBy(available, ({ id }) => fetcherIdOf(remoteOwnerOf(topology, id)!, id))].flatMap((
+        [id, own]
+      ) =>
         Array.from(
           { length: Math.ceil(own.length / PostContentCodec.wantsMax) },
           (_, i) => [id, own.slice(i * PostContentCodec.wantsMax, (i + 1) * PostContentCodec.wantsMax)] as const
@@ -95,15 +100,20 @@ export const make = (topology: Topology, waitMillis: number) =>
       )
     }
 
-    const find = (wants: ReadonlyArray<PostContentCodec.Want>): Effect.Effect<Found> =>
-      Effect.gen(function*() {
+    const copiesOf: Completing["copiesOf"] = (ids) => Effect.catch(copies.get(ids), () => Effect.succeed(none))
+
+    const find = Effect.fnUntraced(
+      function*(wants: ReadonlyArray<PostContentCodec.Want>, known?: Found, received = none) {
         if (wants.length === 0) return none
-        const cached = yield* Effect.catch(copies.get(wants.map(({ id }) => id)), () => Effect.succeed(none))
-        const rest = wants.filter((want) => !isEnough(cached.get(want.id), want))
-        Metrics.remoteContentCacheHits.value += wants.length - rest.length
-        Metrics.remoteContentCacheMisses.value += rest.length
-        return rest.length === 0 ? cached : new Map([...cached, ...(yield* askFetchers(rest))])
-      })
+        const cached = known ?? (yield* copiesOf(wants.map(({ id }) => id)))
+        const missed = wants.filter((want) => !isEnough(cached.get(want.id), want))
+        Metrics.remoteContentCacheHits.value += wants.length - missed.length
+        Metrics.remoteContentCacheMisses.value += missed.length
+        const fetched = yield* askFetchers(missed.filter((want) => !isEnough(received.get(want.id), want)))
+        const found: Found = new Map([...cached, ...received, ...fetched])
+        return found
+      }
+    )
 
     /** Returns posts of other datacenters that have no row here and were not deleted here. */
     const unknownAmong = (ids: ReadonlyArray<PostId>, found: ReadonlyArray<Post>) =>
@@ -134,10 +144,14 @@ export const make = (topology: Topology, waitMillis: number) =>
       return { posts: available, later }
     }
 
-    const complete: Completing["complete"] = (announced) => {
+    const complete: Completing["complete"] = Effect.fnUntraced(function*(announced, cached, received = []) {
+      for (const { id } of received) {
+        Metrics.remoteContentFetches.at(nameOf(topology, remoteOwnerOf(topology, id)!), "told").value++
+      }
+      yield* saveCopies(copies, copyAgeMillis, received)
       const wants = wantsOf(announced)
-      return Effect.map(find(wants), (contents) => outcome(announced, wants, contents))
-    }
+      return outcome(announced, wants, yield* find(wants, cached, new Map(received.map((one) => [one.id, one]))))
+    })
 
     const byIds: PostContents["byIds"] = (ids) =>
       Effect.gen(function*() {
@@ -156,6 +170,6 @@ export const make = (topology: Topology, waitMillis: number) =>
         ? Effect.succeed(post)
         : Effect.map(find(wantsOf([post])), (contents) => merge([post], contents)[0]!)
 
-    const contents: PostContents & Completing = { byIds, complete, fill }
+    const contents: PostContents & Completing = { byIds, copiesOf, complete, fill }
     return contents
   })

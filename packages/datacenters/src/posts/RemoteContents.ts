@@ -5,11 +5,10 @@
  * If the owner cannot answer now, the result is `later`. If it is known to be unreachable, that comes at once.
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import * as Batcher from "@rookery/protocol/internal/Batcher"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import { type Cause, Clock, Data, Deferred, Effect, type Scope } from "effect"
+import { type Cause, Data, Deferred, Effect, type Scope } from "effect"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as OwnerRequests from "../gossip/OwnerRequests.ts"
@@ -18,7 +17,7 @@ import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"
 import { nameOf } from "../Topology.ts"
 import type { PostContent } from "./PostContent.ts"
-import type { CachedContent } from "./RemotePostCache.ts"
+import { type CachedContent, saveCopies } from "./RemotePostCache.ts"
 
 class UnreadableAnswer
   extends Data.TaggedError("UnreadableAnswer")<{ readonly message: string; readonly cause: unknown }>
@@ -95,16 +94,6 @@ const applyOwnerChanges = (
     yield* listener.onApplied(answered.changes, applied)
   })
 
-const saveCopies = Effect.fnUntraced(function*(
-  { copies, settings }: GossipContext,
-  contents: ReadonlyArray<PostContent>,
-  missing: ReadonlyArray<PostId>
-) {
-  const oldest = (yield* Clock.currentTimeMillis) - settings.copyAgeMillis
-  yield* copies.put(contents.filter(({ id }) => Snowflake.millisOf(id) >= oldest))
-  if (missing.length > 0) yield* copies.putMissing(missing)
-})
-
 interface OwnerAnswer {
   readonly contents: ReadonlyMap<PostId, PostContent>
   /** Posts that the owner does not have, or does not show to this datacenter. */
@@ -149,11 +138,7 @@ const askAll = (
 ) =>
   Effect.gen(function*() {
     const { contents, later, missing } = yield* askOwner(context, listener, origin, wants)
-    // If caching fails, the contents are simply requested again next time.
-    yield* Effect.catch(
-      saveCopies(context, [...contents.values()], missing),
-      (error) => Effect.logDebug("contents could not be cached", error)
-    )
+    yield* saveCopies(context.copies, context.settings.copyAgeMillis, [...contents.values()], missing)
     return wants.map(({ id }): Fetched => contents.get(id) ?? (later.has(id) ? "later" : "missing"))
   })
 

@@ -3,8 +3,9 @@
  * stamp of a copy forward. The copy with the earliest time stamp is evicted first, so rarely read copies go early.
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import { Context, type Effect } from "effect"
+import { Clock, Context, Effect } from "effect"
 import type { PostContent } from "./PostContent.ts"
 
 /** `missing`: the owner has no such post, or does not show it to this datacenter. */
@@ -40,3 +41,15 @@ export class RemotePostCache extends Context.Service<RemotePostCache, {
   readonly drop: (ids: ReadonlyArray<PostId>, current?: ReadonlyMap<PostId, number>) => Effect.Effect<void, StoreError>
   readonly size: Effect.Effect<number, StoreError>
 }>()("rookery/store/RemotePostCache") {}
+
+/** Stores an owner's answer, without posts older than `ageMillisMax`. After a failure, the owner is asked again. */
+export const saveCopies = Effect.fnUntraced(function*(
+  copies: RemotePostCache["Service"],
+  ageMillisMax: number,
+  contents: ReadonlyArray<PostContent>,
+  missing: ReadonlyArray<PostId> = []
+) {
+  const oldest = (yield* Clock.currentTimeMillis) - ageMillisMax
+  if (contents.length > 0) yield* copies.put(contents.filter(({ id }) => Snowflake.millisOf(id) >= oldest))
+  if (missing.length > 0) yield* copies.putMissing(missing)
+}, Effect.catch((error) => Effect.logDebug("contents could not be cached", error)))

@@ -5,10 +5,12 @@ import * as Owners from "@rookery/front/internal/read/Owners"
 import type { PostCache, RemotePosts } from "@rookery/front/internal/read/RemotePosts"
 import { defaultLimits } from "@rookery/front/internal/Settings"
 import { Effect } from "effect"
+import * as FeedCoverage from "../changeFeed/FeedCoverage.ts"
+import * as FeedReceiver from "../changeFeed/FeedReceiver.ts"
 import * as Discovery from "../discovery/Discovery.ts"
 import * as AccountTotals from "../rows/AccountTotals.ts"
+import * as OwnerBreaker from "../rows/OwnerBreaker.ts"
 import * as OwnerLists from "../rows/OwnerLists.ts"
-import * as Patience from "../rows/Patience.ts"
 import * as PostStates from "../rows/PostStates.ts"
 import * as RetentionWatch from "../rows/RetentionWatch.ts"
 import * as SparsePosts from "../rows/SparsePosts.ts"
@@ -64,7 +66,7 @@ export const of = (topology: Topology, { byIds, fill }: PostContents.PostContent
   }
 }
 
-/** Nobody announces the counters of remote posts to a sparse datacenter. With `freshMillis` they are 10 s old at most. */
+/** The lifetime of a post that has changed, or that no change feed covers. Its counters are at most 10 s old. */
 const sparseMillis = 10_000 - PostStates.freshMillis
 
 /** Uses the first cache until the datacenter has become sparse, and the second from then on. */
@@ -85,17 +87,20 @@ const switching = (retention: RetentionWatch.RetentionWatch, caches: readonly [P
 
 export const make = Effect.fnUntraced(function*(topology: Topology, lifetimes: Discovery.Lifetimes = defaultLimits) {
   const retention = yield* RetentionWatch.make
-  const patiently = Patience.make(topology)
-  const contents = yield* PostContents.make(topology, waitMillis)
-  const accounts = yield* AccountTotals.make(topology, retention, patiently)
-  const states = PostStates.make(topology, patiently, accounts)
+  const breaker = yield* OwnerBreaker.start(topology)
+  const { guard } = breaker
+  const feed = FeedCoverage.make(topology.datacenters)
+  const contents = yield* PostContents.make(topology, waitMillis, breaker.isUnavailable)
+  const accounts = yield* AccountTotals.make(topology, retention, guard, feed)
+  const states = PostStates.make(topology, guard, accounts, feed)
+  yield* FeedReceiver.start(feed, states, accounts)
   const sparse = yield* SparsePosts.make(topology, retention, states, contents)
   const port = of(topology, sparse)
   const made: RemotePosts = {
     ...port,
-    discovery: yield* Discovery.make(topology, retention, patiently, lifetimes),
+    discovery: yield* Discovery.make(topology, retention, guard, lifetimes),
     owners: {
-      ...(yield* OwnerLists.make(topology, retention, patiently, states)),
+      ...(yield* OwnerLists.make(topology, retention, breaker, states)),
       keep: sparse.keep,
       rowsFrom: Effect.map(retention.current, ({ rowsFrom }) => rowsFrom),
       withTotals: accounts.withTotals,
@@ -105,7 +110,7 @@ export const make = Effect.fnUntraced(function*(topology: Topology, lifetimes: D
       Effect.map(
         Effect.all([
           makeCache({ byIds: contents.byIds, loadsMax }),
-          makeCache({ byIds: sparse.byIds, loadsMax, millis: sparseMillis })
+          makeCache({ byIds: sparse.byIds, loadsMax, millis: sparseMillis, isUnchanged: states.isUnchanged })
         ]),
         (caches) => combine(own, switching(retention, caches), port.isRemote)
       )

@@ -15,7 +15,7 @@ import type { Probes } from "../links/Probes.ts"
 import { Account, kind } from "../messages/JsonMessage.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 import * as AccountRanks from "../rows/AccountRanks.ts"
-import { waitMillis } from "../rows/Patience.ts"
+import { waitMillis } from "../rows/OwnerGuard.ts"
 import * as TableReplication from "../tables/TableReplication.ts"
 import * as Topology from "../Topology.ts"
 

@@ -7,7 +7,7 @@ import { isOwn } from "../Datacenters.ts"
 import { askAll, gather, unanswered } from "../links/AskAll.ts"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import { Account, kind } from "../messages/JsonMessage.ts"
-import * as Patience from "../rows/Patience.ts"
+import * as OwnerGuard from "../rows/OwnerGuard.ts"
 import * as Topology from "../Topology.ts"
 import * as RemoteFollowees from "./RemoteFollowees.ts"
 
@@ -33,7 +33,7 @@ const questions = {
 const millis = 1_000
 
 export const make = (topology: Topology.Linked): FollowsElsewhere => {
-  const patiently = Patience.make(topology, millis)
+  const guard = OwnerGuard.make(topology, millis)
   const ofEarlierRelease = RemoteFollowees.make(topology)
   const isRemote = (id: AccountId): boolean => !isOwn(topology.datacenters, id)
   return {
@@ -51,7 +51,7 @@ export const make = (topology: Topology.Linked): FollowsElsewhere => {
       const ofOwner = (owner: number) => {
         const parts = Arrays.chunksOf(byOwner.get(owner)!, Math.floor(idsPerAnswer / limit))
         return Effect.flatMap(
-          patiently(owner, Effect.forEach(parts, (part) => ofPart(owner, part), { concurrency: 4 })),
+          guard(owner, Effect.forEach(parts, (part) => ofPart(owner, part), { concurrency: 4 })),
           (found) => found ? Effect.succeed(found.flat()) : Effect.fail(unanswered(topology, owner, "down"))
         )
       }

@@ -75,7 +75,7 @@ export const step = Effect.fnUntraced(
       limit: ReadRequests.postsMax
     })
     if (ids.length > 0) {
-      const { changes } = yield* StateRequests.ask(context, owner, ids)
+      const { changes } = yield* StateRequests.ask(context, owner, { ids })
       yield* OwnerRequests.applyAnswer(context, listener, owner, changes)
     }
     yield* ids.length < ReadRequests.postsMax

@@ -17,8 +17,9 @@ import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import type { RequestKind } from "../messages/JsonMessage.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 import * as ReplyList from "../messages/requests/ReplyList.ts"
-import { type Linked, nameOf, others, remoteOwnerOf } from "../Topology.ts"
-import type { Patience } from "./Patience.ts"
+import { type Linked, others, remoteOwnerOf } from "../Topology.ts"
+import type { OwnerBreaker } from "./OwnerBreaker.ts"
+import type { OwnerGuard } from "./OwnerGuard.ts"
 import type { PostStates } from "./PostStates.ts"
 import type { Retention } from "./Retention.ts"
 import type { RetentionWatch } from "./RetentionWatch.ts"
@@ -35,7 +36,7 @@ const requestsAtOnce = 48
 /** Returns a function that asks an owner. Equal requests share an answer for `millis`. Undefined if there is none. */
 const cached = <Q, A>(
   topology: Linked,
-  patiently: Patience,
+  guard: OwnerGuard,
   kind: RequestKind<Q, A>,
   millis: number,
   extraBytes: (answer: A) => number = () => 0
@@ -45,7 +46,7 @@ const cached = <Q, A>(
     const owner = Number.parseInt(key)
     const request = DatacenterCalls.ask(topology, owner, kind, decode(key.slice(key.indexOf(" ") + 1)))
     return Effect.map(
-      patiently(owner, request),
+      guard(owner, request),
       (answer) =>
         new Map(answer === undefined ? [] : [[key, { answer, bytes: key.length + 8_000 + extraBytes(answer) }]])
     )
@@ -122,20 +123,20 @@ const followedBy = (sql: SqlClient.SqlClient, source: Extract<Source, { _tag: "H
   )
 
 export const make = Effect.fnUntraced(
-  function*(topology: Linked, retention: RetentionWatch, patiently: Patience, states: PostStates) {
+  function*(topology: Linked, retention: RetentionWatch, { guard, isUnavailable }: OwnerBreaker, states: PostStates) {
     const sql = yield* SqlClient.SqlClient
     const ask = {
-      followed: yield* cached(topology, patiently, ReadRequests.followed, oldMillis),
-      profile: yield* cached(topology, patiently, ReadRequests.profile, currentMillis),
-      quotes: yield* cached(topology, patiently, ReadRequests.quotes, currentMillis),
+      followed: yield* cached(topology, guard, ReadRequests.followed, oldMillis),
+      profile: yield* cached(topology, guard, ReadRequests.profile, currentMillis),
+      quotes: yield* cached(topology, guard, ReadRequests.quotes, currentMillis),
       thread: yield* cached(
         topology,
-        patiently,
+        guard,
         ReadRequests.thread,
         currentMillis,
         ({ branches }) => branches?.replies.length ?? 0
       ),
-      people: yield* cached(topology, patiently, ReadRequests.people, currentMillis)
+      people: yield* cached(topology, guard, ReadRequests.people, currentMillis)
     }
 
     /** Runs `read` if the owner of `id` must be asked. */
@@ -170,9 +171,8 @@ export const make = Effect.fnUntraced(
       return merged(query, local, yield* Effect.all(requests, { concurrency: "unbounded" }))
     })
 
-    /** New posts of a datacenter that is cut off are missing too. */
-    const isCutOff = (): boolean =>
-      others(topology).some((other) => !topology.links.state(nameOf(topology, other)).connected)
+    /** New posts of a datacenter that is cut off or silent are missing too. */
+    const isCutOff = (): boolean => others(topology).some(isUnavailable)
 
     const followed = (source: Extract<Source, { _tag: "Home" | "List" }>, query: PageQuery, local: Ids) =>
       Effect.flatMap(retention.current, (now) => {

@@ -6,13 +6,16 @@ import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as SideLoads from "@rookery/front/internal/cache/SideLoads"
 import { Array as Arrays, Effect } from "effect"
+import type { FeedCoverage } from "../changeFeed/FeedCoverage.ts"
 import { ownerOf } from "../Datacenters.ts"
 import type { ReplicatedPoll, ReplicatedPost } from "../messages/ReplicatedChange.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
+import type { PostContent } from "../posts/PostContent.ts"
 import type { Linked } from "../Topology.ts"
 import type { AccountTotals } from "./AccountTotals.ts"
-import type { Patience } from "./Patience.ts"
+import type { OwnerGuard } from "./OwnerGuard.ts"
 import * as StateRequests from "./StateRequests.ts"
 
 export type Counts = Omit<ReadRequests.PostTotals, "id" | "isQuoteRevoked">
@@ -23,9 +26,12 @@ export interface State {
   readonly totals: ReadRequests.PostTotals
   /** The counters in this database when the owner was asked. What people here did since is added to the totals. */
   readonly localThen: Counts
-  /** By `performance.now()`. */
+  /** Both by `performance.now()`. */
   readonly askedAt: number
-  /** The latest change of those counters since, and when this front saw it. */
+  readonly answeredAt: number
+  /** Whether the owner's change feed has named the post since the request. */
+  isChangedAtOwner: boolean
+  /** The latest change of the local counters since, and when this front saw it. */
   change?: { readonly to: Counts; readonly at: number }
   /** Whether the post had a row when this front last looked. */
   hasRow: boolean
@@ -35,11 +41,23 @@ export interface State {
 export interface Wanted extends Counts {
   readonly id: PostId
   readonly version: number
+  /** The version of the content that this datacenter has, or 0. */
+  readonly copyVersion: number
+}
+
+export interface Found {
+  /** Current states, or else the last ones. `gone`: the owner has no such post for this datacenter. */
+  readonly states: Map<PostId, State | "gone">
+  /** The contents that came with the answers. */
+  readonly contents: Array<PostContent>
 }
 
 export interface PostStates {
-  /** Returns current states, or else the last ones. `gone`: the owner has no such post for this datacenter. */
-  readonly of: (wanted: ReadonlyArray<Wanted>) => Effect.Effect<ReadonlyMap<PostId, State | "gone">>
+  /** Sends at most one request to each owner, for up to `ReadRequests.postsMax` posts. */
+  readonly of: (wanted: ReadonlyArray<Wanted>) => Effect.Effect<Found>
+  readonly markChanged: (id: PostId) => void
+  /** Whether a post that was loaded at `loadedAt` still equals the owner's, as far as the change feed tells. */
+  readonly isUnchanged: (id: bigint, loadedAt: number) => boolean
   readonly last: (id: PostId) => State | undefined
   /** Adds the last totals to a post that an actor here has just changed. */
   readonly afterWrite: (post: Post) => Post
@@ -105,7 +123,22 @@ const isHeld = ({ askedAt, change }: State): boolean => {
   return now - askedAt < (now - change.at < arrivalMillis ? heldMillisMax : changedMillis)
 }
 
-export const make = (topology: Linked, patiently: Patience, accounts: Pick<AccountTotals, "learn">): PostStates => {
+const byId = <A extends { readonly id: PostId }>(all: ReadonlyArray<A>): ReadonlyMap<PostId, A> =>
+  new Map(all.map((one) => [one.id, one]))
+
+const requestFor = (wanted: ReadonlyArray<Wanted>) => ({
+  ids: wanted.map(({ id }) => id),
+  rowVersions: wanted.map(({ version }) => version),
+  copyVersions: wanted.map(({ copyVersion }) => copyVersion)
+})
+
+export const make = (
+  topology: Linked,
+  guard: OwnerGuard,
+  accounts: Pick<AccountTotals, "learn">,
+  feed: Pick<FeedCoverage, "covers">
+): PostStates => {
+  const requestsUnderWay = SideLoads.make<PostId>()
   const known = new Map<PostId, State>()
   const last: PostStates["last"] = (id) => {
     const state = known.get(id)
@@ -116,7 +149,8 @@ export const make = (topology: Linked, patiently: Patience, accounts: Pick<Accou
     const state = known.get(post.id)
     if (state === undefined || state.announced.version < post.version) return false
     noteChange(state, post)
-    return performance.now() - state.askedAt < freshMillis || isHeld(state)
+    const hasContent = state.announced.repostOf !== null || post.copyVersion >= state.announced.version
+    return hasContent && (performance.now() - state.askedAt < freshMillis || isHeld(state))
   }
 
   /** Somebody here may have changed the counters during the request, and its answer may or may not include that. */
@@ -125,42 +159,68 @@ export const make = (topology: Linked, patiently: Patience, accounts: Pick<Accou
     return state?.announced.version === version && isHeld(state)
   }
 
-  const ask = (owner: number, wanted: ReadonlyArray<Wanted>, gone: Set<PostId>) =>
-    Effect.map(patiently(owner, StateRequests.ask(topology, owner, wanted.map(({ id }) => id))), (answer) => {
+  const ask = Effect.fnUntraced(
+    function*(owner: number, wanted: ReadonlyArray<Wanted>, found: Found, isCurrent: (id: PostId) => boolean) {
+      const askedAt = performance.now()
+      const answer = yield* guard(owner, StateRequests.ask(topology, owner, requestFor(wanted)))
       if (answer === undefined) return
-      const byId = <A extends { readonly id: PostId }>(all: ReadonlyArray<A>) =>
-        new Map(all.map((one) => [one.id, one]))
       const posts = byId(answer.changes.filter((change) => change._tag === "Post"))
       const polls = byId(answer.changes.filter((change) => change._tag === "Poll"))
       const allTotals = byId(answer.totals)
-      accounts.learn(answer.authors.filter(({ id }) => ownerOf(topology.datacenters, id) === owner))
+      accounts.learn(owner, answer.authors, askedAt)
+      found.contents.push(...answer.contents)
       for (const post of wanted) {
-        const [announced, totals] = [posts.get(post.id), allTotals.get(post.id)]
+        const announced = posts.get(post.id)
+        const totals = allTotals.get(post.id)
         if (totals === undefined) {
           known.delete(post.id)
-          gone.add(post.id)
+          found.states.set(post.id, "gone")
         } else if (announced !== undefined && !isOvertaken(announced)) {
-          const state = { announced, totals, poll: polls.get(post.id), localThen: countsOf(post), hasRow: false }
-          RecentKeys.put(known, post.id, { ...state, askedAt: performance.now() }, knownMax)
+          const state: State = {
+            announced,
+            totals,
+            poll: polls.get(post.id),
+            localThen: countsOf(post),
+            askedAt,
+            answeredAt: performance.now(),
+            isChangedAtOwner: !isCurrent(post.id),
+            hasRow: false
+          }
+          RecentKeys.put(known, post.id, state, knownMax)
         }
       }
-    })
+    }
+  )
 
   const of: PostStates["of"] = Effect.fnUntraced(function*(wanted) {
-    const gone = new Set<PostId>()
+    const found: Found = { states: new Map(), contents: [] }
     const byOwner = Map.groupBy(wanted.filter((post) => !isFresh(post)), ({ id }) => ownerOf(topology.datacenters, id)!)
     const requests = [...byOwner].flatMap(([owner, own]) =>
-      Arrays.chunksOf(own, ReadRequests.postsMax).map((part) => ask(owner, part, gone))
+      Arrays.chunksOf(own, ReadRequests.postsMax).map((part) =>
+        requestsUnderWay.run((isCurrent) => ask(owner, part, found, isCurrent))
+      )
     )
     yield* Effect.all(requests, { concurrency: "unbounded", discard: true })
-    const found = new Map<PostId, State | "gone">()
     for (const { id, version } of wanted) {
       const state = last(id)
-      if (state !== undefined) state.hasRow = version > 0
-      if (state !== undefined || gone.has(id)) found.set(id, state ?? "gone")
+      if (state === undefined) continue
+      state.hasRow = version > 0
+      found.states.set(id, state)
     }
     return found
   })
+
+  const markChanged: PostStates["markChanged"] = (id) => {
+    requestsUnderWay.invalidate(id)
+    const state = known.get(id)
+    if (state !== undefined) state.isChangedAtOwner = true
+  }
+
+  const isUnchanged: PostStates["isUnchanged"] = (id, loadedAt) => {
+    const state = known.get(id as PostId)
+    return state !== undefined && !state.isChangedAtOwner && state.change === undefined &&
+      state.answeredAt <= loadedAt && feed.covers(id, state.askedAt)
+  }
 
   const afterWrite: PostStates["afterWrite"] = (post) => {
     const state = last(post.id)
@@ -169,5 +229,5 @@ export const make = (topology: Linked, patiently: Patience, accounts: Pick<Accou
     return withTotals(post, state)
   }
 
-  return { of, last, afterWrite }
+  return { of, markChanged, isUnchanged, last, afterWrite }
 }

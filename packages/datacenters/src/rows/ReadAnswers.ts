@@ -1,9 +1,8 @@
 /**
- * Answers the reads of sparse datacenters. Lists name only ids. All that the asker learns about a post passes
- * `GossipStore.postsOf`, which decides what another datacenter may have.
+ * Answers the reads of sparse datacenters from Postgres. Lists name only ids: the asker gets the posts themselves from
+ * `owner/StateAnswers.ts`, which checks what another datacenter may have.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Waiting from "@rookery/front/internal/datacenters/Waiting"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { boundsOf } from "@rookery/store/internal/db/Paging"
@@ -16,33 +15,12 @@ import { PublicTimelineStore } from "@rookery/store/internal/timelines/PublicTim
 import { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { isOwn } from "../Datacenters.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import { answer } from "../links/DatacenterCalls.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
-import { encodeChanges } from "../messages/requests/ReplicationRequests.ts"
 import * as ReplyList from "../messages/requests/ReplyList.ts"
-import { changeOf, pollKind, type StoredChange } from "../postgres/Settings.ts"
-import { nameOf } from "../Topology.ts"
 
 export type Stores = AccountStore | PostStore | PublicTimelineStore | QuoteStore | SqlClient.SqlClient | TimelineStore
-
-interface TotalsRow extends Omit<ReadRequests.PostTotals, "reactions"> {
-  readonly reactions: Reactions.Stored
-  readonly poll: StoredChange["payload"] | null
-}
-
-const totalsOf = (
-  sql: SqlClient.SqlClient,
-  ids: ReadonlyArray<PostId>
-) => sql<TotalsRow>`
-    SELECT i.id, c.reactions, coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies,
-      coalesce((SELECT quotes FROM quote_counts WHERE post_id = i.id), 0) AS quotes,
-      coalesce((SELECT revoked FROM quotes WHERE post_id = i.id), false) AS "isQuoteRevoked",
-      CASE WHEN c.polled THEN (SELECT gossip_poll(q) FROM polls q WHERE q.post_id = i.id) END AS poll
-    FROM unnest(${
-      int8s(ids)
-    }) AS i (id) LEFT JOIN LATERAL (SELECT * FROM post_counts WHERE post_id = i.id LIMIT 1) c ON true`
 
 const followedPosts = (sql: SqlClient.SqlClient, question: typeof ReadRequests.followed.request.Type) => {
   const { above, below, upwards } = boundsOf(question)
@@ -68,37 +46,17 @@ const asPage = <E>(read: Effect.Effect<ReadonlyArray<PostId>, E>) => Effect.map(
 /** Answers requests until the scope closes. */
 export const start = Effect.fnUntraced(function*(context: GossipContext) {
   const sql = yield* SqlClient.SqlClient
-  const [accounts, posts, quotes] = [yield* AccountStore, yield* PostStore, yield* QuoteStore]
-  const [timelines, tagged] = [yield* TimelineStore, yield* PublicTimelineStore]
-
-  const accountTotals = (ids: ReadonlyArray<AccountId>) =>
-    Effect.map(
-      accounts.byIds([...new Set(ids)].filter((id) => isOwn(context.datacenters, id))),
-      (rows) =>
-        rows.map(({ followers, following, id, lastStatusAt, statuses }) => ({
-          id,
-          followers,
-          following,
-          statuses,
-          lastStatusAt
-        }))
-    )
+  const accounts = yield* AccountStore
+  const posts = yield* PostStore
+  const quotes = yield* QuoteStore
+  const timelines = yield* TimelineStore
+  const tagged = yield* PublicTimelineStore
 
   yield* answer(
     context,
-    ReadRequests.states,
-    Effect.fnUntraced(function*({ ids }, asker) {
-      const live = (yield* context.gossip.postsOf(ids, asker)).filter((change) => change._tag === "Post")
-      const rows = yield* totalsOf(sql, live.map(({ id }) => id))
-      const polls = rows.flatMap(({ poll }) => poll === null ? [] : [changeOf({ kind: pollKind, payload: poll })])
-      return {
-        changes: encodeChanges(nameOf(context, context.datacenters.own), [...live, ...polls]),
-        totals: rows.map(({ poll: _poll, reactions, ...totals }) => ({ ...totals, ...Reactions.fieldOf(reactions) })),
-        authors: yield* accountTotals(live.map(({ author }) => author))
-      }
-    })
+    ReadRequests.accounts,
+    ({ ids }) => Effect.map(accounts.ownCounters(ids), (totals) => ({ totals }))
   )
-  yield* answer(context, ReadRequests.accounts, ({ ids }) => Effect.map(accountTotals(ids), (totals) => ({ totals })))
   yield* answer(context, ReadRequests.followed, (question) => asPage(followedPosts(sql, question)))
   yield* answer(context, ReadRequests.profile, ({ author, tag, viewer, ...filter }) => {
     const shownTo = viewer === undefined ? undefined : { viewer: viewer ?? undefined, context: "profile" as const }

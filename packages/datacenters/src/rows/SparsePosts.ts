@@ -7,7 +7,7 @@ import { type Post, visibilities } from "@rookery/domain/internal/posts/Post"
 import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import { unavailable } from "@rookery/front/internal/http/Errors"
 import type { Owners } from "@rookery/front/internal/read/Owners"
-import { int8s, operation } from "@rookery/store/internal/db/Statement"
+import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { ownerOf } from "../Datacenters.ts"
@@ -15,61 +15,18 @@ import type { ReplicatedPoll } from "../messages/ReplicatedChange.ts"
 import { encodeChanges } from "../messages/requests/ReplicationRequests.ts"
 import type { Completing, PostContents } from "../posts/PostContents.ts"
 import { fetcherIdOf, RemoteContentFetcher } from "../posts/RemoteContentFetcher.ts"
+import type { CachedContent } from "../posts/RemotePostCache.ts"
 import { type Linked, nameOf } from "../Topology.ts"
+import * as LocalFacts from "./LocalFacts.ts"
 import * as PostStates from "./PostStates.ts"
 import { isAsked } from "./Retention.ts"
 import type { RetentionWatch } from "./RetentionWatch.ts"
 
 export interface SparsePosts extends PostContents, Pick<Owners, "keep"> {}
 
-/** What this database knows of a post, also if it has no row. */
-interface Local extends PostStates.Wanted {
-  readonly isDeleted: boolean
-  readonly bookmarks: number
-  /** Whether somebody here has liked the post. */
-  readonly isLiked: boolean
-  /** The emoji with which people here have. */
-  readonly ownEmoji: ReadonlyArray<string> | null
-  readonly isQuoteRevoked: boolean
-}
-
-interface LocalRow extends Omit<Local, "reactions"> {
-  readonly reactions: Reactions.Stored
-}
-
-const toLocal = ({ reactions, ...row }: LocalRow): Local => ({ ...row, ...Reactions.fieldOf(reactions) })
+type Local = LocalFacts.LocalFacts
 
 const keepMillis = 5_000
-
-const localOf = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) =>
-  operation(
-    "SparsePosts.local",
-    Effect.map(
-      sql<LocalRow>`
-      SELECT i.id, coalesce(p.version, 0) AS version, p.deleted_at IS NOT NULL AS "isDeleted",
-        coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies,
-        coalesce(c.bookmarks + c.private_reposts, 0) AS bookmarks,
-        coalesce((SELECT quotes FROM quote_counts WHERE post_id = i.id), 0) AS quotes,
-        coalesce(c.likes, 0) > 0 AND EXISTS (SELECT FROM likes l WHERE l.post_id = i.id OFFSET 0) AS "isLiked",
-        c.reactions, (SELECT json_agg(name) FROM jsonb_object_keys(c.reactions) name WHERE EXISTS (
-          SELECT FROM likes l WHERE l.post_id = i.id AND l.emoji = name OFFSET 0)) AS "ownEmoji",
-        coalesce((SELECT revoked FROM quotes WHERE post_id = i.id), false) AS "isQuoteRevoked"
-      FROM unnest(${int8s(ids)}) AS i (id)
-      LEFT JOIN LATERAL (SELECT version, deleted_at FROM posts WHERE id = i.id LIMIT 1) p ON true
-      LEFT JOIN LATERAL (SELECT * FROM post_counts WHERE post_id = i.id LIMIT 1) c ON true`,
-      (rows) => rows.map(toLocal)
-    )
-  )
-
-const numbersOf = (sql: SqlClient.SqlClient, states: ReadonlyArray<PostStates.State>) =>
-  operation(
-    "SparsePosts.authors",
-    Effect.map(
-      sql<{ account: bigint; no: LocalNo }>`
-        SELECT account, no FROM authors WHERE account = ANY(${int8s(states.map(({ announced }) => announced.author))})`,
-      (rows) => new Map(rows.map(({ account, no }) => [account, no]))
-    )
-  )
 
 const pollOf = ({ expiresAt, hideTotals, multiple, options, voters, votes }: ReplicatedPoll) =>
   options.length === 0 ? {} : { poll: { options, multiple, hideTotals, expiresAt, votes, voters } }
@@ -97,7 +54,7 @@ const postOf = ({ announced, poll }: PostStates.State, local: Local, authorNo: L
   app: null,
   absent: true,
   ...(local.isQuoteRevoked ? { isQuoteRevoked: true } : {}),
-  ...(poll === undefined ? {} : pollOf(poll))
+  ...(local.poll !== null && local.version === announced.version ? { poll: local.poll } : poll && pollOf(poll))
 })
 
 /**
@@ -116,6 +73,8 @@ const shown = (post: Post, state: PostStates.State, local: Local): Post => {
   }
 }
 
+const versionOf = (copy: CachedContent | undefined): number => typeof copy === "object" ? copy.version : 0
+
 export const make = Effect.fnUntraced(function*(
   topology: Linked,
   retention: RetentionWatch,
@@ -123,43 +82,73 @@ export const make = Effect.fnUntraced(function*(
   contents: PostContents & Completing
 ) {
   const sql = yield* SqlClient.SqlClient
+  const store = yield* PostStore
   const fetcher = yield* RemoteContentFetcher.client
   const mayLackRow = (id: PostId): boolean => isAsked(topology.datacenters, retention.last(), id)
 
-  /** Returns the posts that their states describe, with contents. Those of unknown authors must wait for the profile. */
-  const fromStates = Effect.fnUntraced(function*(all: ReadonlyArray<readonly [PostStates.State, Local]>) {
-    if (all.length === 0) return { posts: [], later: [] }
-    const numbers = yield* numbersOf(sql, all.map(([state]) => state))
-    const known = all.filter(([{ announced }]) => numbers.has(announced.author))
-    const { later, posts } = yield* contents.complete(
-      known.map(([state, local]) => postOf(state, local, numbers.get(state.announced.author)!))
+  /**
+   * Returns the posts without their contents. A row is read only if its owner has not answered. A post without a row
+   * must wait for its owner, and for the profile of its author.
+   */
+  const withoutContents = Effect.fnUntraced(
+    function*(locals: ReadonlyArray<Local>, stateOf: (id: PostId) => PostStates.State | undefined) {
+      const described: Array<readonly [PostStates.State, Local]> = []
+      const stored: Array<PostId> = []
+      for (const local of locals) {
+        const state = stateOf(local.id)
+        if (state !== undefined && state.announced.version >= local.version) described.push([state, local])
+        else if (local.version > 0) stored.push(local.id)
+      }
+      const unknownAuthors = described.flatMap(([state, local]) =>
+        local.authorNo === null ? [state.announced.author] : []
+      )
+      const numbers = yield* LocalFacts.authorNumbers(sql, unknownAuthors)
+      const fromStates = described.flatMap(([state, local]) => {
+        const authorNo = local.authorNo ?? numbers.get(state.announced.author)
+        return authorNo === undefined ? [] : [postOf(state, local, authorNo)]
+      })
+      return stored.length === 0 ? fromStates : [...fromStates, ...yield* store.byIds(stored)]
+    }
+  )
+
+  const fromOwners: PostContents["byIds"] = Effect.fnUntraced(function*(ids) {
+    const [facts, copies] = yield* Effect.all([LocalFacts.read(sql, ids), contents.copiesOf(ids)], { concurrency: 2 })
+    const undeleted = facts.filter(({ isDeleted }) => !isDeleted)
+    const found = yield* states.of(
+      undeleted.map((local) => ({ ...local, copyVersion: versionOf(copies.get(local.id)) }))
     )
-    return { posts, later: [...later, ...all.filter((one) => !known.includes(one)).map(([, { id }]) => id)] }
+    const live = undeleted.filter(({ id }) => found.states.get(id) !== "gone")
+    const stateOf = (id: PostId): PostStates.State | undefined => {
+      const state = found.states.get(id)
+      return state === "gone" ? undefined : state
+    }
+
+    const announced = yield* withoutContents(live, stateOf)
+    const { later, posts } = yield* contents.complete(announced, copies, found.contents)
+    const locals = new Map(live.map((local) => [local.id, local]))
+    const withTotals = (post: Post): Post => {
+      const state = stateOf(post.id)
+      return state === undefined ? post : shown(post, state, locals.get(post.id)!)
+    }
+    const announcedIds = new Set(announced.map(({ id }) => id))
+    return {
+      posts: posts.map(withTotals),
+      later: [...later, ...[...locals.keys()].filter((id) => !announcedIds.has(id))]
+    }
   })
 
-  const byIds: PostContents["byIds"] = Effect.fnUntraced(function*(ids) {
-    const live = (yield* localOf(sql, ids.filter(mayLackRow))).filter(({ isDeleted }) => !isDeleted)
-    const stored = [
-      ...ids.filter((id) => !mayLackRow(id)),
-      ...live.flatMap(({ id, version }) => version > 0 ? [id] : [])
-    ]
-    const [rows, told] = yield* Effect.all([contents.byIds(stored), states.of(live)], { concurrency: 2 })
-    const locals = new Map(live.map((local) => [local.id, local]))
-    const newer = live.flatMap((local) => {
-      const state = told.get(local.id)
-      return typeof state === "object" && state.announced.version > local.version ? [[state, local] as const] : []
-    })
-    const fetched = yield* fromStates(newer)
-    const replaced = new Set(fetched.posts.map(({ id }) => id))
-    const posts = [...rows.posts.filter(({ id }) => !replaced.has(id)), ...fetched.posts].flatMap((post) => {
-      const state = told.get(post.id)
-      return state === "gone" ? [] : [state === undefined ? post : shown(post, state, locals.get(post.id)!)]
-    })
-    const available = new Set<bigint>(posts.map(({ id }) => id))
-    const unanswered = live.flatMap(({ id, version }) => version === 0 && !told.has(id) ? [id] : [])
-    const later = [...rows.later, ...fetched.later, ...unanswered]
-    return { posts, later: later.filter((id) => !available.has(id) && told.get(id as PostId) !== "gone") }
-  })
+  /** Owners up to release 0.3 answer no requests for states, and all their posts have rows here. */
+  const byIds: PostContents["byIds"] = (ids) =>
+    Effect.map(
+      Effect.forEach(
+        Map.groupBy(ids, mayLackRow),
+        ([hasStates, own]) => hasStates ? fromOwners(own) : contents.byIds(own),
+        {
+          concurrency: 2
+        }
+      ),
+      (parts) => ({ posts: parts.flatMap(({ posts }) => posts), later: parts.flatMap(({ later }) => later) })
+    )
 
   const keep: SparsePosts["keep"] = (id) =>
     Effect.suspend(() => {

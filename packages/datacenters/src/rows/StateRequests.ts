@@ -1,17 +1,24 @@
-/** Asks the owner of posts how they are now. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+/** Asks the owner of posts for their current states. */
 import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import { Effect } from "effect"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
+import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 import { decodeChanges } from "../messages/requests/ReplicationRequests.ts"
 import { type Linked, nameOf } from "../Topology.ts"
 
-/** At most `ReadRequests.postsMax` posts. An answer with records of other owners counts as none. */
-export const ask = Effect.fnUntraced(function*(topology: Linked, owner: number, ids: ReadonlyArray<PostId>) {
-  const answer = yield* DatacenterCalls.ask(topology, owner, ReadRequests.states, { ids })
+type Request = typeof ReadRequests.states.request.Type
+
+/** At most `ReadRequests.postsMax` posts. Fails if the answer has records of other owners. */
+export const ask = Effect.fnUntraced(function*(topology: Linked, owner: number, request: Request) {
+  const invalid = (reason: unknown) =>
+    new DatacenterUnreachable({ datacenter: nameOf(topology, owner), reason: String(reason) })
+  const answer = yield* DatacenterCalls.ask(topology, owner, ReadRequests.states, request)
   const decoded = decodeChanges(topology.datacenters, owner, answer.changes)
-  return decoded._tag === "Refused"
-    ? yield* Effect.fail(new DatacenterUnreachable({ datacenter: nameOf(topology, owner), reason: decoded.reason }))
-    : { ...answer, changes: decoded.changes }
+  if (decoded._tag === "Refused") return yield* invalid(decoded.reason)
+  const contents = yield* Effect.try({
+    try: () => answer.contents === undefined ? [] : PostContentCodec.decodeAnswer(answer.contents).contents,
+    catch: invalid
+  })
+  return { ...answer, changes: decoded.changes, contents: contents.filter(({ id }) => request.ids.includes(id)) }
 })

@@ -9,7 +9,7 @@ import { Links } from "../../src/links/DatacenterLinks.ts"
 import * as FrontScatterGather from "../../src/links/FrontScatterGather.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import { kind } from "../../src/messages/JsonMessage.ts"
-import * as Patience from "../../src/rows/Patience.ts"
+import * as OwnerGuard from "../../src/rows/OwnerGuard.ts"
 
 const names = ["own", "healthy", "hanging", "cut", "earlier"]
 const entries = names.map((name, i) => ({ name, machines: { first: i, last: i }, site: i < 2 ? "main" : undefined }))
@@ -47,9 +47,9 @@ describe("asking all datacenters", () => {
   it.live("still asks a datacenter for other things after a question that it does not know", () =>
     Effect.gen(function*() {
       const [own] = yield* start
-      const patiently = Patience.make(own)
-      assert.isUndefined(yield* patiently(1, ask(own, 1, kind("later", {}, {}), {})))
-      assert.deepStrictEqual(yield* patiently(1, ask(own, 1, greeting, {})), { text: "hello" })
+      const guard = OwnerGuard.make(own)
+      assert.isUndefined(yield* guard(1, ask(own, 1, kind("later", {}, {}), {})))
+      assert.deepStrictEqual(yield* guard(1, ask(own, 1, greeting, {})), { text: "hello" })
     }))
 
   it.live("lets a feature ask everybody, its site or an owner, with ids in both directions", () =>

@@ -13,7 +13,15 @@ afterEach(() => void vi.useRealTimers())
 /** The front has read the post at second 0, with five likes from elsewhere. */
 const start = () => {
   const announced = Fixture.post(1)
-  const postWith = (likes) => ({ id: announced.id, version: 1, likes, reposts: 0, replies: 0, quotes: 0 })
+  const postWith = (likes) => ({
+    id: announced.id,
+    version: 1,
+    copyVersion: 1,
+    likes,
+    reposts: 0,
+    replies: 0,
+    quotes: 0
+  })
   const owner = { likes: 5, asked: 0, beforeAnswer: () => {} }
   const ask = () =>
     Effect.sync(() => {
@@ -26,14 +34,16 @@ const start = () => {
       })
     })
   const topology = { datacenters: Fixture.topology(0), links: { ask } }
-  const states = PostStates.make(topology, (_, request) => request, { learn: () => {} })
+  const states = PostStates.make(topology, (_, request) => request, { learn: () => {} }, { covers: () => true })
   const read = (second, likesHere) => {
     vi.advanceTimersByTime(second * 1_000 - performance.now())
     const post = postWith(likesHere)
-    return PostStates.withTotals(post, Effect.runSync(states.of([post])).get(post.id)).likes
+    return PostStates.withTotals(post, Effect.runSync(states.of([post])).states.get(post.id)).likes
   }
   assert.strictEqual(read(0, 0), 5)
-  return { owner, read, write: (likesHere) => states.afterWrite(postWith(likesHere)).likes }
+  const isUnchanged = () => states.isUnchanged(announced.id, performance.now())
+  const markChanged = () => states.markChanged(announced.id)
+  return { owner, read, isUnchanged, markChanged, write: (likesHere) => states.afterWrite(postWith(likesHere)).likes }
 }
 
 it("a like that is taken back is gone at once", () => {
@@ -70,4 +80,17 @@ it("the owner is asked every 2 s about a quiet post, and every 15 s about one th
   assert.strictEqual(owner.asked, 1 + 5)
   for (let second = 11; second <= 40; second++) read(second, second)
   assert.strictEqual(owner.asked, 1 + 5 + 2)
+})
+
+it("a post counts as changed after a message of the change feed, also one that overtakes the owner's answer", () => {
+  const { isUnchanged, markChanged, owner, read } = start()
+  assert.isTrue(isUnchanged())
+  markChanged()
+  read(1, 0)
+  assert.isFalse(isUnchanged(), "the state was reused")
+  read(3, 0)
+  assert.isTrue(isUnchanged())
+  owner.beforeAnswer = markChanged
+  read(6, 0)
+  assert.isFalse(isUnchanged())
 })

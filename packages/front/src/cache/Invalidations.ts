@@ -67,8 +67,12 @@ const listenOnce = (bus: Bus["Service"], to: Listeners) =>
  * Passes each message to the listeners, in their order, for as long as the scope is open. Subscribes again when the
  * subscription fails or ends.
  */
-export const listen = (bus: Bus["Service"], to: Listeners): Effect.Effect<void, never, Scope.Scope> =>
-  Jobs.start({ name: "invalidations", everyMillis: 500, isQuiet: true }, listenOnce(bus, to))
+export const listen = (
+  bus: Bus["Service"],
+  to: Listeners,
+  jobName = "invalidations"
+): Effect.Effect<void, never, Scope.Scope> =>
+  Jobs.start({ name: jobName, everyMillis: 500, isQuiet: true }, listenOnce(bus, to))
 
 /**
  * Marks all cached posts as possibly stale when `endedProcesses` emits. A process that ended may not have announced its

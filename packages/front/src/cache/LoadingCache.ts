@@ -22,6 +22,8 @@ export interface Options<K, V> {
   readonly sizeOf: (value: V) => number
   /** Lifetime of a value, in milliseconds. */
   readonly millis: number
+  /** A longer lifetime, for values whose source vouches for them. `loadedAt` is by `performance.now()`. */
+  readonly extension?: { readonly millis: number; readonly isUnchanged: (key: K, loadedAt: number) => boolean }
   /**
    * Whether values in use are reloaded before they expire (RefreshAhead.ts). Useful if many keys are read several times
    * in each lifetime.
@@ -86,7 +88,9 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
     const entries = ClockCache.make<K, V | undefined>(options.bytesMax, options.slots?.())
     const pendingLoads = new Map<K, PendingLoad<K, V>>()
     const sideLoads = SideLoads.make<K>()
-    const revalidation = Revalidation.make(options.millis)
+    const { extension } = options
+    const storedMillis = extension?.millis ?? options.millis
+    const revalidation = Revalidation.make(storedMillis)
     let queue: Array<PendingLoad<K, V>> = []
     let loads = 0
     /** Whether loads will start at the end of this turn of the event loop. */
@@ -99,13 +103,19 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
       entries.set(key, form, sizeOf(form), until)
     }
     const storeLoaded = (key: K, value: V | undefined): void => {
-      const millis = value === undefined ? options.missingMillis(key) : options.millis
+      const millis = value === undefined ? options.missingMillis(key) : storedMillis
       if (millis <= 0) entries.delete(key)
       else put(key, value, performance.now() + millis)
     }
     /** Entries of absent keys expire too soon to become stale. */
     const isStale = (slot: number, now: number): boolean =>
       revalidation.isStale(entries.untilAt(slot), now) && entries.valueAt(slot) !== undefined
+    const expiryOf = (key: K, slot: number): number => {
+      const until = entries.untilAt(slot)
+      if (extension === undefined || entries.valueAt(slot) === undefined) return until
+      const loadedAt = until - storedMillis
+      return extension.isUnchanged(key, loadedAt) ? until : loadedAt + options.millis
+    }
     const finishLoads = (
       batch: ReadonlyArray<PendingLoad<K, V>>,
       exit: Exit.Exit<ReadonlyMap<K, V>, StoreError>
@@ -210,9 +220,10 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
           const slots = entries.findAll(keys, now)
           for (let i = 0; i < keys.length; i++) {
             const slot = slots[i]!
-            if (slot === -1 || isStale(slot, now)) (missing ??= []).push(i)
+            const until = slot === -1 ? now : expiryOf(keys[i]!, slot)
+            if (until <= now || isStale(slot, now)) (missing ??= []).push(i)
             else values[i] = entries.valueAt(slot)
-            if (values[i] !== undefined) refreshAhead?.(keys[i]!, entries.untilAt(slot), now)
+            if (values[i] !== undefined) refreshAhead?.(keys[i]!, until, now)
           }
           options.onHit?.(keys.length - (missing?.length ?? 0))
           if (missing === undefined) return Effect.succeed(values)

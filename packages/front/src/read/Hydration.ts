@@ -117,7 +117,7 @@ const rendererOf = (posts: ReadonlyArray<Post>, accounts: RenderedAccounts.Rende
 }
 
 const makePosts = (
-  { byIds, loadsMax, millis }: RemotePosts.PostSource,
+  { byIds, isUnchanged, loadsMax, millis }: RemotePosts.PostSource,
   accounts: RenderedAccounts.RenderedAccounts,
   addresses: Addresses,
   limits: Limits,
@@ -130,6 +130,7 @@ const makePosts = (
     sizeOf: CompactPosts.sizeOf,
     compact: CompactPosts.compact,
     millis: Math.min(limits.postMillis, millis ?? Infinity),
+    ...isUnchanged && { extension: { millis: limits.postMillis, isUnchanged } },
     refreshesAhead: millis !== undefined,
     missingMillis: (id) => unavailablePosts.has(id) ? UnavailablePosts.retryMillis : remember(id),
     slots: SlotAllocator.ofIds,

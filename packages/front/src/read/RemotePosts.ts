@@ -31,6 +31,8 @@ export interface PostSource {
   readonly loadsMax: number
   /** Lifetime of its posts in milliseconds, if nobody announces their changes. Posts in use are reloaded ahead. */
   readonly millis?: number
+  /** Lets a post outlive `millis`, up to the lifetime of local posts. `loadedAt` is by `performance.now()`. */
+  readonly isUnchanged?: (id: bigint, loadedAt: number) => boolean
 }
 
 type Origin = NonNullable<PublicTimelinePageQuery["origin"]>

@@ -1,5 +1,8 @@
 /** Columns of accounts, and their conversion. */
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { SqlClient } from "effect/sql"
+import { int8s } from "../db/Statement.ts"
 import type { AccountRow } from "./AccountTypes.ts"
 import { allFollowers } from "./FollowerSql.ts"
 
@@ -49,6 +52,31 @@ const tables = `accounts a JOIN authors w ON w.account = a.id LEFT JOIN readers 
 
 /** The accounts are `a`. */
 export const selectAccounts = `SELECT ${columns} FROM ${tables}`
+
+/**
+ * Only the counters of the accounts of this datacenter among `ids`. Each table is scanned once for all accounts, which
+ * takes less than half the buffers of whole accounts.
+ */
+export const selectOwnCounters = (sql: SqlClient.SqlClient, ids: ReadonlyArray<AccountId>) => {
+  const isWanted = sql`account = ANY(${int8s(ids)})`
+  return sql<Pick<AccountRow, "id" | "followers" | "following" | "statuses" | "lastStatusAt">>`
+    SELECT a.id, a.followers, a.following, coalesce(g.statuses, a.statuses) AS statuses,
+      millis_of(coalesce(g.last_status_at, a.last_status_at))::float8 AS "lastStatusAt"
+    FROM (
+      SELECT account AS id, max(followers) AS followers, max(following) AS following, max(statuses) AS statuses,
+        max(last_status_at) AS last_status_at, bool_or(is_group) AS is_group
+      FROM (
+        SELECT account, followers + followers_elsewhere AS followers, NULL::int AS following, statuses, last_status_at,
+          false AS is_group
+        FROM authors WHERE ${isWanted}
+        UNION ALL SELECT account, NULL, following - private_groups, NULL, NULL, false FROM readers WHERE ${isWanted}
+        UNION ALL SELECT account, NULL, NULL, NULL, NULL, true FROM groups WHERE ${isWanted}
+      ) parts GROUP BY account
+    ) a CROSS JOIN LATERAL (
+      SELECT sum(posts)::int AS statuses, ${sql.literal(lastPostTime)} AS last_status_at
+      FROM group_counts WHERE a.is_group AND group_id = a.id
+    ) g WHERE a.following IS NOT NULL`
+}
 
 /** Copies field by field, which gives all accounts one shape. Spreading so many costs more than the query. */
 const usualOf = (row: Row): AccountRow => ({

@@ -12,7 +12,7 @@ import { waitsForSql } from "../signUp/Applications.ts"
 import type { OwnRecord, RecordQuery } from "../transfer/OwnRecords.ts"
 import { ownRecords } from "../transfer/OwnRecordsPostgres.ts"
 import { removeAccount } from "./AccountRemoval.ts"
-import { accountOf, type Row, selectAccounts } from "./AccountRows.ts"
+import { accountOf, type Row, selectAccounts, selectOwnCounters } from "./AccountRows.ts"
 import type { AccountRow, Credentials, DirectoryOrder, NewAccount, ProfileChange, TakenField } from "./AccountTypes.ts"
 import { directory, type DirectoryQuery } from "./Directory.ts"
 import * as EmailSql from "./EmailSql.ts"
@@ -177,6 +177,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     ...operations("AccountStore", {
       create,
       byIds,
+      /** Leaves out the accounts of other datacenters. */
+      ownCounters: (ids: ReadonlyArray<AccountId>) => selectOwnCounters(sql, ids),
       byNos: (nos: ReadonlyArray<LocalNo>): Sql<ReadonlyArray<AccountRow>> =>
         Effect.map(sql<Row>`${from} WHERE a.no = ANY(${int4s(nos)})`, (rows) => rows.map(accountOf)),
       /** Ignores case and compares in NFKC form. */

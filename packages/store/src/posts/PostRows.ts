@@ -51,7 +51,7 @@ interface PostRow {
 }
 
 /** The poll of the post `p`, as domain/polls/Poll.ts describes it. */
-const pollOf = `
+export const pollOf = `
   SELECT json_build_object('options', q.options, 'multiple', q.multiple, 'hideTotals', q.hide_totals, 'expiresAt', millis_of(q.expires_at),
     'votes', q.votes, 'voters', q.voters) FROM polls q WHERE q.post_id = p.id`
 
@@ -122,6 +122,19 @@ export const postsOf = (
   const read = (wanted: ReadonlyArray<bigint>) =>
     sql<PostRow>`${sql.literal(selectPosts)} WHERE ${isAmong(sql, "p.id", wanted)} ${also}`
   return Effect.map(Effect.flatMap(read(ids), (rows) => restoreTexts(sql, rows, read)), (rows) => rows.map(postOf))
+}
+
+/** Reads the posts that are not deleted, each with further `columns` of `posts p LEFT JOIN post_counts c`. */
+export const postsWith = <Columns extends object>(
+  sql: SqlClient.SqlClient,
+  ids: ReadonlyArray<PostId>,
+  columns: Statement.Fragment
+): Effect.Effect<ReadonlyArray<readonly [Post, Columns]>, SqlError.SqlError> => {
+  const read = (wanted: ReadonlyArray<bigint>) => sql<PostRow & Columns>`
+    SELECT ${sql.literal(postColumns)}, ${columns} FROM posts p ${sql.literal(withCounters)}
+    WHERE ${isAmong(sql, "p.id", wanted)} AND p.deleted_at IS NULL`
+  const restored = Effect.flatMap(read(ids), (rows) => restoreTexts(sql, rows, read))
+  return Effect.map(restored, (rows) => rows.map((row) => [postOf(row), row]))
 }
 
 export interface PagePost extends Post {

@@ -36,14 +36,24 @@ const PostTotals = Schema.Struct({
 })
 export type PostTotals = typeof PostTotals.Type
 
+const Versions = Schema.optionalKey(list(Schema.Int, postsMax))
+
 /**
  * Asks how posts are now. `changes` has their announcements and polls (`encodeChanges`). A post without totals does not
  * exist, or the asker may not have it.
+ *
+ * The two lists of versions have an entry for each id, with 0 if the asker has no row or no copy of the content.
+ * `contents` (`PostContentCodec.encodeAnswer`) has the newer contents. Releases up to 0.7 ignore these three keys.
  */
 export const states = kind(
   "post-states",
-  { ids: list(Post, postsMax) },
-  { changes: Schema.Uint8ArrayFromBase64, totals: list(PostTotals, postsMax), authors: list(AccountTotals, postsMax) }
+  { ids: list(Post, postsMax), rowVersions: Versions, copyVersions: Versions },
+  {
+    changes: Schema.Uint8ArrayFromBase64,
+    totals: list(PostTotals, postsMax),
+    authors: list(AccountTotals, postsMax),
+    contents: Schema.optionalKey(Schema.Uint8ArrayFromBase64)
+  }
 )
 
 export const accounts = kind(

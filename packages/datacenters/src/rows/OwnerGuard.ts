@@ -5,12 +5,13 @@ import { type Linked, nameOf } from "../Topology.ts"
 
 /** Milliseconds that a request may take, and for which an owner gets none after one that failed. */
 export const waitMillis = 1_500
-const backoffMillis = 1_000
+export const backoffMillis = 1_000
 
 /** Runs a request to an owner. Undefined if there is no answer in time. */
-export type Patience = <A, E>(owner: number, request: Effect.Effect<A, E>) => Effect.Effect<A | undefined>
+export type OwnerGuard = <A, E>(owner: number, request: Effect.Effect<A, E>) => Effect.Effect<A | undefined>
 
-export const make = (topology: Linked, millis = waitMillis): Patience => {
+/** For rare or slow requests: after a failure, the owner gets no request for a second. Pages use `OwnerBreaker.ts`. */
+export const make = (topology: Linked, millis = waitMillis): OwnerGuard => {
   const backoffUntil = new Map<number, number>()
   return (owner, request) =>
     Effect.suspend(() =>

@@ -1,0 +1,44 @@
+/**
+ * The change feed: once a second, an owner tells each other datacenter which of its posts and accounts have changed.
+ * Nobody stores these messages. They travel as requests, since the NATS permissions of a link allow no other subject,
+ * and the runner that receives one relays it to the fronts over the bus.
+ */
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import { Schema } from "effect"
+import * as ByteCodec from "../messages/ByteCodec.ts"
+import { kind } from "../messages/JsonMessage.ts"
+import { AccountTotals } from "../messages/requests/ReadRequests.ts"
+
+export const intervalMillis = 1_000
+
+/** These limits keep a message under the 64 kB of a request and of the bus. */
+export const postsMax = 3_000
+export const accountsMax = 200
+
+const idBytes = 8
+
+const fields = {
+  /** Random. The sender begins a new epoch when it may have missed a change. */
+  epoch: Schema.String,
+  /** Rises by one with each message of an epoch. */
+  sequence: Schema.Int,
+  posts: Schema.Uint8ArrayFromBase64,
+  accounts: Schema.Array(AccountTotals).check(Schema.isMaxLength(accountsMax))
+}
+
+export const changes = kind("change-feed", fields, {})
+export type Changes = typeof changes.request.Type
+
+export const busSubject = "change-feed"
+export const Relayed = Schema.fromJsonString(Schema.Struct({ ...fields, owner: Schema.Int }))
+
+export const encodePosts = (ids: ReadonlyArray<PostId>): Uint8Array => {
+  const out = ByteCodec.writer(idBytes * ids.length)
+  for (const id of ids) ByteCodec.putId(out, id)
+  return ByteCodec.bytesOf(out)
+}
+
+export const decodePosts = (bytes: Uint8Array): Array<PostId> => {
+  const from = ByteCodec.reader(bytes)
+  return Array.from({ length: Math.floor(bytes.length / idBytes) }, () => ByteCodec.takePost(from))
+}

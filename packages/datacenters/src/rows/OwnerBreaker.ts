@@ -1,0 +1,68 @@
+/**
+ * A circuit breaker for the reads of a front, for each owner. It opens at the first request that times out or is
+ * refused. From then on only a probe waits for that owner, and pages use the rows and copies of this datacenter.
+ */
+import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { Effect, Latch } from "effect"
+import * as DatacenterCalls from "../links/DatacenterCalls.ts"
+import * as ReadRequests from "../messages/requests/ReadRequests.ts"
+import { forEachOther, type Linked, nameOf } from "../Topology.ts"
+import { backoffMillis, type OwnerGuard, waitMillis } from "./OwnerGuard.ts"
+
+export interface OwnerBreaker {
+  readonly guard: OwnerGuard
+  /** Whether the owner's breaker is open, or its link is down. */
+  readonly isUnavailable: (owner: number) => boolean
+}
+
+/** The pause between two probes, in milliseconds. It is short, so that reads resume together with replication. */
+const probeMillis = 200
+
+/** These requests fail without a wait. An earlier release that lacks one kind of request still answers the others. */
+const isImmediate = (error: unknown): boolean =>
+  error instanceof DatacenterUnreachable && (error.reason === "nobody" || error.reason === "down")
+
+/** Probes until the scope closes. */
+export const start = Effect.fnUntraced(function*(topology: Linked) {
+  /** When each open breaker was opened, by `performance.now()`. */
+  const openedAt = new Map<number, number>()
+  const probesDue = new Map<number, Latch.Latch>()
+
+  /** The owner answers from its database, so a Postgres that hangs keeps the breaker open. */
+  const probe = Effect.fnUntraced(function*(owner: number) {
+    const since = openedAt.get(owner)
+    if (since === undefined) return undefined
+    if (performance.now() - since < backoffMillis) return Jobs.after(probeMillis)
+    const isAnswered = yield* Effect.match(
+      DatacenterCalls.ask(topology, owner, ReadRequests.accounts, { ids: [] }, waitMillis),
+      { onSuccess: () => true, onFailure: ({ reason }) => reason === "nobody" }
+    )
+    if (!isAnswered) return Jobs.after(probeMillis)
+    openedAt.delete(owner)
+    return undefined
+  })
+  yield* forEachOther(topology, (owner) => {
+    const due = Latch.makeUnsafe(false)
+    probesDue.set(owner, due)
+    return Jobs.start({ name: `owner-probe:${nameOf(topology, owner)}`, everyMillis: Infinity, due }, probe(owner))
+  })
+
+  const onFailure = (owner: number, error: unknown): Effect.Effect<undefined> => {
+    if (!isImmediate(error) && !openedAt.has(owner)) {
+      openedAt.set(owner, performance.now())
+      probesDue.get(owner)?.openUnsafe()
+    }
+    return Effect.as(Effect.logDebug(`${nameOf(topology, owner)} does not answer a read`, error), undefined)
+  }
+  const breaker: OwnerBreaker = {
+    guard: (owner, request) =>
+      Effect.suspend(() =>
+        openedAt.has(owner)
+          ? Effect.undefined
+          : Effect.catch(Effect.timeout(request, waitMillis), (error) => onFailure(owner, error))
+      ),
+    isUnavailable: (owner) => openedAt.has(owner) || !topology.links.state(nameOf(topology, owner)).connected
+  }
+  return breaker
+})
