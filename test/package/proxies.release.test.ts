@@ -78,6 +78,7 @@ const startSite = Effect.fnUntraced(function*(configure, frontCount: number) {
   const program = yield* configure(cwd, port, fronts.map(({ address }) => address))
   const proxy = yield* spawn({ ...program, name: "proxy", cwd, stop: [["SIGKILL", 5_000]] })
   yield* awaitReady(proxy, () => fetch(`${url}/health`).then(({ ok }) => ok, () => false), 30_000)
+  const totalHeld = () => fronts.reduce((sum, { held }) => sum + held, 0)
   const headersOf = (token) => token === undefined ? {} : { authorization: `Bearer ${token}` }
 
   /** Reads Home four times. Returns the sorted numbers of the fronts that answered, such as "0011". */
@@ -96,8 +97,10 @@ const startSite = Effect.fnUntraced(function*(configure, frontCount: number) {
   const holdHundred = Effect.fnUntraced(function*(path: string, token?: string) {
     const session = connect(url, { settings: { initialWindowSize: 1 } })
     yield* Effect.addFinalizer(() => Effect.sync(() => session.destroy()))
-    const streams = times(100, () => session.request({ ":path": `${path}?hold`, ...headersOf(token) }))
-    yield* Effect.promise(() => Promise.all(streams.map((stream) => once(stream, "response"))))
+    const expected = totalHeld() + 100
+    times(100, () => session.request({ ":path": `${path}?hold`, ...headersOf(token) }))
+    // HAProxy may hold back even the headers from a client that does not read, so wait at the fronts.
+    yield* eventually(Effect.sync(totalHeld), (held) => held === expected)
   })
   return { fronts, frontsFor, holdHundred }
 })
@@ -106,10 +109,9 @@ it.live.each([{ name: "Caddy", configure: caddy }, { name: "HAProxy", configure:
   "$name serves others while a visitor leaves 1,100 pictures unread (I14)",
   ({ configure }) =>
     Effect.gen(function*() {
-      const { fronts, frontsFor, holdHundred } = yield* startSite(configure, 1)
+      const { frontsFor, holdHundred } = yield* startSite(configure, 1)
       yield* Effect.replicateEffect(holdHundred("/media/1/picture.jpg"), 11)
       assert.deepStrictEqual([yield* frontsFor(), yield* frontsFor(Secrets.mint())], ["0000", "0000"])
-      assert.strictEqual(fronts[0].held, 1_100)
     }),
   120_000
 )
