@@ -15,7 +15,7 @@ it.each(["requests", "time"])("a front refuses only by an operator's level until
       return !overload.mustDecide(n) || overload.admits("extra", `Bearer ${n}`)
     }).length
 
-  assert.deepStrictEqual([admittedOfCrowd(), overload.level(), share.waitMillisMax()], [330, "saving", Infinity])
+  assert.deepStrictEqual([admittedOfCrowd(), overload.level(), share.waitMillisMax], [330, "saving", Infinity])
   overload.setByHand("reduced")
   assert.strictEqual(admittedOfCrowd(), 0)
   overload.setByHand("normal")
@@ -23,5 +23,5 @@ it.each(["requests", "time"])("a front refuses only by an operator's level until
   if (end === "time") now = 120_000
   else for (let n = 0; n < 3; n++) ClientRequests.countHttpRequest()
   assert.isBelow(admittedOfCrowd(), 165)
-  assert.strictEqual(share.waitMillisMax(), 1_000)
+  assert.strictEqual(share.waitMillisMax, 1_000)
 })

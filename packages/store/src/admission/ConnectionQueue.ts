@@ -1,7 +1,7 @@
 /**
  * Decides which caller gets the next connection of a pool, so that one slow statement cannot stop the whole process.
  *
- * A consumer is a route that is not `core`, or else an operation of a store. A consumer may countHeld only a multiple
+ * A consumer is a route that is not `core`, or else an operation of a store. A consumer may hold only a multiple
  * of the connections that are still free (Choudhury and Hahne, Dynamic Queue Length Thresholds for Shared-Memory Packet
  * Switches, 1998). So some connections stay free for other consumers, whatever the size of the pool.
  */
@@ -12,9 +12,9 @@ export interface Consumer {
   /** Lower ranks go first. Rank 0 has core routes, actors, jobs, and the loads that requests share. */
   readonly rank: number
   /** The consumer gets another connection while: held connections < this factor × connections free for its rank. */
-  readonly limitFactor: number
+  readonly timesFree: number
   /** A request that has been queued for longer is late, and may be shed. */
-  readonly waitMillisMax: () => number
+  readonly waitMillisMax: number
   /** Set by the queue while late requests cannot be aborted. The route should then refuse new requests. */
   isBehind: boolean
 }
@@ -28,8 +28,8 @@ export interface Caller {
   hasBegun?: boolean
 }
 
-const coreCaller = (limitFactor: number): Caller => ({
-  consumer: { rank: 0, limitFactor, waitMillisMax: () => Infinity, isBehind: false }
+const coreCaller = (timesFree: number): Caller => ({
+  consumer: { rank: 0, timesFree, waitMillisMax: Infinity, isBehind: false }
 })
 
 /** Statements outside of operations, such as health checks and the sessions of locks. */
@@ -42,15 +42,17 @@ export const CurrentCaller = Context.Reference<Caller>("@rookery/store/db/Connec
 /** A route holds at most two thirds of what the routes may have: half of an otherwise idle pool. `rank` is at least 1. */
 export const route = (rank: number, waitMillisMax: () => number): Consumer => ({
   rank,
-  limitFactor: 2,
-  waitMillisMax,
+  timesFree: 2,
+  get waitMillisMax() {
+    return waitMillisMax()
+  },
   isBehind: false
 })
 
-/** All routes together countHeld at most this share of the connections that rank 0 does not countHeld. */
+/** All routes together hold at most this share of the connections that rank 0 does not hold. */
 const routesShare = 0.75
 /** An operation holds at most two thirds of the pool. */
-const operationLimitFactor = 2
+const operationTimesFree = 2
 
 const operations = new Map<string, Caller>()
 
@@ -58,7 +60,7 @@ const operations = new Map<string, Caller>()
 export const asOperation = (name: string) => <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
   Effect.withFiber((fiber) => {
     if (fiber.getRef(CurrentCaller) !== defaultCaller) return effect
-    if (!operations.has(name)) operations.set(name, coreCaller(operationLimitFactor))
+    if (!operations.has(name)) operations.set(name, coreCaller(operationTimesFree))
     return Effect.provideService(effect, CurrentCaller, operations.get(name)!)
   })
 
@@ -132,7 +134,7 @@ export const make = (size: number, now: () => number = () => performance.now()):
 
   const freeFor = ({ rank }: Consumer): number => rank === 0 ? free : routesShare * (free + routes.held) - routes.held
   const isBelowLimit = ({ consumer, held }: ConsumerQueue): boolean =>
-    free > 0 && held < consumer.limitFactor * freeFor(consumer)
+    free > 0 && held < consumer.timesFree * freeFor(consumer)
   const countHeld = (queue: ConsumerQueue, by: 1 | -1): void => {
     free -= by
     queue.held += by
@@ -170,7 +172,7 @@ export const make = (size: number, now: () => number = () => performance.now()):
     let excess = routes.waiting - shedThreshold
     const late: Array<Caller> = []
     for (const { consumer, fresh, begun } of withWaiters) {
-      const waitMillisMax = consumer.waitMillisMax()
+      const waitMillisMax = consumer.waitMillisMax
       const candidates = excess > 0 && consumer.rank > 0 ? [...fresh, ...begun] : []
       let hasLateRequests = false
       for (const { caller, since } of candidates) {
