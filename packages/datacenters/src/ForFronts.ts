@@ -1,4 +1,7 @@
 /** Connects a front to the other datacenters: implements its ports, and answers their questions. */
+import { Bus } from "@rookery/bus/internal/Bus"
+import * as Invalidations from "@rookery/entities/internal/Invalidations"
+import type { Registry as RegistryPort } from "@rookery/front/internal/features/auth/Registry"
 import * as ClientAddress from "@rookery/front/internal/http/ClientAddress"
 import type { OtherDatacenters } from "@rookery/front/internal/OtherDatacenters"
 import type { FrontSettings } from "@rookery/front/internal/Settings"
@@ -32,6 +35,16 @@ export const remoteMediaUrl =
     return owner === undefined ? undefined : topology.media[owner] ?? `${publicUrl}/media`
   }
 
+/** No cache has a new account, but the announcement wakes the runner that sends its profile (gossip/WakeUps.ts). */
+const announcingAccounts = (bus: Bus["Service"], registry: RegistryPort): RegistryPort => ({
+  ...registry,
+  createAccount: (account) =>
+    Effect.tap(
+      registry.createAccount(account),
+      (made) => typeof made === "string" ? Effect.void : Invalidations.accountsChanged(bus, [made.id])
+    )
+})
+
 /** The connection ends with the scope. `more` replaces single limits. */
 export const connect = (
   { limits, publicUrl, trustedProxies = [] }: FrontSettings,
@@ -42,7 +55,7 @@ export const connect = (
     yield* Registry.serve(topology)
     yield* RemoteLogIns.serve(topology)
     yield* Instances.serve(topology)
-    const registry = yield* Registry.make(topology)
+    const registry = announcingAccounts(yield* Bus, yield* Registry.make(topology))
     const site = topology.datacenters.site === undefined
       ? undefined
       : yield* Site.make(topology, registry.createAccount)

@@ -118,6 +118,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
   },
   "Runners, with several datacenters": {
     "owner-invalidations": "drops changed posts from the cache that answers other datacenters",
+    "gossip-wake-ups": "wakes the sender and the backfill after a write",
     "owner-requests": "fetches missing accounts and old posts",
     "remote-posts": "delivers remote posts to public timelines",
     "remote-prefetch": "prefetches popular remote posts"

@@ -35,6 +35,18 @@ export const webhookDeliveries = anyRow(
     AND NOT EXISTS (SELECT FROM webhook_pauses WHERE hook = w.id AND ends_at > now())`
 )
 
+/** Reads an index. A scan of a busy queue's table would read all its empty pages. */
+const anyKey = (column: string, from: string): WorkCheck.Condition => ({
+  sql: `(SELECT ${column} FROM ${from} ORDER BY 1 LIMIT 1) IS NOT NULL`
+})
+
+export const outgoingChanges = anyKey("id", "gossip_outbox")
+export const changedCounters = anyKey("kind", "gossip_marks")
+
+/** The search index lacks the text of a post of this datacenter, from the id `since` on. */
+export const remoteTexts = (datacenter: number, since: bigint): WorkCheck.Condition =>
+  anyKey("post_id", `post_search WHERE words_at = ${datacenter} AND post_id >= ${since}`)
+
 /** A post is due before the check after the next. */
 export const scheduledSoonMillis = 2 * WorkCheck.everyMillis
 export const scheduledPosts = anyRow(`scheduled_posts WHERE attempt_at <= now() + interval '${scheduledSoonMillis} ms'`)

@@ -44,6 +44,7 @@ import * as OwnerRequests from "./OwnerRequests.ts"
 import * as RemotePostDelivery from "./RemotePostDelivery.ts"
 import * as RepairLoop from "./RepairLoop.ts"
 import * as Shipper from "./Shipper.ts"
+import * as WakeUps from "./WakeUps.ts"
 
 /** Maximum waiting requests for accounts and old posts. Repair finds the data of dropped requests. */
 const questionsMax = 256
@@ -114,7 +115,9 @@ const start = (runner: ReplicationRunner, context: GossipContext, due: Latch.Lat
     yield* Shipper.start(context, due)
     yield* forEachOther(context, (origin) => Applier.start(context, origin, { listener, askPosts }))
     yield* forEachOther(context, (origin) => RemoteSearchText.start(context, listener, origin))
-    yield* Backfill.start(context, listener, wake)
+    const backfill = Latch.makeUnsafe(false)
+    yield* Backfill.start(context, listener, wake, backfill)
+    yield* WakeUps.start(bus, context.datacenters, { send: due, backfill })
     yield* AccountRanks.start(context)
     yield* RepairLoop.start(context, listener)
     yield* Joining.start(context, listener)

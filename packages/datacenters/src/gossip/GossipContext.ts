@@ -7,8 +7,7 @@ import type { GossipStore } from "./GossipStore.ts"
 export interface GossipSettings {
   /**
    * `batchMillis` is the pause after each read of new changes, so that they form batches. `idleMillis` is how long an
-   * idle loop waits for a commit on this runner. Then it reads anyway, since other runners do not announce their
-   * commits.
+   * idle loop waits for a wake-up (WakeUps.ts). From a second on, it then reads only if the check for work finds rows.
    */
   readonly batchMillis: number
   readonly idleMillis: number
@@ -47,7 +46,7 @@ export interface GossipSettings {
 
 export const defaults: GossipSettings = {
   batchMillis: 10,
-  idleMillis: 100,
+  idleMillis: 1_000,
   countsMillis: 1_000,
   sweepMillis: 300_000,
   rowMillis: 0,

@@ -5,8 +5,9 @@
  */
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import { Clock, Effect, type Latch } from "effect"
+import { Effect, type Latch } from "effect"
 import { type LinkError, type OutgoingMessage, toAll, toOne } from "../links/DatacenterLinks.ts"
 import * as GossipMessage from "../messages/GossipMessage.ts"
 import { nameOf } from "../Topology.ts"
@@ -19,12 +20,6 @@ const batchesMax = 100
 
 /** Messages in one send. */
 const messagesMax = 100
-
-/**
- * After a send, new rows are read at the shorter interval for this time, in milliseconds. Other runners do not announce
- * their rows.
- */
-const busyMillis = 2_000
 
 /** The longest pause in which changes gather, in milliseconds. */
 const gatherMillisMax = 200
@@ -70,16 +65,14 @@ export const ship = (context: GossipContext): Effect.Effect<number, StoreError |
 
 /** Returns a round that sends changes, and then lets the next ones gather. */
 const shipping = (context: GossipContext) => {
-  const { batchMillis, idleMillis } = context.settings
-  let sentAt = -Infinity
+  const { batchMillis } = context.settings
   return Effect.gen(function*() {
     const sent = yield* ship(context)
-    if (sent > 0) sentAt = yield* Clock.currentTimeMillis
     if (sent >= rowsMax) return Jobs.after(0)
     // A batch costs a transaction in every other datacenter, so batches grow with their number.
     const gatherMillis = Math.min(gatherMillisMax, batchMillis * (context.datacenters.names.length - 1))
     yield* Effect.sleep(sent > 0 ? gatherMillis : batchMillis)
-    return Jobs.after((yield* Clock.currentTimeMillis) - sentAt < busyMillis ? batchMillis : idleMillis)
+    return undefined
   })
 }
 
@@ -109,12 +102,22 @@ export const start = (context: GossipContext, due: Latch.Latch) =>
       yield* Effect.addFinalizer(() => Effect.sync(() => report({ oldestMillis: 0, rows: 0 })))
       yield* Jobs.start(job("gossip-backlog", measureMillis, "measuring gossip"), Effect.map(gossip.backlog, report))
       yield* Jobs.start(
-        { ...job("gossip-send", settings.idleMillis, "sending changes to other datacenters"), due },
+        {
+          ...job("gossip-send", settings.idleMillis, "sending changes to other datacenters"),
+          due,
+          when: PendingWork.outgoingChanges
+        },
         shipping(context)
       )
       yield* Jobs.start(
-        job("gossip-counters", settings.countsMillis, "sending counters to other datacenters"),
-        Effect.map(gossip.replicateCounts(countsMax), (sent) => sent >= countsMax ? Jobs.after(0) : undefined)
+        {
+          ...job("gossip-counters", settings.countsMillis, "sending counters to other datacenters"),
+          when: PendingWork.changedCounters
+        },
+        Effect.map(gossip.replicateCounts(countsMax), (sent) => {
+          if (sent > 0) due.openUnsafe()
+          return sent >= countsMax ? Jobs.after(0) : undefined
+        })
       )
       yield* Jobs.start(
         job("gossip-tombstones", settings.sweepMillis, "deleting expired tombstones"),

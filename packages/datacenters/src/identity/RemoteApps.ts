@@ -12,6 +12,7 @@ import { Effect } from "effect"
 import { ofSecret } from "../http/SecretOwner.ts"
 import { askAll } from "../links/AskAll.ts"
 import { answer, ask } from "../links/DatacenterCalls.ts"
+import * as SharedRead from "../links/SharedRead.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import { shortened } from "../messages/Shortened.ts"
 import * as Topology from "../Topology.ts"
@@ -62,6 +63,21 @@ export const find = (
     }
   )
 
+/** A question without an address is a probe (Probes.ts). */
+const answerAddresses = Effect.fnUntraced(function*(accounts: AccountStore["Service"], topology: Topology.Linked) {
+  const read = (email: string) =>
+    Effect.map(accounts.credentials(email), (found) => ({
+      known: found !== undefined,
+      isOtherSpelling: EmailSpellings.isOtherSpelling(email, found?.email ?? null)
+    }))
+  const probe = yield* SharedRead.make(Effect.suspend(() => read("")))
+  yield* answer(
+    topology,
+    IdentityRequests.emailAddress,
+    ({ email }) => email === "" ? Effect.map(probe(), ({ value }) => value) : read(email)
+  )
+})
+
 /** Answers other datacenters' questions about programs and e-mail addresses, until the scope closes. */
 export const serve = (
   { accounts, oauth }: { readonly accounts: AccountStore["Service"]; readonly oauth: OAuth },
@@ -74,12 +90,5 @@ export const serve = (
         const { id: _, ...shared } = app
         return { ...shared, name: shortened(app.name, nameLengthMax, (text) => text.length) }
       })),
-    answer(
-      topology,
-      IdentityRequests.emailAddress,
-      ({ email }) => Effect.map(accounts.credentials(email), (found) => ({
-        known: found !== undefined,
-        isOtherSpelling: EmailSpellings.isOtherSpelling(email, found?.email ?? null)
-      }))
-    )
+    answerAddresses(accounts, topology)
   )

@@ -80,7 +80,9 @@ const within = (
     const fresh = new Set(missing)
     const known = reappeared.filter((id) => !fresh.has(id))
     const visibleAgain = [...new Set([...known, ...relations.unblocking])]
-    yield* LocalNotifications.ofQuotes(sql, set.Post.map((change) => change.id), visibleAgain)
+    // An owner that answers reads also names the quoted post in its announcements.
+    const mayQuote = isAsked ? set.Post.filter(({ quoted }) => quoted !== undefined) : set.Post
+    yield* LocalNotifications.ofQuotes(sql, mayQuote.map((change) => change.id), visibleAgain)
     // Runners of earlier versions cannot deliver a shared outbox row. A sparse datacenter has none of them.
     const [together, liked] = retention.isSparse ? [relations.liked, []] : [[], relations.liked]
     yield* LocalNotifications.create(sql, posted.notifiable, { ...relations, liked }, visibleAgain)

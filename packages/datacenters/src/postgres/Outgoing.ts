@@ -162,7 +162,13 @@ const pollTotals = (sql: SqlClient.SqlClient, limit: number): Sql<number> =>
   }))
 
 export const replicateCounts = (sql: SqlClient.SqlClient, { datacenters }: Settings, limit: number): Sql<number> =>
-  Effect.map(
-    Effect.all([postCounts(sql, datacenters.own, limit), accountCounts(sql, limit), pollTotals(sql, limit)]),
-    ([posts, accounts, polls]) => posts + accounts + polls
-  )
+  Effect.gen(function*() {
+    const marked = yield* sql<{ kind: number }>`
+      SELECT k.kind FROM generate_series(0, 3) AS k (kind),
+        LATERAL (SELECT FROM gossip_marks WHERE kind = k.kind ORDER BY key LIMIT 1) m`
+    const kinds = new Set(marked.map(({ kind }) => kind))
+    const posts = kinds.has(0) ? yield* postCounts(sql, datacenters.own, limit) : 0
+    const accounts = kinds.has(1) || kinds.has(2) ? yield* accountCounts(sql, limit) : 0
+    const polls = kinds.has(3) ? yield* pollTotals(sql, limit) : 0
+    return posts + accounts + polls
+  })

@@ -5,6 +5,7 @@
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Clock, Effect } from "effect"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
@@ -40,6 +41,11 @@ export const start = (context: GossipContext, listener: ApplyListener, origin: n
   const name = nameOf(context, origin)
   const failure = `fetching texts from ${name} for search failed; retrying`
   const job: Jobs.Job = { name: `remote-search-text:${name}`, everyMillis, retryMillis: "backoff", failure }
-  const round = Effect.map(fetch(context, listener, origin), Jobs.after)
-  return searchAgeMillis === 0 ? Effect.void : Jobs.onOneRunner(`gossip-words-${name}`, Jobs.run(job, round))
+  const round = Effect.map(fetch(context, listener, origin), (pause) => pause === 0 ? Jobs.after(0) : undefined)
+  const run = Effect.flatMap(
+    Clock.currentTimeMillis,
+    (now) =>
+      Jobs.run({ ...job, when: PendingWork.remoteTexts(origin, Snowflake.floorAt(now - searchAgeMillis)) }, round)
+  )
+  return searchAgeMillis === 0 ? Effect.void : Jobs.onOneRunner(`gossip-words-${name}`, run)
 }

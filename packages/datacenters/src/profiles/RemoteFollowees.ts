@@ -8,6 +8,7 @@ import type { GraphStore } from "@rookery/store/internal/graph/GraphStore"
 import { Array as Arrays, Effect } from "effect"
 import { gather } from "../links/AskAll.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
+import * as SharedRead from "../links/SharedRead.ts"
 import * as FollowRequests from "../messages/requests/FollowRequests.ts"
 import * as Topology from "../Topology.ts"
 
@@ -39,13 +40,17 @@ export const make = (topology: Topology.Linked): FolloweesElsewhere => (accounts
   )
 }
 
-/** Answers other datacenters until the scope closes. */
+/** Answers other datacenters until the scope closes. A question without accounts is a probe (Probes.ts). */
 export const answer = (topology: Topology.Linked, { latestFollowees }: GraphStore["Service"]) =>
-  DatacenterCalls.answer(
-    topology,
-    FollowRequests.followees,
-    ({ accounts }) =>
+  Effect.gen(function*() {
+    const read = (accounts: ReadonlyArray<string>) =>
       Effect.map(latestFollowees(accounts.map(idOf), FollowRequests.followeesMax), (found) => ({
         accounts: found.map(({ followees, id }) => ({ id: String(id), followees: followees.map(String) }))
       }))
-  )
+    const probe = yield* SharedRead.make(Effect.suspend(() => read([])))
+    yield* DatacenterCalls.answer(
+      topology,
+      FollowRequests.followees,
+      ({ accounts }) => accounts.length === 0 ? Effect.map(probe(), ({ value }) => value) : read(accounts)
+    )
+  })

@@ -9,7 +9,7 @@ import { int8s } from "@rookery/store/internal/db/Statement"
 import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { groupOf } from "@rookery/store/internal/posts/AudienceSql"
 import { reloadWindow } from "@rookery/store/internal/timelines/WindowReload"
-import { Effect } from "effect"
+import { Effect, type Latch } from "effect"
 import { SqlClient } from "effect/sql"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
@@ -27,8 +27,18 @@ interface Waiting {
   readonly below: bigint
 }
 
-const everyMillis = 250
+const everyMillis = 1_000
+/** The pause after a round without work. It bounds the rounds that changes of relations cause. */
+const gatherMillis = 250
 const ownersAtOnce = 4
+
+const ownersWithWork = (sql: SqlClient.SqlClient) =>
+  Effect.map(
+    sql<{ number: number }>`
+      SELECT number::int FROM gossip_datacenters
+      WHERE answers_reads AND EXISTS (SELECT FROM backfills WHERE datacenter = number OFFSET 0)`,
+    (rows) => rows.map(({ number }) => number)
+  )
 
 /** Returns the oldest backfills of an owner that have come equally far, so that they can share a request. */
 const next = (sql: SqlClient.SqlClient, owner: number) =>
@@ -86,26 +96,29 @@ export const step = Effect.fnUntraced(
 )
 
 /** `wake` looks for new outbox rows. Backfills of an owner that is unavailable wait for it. */
-export const start = Effect.fnUntraced(function*(context: GossipContext, listener: ApplyListener, wake: () => void) {
-  const sql = yield* SqlClient.SqlClient
-  const stepIfReachable = (owner: number) =>
-    context.links.state(nameOf(context, owner)).connected
-      ? Effect.catchTag(step(sql, context, listener, owner), "DatacenterUnreachable", () => Effect.succeed(false))
-      : Effect.succeed(false)
-  const round = Effect.gen(function*() {
-    const { askedOwners } = yield* context.gossip.retention
-    const worked = yield* Effect.forEach(askedOwners, stepIfReachable, { concurrency: ownersAtOnce })
-    if (!worked.includes(true)) return undefined
-    wake()
-    return Jobs.after(0)
-  })
-  const failure = "fetching the posts of newly followed accounts failed; retrying"
-  const job: Jobs.Job = {
-    name: "remote-backfill",
-    everyMillis,
-    when: PendingWork.backfills,
-    retryMillis: "backoff",
-    failure
+export const start = Effect.fnUntraced(
+  function*(context: GossipContext, listener: ApplyListener, wake: () => void, due: Latch.Latch) {
+    const sql = yield* SqlClient.SqlClient
+    const stepIfReachable = (owner: number) =>
+      context.links.state(nameOf(context, owner)).connected
+        ? Effect.catchTag(step(sql, context, listener, owner), "DatacenterUnreachable", () => Effect.succeed(false))
+        : Effect.succeed(false)
+    const round = Effect.gen(function*() {
+      const owners = yield* ownersWithWork(sql)
+      const worked = yield* Effect.forEach(owners, stepIfReachable, { concurrency: ownersAtOnce })
+      if (!worked.includes(true)) return yield* Effect.sleep(gatherMillis)
+      wake()
+      return Jobs.after(0)
+    })
+    const failure = "fetching the posts of newly followed accounts failed; retrying"
+    const job: Jobs.Job = {
+      name: "remote-backfill",
+      everyMillis,
+      due,
+      when: PendingWork.backfills,
+      retryMillis: "backoff",
+      failure
+    }
+    yield* Jobs.onOneRunner("gossip-backfill", Jobs.run(job, round))
   }
-  yield* Jobs.onOneRunner("gossip-backfill", Jobs.run(job, round))
-})
+)

@@ -68,9 +68,6 @@ interface Abilities {
   readonly isSparse: boolean
 }
 
-export const isSparse = (sql: SqlClient.SqlClient): Sql<boolean> =>
-  Effect.map(sql`SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL`, (rows) => rows.length > 0)
-
 export const sendsCounts = (sql: SqlClient.SqlClient): Sql<boolean> =>
   Effect.map(sql<{ sends: boolean }>`SELECT gossip_sends_counts() AS sends`, ([row]) => row!.sends)
 

@@ -46,7 +46,10 @@ const appsAfter = Effect.fnUntraced(function*({ store, topology }: Deps, after: 
 const newsFor = Effect.fnUntraced(function*(deps: Deps, peer: number, lastApp: bigint) {
   const { cell, store, topology: { datacenters } } = deps
   const enrolment = yield* store.enrolment(peer, Addresses.lockMillis)
-  if (enrolment?.isQuiet === true) return { epoch: enrolment.epoch, ...yield* appsAfter(deps, lastApp) }
+  if (enrolment?.isQuiet === true) {
+    const { epoch, newestApp } = enrolment
+    return newestApp > lastApp ? { epoch, ...yield* appsAfter(deps, lastApp) } : { epoch, apps: [], lastApp }
+  }
   const isNew = enrolment === undefined && QuorumPeers.of(datacenters, datacenters.own).includes(peer)
   if (isNew && (yield* cell.isKnownByAll(peer))) yield* store.enrol(peer)
   return null
@@ -75,24 +78,37 @@ const copyPage = Effect.fnUntraced(
   }
 )
 
-const round = (deps: Deps, cell: number) =>
-  Effect.gen(function*() {
+/** How long the state of a complete copy is kept in memory. A restore or a failover may set the stored state back. */
+const recheckMillis = 10_000
+
+const polling = (deps: Deps, cell: number) => {
+  let copy: Copy | undefined
+  let recheckAt = 0
+  return Effect.gen(function*() {
     const { levels, oauth, store, topology } = deps
-    const copy = yield* store.copyOf(cell)
+    const isRemembered = copy?.part === null && performance.now() < recheckAt
+    if (!isRemembered) {
+      copy = yield* store.copyOf(cell)
+      recheckAt = performance.now() + recheckMillis
+    }
     // The cell will need an answer from the fronts here.
     if (copy === undefined && !(yield* levels.allEverywhere("deputies"))) return undefined
     const { news } = yield* ask(topology, cell, PeerRequests.poll, { lastApp: copy?.lastApp ?? 0n })
     if (news === null) return undefined
     const save = (next: Copy) => Effect.as(store.saveCopy(cell, next), Jobs.after(0))
     const { apps, epoch, lastApp } = news
+    if (copy?.epoch === epoch && copy.part === null && copy.lastApp === lastApp) return undefined
+    recheckAt = 0
+    // Only the stored state may be continued.
+    if (isRemembered) return Jobs.after(0)
     if (copy?.epoch !== epoch) return yield* save({ epoch, part: PeerRequests.parts[0], after: null, lastApp: 0n })
-    if (copy.part === null && copy.lastApp === lastApp) return undefined
     yield* Effect.forEach(apps, oauth.saveRemoteApp, { discard: true })
     return yield* save({ ...copy, lastApp, ...copy.part && (yield* copyPage(deps, cell, copy.part, copy.after)) })
   }).pipe(
     // The metrics of the links show a cell that is unavailable. One of an earlier version does not answer either.
     Effect.catchTag("DatacenterUnreachable", () => Effect.void)
   )
+}
 
 /** Answers this cell's peers, and copies the cells whose peer it is, until the scope closes. */
 export const start = Effect.fnUntraced(function*(topology: Topology.Linked) {
@@ -110,6 +126,6 @@ export const start = Effect.fnUntraced(function*(topology: Topology.Linked) {
     const name = Topology.nameOf(topology, cell)
     const failure = `copying the usernames and apps of ${name} failed; retrying`
     const job: Jobs.Job = { name: `deputy:${name}`, everyMillis: 1_000, retryMillis: "backoff", failure }
-    return Jobs.onOneRunner(`deputy-${name}`, Jobs.run(job, round(deps, cell)))
+    return Jobs.onOneRunner(`deputy-${name}`, Jobs.run(job, polling(deps, cell)))
   })
 })

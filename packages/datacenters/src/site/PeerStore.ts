@@ -47,9 +47,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
      */
     enrolment: (peer: number, lockMillis: number) =>
       Effect.map(
-        sql<{ epoch: string; isQuiet: boolean }>`
+        sql<{ epoch: string; isQuiet: boolean; newestApp: bigint }>`
           SELECT concat(millis_of(since), '/', ${restoredAt}) AS epoch, now() > locks_end OR NOT EXISTS (
-            SELECT FROM address_claims WHERE locked_until > now() AND locked_until <= locks_end) AS "isQuiet"
+            SELECT FROM address_claims WHERE locked_until > now() AND locked_until <= locks_end) AS "isQuiet",
+            (SELECT coalesce(max(id), 0) FROM oauth_apps) AS "newestApp"
           FROM deputies, LATERAL (SELECT since + ${lockMillis}::int * interval '1 millisecond' AS locks_end) l
           WHERE cell = ${peer}`,
         ([row]) => row

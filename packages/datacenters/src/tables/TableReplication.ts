@@ -4,27 +4,43 @@
 import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { isDeepStrictEqual } from "node:util"
 import { answer, ask, askPatiently } from "../links/DatacenterCalls.ts"
+import * as SharedRead from "../links/SharedRead.ts"
 import * as TableRequests from "../messages/requests/TableRequests.ts"
 import * as Retention from "../rows/Retention.ts"
 import * as Topology from "../Topology.ts"
+import * as Heartbeat from "./Heartbeat.ts"
 import * as Signals from "./Signals.ts"
 import * as TableRows from "./TableRows.ts"
 
-const idleMillis = 1_000
+const idleMillis = SharedRead.lifeMillis
+
+/** A datacenter compares one unchanged heartbeat with its database this often, in case a failover has lost writes. */
+const recheckMillis = 10_000
 
 interface Stores {
   readonly sql: SqlClient.SqlClient
   readonly rows: TableRows.TableRows
   readonly levels: FeatureLevelStore["Service"]
+  readonly ownHeartbeat: SharedRead.SharedRead<Heartbeat.Heartbeat, StoreError>
 }
 
-/** Copies one page of each table that has changed in a datacenter. A table that fails does not hold up the others. */
-const round = (topology: Topology.Linked, { levels, rows, sql }: Stores, from: number) =>
+/**
+ * Saves what a datacenter can do, and copies one page of each table that has changed there. A table that fails does not
+ * hold up the others. Returns whether any table was behind.
+ */
+const follow = (
+  topology: Topology.Linked,
+  { levels, rows, sql }: Stores,
+  from: number,
+  heartbeat: Heartbeat.Heartbeat
+) =>
   Effect.gen(function*() {
-    const { isSparse = false, positions, ...signals } = yield* ask(topology, from, TableRequests.positions, {})
+    const { isSparse = false, positions, ...signals } = heartbeat
     const level = Signals.levelOf(signals)
     yield* levels.saveOther(from, level)
     yield* rows.saveReadsReferences(from, FeatureLevels.has(level, "referencesWithPosts"))
@@ -41,11 +57,29 @@ const round = (topology: Topology.Linked, { levels, rows, sql }: Stores, from: n
         )
     )
     yield* Effect.all(results, { discard: true })
-    return behind.length > 0 ? Jobs.after(0) : undefined
+    return behind.length > 0
+  })
+
+/** Returns a round that asks for a heartbeat. It runs no statement of its own while neither side has changed. */
+const polling = (topology: Topology.Linked, stores: Stores, from: number) => {
+  let settled: ReadonlyArray<Heartbeat.Heartbeat> = []
+  let recheckAt = 0
+  return Effect.gen(function*() {
+    const { ageMillis = 0, ...theirs } = yield* ask(topology, from, TableRequests.positions, { mayShare: true })
+    const both = [theirs, (yield* stores.ownHeartbeat()).value]
+    if (performance.now() >= recheckAt || !isDeepStrictEqual(both, settled)) {
+      settled = []
+      if (yield* follow(topology, stores, from, theirs)) return Jobs.after(0)
+      settled = both
+      recheckAt = performance.now() + recheckMillis * Topology.others(topology).length
+    }
+    // All askers return when the shared answer expires, so sharing delays no change.
+    return Jobs.after(idleMillis - ageMillis)
   }).pipe(
     // The metrics of the links show a datacenter that is unavailable. One of an earlier version does not answer either.
     Effect.catchTag("DatacenterUnreachable", () => Effect.void)
   )
+}
 
 /**
  * Copies all that a datacenter has changed so far in the tables that `isWanted` selects. Returns false if it does not
@@ -68,21 +102,26 @@ export const catchUp = Effect.fnUntraced(
   }
 )
 
-/** Answers the other datacenters until the scope closes. */
-export const serve = (topology: Topology.Linked) =>
+const makeStores = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  const stores: Stores = {
+    sql,
+    rows: yield* TableRows.make,
+    levels: yield* FeatureLevelStore.make,
+    ownHeartbeat: yield* SharedRead.make(Heartbeat.read(sql))
+  }
+  return stores
+})
+
+const answerFrom = (topology: Topology.Linked, { ownHeartbeat, rows, sql }: Stores) =>
   Effect.gen(function*() {
-    const rows = yield* TableRows.make
-    const sql = yield* SqlClient.SqlClient
-    const levels = yield* FeatureLevelStore.make
     yield* answer(
       topology,
       TableRequests.positions,
-      () =>
-        Effect.zipWith(
-          Effect.all({ positions: rows.positions, isSparse: Retention.isSparse(sql) }),
-          levels.read,
-          (tables, { here }) => ({ ...tables, ...Signals.of(here) })
-        )
+      ({ mayShare }, from) =>
+        mayShare === true
+          ? Effect.map(ownHeartbeat(from), ({ ageMillis, value }) => ({ ...value, ageMillis }))
+          : Heartbeat.read(sql)
     )
     yield* answer(
       topology,
@@ -91,13 +130,14 @@ export const serve = (topology: Topology.Linked) =>
     )
   })
 
+/** Answers the other datacenters until the scope closes. */
+export const serve = (topology: Topology.Linked) => Effect.flatMap(makeStores, (stores) => answerFrom(topology, stores))
+
 /** Runs until the scope closes. */
 export const start = (topology: Topology.Linked) =>
   Effect.gen(function*() {
-    yield* serve(topology)
-    const rows = yield* TableRows.make
-    const sql = yield* SqlClient.SqlClient
-    const levels = yield* FeatureLevelStore.make
+    const stores = yield* makeStores
+    yield* answerFrom(topology, stores)
     yield* Topology.forEachOther(topology, (from) => {
       const name = Topology.nameOf(topology, from)
       const failure = `copying the tables of ${name} failed; retrying`
@@ -107,6 +147,9 @@ export const start = (topology: Topology.Linked) =>
         retryMillis: "backoff",
         failure
       }
-      return Jobs.onOneRunner(`gossip-tables-${name}`, Jobs.run(job, round(topology, { sql, rows, levels }, from)))
+      return Jobs.onOneRunner(
+        `gossip-tables-${name}`,
+        Effect.suspend(() => Jobs.run(job, polling(topology, stores, from)))
+      )
     })
   })

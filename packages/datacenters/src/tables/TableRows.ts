@@ -12,7 +12,6 @@ import { rowsMax, type Version } from "../messages/requests/TableRequests.ts"
 const pageBytesMax = 150_000
 
 export interface TableRows {
-  readonly positions: Effect.Effect<Readonly<Record<string, string>>, StoreError>
   /** Saves whether a datacenter has `referencesWithPosts`. Unless both have it, quotes and links are copied as rows. */
   readonly saveReadsReferences: (datacenter: number, said: boolean) => Effect.Effect<void, StoreError>
   /** For each table of this version, the position up to which the changes of a datacenter are applied. */
@@ -109,13 +108,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TableRows => {
   })
 
   return {
-    positions: operation(
-      "TableRows.positions",
-      Effect.map(
-        sql<Cursor>`SELECT name, position::text FROM replicated_positions()`,
-        (rows) => Object.fromEntries(rows.map(({ name, position }) => [name, position]))
-      )
-    ),
     saveReadsReferences: (datacenter, said) =>
       operation(
         "TableRows.saveReadsReferences",

@@ -30,7 +30,7 @@ const sent = Effect.fnUntraced(function*(from: Datacenter) {
 
 const copyTables = Effect.fnUntraced(function*(from: Datacenter, to: Datacenter) {
   const [theirs, ours] = [yield* from.run(TableRows.make), yield* to.run(TableRows.make)]
-  yield* theirs.positions
+  yield* query(from, "SELECT name FROM replicated_positions()")
   for (const name of ["quotes", "post_links"]) yield* ours.apply(from.number, name, yield* theirs.changes(name, "0"))
 })
 

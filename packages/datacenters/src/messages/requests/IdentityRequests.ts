@@ -92,7 +92,8 @@ const Saved = Schema.NullOr(Text(2_000))
 /** Asks whether a datacenter has an owner's account, and for the newest settings of the server that it knows. */
 export const instance = {
   name: "instance",
-  request: Schema.fromJsonString(Schema.Struct({})),
+  /** `mayShare` allows an answer that was read for another datacenter, up to a second ago. */
+  request: Schema.fromJsonString(Schema.Struct({ mayShare: Schema.optionalKey(Schema.Boolean) })),
   answer: Schema.fromJsonString(Schema.Struct({
     hasOwner: Schema.Boolean,
     settings: Schema.NullOr(

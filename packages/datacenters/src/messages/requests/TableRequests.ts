@@ -20,8 +20,13 @@ export type Version = typeof Version.Type
 /** Asks for the position of the newest change of each table. */
 export const positions = kind(
   "table-positions",
-  {},
   {
+    /** Allows an answer that was read for another datacenter, up to a second ago. */
+    mayShare: Schema.optionalKey(Schema.Boolean)
+  },
+  {
+    /** The age of a shared answer. */
+    ageMillis: Schema.optionalKey(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 1_000 }))),
     positions: Schema.Record(Schema.String, Id),
     /** The lowest of its processes. The next two keys repeat it for 0.4 (tables/Signals.ts). */
     featureLevel: Schema.optionalKey(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 32_767 }))),

@@ -11,6 +11,7 @@ import type { InstanceStore, SavedSettings } from "@rookery/store/internal/insta
 import * as PendingWork from "@rookery/store/internal/PendingWork"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, type Scope } from "effect"
+import { isDeepStrictEqual } from "node:util"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import * as OwnersServer from "../mail/OwnersServer.ts"
@@ -103,10 +104,13 @@ export const start = (
       // A slow read must not undo a faster, later one.
       if (found !== undefined && found.changedAt >= (saved?.changedAt ?? 0)) saved = found
     })
+    const differs = (theirs: SavedSettings): boolean => !isDeepStrictEqual({ ...theirs }, { ...saved })
     const exchange = Effect.flatMap(
-      others.ask,
+      others.poll ?? others.ask,
       (states) =>
-        Effect.forEach(states.flatMap((state) => state.settings ?? []), store.adoptSettings, { discard: true })
+        Effect.forEach(states.flatMap((state) => state.settings ?? []).filter(differs), store.adoptSettings, {
+          discard: true
+        })
     )
 
     yield* Effect.catch(reload, (error) => Effect.logWarning(failure, error))

@@ -12,6 +12,8 @@ export interface OtherInstances {
   readonly givesSetupLinks: boolean
   /** Asks all other datacenters. Leaves out those that do not answer. */
   readonly ask: Effect.Effect<ReadonlyArray<InstanceState>>
+  /** Like `ask`, but cheaper for the others, whose answers may be a second old. */
+  readonly poll?: OtherInstances["ask"]
 }
 
 /** For a single datacenter. */
