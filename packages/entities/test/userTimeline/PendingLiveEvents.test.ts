@@ -6,8 +6,9 @@ import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWind
 import * as PendingLiveEvents from "../../src/userTimeline/PendingLiveEvents.ts"
 
 const minute = 60_000
+const now = Date.now()
 /** An id created `agoMillis` ago. */
-const idOf = (agoMillis: number): bigint => Snowflake.floorAt(Date.now() - agoMillis)
+const idOf = (agoMillis: number): bigint => Snowflake.floorAt(now - agoMillis)
 const everybody = () => true
 
 describe("posts that were loaded before their fan-out", () => {
