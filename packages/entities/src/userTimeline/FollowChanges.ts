@@ -72,6 +72,30 @@ export const backfill = (
     fill(runner, shard, resident, followee.no, newest.get(author) ?? [], limit)
   })
 
+/**
+ * Backfills a window that has taken the version of a change already. A repeat of the change would be ignored, so after
+ * a failure the window loads again.
+ */
+const backfillOrReload = (
+  runner: Needs,
+  shard: ShardWindows.ShardWindows,
+  newestOf: NewestOf,
+  resident: ResidentWindow,
+  followee: { readonly no: number; readonly id: bigint }
+): Effect.Effect<void, BackfillError> => {
+  UserTimelineState.beginBackfill(resident)
+  return Effect.onExit(
+    backfill(runner, shard, newestOf, resident.readerNo, followee, undefined),
+    (exit) =>
+      Effect.sync(() => {
+        UserTimelineState.endBackfill(resident)
+        if (exit._tag === "Failure" && shard.byNo.get(resident.readerNo) === resident) {
+          Residency.reload(runner, shard, resident)
+        }
+      })
+  )
+}
+
 /** Reads the posts of evicted feed caches into a loaded window, in one statement. */
 export const backfillEvicted = Effect.fnUntraced(function*(
   runner: Needs,
@@ -160,7 +184,7 @@ export const applyRelation = (
     }
     UserTimelineState.unhide(resident, otherNo)
     if (accepted || !UserTimelineState.accepts(resident, otherNo)) return Effect.void
-    return backfill(runner, shard, newestOf, change.readerNo, { no: otherNo, id: change.other }, undefined)
+    return backfillOrReload(runner, shard, newestOf, resident, { no: otherNo, id: change.other })
   })
 
 /** Applies a follow or an unfollow, in order of version. */
@@ -175,17 +199,5 @@ export const apply = (
     if (resident === undefined) return Effect.void
     ShardWindows.setFollow(shard, resident, change.followeeNo, change.following)
     if (!change.following) return Effect.void
-    UserTimelineState.beginBackfill(resident)
-    const followee = { no: change.followeeNo, id: change.followee }
-    return backfill(runner, shard, newestOf, change.readerNo, followee, undefined).pipe(
-      Effect.onExit((exit) =>
-        Effect.sync(() => {
-          UserTimelineState.endBackfill(resident)
-          // The window has the follow but not the posts. Drop it, since a repeat of the change would be ignored.
-          if (exit._tag === "Failure" && shard.byNo.get(change.readerNo) === resident) {
-            ShardWindows.forget(shard, change.readerNo)
-          }
-        })
-      )
-    )
+    return backfillOrReload(runner, shard, newestOf, resident, { no: change.followeeNo, id: change.followee })
   })

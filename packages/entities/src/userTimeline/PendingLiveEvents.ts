@@ -62,6 +62,10 @@ export const missingIn = (window: TimelineWindow.TimelineWindow, entries: Uint8A
   return missing
 }
 
+/** Returns those of the ids that the window does not contain. */
+export const notIn = (window: TimelineWindow.TimelineWindow, ids: ReadonlyArray<bigint>): Array<bigint> =>
+  ids.filter((id) => !TimelineWindow.has(window, Snowflake.high(id), Snowflake.low(id)))
+
 /** Returns the newest ids of a window. */
 export const newestOf = (window: TimelineWindow.TimelineWindow): ReadonlySet<bigint> => {
   const ids = new Set<bigint>()

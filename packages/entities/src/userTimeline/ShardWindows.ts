@@ -3,7 +3,6 @@
  * typed arrays.
  */
 import type { Slab } from "@rookery/domain/internal/structures/WindowSlab"
-import type { Entry } from "@rookery/domain/internal/timelines/TimelinePage"
 import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
 import { deliveries, residentTimelines } from "@rookery/observe/internal/Metrics"
 import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
@@ -12,13 +11,14 @@ import type { ReadOnly } from "../ReadOnly.ts"
 import * as SessionState from "../session/SessionState.ts"
 import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
 import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import * as HeldEvents from "./HeldEvents.ts"
 import * as OnlineFollowers from "./OnlineFollowers.ts"
 import * as PendingLiveEvents from "./PendingLiveEvents.ts"
 import * as Prefetch from "./Prefetch.ts"
 import type { ResidentWindow } from "./UserTimelineState.ts"
 import * as UserTimelineState from "./UserTimelineState.ts"
 
-export interface ShardWindows {
+export interface ShardWindows extends HeldEvents.HeldEvents {
   readonly shard: number
   readonly byNo: Map<number, ResidentWindow>
   readonly sessions: SessionState.SessionTable
@@ -27,8 +27,6 @@ export interface ShardWindows {
   readonly tagReaders: Map<string, Set<number>>
   readonly pulled: PulledAuthors.PulledAuthors
   readonly onlineFollowers: OnlineFollowers.OnlineFollowers
-  /** Pulled posts for online readers whose windows are loading again. The load shows whom they still follow. */
-  readonly heldEvents: Map<number, Array<Entry>>
   /** The newest posts of pulled authors that were sent as live events. Fan-out may repeat, but the event must not. */
   readonly announced: TimelineWindow.TimelineWindow
   /** Posts that windows contained before their fan-out arrived. */
@@ -44,15 +42,12 @@ export type ReadonlyShard =
 
 const announcedMax = 4_096
 
-/** For one reader. Further posts get no live event. */
-const heldEventsMax = 256
-
 /** Call it after a change of the reader's connections or followees. */
 const trackOnline = (shard: ShardWindows, readerNo: number): void => {
   const followees = shard.byNo.get(readerNo)?.followees
   if (!SessionState.isOnline(shard.sessions, readerNo)) {
     OnlineFollowers.removeReader(shard.onlineFollowers, readerNo)
-    shard.heldEvents.delete(readerNo)
+    HeldEvents.take(shard, readerNo)
   } else if (followees !== undefined) {
     OnlineFollowers.setReader(shard.onlineFollowers, shard.pulled, readerNo, followees)
   }
@@ -68,6 +63,7 @@ export const make = (shard: number, pulled: PulledAuthors.PulledAuthors, slab?: 
     pulled,
     onlineFollowers: OnlineFollowers.make(),
     heldEvents: new Map(),
+    formerTags: new Map(),
     announced: TimelineWindow.make(announcedMax),
     pendingEvents: PendingLiveEvents.make(),
     slab
@@ -87,6 +83,9 @@ export const forget = (shard: ShardWindows, readerNo: number): void => {
   const resident = shard.byNo.get(readerNo)
   if (resident === undefined) return
   shard.byNo.delete(readerNo)
+  if (resident.tags.length > 0 && SessionState.isOnline(shard.sessions, readerNo)) {
+    shard.formerTags.set(readerNo, resident.tags)
+  }
   for (const tag of resident.tags) {
     const readers = shard.tagReaders.get(tag)
     if (readers?.delete(readerNo) === true && readers.size === 0) shard.tagReaders.delete(tag)
@@ -104,17 +103,26 @@ export const addTagReader = (shard: ShardWindows, { readerNo, tags }: ResidentWi
   }
 }
 
+/** Whether fan-out brings the event to the reader, so that a hashtag must not. */
+const comesByAuthor = (resident: ResidentWindow, { authorNo, kind }: HeldEvents.HeldEvent): boolean =>
+  kind === EventBatch.kinds.delete ? followsAuthor(resident, authorNo) : UserTimelineState.accepts(resident, authorNo)
+
+const isStillWanted = (resident: ResidentWindow, event: HeldEvents.HeldEvent): boolean =>
+  event.tags === undefined
+    ? comesByAuthor(resident, event)
+    : !comesByAuthor(resident, event) && event.tags.some((tag) => resident.tags.includes(tag))
+
 /** Starts the live events of a loaded window's hashtags and pulled authors. */
 export const noteLoaded = (shard: ShardWindows, resident: ResidentWindow): void => {
   const { readerNo } = resident
   addTagReader(shard, resident)
   trackOnline(shard, readerNo)
-  for (const { authorNo, id } of shard.heldEvents.get(readerNo) ?? []) {
-    if (!UserTimelineState.accepts(resident, authorNo)) continue
-    PendingLiveEvents.take(shard.pendingEvents, readerNo, id)
-    SessionState.enqueue(shard.sessions, readerNo, EventBatch.kinds.update, id, authorNo)
+  const held = HeldEvents.take(shard, readerNo).filter((event) => isStillWanted(resident, event))
+  for (const { authorNo, id, kind } of held) {
+    if (kind === EventBatch.kinds.update) PendingLiveEvents.take(shard.pendingEvents, readerNo, id)
+    SessionState.enqueue(shard.sessions, readerNo, kind, id, authorNo)
   }
-  if (shard.heldEvents.delete(readerNo)) SessionState.flush(shard.sessions)
+  if (held.length > 0) SessionState.flush(shard.sessions)
 }
 
 /** Adds a followee to a loaded window, or removes one. */
@@ -209,11 +217,6 @@ const readersOf = (shard: ShardWindows, { authorNo, from, to, words }: DeliveryB
 const isRepeat = ({ announced }: ShardWindows, { authorNo, hi, lo }: DeliveryBatch.RecordView): boolean =>
   !TimelineWindow.insert(announced, hi, lo, authorNo) && !TimelineWindow.isBelowFloor(announced, hi, lo)
 
-const holdEvent = ({ heldEvents }: ShardWindows, readerNo: number, entry: Entry): void => {
-  const held = heldEvents.get(readerNo) ?? []
-  if (held.length < heldEventsMax) heldEvents.set(readerNo, [...held, entry])
-}
-
 /** Queues one live event for each online follower of a pulled author. Their windows do not change. */
 const announce = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   const { authorNo, hi, lo } = record
@@ -226,7 +229,9 @@ const announce = (shard: ShardWindows, record: DeliveryBatch.RecordView): void =
     if (TimelineWindow.has(resident.window, hi, lo) && !isEventPending(shard, resident, record)) continue
     if (resident.followees !== undefined) {
       SessionState.enqueue(shard.sessions, person, EventBatch.kinds.update, id, authorNo)
-    } else if (resident.alreadySent?.has(id) !== true) holdEvent(shard, person, { id, authorNo })
+    } else if (resident.alreadySent?.has(id) !== true || PendingLiveEvents.take(shard.pendingEvents, person, id)) {
+      HeldEvents.hold(shard, person, { kind: EventBatch.kinds.update, id, authorNo })
+    }
   }
 }
 
@@ -283,14 +288,15 @@ const edit = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   for (const readerNo of readersOf(shard, record)) {
     if (!SessionState.isOnline(shard.sessions, readerNo)) continue
     const resident = shard.byNo.get(readerNo)
-    if (resident?.followees === undefined || !followsAuthor(resident, authorNo)) continue
-    if (
-      !isPulled && !TimelineWindow.has(resident.window, hi, lo) &&
-      !UserTimelineState.isInUnloadedPart(resident, hi, lo, authorNo)
+    if (resident === undefined || !followsAuthor(resident, authorNo)) continue
+    if (resident.followees === undefined) {
+      HeldEvents.hold(shard, readerNo, { kind: EventBatch.kinds.edit, id: idOf(record), authorNo })
+    } else if (
+      isPulled || TimelineWindow.has(resident.window, hi, lo) ||
+      UserTimelineState.isInUnloadedPart(resident, hi, lo, authorNo)
     ) {
-      continue
+      SessionState.enqueue(shard.sessions, readerNo, EventBatch.kinds.edit, idOf(record), authorNo)
     }
-    SessionState.enqueue(shard.sessions, readerNo, EventBatch.kinds.edit, idOf(record), authorNo)
   }
 }
 
@@ -298,21 +304,16 @@ const edit = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
 export const announceToTagReaders = (
   view: ReadonlyShard,
   tags: ReadonlyArray<string>,
-  { authorNo, id, kind }: { readonly kind: EventBatch.EventKind; readonly id: bigint; readonly authorNo: number }
+  event: HeldEvents.HeldEvent
 ): void => {
   const shard = view as ShardWindows
+  HeldEvents.holdForTags(shard, tags, event)
   const readers = new Set(tags.flatMap((tag) => [...shard.tagReaders.get(tag) ?? []]))
   for (const readerNo of readers) {
     const resident = shard.byNo.get(readerNo)
     if (resident === undefined || !SessionState.isOnline(shard.sessions, readerNo)) continue
-    if (
-      kind === EventBatch.kinds.delete
-        ? followsAuthor(resident, authorNo)
-        : UserTimelineState.accepts(resident, authorNo)
-    ) {
-      continue
-    }
-    SessionState.enqueue(shard.sessions, readerNo, kind, id, authorNo)
+    if (comesByAuthor(resident, event)) continue
+    SessionState.enqueue(shard.sessions, readerNo, event.kind, event.id, event.authorNo)
   }
   if (readers.size > 0) SessionState.flush(shard.sessions)
 }
@@ -362,5 +363,13 @@ export const absorbFeedCache = (
   feedCache: TimelineWindow.TimelineWindow
 ): void => {
   const shard = view as ShardWindows
-  for (const resident of shard.byNo.values()) UserTimelineState.absorb(resident, authorNo, feedCache)
+  // The feed cache was read from Postgres, so the fan-out of its newest posts may still be on its way.
+  const unannounced = PendingLiveEvents.notIn(shard.announced, [...PendingLiveEvents.newestOf(feedCache)])
+  for (const resident of shard.byNo.values()) {
+    if (SessionState.isOnline(shard.sessions, resident.readerNo) && UserTimelineState.accepts(resident, authorNo)) {
+      const ids = PendingLiveEvents.notIn(resident.window, unannounced)
+      PendingLiveEvents.add(shard.pendingEvents, resident.readerNo, ids, shard.pulled.now())
+    }
+    UserTimelineState.absorb(resident, authorNo, feedCache)
+  }
 }

@@ -1,4 +1,4 @@
-import { assert, describe, it, onTestFinished } from "@effect/vitest"
+import { assert, describe, it } from "@effect/vitest"
 import * as WindowSlab from "@rookery/domain/internal/structures/WindowSlab"
 import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
 import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
@@ -8,86 +8,9 @@ import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import * as WordCodec from "@rookery/protocol/internal/WordCodec"
 import { Effect, Queue } from "effect"
 import * as SessionState from "../../src/session/SessionState.ts"
-import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
 import * as ShardWindows from "../../src/userTimeline/ShardWindows.ts"
 import * as UserTimelineState from "../../src/userTimeline/UserTimelineState.ts"
-
-const author = 5
-const makeShard = (slab?: WindowSlab.Slab) => {
-  const shard = ShardWindows.make(
-    1,
-    PulledAuthors.make({
-      feedCacheEntriesMax: 8,
-      readFeedCache: () => Effect.die("unused"),
-      now: () => 0,
-      runFork: () => {}
-    }),
-    slab
-  )
-  // Later files in this process read the gauge of resident timelines.
-  onTestFinished(() => ShardWindows.clear(shard))
-  return shard
-}
-
-const addReader = (
-  shard: ShardWindows.ShardWindows,
-  no: number,
-  followees: ReadonlyArray<number> = [author],
-  floor = 0n
-) => {
-  const resident = UserTimelineState.make(no, BigInt(no), 8, 0, shard.slab)
-  UserTimelineState.mergeLoaded(resident, {
-    followees: Uint32Array.from([no, ...followees]).sort(),
-    hidden: new Uint32Array(0),
-    entries: [],
-    floor,
-    tags: []
-  })
-  ShardWindows.add(shard, resident)
-  return resident
-}
-
-const deliver = (
-  shard: ShardWindows.ShardWindows,
-  kind: keyof typeof DeliveryBatch.kinds,
-  post: number,
-  readers: ReadonlyArray<number> = []
-) => {
-  const out = WordCodec.writer()
-  const header = { kind: DeliveryBatch.kinds[kind], lo: post, hi: 0, authorNo: author, epoch: 1 }
-  DeliveryBatch.append(out, header, Uint32Array.from(readers), 0, readers.length)
-  ShardWindows.deliverBatch(shard, WordCodec.bytes(out))
-}
-
-const ids = (resident: UserTimelineState.ResidentWindow): Array<number> =>
-  Array.from({ length: resident.window.length }, (_, rank) => TimelineWindow.loAt(resident.window, rank))
-
-const pull = (shard: ShardWindows.ShardWindows, feedCache?: TimelineWindow.TimelineWindow) => {
-  PulledAuthors.enter(shard.pulled, { author: 5n as never, authorNo: author as never, epoch: 1 })
-  const pulled = shard.pulled.byNo.get(author)!
-  pulled.feedCache = feedCache
-  return pulled
-}
-
-/** Counts how many windows are read. */
-class CountedWindows extends Map<number, UserTimelineState.ResidentWindow> {
-  looks = 0
-  override get(no: number): UserTimelineState.ResidentWindow | undefined {
-    this.looks++
-    return super.get(no)
-  }
-  override values(): MapIterator<UserTimelineState.ResidentWindow> {
-    this.looks += this.size
-    return super.values()
-  }
-}
-
-/** Returns the events that the front has received, as `[kind, post, people]`. */
-const received = (queue: Queue.Dequeue<Uint8Array, unknown>) =>
-  Effect.map(
-    Queue.clear(queue),
-    (chunks) => chunks.flatMap(EventBatch.decode).map(({ kind, people, postId }) => [kind, Number(postId), people])
-  )
+import { addReader, author, CountedWindows, deliver, ids, makeShard, pull, received } from "./ShardFixture.ts"
 
 describe("ShardWindows", () => {
   it.effect("sends live events for posts below a partial window, and keeps those that arrive while it is extended", () =>
@@ -289,75 +212,6 @@ describe("ShardWindows", () => {
       deliver(shard, "edit", 100)
       const { edit, update } = EventBatch.kinds
       assert.deepStrictEqual(yield* received(queue), [[update, 100, [10]], [edit, 100, [10]]])
-    }))
-})
-
-describe("live events of a pulled author", () => {
-  const { delete: deletion, edit, update } = EventBatch.kinds
-
-  const online = Effect.fnUntraced(function*(followers: ReadonlyArray<number>) {
-    const shard = makeShard()
-    pull(shard)
-    const queue = yield* SessionState.open(shard.sessions, "front")
-    const join = (no: number, followees?: ReadonlyArray<number>) => {
-      SessionState.connect(shard.sessions, no, "front")
-      return addReader(shard, no, followees)
-    }
-    for (const no of followers) join(no)
-    return { events: received(queue), join, shard }
-  })
-
-  it.effect("visit no strangers", () =>
-    Effect.gen(function*() {
-      const { events, join, shard } = yield* online([10, 11])
-      for (let no = 100; no < 600; no++) join(no, [])
-      const byNo = new CountedWindows(shard.byNo)
-      for (const kind of ["refresh", "edit", "remove"] as const) deliver({ ...shard, byNo }, kind, 100)
-      assert.deepStrictEqual(yield* events, [update, edit, deletion].map((kind) => [kind, 100, [10, 11]]))
-      assert.strictEqual(byNo.looks, 6)
-    }))
-
-  it.effect("follow changes of follows, connections and the mode, and leave nothing behind (I4, I12)", () =>
-    Effect.gen(function*() {
-      const { events, join, shard } = yield* online([10, 11])
-      ShardWindows.setFollow(shard, join(12, []), author, true)
-      ShardWindows.setFollow(shard, shard.byNo.get(10), author, false)
-      SessionState.disconnect(shard.sessions, 11, "front")
-      deliver(shard, "refresh", 100)
-      PulledAuthors.leave(shard.pulled, author, 1)
-      join(13)
-      pull(shard)
-      join(14)
-      deliver(shard, "refresh", 101)
-      assert.deepStrictEqual(yield* events, [[update, 100, [12]], [update, 101, [12, 13, 14]]])
-      SessionState.closeAll(shard.sessions)
-      assert.deepStrictEqual([shard.onlineFollowers.byAuthor.size, shard.onlineFollowers.followeesOf.size], [0, 0])
-    }))
-
-  it.effect("wait for a window that loads again, and reach those who still follow (I4, I9)", () =>
-    Effect.gen(function*() {
-      const { events, shard } = yield* online([10, 11])
-      for (const no of [10, 11]) {
-        ShardWindows.forget(shard, no)
-        ShardWindows.add(shard, UserTimelineState.make(no, BigInt(no), 8, 0))
-      }
-      deliver(shard, "refresh", 100)
-      for (const [no, followees] of [[10, Uint32Array.of(author, 10)], [11, Uint32Array.of(11)]]) {
-        const loaded = { followees, hidden: new Uint32Array(0), entries: [], floor: 0n, tags: [] }
-        UserTimelineState.mergeLoaded(shard.byNo.get(no), loaded)
-        ShardWindows.noteLoaded(shard, shard.byNo.get(no))
-      }
-      assert.deepStrictEqual(yield* events, [[update, 100, [10]]])
-    }))
-
-  it.effect("are sent for a post that arrives after thousands of newer ones (I9)", () =>
-    Effect.gen(function*() {
-      const { events, join, shard } = yield* online([])
-      join(10, [])
-      for (let post = 1_000; post < 6_000; post++) deliver(shard, "refresh", post)
-      join(11)
-      deliver(shard, "refresh", 100)
-      assert.deepStrictEqual(yield* events, [[update, 100, [11]]])
     }))
 })
 
