@@ -37,6 +37,8 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "public-streams": "streams public and hashtag timelines",
     "stream-sessions": "connects streams to runners",
     "stream-catch-up": "sends missed live events",
+    "stream-retries": "sends live events that could not be loaded at first",
+    "stream-gaps": "closes streams that have missed events",
     "stream-handovers": "takes over streams of stopping fronts",
     "stream-handover-sweep": "announces resumed streams",
     "stream-pings": "pings streams",

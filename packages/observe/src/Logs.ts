@@ -108,5 +108,6 @@ export const names = {
   mailLost: "a mail could not be sent, and nobody will try again",
   catchUpFailed: "missed live events could not be loaded",
   streamsNotHandedOver: "streams could not be handed over; their clients miss events until they reconnect",
+  liveEventDelayed: "a live event could not be loaded; trying again",
   streamDropped: "a client's stream was closed"
 } as const

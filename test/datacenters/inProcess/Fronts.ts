@@ -3,6 +3,7 @@ import * as Derive from "@rookery/cluster/internal/programs/Derive"
 import * as Load from "@rookery/config/internal/Load"
 import * as ForFronts from "@rookery/datacenters/internal/ForFronts"
 import type { Topology } from "@rookery/datacenters/internal/Topology"
+import type { WebApp } from "@rookery/front/internal/features/pages/WebApp"
 import * as Front from "@rookery/front/internal/Front"
 import type { FrontLimits } from "@rookery/front/internal/Settings"
 import { ConfigProvider, Effect } from "effect"
@@ -36,7 +37,7 @@ export const settingsOf = (more: Record<string, string> = {}) =>
 /** Returns the URL of a new front. It forwards no requests, and ends with the scope. */
 export const serve = (
   datacenter: Datacenter,
-  more: { topology?: Partial<Topology>; limits?: Partial<FrontLimits> } = {}
+  more: { topology?: Partial<Topology>; limits?: Partial<FrontLimits>; web?: WebApp } = {}
 ) =>
   Effect.gen(function*() {
     const { replication } = datacenter.running()!
@@ -48,6 +49,6 @@ export const serve = (
       media: [],
       ...more.topology
     }
-    const { port } = yield* Front.serve(settings, yield* ForFronts.connect(settings, topology))
+    const { port } = yield* Front.serve(settings, yield* ForFronts.connect(settings, topology), undefined, more.web)
     return `http://127.0.0.1:${port}`
   }).pipe(Effect.provideContext(datacenter.running()!.context))

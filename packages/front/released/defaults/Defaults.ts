@@ -1,6 +1,8 @@
 /** What stands in for the parts that a program of a release does not know. The front does not use it. */
+import * as Logs from "@rookery/observe/internal/Logs"
 import { Effect } from "effect"
 import * as NotificationSubjects from "../../src/features/notifications/NotificationSubjects.ts"
+import type { EventRetries } from "../../src/features/streaming/EventRetries.ts"
 import * as RemotePosts from "../../src/read/RemotePosts.ts"
 
 /** `Needs`, in which the parts with these names are optional. */
@@ -29,6 +31,18 @@ export const interactions = { drop: (): void => {}, clear: (): void => {}, barri
 
 /** Notifications about reports and sanctions are left out. */
 export const notificationSubjects = NotificationSubjects.make()
+
+/** A live event gets one attempt, and its streams stay open. */
+export const retries: EventRetries = {
+  send: (clients, send) =>
+    clients.length === 0 ? Effect.void : Effect.catchCause(
+      Effect.asVoid(send({ clients: [...new Set(clients)], claim: () => true })),
+      (cause) => Effect.logWarning(Logs.names.streamDropped, cause)
+    ),
+  keep: () => {},
+  postChanged: () => {},
+  close: () => {}
+}
 
 /** `rookery doctor` is not recognized. */
 export const isDoctorKey = (): Effect.Effect<boolean> => Effect.succeed(false)

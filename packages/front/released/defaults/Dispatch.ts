@@ -1,11 +1,11 @@
 /** `Dispatch` for programs that were written against a release. */
 import * as Live from "../../src/features/streaming/Dispatch.ts"
-import { notificationSubjects, supply, type Without } from "./Defaults.ts"
+import { notificationSubjects, retries, supply, type Without } from "./Defaults.ts"
 
 export * from "../../src/features/streaming/Dispatch.ts"
 
 /** @public */
-export type DispatchDeps = Without<Live.DispatchDeps, "notificationSubjects">
+export type DispatchDeps = Without<Live.DispatchDeps, "notificationSubjects" | "retries">
 
 /** @public */
-export const dispatch = supply(Live.dispatch, { notificationSubjects })
+export const dispatch = supply(Live.dispatch, { notificationSubjects, retries })

@@ -1,11 +1,10 @@
 /**
  * Streams of list timelines. Every front gets the announcements of new, edited and deleted posts (StreamChanges.ts). It
- * sends posts that belong in a list to the streams of the list's owner. If an announcement is lost, clients see the
- * post when they next read the timeline.
+ * sends posts that belong in a list to the streams of the list's owner. If an announcement may be lost, the streams
+ * are closed.
  */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import * as Logs from "@rookery/observe/internal/Logs"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -13,6 +12,7 @@ import { type ApiError, notFound } from "../../http/Errors.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as Client from "../streaming/Client.ts"
+import * as EventRetries from "../streaming/EventRetries.ts"
 import * as Frames from "../streaming/Frames.ts"
 import * as StreamNames from "../streaming/StreamNames.ts"
 import * as Subscriptions from "../streaming/Subscriptions.ts"
@@ -30,7 +30,7 @@ export interface ListStreams {
   readonly start: (client: Client.Client, stream: string) => void
   readonly posted: (author: bigint, post: bigint) => void
   readonly changed: (kind: "edit" | "delete", author: bigint, post: bigint) => void
-  /** Loads the members of a list again, or of all lists if there is no id. */
+  /** Loads the members of a list again. Without an id, announcements may have been lost: it closes all their streams. */
   readonly reload: (list?: bigint) => void
 }
 
@@ -38,6 +38,7 @@ interface ListStreamDeps extends Pick<Deps, "hydration" | "reader"> {
   readonly listCache: ListCache
   readonly subscriptions: Subscriptions.Subscriptions
   readonly viewerStates: ViewerStates
+  readonly retries: EventRetries.EventRetries
   readonly bufferMax: number
   readonly run: (effect: Effect.Effect<void>) => void
 }
@@ -52,6 +53,8 @@ interface WatchedList {
   /** Number of loads so far. Only the last one counts, since an older one may end later. */
   loads: number
 }
+
+type SendToList = (list: WatchedList, attempt: EventRetries.Attempt) => Effect.Effect<EventRetries.Outcome, StoreError>
 
 /** Older posts are not new: they come from an outage, or an edit announced them again. Milliseconds. */
 const liveMillis = 60_000
@@ -72,8 +75,10 @@ export const make = (deps: ListStreamDeps): ListStreams => {
   const clientsOf = ({ owner, stream }: WatchedList): ReadonlyArray<Client.Client> =>
     [...deps.subscriptions.get(stream) ?? []].filter(({ account }) => account.id === owner)
 
-  const send = (list: WatchedList, frame: Frames.Frame): void => {
-    for (const client of clientsOf(list)) Client.send(client, frame, list.stream, deps.bufferMax)
+  const send = (list: WatchedList, frame: Frames.Frame, { claim }: EventRetries.Attempt, post?: bigint): void => {
+    for (const client of clientsOf(list)) {
+      if (claim(client, post)) Client.send(client, frame, list.stream, deps.bufferMax)
+    }
   }
 
   /** Ends the streams of a list that does not exist. */
@@ -100,25 +105,28 @@ export const make = (deps: ListStreamDeps): ListStreams => {
   }
 
   /** Sends the post if the timeline of the list has it now. */
-  const sendStatus =
-    (event: "update" | "status.update", post: bigint) => (list: WatchedList): Effect.Effect<void, StoreError> =>
-      Effect.gen(function*() {
-        const cached = yield* deps.listCache.of(list.owner, list.id)
-        const [client] = clientsOf(list)
-        if (cached === undefined || client === undefined) return
-        const item = yield* ListTimeline.find(deps, client.account, cached, post)
-        if (item === undefined || isRepostedAgain(item)) return
-        send(list, Frames.status(event, item, yield* deps.viewerStates.of(client.account, [item])))
-      })
+  const sendStatus = (event: "update" | "status.update", post: bigint): SendToList => (list, attempt) =>
+    Effect.gen(function*() {
+      const cached = yield* deps.listCache.of(list.owner, list.id)
+      const [client] = clientsOf(list)
+      if (cached === undefined || client === undefined) return "done"
+      const [loaded] = yield* deps.hydration.posts([post])
+      const item = loaded && (yield* ListTimeline.find(deps, client.account, cached, post))
+      if (item === undefined) return EventRetries.ofMissing(deps.hydration, post)
+      if (isRepostedAgain(item)) return "done"
+      send(list, Frames.status(event, item, yield* deps.viewerStates.of(client.account, [item])), attempt, post)
+      return "done"
+    })
 
   /** Even the id of a post is only for those who could read it. */
-  const sendDeletion = (author: bigint, post: bigint) => (list: WatchedList): Effect.Effect<void, StoreError> =>
+  const sendDeletion = (author: bigint, post: bigint): SendToList => (list, attempt) =>
     Effect.map(deps.listCache.couldShow(list.owner, author, post), (could) => {
-      if (could) send(list, Frames.deleted(post))
+      if (could) send(list, Frames.deleted(post), attempt)
+      return "done"
     })
 
   /** Runs `use` for each list that may contain the author. Forgets lists without streams. */
-  const forLists = (author: bigint, use: (list: WatchedList) => Effect.Effect<void, StoreError>): void => {
+  const forLists = (author: bigint, use: SendToList): void => {
     if (watched.size === 0) return
     const found: Array<WatchedList> = []
     for (const [key, list] of watched) {
@@ -126,11 +134,8 @@ export const make = (deps: ListStreamDeps): ListStreams => {
       else if (list.members?.has(author) !== false) found.push(list)
     }
     if (found.length === 0) return
-    deps.run(
-      Effect.forEach(found, use, { concurrency: listsAtOnce, discard: true }).pipe(
-        Effect.catchCause((cause) => Effect.logWarning(Logs.names.streamDropped, cause))
-      )
-    )
+    const sendTo = (list: WatchedList) => deps.retries.send(clientsOf(list), (attempt) => use(list, attempt))
+    deps.run(Effect.forEach(found, sendTo, { concurrency: listsAtOnce, discard: true }))
   }
 
   return {
@@ -156,15 +161,15 @@ export const make = (deps: ListStreamDeps): ListStreams => {
       ) return
       forLists(author, sendStatus("update", post))
     },
-    changed: (kind, author, post) =>
-      forLists(
-        author,
-        kind === "edit"
-          ? sendStatus("status.update", post)
-          : sendDeletion(author, post)
-      ),
+    changed: (kind, author, post) => {
+      deps.retries.postChanged(post)
+      forLists(author, kind === "edit" ? sendStatus("status.update", post) : sendDeletion(author, post))
+    },
     reload: (only) => {
-      for (const list of watched.values()) if (only === undefined || list.id === only) load(list)
+      for (const list of watched.values()) {
+        if (only === undefined) deps.retries.close(clientsOf(list))
+        if (only === undefined || list.id === only) load(list)
+      }
     }
   }
 }

@@ -12,9 +12,7 @@ export interface Pair {
 
 export type NotificationLoader = Batcher.Batcher<Pair, NotificationRow | undefined, StoreError>
 
-/**
- * Rows in one query, and rows that may wait. Further ones are dropped; clients get them when they next read the list.
- */
+/** Rows in one query, and rows that may wait. Further requests fail. */
 const rowsAtOnce = 500
 const waitingMax = 65_536
 

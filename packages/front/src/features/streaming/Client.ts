@@ -58,7 +58,7 @@ export const ofSocket = (socket: Client["socket"]): Client | undefined => (socke
 
 const isWebSocket = (socket: Client["socket"]): socket is WebSocket => "ping" in socket
 
-const isOpen = (socket: Client["socket"]): boolean =>
+export const isOpen = (socket: Client["socket"]): boolean =>
   isWebSocket(socket) ? socket.readyState === socket.OPEN : !socket.destroyed && !socket.writableEnded
 
 const buffered = (socket: Client["socket"]): number =>

@@ -5,24 +5,17 @@
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Array as Arr, Effect } from "effect"
-import type { Hydrated, Hydration } from "../../read/Hydration.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
 import type { ViewerStateByPost } from "../../read/ViewerState.ts"
-import type { ViewerStates } from "../../read/ViewerStates.ts"
 import * as ReplyStates from "../replies/ReplyStates.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
 import * as Client from "./Client.ts"
 import * as Frames from "./Frames.ts"
+import * as LatePostEvents from "./LatePostEvents.ts"
 import * as People from "./People.ts"
 import * as Subscriptions from "./Subscriptions.ts"
 
-export interface PostEventDeps extends HomeEvents.HomeEventDeps {
-  readonly people: People.People
-  readonly hydration: Hydration
-  readonly viewerStates: ViewerStates
-  /** Whether the author has reposted the same post shortly before (HomeEvents.ts). */
-  readonly isRepostedAgain: (item: Hydrated) => boolean
-  readonly bufferMax: number
-}
+export type PostEventDeps = LatePostEvents.Needs
 
 /** One event, prepared for all its recipients. */
 interface Prepared {
@@ -38,6 +31,9 @@ interface Prepared {
 interface Delivery {
   readonly person: People.Person
   readonly event: Prepared
+  readonly source: EventBatch.LiveEvent
+  /** Whether the event was sent, or the rules have refused it. */
+  isDone: boolean
 }
 
 const noViewerStates: ViewerStateByPost = new Map()
@@ -85,14 +81,11 @@ const deliveriesOf = (
     if (!prepared.has(key)) prepared.set(key, prepare(deps, one, items.get(one.postId)))
     const event = prepared.get(key)
     if (event === undefined) continue
-    // A post in a group comes by its group. An event under its author's number is the author's own, or that of a hashtag.
-    const onlyFor = event.item?.group !== undefined && one.authorNo === event.item.author.row.no
-      ? one.authorNo
-      : undefined
+    const onlyFor = event.item && HomeEvents.isOnlyForAuthor(event.item, one.authorNo) ? one.authorNo : undefined
     for (const no of one.people) {
       if (onlyFor !== undefined && no !== onlyFor) continue
       const person = deps.people.byNo.get(no)
-      if (person !== undefined) deliveries.push({ person, event })
+      if (person !== undefined) deliveries.push({ person, event, source: one, isDone: false })
     }
   }
   return deliveries
@@ -102,57 +95,89 @@ const deliveriesOf = (
 const sendAtOnce = (
   deps: PostEventDeps,
   deliveries: ReadonlyArray<Delivery>,
-  later: Map<People.Person, Array<Prepared>>
+  later: Map<People.Person, Array<Delivery>>
 ): Effect.Effect<void, StoreError> => {
   const viewers = deliveries.filter(({ event }) => event.item !== undefined).map(({ person }) => person.account)
   return Effect.map(viewers.length === 0 ? Effect.succeed([]) : deps.blocksAndMutes.ofAll(viewers), (relations) => {
     let next = 0
-    for (const { event, person } of deliveries) {
+    for (const delivery of deliveries) {
+      const { event, person } = delivery
       const bits = event.item === undefined ? undefined : relations[next++]
       const isWanted = event.item === undefined || (bits && event.decide?.(person.account, bits))
       const before = later.get(person)
-      if (before !== undefined) before.push(event)
-      else if (isWanted === undefined) later.set(person, [event])
-      else if (isWanted) sendTo(deps, person, event.frame)
+      if (before !== undefined) before.push(delivery)
+      else if (isWanted === undefined) later.set(person, [delivery])
+      else {
+        if (isWanted) sendTo(deps, person, event.frame)
+        delivery.isDone = true
+      }
     }
   })
 }
 
 const sendAfterLoading = (
   deps: PostEventDeps,
-  person: People.Person,
-  { frame, isEdit, item }: Prepared
-): Effect.Effect<void, StoreError> =>
-  item === undefined ? Effect.sync(() => sendTo(deps, person, frame)) : Effect.flatMap(
+  delivery: Delivery
+): Effect.Effect<void, StoreError> => {
+  const { event: { frame, isEdit, item }, person } = delivery
+  const finish = (own?: Frames.Frame): void => {
+    if (own !== undefined) sendTo(deps, person, own)
+    delivery.isDone = true
+  }
+  return item === undefined ? Effect.sync(() => finish(frame)) : Effect.flatMap(
     HomeEvents.isInHome(deps, person.account, item, isEdit),
     (isWanted) =>
-      !isWanted ? Effect.void : Effect.map(
+      !isWanted ? Effect.sync(() => finish()) : Effect.map(
         deps.viewerStates.of(person.account, [item]),
-        (states) => sendTo(deps, person, states.size === 0 ? frame : statusFrame(item, isEdit, states))
+        (states) => finish(states.size === 0 ? frame : statusFrame(item, isEdit, states))
       )
   )
+}
 
-/** The shard only checks who follows the author at this moment; all other rules apply here. */
+const sendAll = Effect.fnUntraced(function*(deps: PostEventDeps, deliveries: ReadonlyArray<Delivery>) {
+  const later = new Map<People.Person, Array<Delivery>>()
+  for (const [n, part] of Arr.chunksOf(deliveries, deliveriesPerTurn).entries()) {
+    if (n > 0) yield* Effect.yieldNow
+    yield* sendAtOnce(deps, part, later)
+  }
+  yield* Effect.forEach(
+    later.values(),
+    (own) => Effect.forEach(own, (delivery) => sendAfterLoading(deps, delivery), { discard: true }),
+    { concurrency: peopleAtOnce, discard: true }
+  )
+})
+
+const keepUnsent = (deps: PostEventDeps, deliveries: ReadonlyArray<Delivery>): void => {
+  for (const [event, own] of Map.groupBy(deliveries.filter(({ isDone }) => !isDone), ({ source }) => source)) {
+    LatePostEvents.keep(deps, { ...event, people: own.map(({ person }) => person.account.no) })
+  }
+}
+
+/**
+ * The shard only checks who follows the author at this moment; all other rules apply here. Events that cannot be sent
+ * now are kept for a retry, also if the effect fails.
+ */
 export const send: (
   deps: PostEventDeps,
   events: ReadonlyArray<EventBatch.LiveEvent>
 ) => Effect.Effect<void, StoreError> = Effect.fnUntraced(function*(deps, events) {
   const wanted = new Set<bigint>()
   for (const { kind, postId } of events) {
-    if (kind !== EventBatch.kinds.update) deps.hydration.dropPost(postId)
     if (kind !== EventBatch.kinds.delete) wanted.add(postId)
+    if (kind === EventBatch.kinds.update) continue
+    deps.hydration.dropPost(postId)
+    deps.retries.postChanged(postId)
   }
   const ids = [...wanted]
-  const items = yield* deps.hydration.posts(ids)
-  const deliveries = deliveriesOf(deps, events, new Map(ids.map((id, i) => [id, items[i]])))
-  const later = new Map<People.Person, Array<Prepared>>()
-  for (const [n, part] of Arr.chunksOf(deliveries, deliveriesPerTurn).entries()) {
-    if (n > 0) yield* Effect.yieldNow
-    yield* sendAtOnce(deps, part, later)
+  const keep = (event: EventBatch.LiveEvent): void => LatePostEvents.keep(deps, event)
+  const loaded = yield* Effect.onError(deps.hydration.posts(ids), () => Effect.sync(() => events.forEach(keep)))
+  const items = new Map(ids.map((id, i) => [id, loaded[i]]))
+  // After a large or slow load, hydration may have forgotten why a post is missing. The retry finds out.
+  if (deps.hydration.hasRemotePosts) {
+    events.filter(({ kind, postId }) => kind !== EventBatch.kinds.delete && items.get(postId) === undefined).forEach(
+      keep
+    )
   }
-  yield* Effect.forEach(
-    later,
-    ([person, own]) => Effect.forEach(own, (event) => sendAfterLoading(deps, person, event), { discard: true }),
-    { concurrency: peopleAtOnce, discard: true }
-  )
+  const deliveries = deliveriesOf(deps, events, items)
+  yield* Effect.onError(sendAll(deps, deliveries), () => Effect.sync(() => keepUnsent(deps, deliveries)))
 })

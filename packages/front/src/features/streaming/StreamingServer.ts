@@ -28,6 +28,7 @@ import * as PublicTimelineStreams from "../timelines/PublicTimelineStreams.ts"
 import * as LiveEvents from "./channels/LiveEvents.ts"
 import * as Client from "./Client.ts"
 import * as Dispatch from "./Dispatch.ts"
+import * as EventRetries from "./EventRetries.ts"
 import * as EventStreams from "./EventStreams.ts"
 import type { Frame } from "./Frames.ts"
 import * as People from "./People.ts"
@@ -88,8 +89,10 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
   Effect.gen(function*() {
     const { limits } = deps.settings
     const people = People.make()
+    const retries = yield* EventRetries.make
     const events = yield* LiveEvents.make(deps, deps.settings.frontId, {
       people,
+      retries,
       blocksAndMutes: deps.blocksAndMutes,
       homePage: deps.homePage,
       hydration: deps.hydration,
@@ -106,7 +109,7 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
     const open = new Set<Client.Client>()
     const check = TokenRecheck.make(open, people, deps.tokens, run)
     const subscriptions = Subscriptions.make()
-    const forAccounts = { ...deps, subscriptions, viewerStates, bufferMax: limits.socketBufferMax, run }
+    const forAccounts = { ...deps, retries, subscriptions, viewerStates, bufferMax: limits.socketBufferMax, run }
     const lists = GroupStreams.addTo(ListStreams.make(forAccounts), forAccounts)
     const reactions = yield* ReactionStreams.make(forAccounts)
     const clients: Streams.Streams = {
@@ -127,7 +130,7 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
       run,
       recheck: check.one
     }
-    return { clients, check, reactions }
+    return { clients, check, reactions, retries }
   })
 
 /**
@@ -197,10 +200,11 @@ export const make = (
       deps.hydration
     )
     const viewerStates = QuoteStates.addTo(withRules, deps.hydration, deps)
-    const { check, clients, reactions } = yield* makeClients(deps, viewerStates)
+    const { check, clients, reactions, retries } = yield* makeClients(deps, viewerStates)
     const run = Effect.runCallbackWith(yield* Effect.context<never>())
     yield* PublicTimelineStreams.listen(deps.bus, {
       people: clients.people,
+      retries,
       subscriptions: clients.subscriptions,
       conversations: deps.conversations,
       conversationDeps: deps,

@@ -1,6 +1,7 @@
 /** Decides which posts reach the open home stream of a person. The rules are those of the home timeline. */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect } from "effect"
@@ -31,6 +32,30 @@ export const isInHome = (
     const isRepeat = deps.reader.isRepeat(person, item, HomeTimeline.idsOf(deps, person))
     return Effect.map(Effect.orElseSucceed(isRepeat, () => false), (repeats) => !repeats)
   })
+
+/**
+ * Like `isInHome`, for an event that has waited. Since the shard chose the person, they may have unfollowed the author
+ * or left the group (I4, I19).
+ */
+export const isStillInHome = Effect.fnUntraced(
+  function*(deps: HomeEventDeps, person: Account, item: Hydrated, isEdit: boolean) {
+    const { id, post } = item.rendered
+    const { tags } = yield* deps.blocksAndMutes.of(person, () => Rules.authorsOf(item))
+    const hasFollowedTag = tags !== undefined &&
+      PublicTimelines.forPost(post).some((timeline) => tags.has(PublicTimelines.tagOf(timeline) ?? ""))
+    if (!hasFollowedTag) {
+      const ids = yield* HomeTimeline.idsOf(deps, person)({ maxId: id + 1n, sinceId: id - 1n, minId: 0n, limit: 1 })
+      // An edit may concern a remote post that is too old to have a row here.
+      const isFound = ids.length > 0 || (isEdit && (yield* deps.reader.visible(person, [id], "named", null)).length > 0)
+      if (!isFound) return false
+    }
+    return yield* isInHome(deps, person, item, isEdit)
+  }
+)
+
+/** A post in a group comes by its group. An event under its author's number is the author's own, or that of a hashtag. */
+export const isOnlyForAuthor = (item: Hydrated, sourceNo: number): boolean =>
+  item.group !== undefined && sourceNo === item.author.row.no
 
 /**
  * Says whether a person gets the post, and that they have no viewer state for it. Undefined if only `isInHome` and

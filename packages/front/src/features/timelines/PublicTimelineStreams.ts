@@ -1,6 +1,6 @@
 /**
  * Streams of public timelines, hashtags and conversations. Events from the bus become frames for the clients that
- * listen here. If an event is lost, clients see the post when they next read the timeline.
+ * listen here. If the bus may have lost an event, their streams are closed.
  */
 import type { Bus } from "@rookery/bus/internal/Bus"
 import { PostId } from "@rookery/domain/internal/ids/Ids"
@@ -21,6 +21,7 @@ import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as ConversationJson from "../conversations/ConversationJson.ts"
 import * as Client from "../streaming/Client.ts"
+import * as EventRetries from "../streaming/EventRetries.ts"
 import * as Frames from "../streaming/Frames.ts"
 import * as People from "../streaming/People.ts"
 import * as StreamNames from "../streaming/StreamNames.ts"
@@ -36,6 +37,7 @@ export interface PublicTimelineDeps {
   readonly relations: Rules.Relations
   /** Whether the post comes from another site. */
   readonly isRemote: (id: bigint) => boolean
+  readonly retries: EventRetries.EventRetries
   readonly bufferMax: number
 }
 
@@ -88,7 +90,9 @@ const send = (
   found: ReadonlyArray<readonly [Client.Client, ReadonlyArray<string>]>,
   frame: Frames.Frame
 ): void => {
-  for (const [client, keys] of found) for (const key of keys) Client.send(client, frame, key, deps.bufferMax)
+  for (const [client, keys] of found) {
+    for (const key of keys) if (Subscriptions.listens(client, key)) Client.send(client, frame, key, deps.bufferMax)
+  }
 }
 
 /** Sends the status to each listener who may see it, with the viewer state of that person. */
@@ -96,7 +100,8 @@ const sendStatus = (
   deps: PublicTimelineDeps,
   found: Map<Client.Client, Array<string>>,
   kind: "update" | "edit",
-  item: Hydrated
+  item: Hydrated,
+  { claim }: EventRetries.Attempt
 ) => {
   const name = kind === "edit" ? "status.update" : "update"
   const byAccount = Map.groupBy(found, ([client]) => client.account.id)
@@ -113,7 +118,7 @@ const sendStatus = (
             (viewerStates) =>
               send(
                 deps,
-                own,
+                own.filter(([client]) => claim(client, item.rendered.id)),
                 viewerStates.size === 0
                   ? plain ??= Frames.status(name, item, viewerStates)
                   : Frames.status(name, item, viewerStates)
@@ -124,63 +129,81 @@ const sendStatus = (
 }
 
 /** Sends the conversation to its members who listen at this front. */
-const sendConversations = (
+const sendConversations = Effect.fnUntraced(function*(
   deps: PublicTimelineDeps,
-  { people, postId }: PublicTimelineEvent
-): Effect.Effect<void, StoreError> => {
-  const listening = new Map<bigint, ReadonlyArray<Client.Client>>()
-  for (const id of people) {
-    const clients = directClients(deps, id)
-    if (clients.length > 0) listening.set(BigInt(id), clients)
-  }
-  if (listening.size === 0) return Effect.void
-  const accounts = [...listening.values()].map((clients) => clients[0]!.account)
-  return Effect.flatMap(
-    deps.conversations.ofPost(PostId.make(BigInt(postId)), accounts.map((account) => account.id)),
-    (rows) =>
-      Effect.forEach(rows, (row) => {
-        const clients = listening.get(row.account)!
-        return Effect.map(ConversationJson.entities(deps.conversationDeps, clients[0]!.account, [row]), ([entity]) => {
-          if (entity === undefined) return
-          send(
-            deps,
-            clients.map((client) => [client, ["direct"]] as const),
-            Frames.make("conversation", JSON.stringify(entity))
-          )
+  post: bigint,
+  { claim, clients }: EventRetries.Attempt
+): Effect.fn.Return<EventRetries.Outcome, StoreError> {
+  const listening = Map.groupBy(clients, ({ account }) => account.id)
+  const rows = yield* deps.conversations.ofPost(PostId.make(post), [...listening.keys()])
+  const outcomes = yield* Effect.forEach(
+    rows,
+    (row) =>
+      Effect.flatMap(deps.hydration.posts([row.lastPost]), ([last]) => {
+        if (last === undefined) return Effect.succeed(EventRetries.ofMissing(deps.hydration, row.lastPost))
+        const own = listening.get(row.account)!
+        return Effect.map(ConversationJson.entities(deps.conversationDeps, own[0]!.account, [row]), ([entity]) => {
+          if (entity === undefined) return EventRetries.ofMissing(deps.hydration, row.lastPost)
+          const claimed = own.filter((client) => claim(client, row.lastPost))
+          send(deps, claimed.map((client) => [client, ["direct"]]), Frames.make("conversation", JSON.stringify(entity)))
+          return "done" as const
         })
-      }, { concurrency: peopleAtOnce, discard: true })
+      }),
+    { concurrency: peopleAtOnce }
+  )
+  return outcomes.includes("unavailable") ? "unavailable" : "done"
+})
+
+const apply = (deps: PublicTimelineDeps, event: PublicTimelineEvent): Effect.Effect<void> => {
+  const { kind, people } = event
+  const id = BigInt(event.postId)
+  if (kind !== "update") {
+    deps.hydration.dropPost(id)
+    deps.retries.postChanged(id)
+  } else if (people.length > 0) {
+    const clients = people.flatMap((account) => directClients(deps, account))
+    return deps.retries.send(clients, (attempt) => sendConversations(deps, id, attempt))
+  }
+  if (kind === "delete") return Effect.sync(() => send(deps, [...listeners(deps, event)], Frames.deleted(id)))
+  return deps.retries.send(
+    [...listeners(deps, event).keys()],
+    (attempt) =>
+      Effect.flatMap(deps.hydration.posts([id]), ([item]): Effect.Effect<EventRetries.Outcome, StoreError> => {
+        if (item === undefined) return Effect.succeed(EventRetries.ofMissing(deps.hydration, id))
+        if (people.length === 0 && !Rules.isPromoted(item)) return Effect.succeed("done")
+        // A waiting event must not keep the listeners who have it in memory.
+        const found = listeners(deps, event)
+        const lacking = new Map(attempt.clients.map((client) => [client, found.get(client) ?? []]))
+        return Effect.as(sendStatus(deps, wanting(item, lacking), kind, item, attempt), "done")
+      })
   )
 }
 
-const apply = (deps: PublicTimelineDeps, event: PublicTimelineEvent): Effect.Effect<void, StoreError> => {
-  const found = listeners(deps, event)
-  const id = BigInt(event.postId)
-  if (event.kind !== "update") deps.hydration.dropPost(id)
-  if (event.people.length > 0 && event.kind === "update") return sendConversations(deps, event)
-  if (found.size === 0) return Effect.void
-  const { kind } = event
-  if (kind === "delete") return Effect.sync(() => send(deps, [...found], Frames.deleted(id)))
-  return Effect.flatMap(
-    deps.hydration.posts([id]),
-    ([item]) =>
-      item === undefined || (event.people.length === 0 && !Rules.isPromoted(item))
-        ? Effect.void
-        : sendStatus(deps, wanting(item, found), kind, item)
-  )
+/** Closes the streams that get their events through this module. */
+const closeStreams = ({ people, retries, subscriptions }: PublicTimelineDeps): void => {
+  for (const [key, clients] of subscriptions) {
+    const isOther = (StreamNames.listOf(key) ?? StreamNames.groupOf(key) ?? StreamNames.postsOf(key)) !== undefined
+    if (!isOther) retries.close(clients)
+  }
+  for (const person of people.byNo.values()) {
+    retries.close(People.clientsOf(person).filter((client) => Subscriptions.listens(client, "direct")))
+  }
 }
 
 const listenOnce = (bus: Bus["Service"], deps: PublicTimelineDeps, recent: Set<string>) =>
   Effect.scoped(Effect.gen(function*() {
     const deliveries = yield* bus.subscribe(publicTimelineSubject, { bufferMax: waitingMax })
+    // Streams that are open already have missed the events before this subscription.
+    closeStreams(deps)
     yield* Stream.runForEach(deliveries, (delivery) => {
-      if (delivery._tag !== "Message") return Effect.void
+      if (delivery._tag !== "Message") return Effect.sync(() => closeStreams(deps))
       return decodePublicTimelineEvent(utf8.decode(delivery.data)).pipe(
         Effect.flatMap((event) =>
           event.kind === "update" && RecentKeys.isRepeat(recent, event.postId, recentMax)
             ? Effect.void
             : apply(deps, event)
         ),
-        Effect.catchCause((cause) => Effect.logWarning(Logs.names.streamDropped, cause))
+        Effect.catchCause((cause) => Effect.logWarning(Logs.names.busMessageBroken, cause))
       )
     }).pipe(Jobs.listening)
   }))

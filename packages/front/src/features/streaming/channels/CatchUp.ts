@@ -57,10 +57,15 @@ const [peopleMax, eventsMax] = [50, 200]
 const listens = (person: People.Person): boolean =>
   People.clientsOf(person).some(({ streams, wake }) => streams.length > 0 || wake !== undefined)
 
+/**
+ * Events count as sent once `dispatch` has them, so it must retry those that fail. `onLoss` gets the people who may
+ * have missed more than a catch-up can send.
+ */
 export const make = (
   people: People.People,
   store: Pick<StreamEventStore["Service"], "recent">,
-  dispatch: (events: Events) => Effect.Effect<void, StoreError>
+  dispatch: (events: Events) => Effect.Effect<void, StoreError>,
+  onLoss: (person: People.Person) => void
 ): Effect.Effect<CatchUp, never, Scope.Scope> =>
   Effect.gen(function*() {
     const shards = new Map<number, ShardState>()
@@ -68,7 +73,7 @@ export const make = (
      * People who may have missed events. Each interruption makes a new object, so that a running catch-up does not
      * close the new gap.
      */
-    const gaps = new Map<People.Person, { readonly since: number }>()
+    const gaps = new Map<People.Person, { readonly since: number; readonly openedAt: number }>()
 
     const stateOf = (shard: number) => shards.get(shard) ?? shards.set(shard, makeState()).get(shard)!
     const sentTo = (person: People.Person) => stateOf(person.account.shard).sent
@@ -87,7 +92,7 @@ export const make = (
       )
 
     const openGap = (person: People.Person, since: number): void => {
-      gaps.set(person, { since: startOf(person, since) })
+      gaps.set(person, { since: startOf(person, since), openedAt: gaps.get(person)?.openedAt ?? Date.now() })
       expectRepeats(person)
     }
 
@@ -129,16 +134,24 @@ export const make = (
 
     const catchUp = Effect.fnUntraced(function*(due: ReadonlyArray<readonly [People.Person, unknown]>) {
       const byId = new Map(due.map(([person]) => [person.account.id, person]))
+      for (const [person] of due) {
+        if (sentTo(person).completeAfter > (gaps.get(person)?.openedAt ?? Infinity)) onLoss(person)
+      }
       const found = yield* store.recent(
         due.map(([person]) => ({ account: person.account.id, since: startOf(person) })),
         eventsMax
       )
-      const missed = found.flatMap(({ account, id, kind, millis }) => {
+      const byAccount = Map.groupBy(found, ({ account }) => account)
+      const missed = found.flatMap((one) => {
+        const { account, id, kind, millis } = one
         const person = byId.get(account)!
         const event = { kind, postId: id, authorNo: 0, people: [person.account.no] }
         if (SentEvents.lacking(sentTo(person), event, kind === EventBatch.kinds.edit ? millis : 0).length === 0) {
           return []
         }
+        // The person lacks the oldest event of a list that was cut off.
+        const own = byAccount.get(account)!
+        if (own.length >= eventsMax && own[0] === one) onLoss(person)
         SentEvents.add(sentTo(person), event, Date.now())
         return [event]
       })

@@ -51,12 +51,17 @@ export const make = (
     const { people } = dispatching
     const channels = yield* FiberMap.make<number>()
     const reconnects = yield* FiberMap.make<number>()
-    const catchUp = yield* CatchUp.make(people, streamEvents, (events) => Dispatch.dispatch(dispatching, events))
+    const catchUp = yield* CatchUp.make(
+      people,
+      streamEvents,
+      (events) => Dispatch.dispatch(dispatching, events),
+      (person) => dispatching.retries.close(People.clientsOf(person).filter(({ wake }) => wake === undefined))
+    )
     const { arrived, handOver } = yield* StreamHandover.make(bus, people, catchUp)
     const enqueue = EventQueues.make({
       people,
       send: (events) =>
-        Effect.catchCause(catchUp.sendAll(events), (cause) => Effect.logWarning(Logs.names.streamDropped, cause)),
+        Effect.catchCause(catchUp.sendAll(events), (cause) => Effect.logWarning(Logs.names.liveEventDelayed, cause)),
       onOverflow: catchUp.interrupted,
       run: yield* FiberSet.makeRuntime<never, void, never>()
     })
@@ -67,17 +72,25 @@ export const make = (
     const processId = randomUUID()
     /** Shards that have had an open channel. */
     const opened = new Set<number>()
+    /** How often each shard has forgotten its people. */
+    const restarts = new Map<number, number>()
 
     const startOver = (shard: number): void => {
       People.disconnectAll(people, shard)
-      if (opened.has(shard)) catchUp.interrupted(shard)
+      if (!opened.has(shard)) return
+      restarts.set(shard, (restarts.get(shard) ?? 0) + 1)
+      catchUp.interrupted(shard)
     }
 
     const connectPerson = (person: People.Person): Effect.Effect<void, ApiError> =>
-      Effect.tap(
-        calls.connect(person.account.id, person.account.no, frontId),
-        () => Effect.sync(() => void (person.connected = true))
-      )
+      Effect.suspend(() => {
+        const { id, no, shard } = person.account
+        const before = restarts.get(shard)
+        return Effect.map(calls.connect(id, no, frontId), () => {
+          // After a restart, the answer may be that of the shard's former runner.
+          if (restarts.get(shard) === before) person.connected = true
+        })
+      })
 
     /** Reports all people whom the shard does not know. A later sweep tries again if this fails. */
     const connectMissing = (shard: number) =>

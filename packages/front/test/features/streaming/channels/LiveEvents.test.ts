@@ -12,6 +12,7 @@ import type { Account } from "../../../../src/features/auth/Identity.ts"
 import type { NotificationLoader } from "../../../../src/features/notifications/NotificationLoader.ts"
 import * as LiveEvents from "../../../../src/features/streaming/channels/LiveEvents.ts"
 import * as Client from "../../../../src/features/streaming/Client.ts"
+import * as EventRetries from "../../../../src/features/streaming/EventRetries.ts"
 import * as People from "../../../../src/features/streaming/People.ts"
 import { unavailable } from "../../../../src/http/Errors.ts"
 import type { Hydration } from "../../../../src/read/Hydration.ts"
@@ -83,18 +84,22 @@ const hydration = { dropPost: () => {}, posts: () => Effect.succeed([]) } as unk
 const bus = { subscribe: () => Effect.succeed(Stream.never) } as unknown as Deps["bus"]
 
 const make = (shard: ReturnType<typeof makeShard>, people: People.People, recent = () => Effect.succeed<unknown>([])) =>
-  LiveEvents.make({ calls: shard.calls, bus, streamEvents: { recent } as never }, "front-1", {
-    people,
-    hydration,
-    reader: {} as Reader,
-    skeleton: {} as Skeleton,
-    homePage: () => Effect.succeed([]),
-    isRepostedAgain: () => false,
-    notificationLoader: {} as NotificationLoader,
-    viewerStates: { of: () => Effect.succeed(new Map()) },
-    blocksAndMutes: { of: () => Effect.succeed(new Map()) } as unknown as ViewerContext,
-    bufferMax: 1_000
-  })
+  Effect.flatMap(
+    EventRetries.make,
+    (retries) => LiveEvents.make({ calls: shard.calls, bus, streamEvents: { recent } as never }, "front-1", {
+      people,
+      retries,
+      hydration,
+      reader: {} as Reader,
+      skeleton: {} as Skeleton,
+      homePage: () => Effect.succeed([]),
+      isRepostedAgain: () => false,
+      notificationLoader: {} as NotificationLoader,
+      viewerStates: { of: () => Effect.succeed(new Map()) },
+      blocksAndMutes: { of: () => Effect.succeed(new Map()) } as unknown as ViewerContext,
+      bufferMax: 1_000
+    })
+  )
 
 const deletion = (people: ReadonlyArray<number>) =>
   EventBatch.encode([{ kind: EventBatch.kinds.delete, postId: 7n, authorNo: 1, people }])
@@ -174,6 +179,41 @@ describe("the channels of a front", () => {
         assert.deepStrictEqual([ann.sent.length, bob.sent.length], [0, sent])
       })
   )
+
+  it.effect("close the streams of a person who has missed more than a catch-up sends (I9)", () =>
+    Effect.gen(function*() {
+      const people = People.make()
+      const shard = makeShard()
+      const both = [enter(people, 1), enter(people, 2)]
+      const lost = (account, length) =>
+        Array.from({ length }, (_, n) => ({
+          account,
+          kind: EventBatch.kinds.delete,
+          id: BigInt(n),
+          millis: Date.now()
+        }))
+      const events = yield* make(shard, people, () => Effect.succeed([...lost(1n, 199), ...lost(2n, 200)]))
+      for (const { person } of both) yield* events.connect(person)
+      yield* Queue.offerAll(shard.channels[0]!, [opened, opened])
+      yield* TestClock.adjust(4_000)
+      assert.deepStrictEqual(both.map(({ socket }) => socket.closedWith), [undefined, 1013])
+    }))
+
+  it.effect("report a person again whose shard moved before its answer arrived (I9)", () =>
+    Effect.gen(function*() {
+      const people = People.make()
+      const shard = makeShard()
+      const connect = (id) => Effect.andThen(shard.calls.connect(id), Effect.sleep(10))
+      const events = yield* make({ ...shard, calls: { ...shard.calls, connect } }, people)
+      yield* Effect.forkChild(events.connect(enter(people, 1).person))
+      yield* TestClock.adjust(1)
+      yield* Queue.offer(shard.channels[0]!, opened)
+      yield* TestClock.adjust(1)
+      shard.reports.length = 0
+      yield* Queue.offer(shard.channels[0]!, opened)
+      yield* TestClock.adjust(5_000)
+      assert.deepStrictEqual(shard.reports, ["+1"])
+    }))
 
   it.effect("close a socket that does not read, and end it if it does not close", () =>
     Effect.gen(function*() {

@@ -1,0 +1,57 @@
+import { assert, it } from "@effect/vitest"
+import { Effect } from "effect"
+import { once } from "node:events"
+import * as CutCells from "./CutCells.ts"
+import * as People from "./People.ts"
+
+/** Returns a function that waits for events, and checks that no others came since its last call. */
+const listen = Effect.fnUntraced(function*({ frontsUrl, token }, stream) {
+  const socket = new WebSocket(`${frontsUrl.replace("http", "ws")}/api/v1/streaming?stream=${stream}`, token)
+  yield* Effect.addFinalizer(() => Effect.sync(() => socket.close()))
+  const received = []
+  socket.addEventListener("message", ({ data }) => {
+    const { event, payload } = JSON.parse(data)
+    const body = event === "delete" ? { content: payload } : JSON.parse(payload)
+    received.push(`${event} ${(body.status ?? body.last_status ?? body).content.replaceAll(/<[^<>]*>/g, "")}`)
+  })
+  yield* Effect.promise(() => once(socket, "open"))
+  return (...events) =>
+    Effect.map(
+      People.until(events.join(), Effect.succeed(received), () => events.every((one) => received.includes(one))),
+      () => assert.sameMembers(received.splice(0), events)
+    )
+})
+
+it.live(
+  "an open stream gets what another cell sent during a cut, unless it is deleted or blocked by then (I9)",
+  () =>
+    Effect.gen(function*() {
+      const { ann, bob, cat, ...cells } = yield* CutCells.start()
+      for (const author of [bob, cat]) yield* ann.follow(author.id)
+      yield* cells.everywhere("(SELECT count(*) FROM follows) = 2 AND NOT EXISTS (SELECT FROM backfills)")
+      const edited = yield* bob.post("first")
+      const old = yield* bob.post("old")
+      yield* cells.delivered(old)
+      const home = yield* listen(ann, "user")
+      const direct = yield* listen(ann, "direct")
+
+      cells.cut()
+      yield* cat.post("blocked later, @ann")
+      const regretted = yield* bob.post("deleted later")
+      yield* bob.edit(edited.id, "second")
+      yield* bob.remove(old.id)
+      yield* bob.post("psst @ann", { visibility: "direct" })
+      const last = yield* bob.post("hello @ann")
+      cells.resumeReplication()
+      yield* cells.delivered(last)
+      yield* ann.post("goes ahead")
+      yield* bob.remove(regretted.id)
+      yield* home(`delete ${old.id}`, `delete ${regretted.id}`, "update goes ahead")
+      yield* ann.send("POST", `/v1/accounts/${cat.id}/block`)
+
+      cells.resumeReads()
+      yield* direct("conversation psst @ann")
+      yield* home("status.update second", "update hello @ann", "notification hello @ann", "notification psst @ann")
+    }),
+  180_000
+)
