@@ -1,11 +1,12 @@
 /**
  * Tells running servers what the CLI changed: a cluster over NATS, a single process through Postgres, since its bus is
- * in memory. Messages may get lost. Caches then reload the data when it expires.
+ * in memory. If a message cannot be sent, the members of a cluster drop their caches.
  */
 import { PgClient } from "@effect/sql-pg"
 import { Bus } from "@rookery/bus/internal/Bus"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { Invalidation, invalidationSubject } from "@rookery/protocol/internal/BusMessages"
+import * as LostInvalidations from "@rookery/store/internal/cache/LostInvalidations"
 import { Effect, Layer, Queue, Schema } from "effect"
 import { PREFIX } from "../dependencies/Prefix.ts"
 
@@ -19,7 +20,10 @@ export const announce = (message: Invalidation, natsUrl: string | undefined) => 
   const text = encode(message)
   const overPostgres = Effect.flatMap(PgClient.PgClient, (sql) => sql.notify(CHANNEL, text))
   const overNats = (url: string) =>
-    Effect.flatMap(Bus, (bus) => bus.publish(invalidationSubject, new TextEncoder().encode(text))).pipe(
+    Effect.flatMap(
+      Bus,
+      (bus) => Effect.andThen(bus.publish(invalidationSubject, new TextEncoder().encode(text)), bus.ping)
+    ).pipe(
       Effect.provide(
         Layer.unwrap(
           Effect.promise(async () =>
@@ -30,6 +34,7 @@ export const announce = (message: Invalidation, natsUrl: string | undefined) => 
     )
   return Effect.andThen(overPostgres, natsUrl === undefined ? Effect.void : overNats(natsUrl)).pipe(
     Effect.timeout(SEND_LIMIT),
+    Effect.tapError(() => Effect.timeout(Effect.flatMap(PgClient.PgClient, LostInvalidations.report), SEND_LIMIT)),
     Effect.catch((error) =>
       Effect.logWarning("Running servers were not notified; they notice the change within a minute", error)
     )

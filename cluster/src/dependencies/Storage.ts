@@ -18,6 +18,7 @@ import { Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { awaitDependency, type RetryPolicy } from "./AwaitDependency.ts"
 import { awaitPostgres } from "./AwaitPostgres.ts"
+import * as BusOutages from "./BusOutages.ts"
 import * as DependencyWatch from "./DependencyWatch.ts"
 import * as MediaStorage from "./MediaStorage.ts"
 import { PREFIX } from "./Prefix.ts"
@@ -162,7 +163,7 @@ const layerBus = (options: Options) => {
         })
     )
   )
-  const watched = Layer.provideMerge(watch, nats)
+  const watched = Layer.provideMerge(watch, Layer.provide(BusOutages.layer, [nats, postgres.layer]))
   return Layer.unwrap(
     Effect.as(awaitDependency({ name: "NATS", setting: "NATS_URL", url, probe, retryPolicy }), watched)
   )

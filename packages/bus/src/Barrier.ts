@@ -17,9 +17,11 @@ type Caller = (result: Effect.Effect<boolean>) => void
 const passed = Effect.succeed(true)
 const failed = Effect.succeed(false)
 
+/** A bus within one process has delivered a message when `publish` ends. */
+export const isNeeded = ({ ping }: Pick<Bus["Service"], "ping">): boolean => ping !== Effect.void
+
 export const make = ({ ping }: Pick<Bus["Service"], "ping">): Barrier => {
-  // A bus within one process has delivered a message when `publish` ends.
-  if (ping === Effect.void) return passed
+  if (!isNeeded({ ping })) return passed
   /** Callers of the next round trip. One that is in flight began too early for them. */
   let waiting: Array<Caller> = []
   let isInFlight = false
@@ -31,12 +33,17 @@ export const make = ({ ping }: Pick<Bus["Service"], "ping">): Barrier => {
     const release = (all: Array<Caller>, result: Effect.Effect<boolean>): void => {
       for (const resume of all.splice(0)) resume(result)
     }
-    const timer = setTimeout(() => {
+    let hasEnded = false
+    const giveUp = (): void => {
+      if (hasEnded) return
       isAnswering = false
       release(callers, failed)
       release(waiting, failed)
-    }, waitMillisMax)
+    }
+    // Timers run before sockets are read. If this process was busy, the response may be waiting there.
+    const timer = setTimeout(() => setImmediate(giveUp), waitMillisMax)
     Effect.runFork(ping).addObserver((exit) => {
+      hasEnded = true
       clearTimeout(timer)
       isAnswering = Exit.isSuccess(exit)
       isInFlight = false
@@ -54,4 +61,12 @@ export const make = ({ ping }: Pick<Bus["Service"], "ping">): Barrier => {
     if (isAnswering) waiting.push(resume)
     else resume(failed)
   })
+}
+
+const byPing = new WeakMap<Bus["Service"]["ping"], Barrier>()
+
+/** Returns the one barrier of a connection, so that all its users share round trips and know of a silent bus. */
+export const shared = (bus: Pick<Bus["Service"], "ping">): Barrier => {
+  if (!byPing.has(bus.ping)) byPing.set(bus.ping, make(bus))
+  return byPing.get(bus.ping)!
 }

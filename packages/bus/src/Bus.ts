@@ -21,6 +21,11 @@ export interface SubscribeOptions {
    * throw.
    */
   readonly onDelivery?: (delivery: Delivery) => void
+  /**
+   * Runs every 2 s while this process, or a sender of invalidations, cannot reach the bus. Drop what the messages keep
+   * current. It must not throw. Only a bus that `BusOutages.ts` in `cluster` has wrapped calls it.
+   */
+  readonly onOutage?: () => void
 }
 
 export class Bus extends Context.Service<Bus, {

@@ -1,4 +1,4 @@
-/** Sends cache invalidations to the fronts. A failed send is only logged, since cached copies expire by themselves. */
+/** Sends cache invalidations to the fronts. A failed send is only logged, since all caches then expire early. */
 import * as Barrier from "@rookery/bus/internal/Barrier"
 import type { Bus } from "@rookery/bus/internal/Bus"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
@@ -17,6 +17,10 @@ export const send = (bus: Bus["Service"], message: BusMessages.Invalidation): Ef
     Effect.catch((error) => Effect.logWarning("a cache invalidation could not be sent", error))
   )
 
+/** Ends when the bus has the message, so that the response to a write cannot overtake it. */
+const sendConfirmed = (bus: Bus["Service"], message: BusMessages.Invalidation): Effect.Effect<void> =>
+  Effect.andThen(send(bus, message), Effect.asVoid(Barrier.shared(bus)))
+
 export const postsChanged = (bus: Bus["Service"], ids: ReadonlyArray<PostId>): Effect.Effect<void> =>
   send(bus, { _tag: "PostChanged", postIds: ids.map(String), by: [] })
 
@@ -30,14 +34,8 @@ export type Interacted = (
   likes?: (typeof BusMessages.PostChanged.Type)["likes"]
 ) => Effect.Effect<void>
 
-export const makeInteracted = (bus: Bus["Service"]): Interacted => {
-  const barrier = Effect.asVoid(Barrier.make(bus))
-  return (ids, by, likes) =>
-    Effect.andThen(
-      send(bus, { _tag: "PostChanged", postIds: ids.map(String), by: by.map(String), ...likes && { likes } }),
-      barrier
-    )
-}
+export const makeInteracted = (bus: Bus["Service"]): Interacted => (ids, by, likes) =>
+  sendConfirmed(bus, { _tag: "PostChanged", postIds: ids.map(String), by: by.map(String), ...likes && { likes } })
 
 /** Announces an edit or a deletion. `parents` are posts whose counters changed with it. */
 export const postEvent = (
@@ -56,12 +54,14 @@ export const postEvent = (
 
 export type NewPost = Pick<Post, "id" | "author">
 
+const postedMessage = (posts: ReadonlyArray<NewPost>): BusMessages.Invalidation => ({
+  _tag: "AuthorsPosted",
+  accountIds: posts.map(({ author }) => String(author)),
+  postIds: posts.map(({ id }) => String(id))
+})
+
 export const authorsPosted = (bus: Bus["Service"], posts: ReadonlyArray<NewPost>): Effect.Effect<void> =>
-  send(bus, {
-    _tag: "AuthorsPosted",
-    accountIds: posts.map(({ author }) => String(author)),
-    postIds: posts.map(({ id }) => String(id))
-  })
+  send(bus, postedMessage(posts))
 
 export const imported = (bus: Bus["Service"]): Effect.Effect<void> => send(bus, { _tag: "Imported" })
 
@@ -72,7 +72,7 @@ export interface PostInvalidations {
   readonly interacted: Interacted
   /** Tells the fronts about an edit or a deletion, and that the counters of `parents` changed with it. */
   readonly postEvent: (kind: "edit" | "delete", post: NewPost, parents?: ReadonlyArray<PostId>) => Effect.Effect<void>
-  /** Tells the fronts about new posts. */
+  /** Tells the fronts about new posts. Ends when the bus has this message and all earlier ones. */
   readonly authorsPosted: (posts: ReadonlyArray<NewPost>) => Effect.Effect<void>
   /** Tells the fronts that a bulk import may have changed anything. */
   readonly imported: Effect.Effect<void>
@@ -82,7 +82,7 @@ export const make = (bus: Bus["Service"]): PostInvalidations => ({
   postsChanged: (ids) => postsChanged(bus, ids),
   interacted: makeInteracted(bus),
   postEvent: (kind, post, parents) => postEvent(bus, kind, post, parents),
-  authorsPosted: (posts) => authorsPosted(bus, posts),
+  authorsPosted: (posts) => sendConfirmed(bus, postedMessage(posts)),
   imported: imported(bus)
 })
 
@@ -98,13 +98,13 @@ export const parentsChanged = (
 }
 
 export const published = (to: PostInvalidations, posts: ReadonlyArray<Post>): Effect.Effect<void> =>
-  Effect.andThen(to.authorsPosted(posts), parentsChanged(to, posts))
+  Effect.andThen(parentsChanged(to, posts), to.authorsPosted(posts))
 
 export const accountsChanged = (bus: Bus["Service"], accounts: ReadonlyArray<AccountId>): Effect.Effect<void> =>
   send(bus, { _tag: "AccountChanged", accountIds: accounts.map(String) })
 
 export const relationsChanged = (bus: Bus["Service"], accounts: ReadonlyArray<AccountId>): Effect.Effect<void> =>
-  send(bus, { _tag: "RelationChanged", accountIds: accounts.map(String) })
+  sendConfirmed(bus, { _tag: "RelationChanged", accountIds: accounts.map(String) })
 
 /** Sends a live event to the streams of public and hashtag timelines, or of the people in a direct conversation. */
 export const sendStreamEvent = (bus: Bus["Service"], event: BusMessages.PublicTimelineEvent): Effect.Effect<void> =>

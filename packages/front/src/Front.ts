@@ -22,6 +22,7 @@ import * as RouteShares from "./admission/RouteShares.ts"
 import * as Throttle from "./admission/Throttle.ts"
 import * as WarmUp from "./admission/WarmUp.ts"
 import * as Invalidations from "./cache/Invalidations.ts"
+import * as OwnWrites from "./cache/OwnWrites.ts"
 import * as WatchedTables from "./cache/WatchedTables.ts"
 import * as PartialAnswers from "./datacenters/PartialAnswers.ts"
 import type { Deps } from "./Deps.ts"
@@ -71,7 +72,8 @@ const makeDeps = (
   settings: FrontSettings,
   others: OtherDatacenters,
   overload: Overload.Overload,
-  tables: WatchedTables.WatchedTables
+  tables: WatchedTables.WatchedTables,
+  ownWrites: OwnWrites.OwnWrites
 ) =>
   Effect.gen(function*() {
     const { registry, remotePosts, remoteProfiles } = others
@@ -95,7 +97,7 @@ const makeDeps = (
     )
     const context = yield* ViewerContext.make({ relations: yield* RelationStore, filters: yield* FilterStore, follows })
     const bus = yield* Bus
-    const interactions = yield* Interactions.make(posts, bus)
+    const interactions = yield* Interactions.make(posts, bus, ownWrites.isCurrent)
     const viewerStates = yield* CardStates.addTo(
       yield* ViewerStates.make({ oauth, polls: yield* PollStore, posts }, context, interactions),
       { accounts, blocksAndMutes: context, follows, hydration, settings }
@@ -199,7 +201,8 @@ export const serve = (
       others.instances ?? OtherInstances.none,
       tables
     )
-    const deps = yield* makeDeps(instance.settings, others, overload, tables)
+    const ownWrites = OwnWrites.make(yield* Bus)
+    const deps = yield* makeDeps(instance.settings, others, overload, tables, ownWrites)
     const features = yield* AllFeatures.make(deps, {
       community,
       instance,
@@ -220,12 +223,12 @@ export const serve = (
       isExempt: ClientAddress.isAmong(settings.exemptAddresses ?? []),
       onRefused: warnOf("connections of an address are refused: it has too many, or opens them too fast")
     })
-    const throttle = Throttle.make(
+    const throttle = ownWrites.addTo(Throttle.make(
       rateLimits,
       yield* RateLimits,
       deps.tokens,
       warnOf(Logs.names.proxyNotTrusted)
-    )
+    ))
     const services = yield* Effect.context<never>()
     const forwarder = AppRouting.addTo(others.forwarder, deps.tokens.grants, others.registry.appCells, services)
     const shareOf = RouteShares.make(limits, isWarmingUp)

@@ -38,9 +38,9 @@ const apply = ({ lists }: FollowGraph, data: Uint8Array) => {
   )
 }
 
-const listenOnce = (bus: Bus["Service"], graph: FollowGraph) =>
+const listenOnce = (bus: Bus["Service"], graph: FollowGraph, onOutage: () => void) =>
   Effect.scoped(Effect.gen(function*() {
-    const deliveries = yield* bus.subscribe(invalidationSubject, { bufferMax: waitingMax })
+    const deliveries = yield* bus.subscribe(invalidationSubject, { bufferMax: waitingMax, onOutage })
     graph.lists.clear()
     yield* Stream.runForEach(
       deliveries,
@@ -52,7 +52,13 @@ const listenOnce = (bus: Bus["Service"], graph: FollowGraph) =>
 export const listen = (graph: FollowGraph) =>
   Effect.gen(function*() {
     const bus = yield* Bus
-    yield* Jobs.start({ name: "graph-updates", everyMillis: 500, isQuiet: true }, listenOnce(bus, graph))
-    const clearWithoutBus = Effect.catch(bus.ping, () => Effect.sync(graph.lists.clear))
+    // The lists are too expensive to load every 2 s, and decide nobody's access.
+    let hadOutage = false
+    const onOutage = (): void => void (hadOutage = true)
+    yield* Jobs.start({ name: "graph-updates", everyMillis: 500, isQuiet: true }, listenOnce(bus, graph, onOutage))
+    const clearWithoutBus = Effect.map(Effect.isFailure(bus.ping), (isDown) => {
+      if (isDown || hadOutage) graph.lists.clear()
+      hadOutage = false
+    })
     yield* Jobs.start({ name: "graph-without-bus", everyMillis: awayMillis }, clearWithoutBus)
   })

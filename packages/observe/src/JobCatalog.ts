@@ -87,6 +87,10 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
   },
   "Members of a cluster": {
     "bus-status": "recovers from NATS disconnections",
+    "bus-probe": "checks that NATS has the invalidations",
+    "bus-loss-report": "reports lost invalidations in Postgres",
+    "bus-loss-check": "reads these reports",
+    "cache-expiry": "drops caches while invalidations are lost",
     "cluster-reports": "answers the page for the cluster",
     "silent-runners": "chooses runners to ping",
     "runner-ping:ADDRESS": "logs a runner that hangs"

@@ -66,6 +66,8 @@ export interface Options<E> {
   /** Its open connections, from {@link borrow}. By default the actors open their own. */
   readonly pool?: ReusedDatabases.Borrowed["pool"]
   readonly snapshots: Layer.Layer<SnapshotStore, E>
+  /** In memory by default. */
+  readonly bus?: Layer.Layer<Bus, E, SqlClient.SqlClient> | undefined
   readonly settings?: Partial<Settings>
   /** Replaces the timeline store of the actors, to slow it down or to make it fail. */
   readonly timelines?: (store: TimelineStore["Service"]) => TimelineStore["Service"]
@@ -145,6 +147,7 @@ export const layer = <E>(options: Options<E>) =>
   ).pipe(
     Layer.updateService(TimelineStore, options.timelines ?? identity),
     Layer.provideMerge(sharding(options.entityIdleMillis ?? 60_000)),
+    Layer.provideMerge(options.bus ?? BusMemory.layer),
     Layer.provideMerge([
       options.pool === undefined
         ? stores(options.databaseUrl, POOL.applicationName)
@@ -153,7 +156,6 @@ export const layer = <E>(options: Options<E>) =>
       media,
       LocalIds.layer(options.machine),
       RateLimitsMemory.layer,
-      SharedResultsAlone.layer,
-      BusMemory.layer
+      SharedResultsAlone.layer
     ])
   )

@@ -70,9 +70,14 @@ const flushIfDue = (state: State): void => {
   state.connection.flush().then(done, done)
 }
 
-const send = (state: State, kind: Envelope.Envelope["kind"], subject: string, data: Uint8Array): void => {
+const takeNumber = (state: State, subject: string): number => {
   const number = (state.numbers.get(subject) ?? 0) + 1
   state.numbers.set(subject, number)
+  return number
+}
+
+const send = (state: State, kind: Envelope.Envelope["kind"], subject: string, data: Uint8Array): void => {
+  const number = takeNumber(state, subject)
   const bytes = Envelope.encode({ kind, sender: state.sender, number, data })
   state.connection.publish(subject, bytes)
   state.unflushedBytes += bytes.length
@@ -82,9 +87,13 @@ const send = (state: State, kind: Envelope.Envelope["kind"], subject: string, da
 const makePublish = (state: State, prefix: string) => (subject: string, data: Uint8Array) =>
   Effect.gen(function*() {
     yield* Subject.check(subject, data)
-    if (!state.isConnected) return yield* refuse("not connected to NATS")
-    if (state.unflushedBytes > unflushedBytesMax) return yield* refuse("NATS is too slow")
-    yield* Effect.try({ try: () => send(state, "message", `${prefix}.${subject}`, data), catch: fail })
+    const fullSubject = `${prefix}.${subject}`
+    if (!state.isConnected || state.unflushedBytes > unflushedBytesMax) {
+      // The refused message takes its number, so that subscribers notice the gap.
+      takeNumber(state, fullSubject)
+      return yield* refuse(state.isConnected ? "NATS is too slow" : "not connected to NATS")
+    }
+    yield* Effect.try({ try: () => send(state, "message", fullSubject, data), catch: fail })
     sent.value++
   })
 

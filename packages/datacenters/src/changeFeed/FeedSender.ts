@@ -60,7 +60,7 @@ const sendTo = (topology: Linked, to: number, messages: ReadonlyArray<FeedMessag
 /** Runs until the scope closes. Returns the listener that collects the changes. */
 export const start = Effect.fnUntraced(function*(topology: Linked, cache: OwnerCache) {
   const bus = yield* Bus
-  const barrier = Barrier.make(bus)
+  const barrier = Barrier.shared(bus)
   /** Undefined while another runner sends the feed, and after a change may have been missed. */
   let epoch: Epoch | undefined
   const endEpoch = (): void => void (epoch = undefined)

@@ -35,7 +35,7 @@ const present = <A>(values: ReadonlyArray<A | undefined>): Array<A> => values.fi
 export const make = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const accountStore = yield* AccountStore
-  const barrier = Barrier.make(yield* Bus)
+  const barrier = Barrier.shared(yield* Bus)
   const accounts = yield* LoadingCache.make<AccountId, AccountTotals>({
     ...loading,
     bytesMax: accountBytesMax,

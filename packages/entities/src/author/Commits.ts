@@ -24,6 +24,8 @@ export interface Proposal {
 
 /** Callbacks after each write. They must not fail. */
 export interface PublishHooks {
+  /** Gets the posts of repeated requests, whose first attempt may have failed between its commit and `onPosted`. */
+  readonly onRepeated?: (posts: ReadonlyArray<Post>) => Effect.Effect<void>
   readonly onCommit: () => void
   /** Called if there may be new notifications. Most posts cause none, and looking for them costs a query. */
   readonly onNotified: () => void
@@ -63,6 +65,8 @@ export const make = (write: PostStore["Service"]["publish"], claimMillis: number
       if (results.some(mayHaveNotified)) hooks.onNotified()
       const posts = results.filter((result) => result._tag === "Published").map((result) => result.post)
       if (posts.length > 0) yield* hooks.onPosted(posts)
+      const repeated = results.filter((result) => result._tag === "Repeated").map((result) => result.post)
+      if (repeated.length > 0 && hooks.onRepeated) yield* hooks.onRepeated(repeated)
       published.value += posts.length
       publishGroupSize.observe(proposals.length)
       return results

@@ -145,14 +145,17 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
       const changedBy = (kind: "edit" | "delete", post: Post): ReadonlyArray<PostId> =>
         kind === "edit" ? [id] : [id, ...parentsOf(post)]
 
+      /** Also for a repeated change: the first attempt may have committed, and failed before its invalidation. */
+      const invalidate = (kind: "edit" | "delete", post: Post) =>
+        Effect.as(runner.interacted(changedBy(kind, post), post.repostOf === null ? [] : [post.author]), post)
+
       const afterWrite = (kind: "edit" | "delete", written: { readonly post: Post; readonly outboxId: bigint }) =>
-        runner.interacted(changedBy(kind, written.post), written.post.repostOf === null ? [] : [written.post.author])
-          .pipe(
-            Effect.andThen(PostEvents.send(bus, posts, kind, written.post)),
-            Effect.andThen(driveLater(written.post.author, written.outboxId)),
-            // Its group has a row of its own.
-            Effect.map(() => Groups.of(written.post) === null ? undefined : OutboxSweeper.wake(runner))
-          )
+        invalidate(kind, written.post).pipe(
+          Effect.andThen(PostEvents.send(bus, posts, kind, written.post)),
+          Effect.andThen(driveLater(written.post.author, written.outboxId)),
+          // Its group has a row of its own.
+          Effect.map(() => Groups.of(written.post) === null ? undefined : OutboxSweeper.wake(runner))
+        )
 
       const isSame = (post: Post, change: EditChange): boolean =>
         post.text === change.text && post.spoiler === change.spoiler && post.sensitive === change.sensitive &&
@@ -164,7 +167,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
         Effect.gen(function*() {
           const post = yield* owned(by)
           const change = yield* changeOf(post, requested)
-          if (isSame(post, change)) return post
+          if (isSame(post, change)) return yield* invalidate("edit", post)
           if (basedOn !== undefined && basedOn !== post.version) return yield* Effect.fail(staleEdit)
           // Changes of parts raise the version too, so only the history tells the number of edits.
           if (post.version > Limits.editsMax && (yield* posts.history(id)).length > Limits.editsMax) {
@@ -187,7 +190,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
           const post = yield* (by === undefined ? load : owned(by))
           if (post.repostOf !== null || post.absent === true) return yield* Effect.fail(gone)
           const parts = yield* partsAfter(post, patch, mergeCustom)
-          if (parts === post.parts) return post
+          if (parts === post.parts) return yield* invalidate("edit", post)
           if (mergeCustom !== undefined && isBlank(post, parts)) return yield* Effect.fail(blank)
           if (basedOn !== undefined && basedOn !== post.version) return yield* Effect.fail(staleEdit)
           const written = yield* posts.setParts(id, post.version, parts)
@@ -207,18 +210,18 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
 
       /**
        * Answers a repeated deletion like the first one: with the deleted post as it was. `author` limits this to posts
-       * of that author.
+       * of that author. Without `again`, the client has repeated its request, and gets 404.
        */
       const orAsBefore = (again = false, author?: AccountId) =>
         Effect.catchIf(
-          (error: unknown) => again && error === gone,
+          (error: unknown) => error === gone,
           () =>
             Effect.flatMap(
               posts.deleted(id),
               (post) =>
                 post === undefined || (author !== undefined && post.author !== author)
                   ? Effect.fail(gone)
-                  : Effect.succeed(post)
+                  : Effect.andThen(invalidate("delete", post), again ? Effect.succeed(post) : Effect.fail(gone))
             )
         )
 

@@ -2,6 +2,7 @@
  * Sends and receives invalidations. What a write invalidates, and what a message drops, is in the `…Changes.ts` file of
  * each feature.
  */
+import * as Barrier from "@rookery/bus/internal/Barrier"
 import type { Bus, Delivery } from "@rookery/bus/internal/Bus"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Logs from "@rookery/observe/internal/Logs"
@@ -15,6 +16,8 @@ export type Listener =
   & {
     /** Runs when messages may have been lost. It must forget everything that a message could have changed. */
     readonly clear: () => void
+    /** Runs every 2 s while messages do not arrive. By default `clear` does; set this if `clear` starts queries. */
+    readonly onOutage?: () => void
   }
 
 type Listeners = ReadonlyArray<Listener>
@@ -58,7 +61,8 @@ const listenOnce = (bus: Bus["Service"], to: Listeners) =>
       const line = receive(to, delivery)
       if (line !== undefined) run(line)
     }
-    const deliveries = yield* bus.subscribe(invalidationSubject, { onDelivery })
+    const onOutage = (): void => to.forEach((listener) => (listener.onOutage ?? listener.clear)())
+    const deliveries = yield* bus.subscribe(invalidationSubject, { onDelivery, onOutage })
     clear(to)
     yield* Jobs.listening(Stream.runForEach(deliveries, (delivery) => Effect.sync(() => onDelivery(delivery))))
   }))
@@ -92,13 +96,14 @@ export const revalidateWhenProcessesEnd = (
   )
 
 /**
- * Sends an invalidation to every front, this one included. If the bus fails, stale entries stay in the caches until
- * they expire.
+ * Sends an invalidation to every front, this one included. Ends when the bus has the message, so that a response cannot
+ * overtake it. If the bus fails, the listeners get `onOutage` instead.
  */
 export const announce = (
   deps: { readonly bus: Bus["Service"] },
   message: Invalidation
 ): Effect.Effect<void> =>
   deps.bus.publish(invalidationSubject, new TextEncoder().encode(JSON.stringify(message))).pipe(
+    Effect.flatMap(() => Effect.asVoid(Barrier.shared(deps.bus))),
     Effect.catchTag("BusError", (error) => Effect.logWarning(Logs.names.busLost, error))
   )

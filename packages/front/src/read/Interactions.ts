@@ -33,7 +33,7 @@ export interface Known {
 
 export interface Interactions {
   /**
-   * Includes every change that was acknowledged before the call, by any front. Undefined while the bus cannot confirm
+   * Includes every change that was acknowledged before the request, by any front. Undefined while the bus cannot confirm
    * that.
    */
   readonly of: (viewer: AccountId) => Effect.Effect<Known | undefined, StoreError>
@@ -53,7 +53,7 @@ export interface Fillable {
 export const postsMax = recentInteractionsMax
 
 const bytesMax = 32 * 1024 * 1024
-/** Every change is announced, so the lifetime matters only if a runner alone could not reach the bus. Milliseconds. */
+/** Every change is announced, so the lifetime is only a safeguard. Milliseconds. */
 const knownMillis = 120_000
 const viewersPerQuery = 64
 const idBytes = 8
@@ -122,9 +122,11 @@ const knownOf = (row: RecentInteractionsRow): Known => {
   return { floor, lacksVotes, words: merge(lists), emoji }
 }
 
+/** A front whose requests have passed a barrier already gives its result as `isConfirmed`. */
 export const make = (
   store: Pick<PostStore["Service"], "recentInteractions">,
-  bus: Pick<Bus["Service"], "ping">
+  bus: Pick<Bus["Service"], "ping">,
+  isConfirmed: Effect.Effect<boolean> = Barrier.shared(bus)
 ): Effect.Effect<Interactions & Fillable> =>
   Effect.map(
     LoadingCache.make<AccountId, Known>({
@@ -142,17 +144,16 @@ export const make = (
         )
     }),
     (cache) => {
-      const barrier = Barrier.make(bus)
       return {
         of: (viewer) =>
           Effect.flatMap(
-            barrier,
+            isConfirmed,
             (isCurrent) => isCurrent ? Effect.map(cache.all([viewer]), ([known]) => known) : Effect.undefined
           ),
         drop: (viewer) => cache.invalidate(viewer as AccountId),
         fillDuring: (query) => cache.fillDuring((offer) => query((row) => offer(row.viewer, knownOf(row)))),
         clear: cache.clear,
-        barrier
+        barrier: Barrier.shared(bus)
       }
     }
   )

@@ -1,11 +1,14 @@
 /**
- * Times of an operator's actions that make older copies of data invalid. They are in `cluster_settings`, as
+ * Times of events that make older copies of data invalid. They are in `cluster_settings`, as
  * milliseconds since 1970.
  */
 import type { SqlClient } from "effect/sql"
 
-/** `restoredAt` ends older cursors of streams. `timelinesRebuiltAt` makes runners drop their timelines. */
-type Moment = "restoredAt" | "timelinesRebuiltAt"
+/**
+ * `restoredAt` ends older cursors of streams. `timelinesRebuiltAt` makes runners drop their timelines, and
+ * `invalidationsLostAt` makes all processes drop their caches.
+ */
+type Moment = "invalidationsLostAt" | "restoredAt" | "timelinesRebuiltAt"
 
 /** SQL for the clock of the database. */
 export const nowMillis = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint"

@@ -1,6 +1,6 @@
 /**
- * Finds the owner of a token, and caches it for a short time. The bus reports revocations and suspensions at once. If a
- * report is lost, they take effect when the entry expires.
+ * Finds the owner of a token, and caches it for a short time. The bus reports revocations and suspensions at once. While
+ * the bus is unavailable, the cache is cleared every 2 s.
  */
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
 import * as Batcher from "@rookery/protocol/internal/Batcher"
@@ -105,7 +105,7 @@ export const makeCached = (
     const cache = makeCache(entriesMax, millis)
     const load = cache.filledBy(query)
     const isReturning = (tokenHash: string): boolean =>
-      (cache.get(tokenHash)?.readAt ?? Number.NEGATIVE_INFINITY) > performance.now() - returningMillis
+      (cache.current(tokenHash)?.readAt ?? Number.NEGATIVE_INFINITY) > performance.now() - returningMillis
     const loads = yield* Batcher.make<string, Identity | undefined, StoreError>({
       inFlightMax: 2,
       batchMax: tokensAtOnce,
@@ -123,7 +123,7 @@ export const makeCached = (
     })
 
     const known = (tokenHash: string): Identity | undefined => {
-      const entry = cache.get(tokenHash)
+      const entry = cache.current(tokenHash)
       if (entry === undefined) return undefined
       const now = performance.now()
       if (entry.until + cache.graceMillisOf(entry) <= now) return undefined
@@ -177,10 +177,11 @@ const makeCache = (entriesMax: number, millis: number) => {
   const changes = new Map<bigint, number>()
   /** Time of the latest change that was removed from `changes`. Older entries may be outdated. */
   let forgottenAt = Number.NEGATIVE_INFINITY
+  /** Entries read before this time only show that their token was valid, which rate limits need to know. */
+  let clearedAt = Number.NEGATIVE_INFINITY
 
   const clear = (): void => {
-    drops++
-    cached.clear()
+    clearedAt = performance.now()
     changes.clear()
   }
   const noteChange = (account: bigint): void => {
@@ -201,11 +202,18 @@ const makeCache = (entriesMax: number, millis: number) => {
   const remember = (identity: Identity, readAt: number): void =>
     RecentKeys.put(cached, identity.tokenHash, { identity, readAt, until: readAt + millis }, entriesMax)
 
+  /** Returns an entry, even an expired one, unless its account has changed since. */
+  const get = (tokenHash: string): Cached | undefined => {
+    const entry = cached.get(tokenHash)
+    return entry === undefined || isOutdated(entry) ? undefined : entry
+  }
+
   return {
-    /** Returns an entry, even an expired one, unless its account has changed since. */
-    get: (tokenHash: string): Cached | undefined => {
-      const entry = cached.get(tokenHash)
-      return entry === undefined || isOutdated(entry) ? undefined : entry
+    get,
+    /** Like `get`, without entries from before the last `clear`. */
+    current: (tokenHash: string): Cached | undefined => {
+      const entry = get(tokenHash)
+      return entry !== undefined && entry.readAt > clearedAt ? entry : undefined
     },
     /** How long the entry may be used after it has expired, in milliseconds. */
     graceMillisOf: ({ readAt }: Cached): number => readAt > forgottenAt ? WithoutDatabase.graceMillis() : 0,

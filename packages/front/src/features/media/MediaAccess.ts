@@ -15,6 +15,7 @@ import type { Listener } from "../../cache/Invalidations.ts"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Hydration } from "../../read/Hydration.ts"
 import type { RemotePosts } from "../../read/RemotePosts.ts"
+import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
 
 export interface MediaAccess {
   /** Whether everybody who knows its URL may load the picture. */
@@ -28,7 +29,7 @@ export interface MediaAccess {
 const bytesMax = 8 * 1024 * 1024
 const entryBytes = 112
 
-/** How long an owner is cached. A deleted picture is served for this long if the invalidation is lost. */
+/** How long an owner is cached. */
 const ownerMillis = 60_000
 /** How long it is cached that a picture has no owner. */
 const noOwnerMillis = 5_000
@@ -104,8 +105,10 @@ export const make = (
         if (likes !== undefined) return
         for (const post of postIds) byPost.get(post)?.forEach((id) => owners.invalidate(id))
       },
-      // Entries expire within a minute, and pictures keep loading while Postgres is unavailable.
-      clear: () => {}
+      clear: () => {
+        // Pictures keep loading while Postgres is unavailable.
+        if (!WithoutDatabase.isActive()) owners.clear()
+      }
     }
     return { listener, readersOf, isAllowed: (id) => Effect.map(readersOf(id), (readers) => readers === true) }
   })

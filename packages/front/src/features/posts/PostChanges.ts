@@ -67,16 +67,13 @@ export const removed = (deps: Needs, post: Post): void => {
 
 /** Every front stops serving these attachments of a deleted post. Programs of releases may pass no bus. */
 export const mediaRemoved = (
-  { bus, interactions }: Needs & Partial<Pick<Deps, "bus">>,
+  { bus }: Needs & Partial<Pick<Deps, "bus">>,
   id: PostId,
   media: ReadonlyArray<MediaId>
 ): Effect.Effect<void> =>
-  bus === undefined ? Effect.void : Effect.andThen(
-    Invalidations.announce(
-      { bus },
-      { _tag: "PostChanged", postIds: [String(id)], by: [], mediaIds: media.map(String) }
-    ),
-    interactions.barrier
+  bus === undefined ? Effect.void : Invalidations.announce(
+    { bus },
+    { _tag: "PostChanged", postIds: [String(id)], by: [], mediaIds: media.map(String) }
   )
 
 /** The actor's message has usually updated the cached post by now. `post` is the actor's answer. */
@@ -98,12 +95,21 @@ export const repostUndone = (deps: Needs, me: Account, original: PostId, repost:
   deps.hydration.dropAccountNo(me.no)
 }
 
+/** There was no repost to take back. An earlier request may have deleted it, and failed before its invalidation. */
+export const repostMissing = (
+  { bus }: Partial<Pick<Deps, "bus">>,
+  me: Account,
+  original: PostId
+): Effect.Effect<void> =>
+  bus === undefined
+    ? Effect.void
+    : Invalidations.announce({ bus }, { _tag: "PostChanged", postIds: [String(original)], by: [String(me.id)] })
+
 /** A bookmark or pin was set or taken back. The cached rendering says whether the post has any interactions. */
 export const saved = (deps: Needs & Pick<Deps, "bus">, me: Account, id: PostId): Effect.Effect<void> =>
   Effect.gen(function*() {
     interacted(deps, me, id)
     yield* Invalidations.announce(deps, { _tag: "PostChanged", postIds: [String(id)], by: [String(me.id)] })
-    yield* deps.interactions.barrier
   })
 
 /** A conversation was muted or unmuted. The viewer context says whether a person mutes any. */

@@ -21,7 +21,12 @@ import * as ReactionInput from "./reactions/ReactionInput.ts"
 import * as RequestKeys from "./RequestKeys.ts"
 import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
 
-interface Needs extends PostChanges.Needs, Pick<Deps, "blocksAndMutes" | "calls" | "follows" | "hydration" | "reader"> {
+interface Needs
+  extends
+    Partial<Pick<Deps, "bus">>,
+    PostChanges.Needs,
+    Pick<Deps, "blocksAndMutes" | "calls" | "follows" | "hydration" | "reader">
+{
   readonly authorPages: AuthorPages
   readonly listCache: ListCache
   readonly posts: PostStore["Service"]
@@ -116,7 +121,7 @@ const unreblog = (deps: Needs) =>
           "ApiError",
           (error) => error.status === 404 ? Effect.void : Effect.fail(error)
         )
-      }
+      } else yield* PostChanges.repostMissing(deps, me, id)
       PostChanges.repostUndone(deps, me, id, repost)
       return yield* undoneAnswer(deps, me, target)
     }))

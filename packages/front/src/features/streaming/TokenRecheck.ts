@@ -1,7 +1,7 @@
 /**
  * Checks the tokens of open streams again when they may have changed. Closes a stream if its token is no longer valid.
  */
-import { Effect } from "effect"
+import { Array as Arrays, Effect } from "effect"
 import type { Tokens } from "../auth/Tokens.ts"
 import * as Client from "./Client.ts"
 import * as People from "./People.ts"
@@ -14,6 +14,10 @@ export interface StreamCheck {
 
 /** Tokens that are checked at the same time. */
 const checksAtOnce = 4
+
+/** A pass over all streams loads this many tokens together, and then pauses: about 1,000 streams a second. */
+const sliceSize = 256
+const slicePauseMillis = 250
 
 export const make = (
   open: ReadonlySet<Client.Client>,
@@ -33,6 +37,18 @@ export const make = (
   const check = (found: ReadonlyArray<Client.Client>): void => {
     if (found.length > 0) run(Effect.forEach(found, checkOne, { concurrency: checksAtOnce, discard: true }))
   }
+  let isPassDue = false
+  let isPassing = false
+  /** One pass runs at a time, since an outage of the bus asks for one every 2 s. */
+  const passes = Effect.gen(function*() {
+    while (isPassDue) {
+      isPassDue = false
+      for (const slice of Arrays.chunksOf([...open], sliceSize)) {
+        yield* Effect.forEach(slice, checkOne, { concurrency: sliceSize, discard: true })
+        yield* Effect.sleep(slicePauseMillis)
+      }
+    }
+  }).pipe(Effect.ensuring(Effect.sync(() => void (isPassing = false))))
   return {
     one: (client) => run(checkOne(client)),
     // The id of a key is the start of all that its streams have in place of a hash.
@@ -42,6 +58,11 @@ export const make = (
       const person = people.byId.get(account)
       if (person !== undefined) check(People.clientsOf(person))
     },
-    all: () => check([...open])
+    all: () => {
+      isPassDue = true
+      if (isPassing) return
+      isPassing = true
+      run(passes)
+    }
   }
 }
