@@ -5,6 +5,8 @@ import * as BusNats from "@rookery/bus/internal/nats/BusNats"
 import * as Envelope from "@rookery/bus/internal/nats/Envelope"
 import * as SequenceNumbers from "@rookery/bus/internal/nats/SequenceNumbers"
 import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import * as LinkFlow from "@rookery/cluster/internal/servers/LinkFlow"
+import * as LinkProxy from "@rookery/cluster/internal/servers/LinkProxy"
 import * as NatsServer from "@rookery/cluster/internal/servers/NatsServer"
 import { Context, Effect, Exit, Layer, Schedule, Scope, Stream } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
@@ -57,6 +59,22 @@ describe("The bus over NATS", () => {
         Effect.timeout("10 seconds")
       )
       assert.strictEqual(rest.at(-1)!._tag, "Message")
+    }).pipe(Effect.scoped))
+
+  it.live("reports a gap if a sender that alone was cut off could not send its first message", () =>
+    Effect.gen(function*() {
+      const server = yield* NatsServer.start({ folder: yield* folder })
+      const conditions = { forth: LinkFlow.makeDirection(0, 0), back: LinkFlow.makeDirection(0, 0) }
+      const link = { conditions, target: () => ({ host: "127.0.0.1", port: server.port }), port: yield* findFreePort }
+      const linkScope = yield* Scope.fork(yield* Effect.scope)
+      yield* Scope.provide(LinkProxy.start(link), linkScope)
+      const sender = yield* open(`nats://127.0.0.1:${link.port}`, "x")
+      const inbox = yield* (yield* open(server.url, "x")).subscribe("s")
+      yield* Scope.close(linkScope, Exit.void)
+      yield* Effect.flip(sender.publish("other", new Uint8Array(1))).pipe(untilOk)
+      yield* Effect.flip(sender.publish("s", new Uint8Array(1)))
+      yield* LinkProxy.start(link)
+      assert.deepStrictEqual(tags(yield* next(inbox, 1)), ["gap"])
     }).pipe(Effect.scoped))
 
   it.live("moves to another server of its URL when its own is killed", () =>

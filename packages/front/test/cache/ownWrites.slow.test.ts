@@ -1,10 +1,12 @@
 /** Writes on one front, and reads on another that has the old state in its caches (I3, I6). */
 import { assert, describe, it } from "@effect/vitest"
+import { Bus } from "@rookery/bus/internal/Bus"
 import * as BusOutages from "@rookery/cluster/internal/dependencies/BusOutages"
 import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect, Exit } from "effect"
 import { SqlClient } from "effect/sql"
+import * as Invalidations from "../../src/cache/Invalidations.ts"
 import * as Buses from "../fixtures/Buses.ts"
 import { counterOf } from "../fixtures/CounterOf.ts"
 import { type Client, eventually, type Reply, withFronts } from "../fixtures/FrontFixture.ts"
@@ -198,6 +200,7 @@ it.live("a repeated write sends the invalidation that its first attempt did not"
         assert.isFalse(yield* isShown, name)
         yield* write
         if (!(yield* isShown)) stale.push(name)
+        yield* Invalidations.announce({ bus: yield* Bus }, { _tag: "PostChanged", postIds: [String(id)] })
       })
       const scene = yield* sceneOf(writer!, reader!, "ann")
       const { id, me, send, shows, status } = scene

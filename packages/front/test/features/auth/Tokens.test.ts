@@ -3,6 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import type { TokenInUse } from "@rookery/store/internal/auth/OAuthStore"
 import { Deferred, Effect, Fiber } from "effect"
+import * as Secrets from "../../../src/features/auth/Secrets.ts"
 import * as Tokens from "../../../src/features/auth/Tokens.ts"
 import { clockAt } from "../../fixtures/Clock.ts"
 import { outageOf } from "../../fixtures/Outage.ts"
@@ -102,6 +103,14 @@ describe("tokens", () => {
       tokens.dropAccount(2n)
       for (const hash of ["a", "b"]) yield* tokens.resolveHash(hash)
       assert.deepStrictEqual(batchSizes, [2, 1, 1])
+    }))
+
+  it.live("are loaded again after a clear, but still count as known for the limit on wrong tokens", () =>
+    Effect.gen(function*() {
+      const tokens = yield* Tokens.make(makeStore([token(Secrets.digest("a"), 1n)]).store, 100, 60_000)
+      yield* tokens.resolve("a")
+      tokens.clear()
+      assert.deepStrictEqual([tokens.peek("a"), tokens.wasGood("a")], [undefined, true])
     }))
 
   it.live("are all loaded again after more changes than the cache remembers", () =>
