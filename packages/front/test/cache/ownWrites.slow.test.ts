@@ -76,7 +76,9 @@ const writes = {
   revocation: Effect.fnUntraced(function*({ name, shows, status, writer }: Scene) {
     const { client_id, client_secret } = yield* writer.register()
     const login = { grant_type: "password", username: `${name}@rookery.example`, password: "correct horse" }
-    const { access_token: token } = yield* writer.ok("POST", "/oauth/token", { json: { client_id, client_secret, ...login } })
+    const { access_token: token } = yield* writer.ok("POST", "/oauth/token", {
+      json: { client_id, client_secret, ...login }
+    })
     return {
       write: writer.ok("POST", "/oauth/revoke", { json: { client_id, client_secret, token } }),
       isShown: shows(status, (reply) => reply.status === 401, token)
@@ -109,7 +111,10 @@ const prepare = (writer: Client, reader: Client) =>
     }), { concurrency: 4 }).pipe(Effect.tap(outboxEmpty))
 
 const overNats = (use) =>
-  Effect.flatMap(Buses.make, (buses) => withFronts(2, ([writer, reader]) => use(writer, reader, buses), { busOf: buses.busOf }))
+  Effect.flatMap(
+    Buses.make,
+    (buses) => withFronts(2, ([writer, reader]) => use(writer, reader, buses), { busOf: buses.busOf })
+  )
 
 /** Leaves room for a busy machine, and is below the 15 s after which the shortest-lived caches reload anyway. */
 const staleMillisMax = 10_000
@@ -211,7 +216,14 @@ it.live("a repeated write sends the invalidation that its first attempt did not"
 
       const repost = PostId.make(id + 1n)
       const draft = { ...content, text: "", visibility: "public", replyTo: null, repostOf: id } as const
-      const publish = posts.publish([{ id: repost, author, version: undefined, requestKey: "1".repeat(32), draft, claimMillis: 0 }])
+      const publish = posts.publish([{
+        id: repost,
+        author,
+        version: undefined,
+        requestKey: "1".repeat(32),
+        draft,
+        claimMillis: 0
+      }])
       yield* check("repost", publish, yield* writes.repost(scene))
       yield* check("undone repost", posts.remove(repost), {
         write: send("POST", `${status}/unreblog`),
@@ -219,7 +231,10 @@ it.live("a repeated write sends the invalidation that its first attempt did not"
       })
       yield* check("deletion", posts.remove(id), {
         ...yield* writes.deletion(scene),
-        write: Effect.map(writer!.call("DELETE", status, { token: me.token }), (reply) => assert.strictEqual(reply.status, 404))
+        write: Effect.map(
+          writer!.call("DELETE", status, { token: me.token }),
+          (reply) => assert.strictEqual(reply.status, 404)
+        )
       })
       assert.strictEqual(stale.join(), "")
     })))

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Effect } from "effect"
+import { Effect, Fiber } from "effect"
 import type { Account } from "../../../src/features/auth/Identity.ts"
 import type { Client } from "../../../src/features/streaming/Client.ts"
 import * as People from "../../../src/features/streaming/People.ts"
@@ -34,3 +34,15 @@ describe("after an account changed", () => {
     assert.deepStrictEqual(hashes, ["phone 2", "desk 2"])
   })
 })
+
+it.live("requests to check all streams that arrive during a pass share the next pass", () =>
+  Effect.gen(function*() {
+    let checks = 0
+    const tokens = { resolveHash: () => Effect.as(Effect.sync(() => checks++), { suspended: false } as never) }
+    const passes: Array<Fiber.Fiber<void>> = []
+    const open = new Set([{ tokenHash: "phone" } as Client])
+    const check = TokenRecheck.make(open, People.make(), tokens, (pass) => void passes.push(Effect.runFork(pass)))
+    for (let i = 0; i < 10; i++) check.all()
+    yield* Fiber.joinAll(passes)
+    assert.strictEqual(checks, 2)
+  }))
