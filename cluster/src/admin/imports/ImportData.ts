@@ -273,6 +273,7 @@ export const importData = Effect.fnUntraced(
     if (site !== undefined) {
       yield* Stream.runForEach(staging.everybody, (some) => site.awaitPeople(some.map(({ id }) => id)))
     }
+    yield* staging.analyzePeople
     const tooMany = { follow: 0, feed_follow: 0, like: 0 }
     const tally = (kind: keyof typeof tooMany) => (written: ImportWrites.Limited): number => {
       tooMany[kind] += written.tooMany

@@ -1,5 +1,6 @@
 /** Which cell has an app's id for a person. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { byAccount, byExternalId } from "@rookery/store/internal/apps/AppAccountSql"
 import { int2s, int8s, operations, texts } from "@rookery/store/internal/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -18,8 +19,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) =>
     known: (app: bigint, externalIds: ReadonlyArray<string>) => sql<Known>`
       SELECT c.cell, m.account, m.app IS NOT NULL AS "isLinked"
       FROM unnest(${texts(externalIds)}) WITH ORDINALITY AS given (id, place)
-      LEFT JOIN app_account_cells c ON c.app = ${app} AND c.id_hash = external_id_hash(given.id)
-      LEFT JOIN app_accounts m ON m.app = ${app} AND m.id_hash = external_id_hash(given.id) ORDER BY given.place`,
+      LEFT JOIN LATERAL ${byExternalId(sql, app, "given.id", "app_account_cells")} c ON true
+      LEFT JOIN LATERAL ${byExternalId(sql, app, "given.id")} m ON true ORDER BY given.place`,
     /** An id that has a cell keeps it. */
     assign: (app: bigint, externalIds: ReadonlyArray<string>, cells: ReadonlyArray<number>) =>
       Effect.asVoid(sql`
@@ -30,16 +31,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) =>
       Effect.map(
         sql`
           SELECT FROM unnest(${texts(externalIds)}) AS given (id) WHERE NOT EXISTS (
-            SELECT FROM app_accounts m LEFT JOIN accounts a ON a.id = m.account
-            WHERE m.app = ${app} AND m.id_hash = external_id_hash(given.id)
-              AND (m.account IS NULL OR a.gone OR a.username <> '')) LIMIT 1`,
+            SELECT FROM ${byExternalId(sql, app, "given.id")} m
+            WHERE m.account IS NULL OR (SELECT a.gone OR a.username <> '' FROM accounts a WHERE a.id = m.account)) LIMIT 1`,
         (missing) => missing.length === 0
       ),
     /** Returns those of the accounts that are the app's, belong to this cell, and are not being deleted. */
     writable: (app: bigint, accounts: ReadonlyArray<AccountId>) =>
       Effect.map(
         sql<{ id: AccountId }>`
-          SELECT a.id FROM accounts a JOIN app_accounts m ON m.account = a.id AND m.app = ${app}
+          SELECT a.id FROM accounts a CROSS JOIN LATERAL ${byAccount(sql, app, "a.id")} m
           WHERE a.id = ANY(${int8s(accounts)}) AND NOT a.remote
             AND NOT EXISTS (SELECT FROM account_removals r WHERE r.account = a.id)`,
         (rows) => new Set(rows.map(({ id }) => id))

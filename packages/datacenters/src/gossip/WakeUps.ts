@@ -16,14 +16,9 @@ interface Latches {
 /** Posts and likes that arrive from other datacenters are announced too, but leave nothing to send. */
 const mayHaveQueued = (datacenters: Datacenters.Datacenters, json: string): boolean => {
   const message = Result.getOrUndefined(BusMessages.parseInvalidation(json))
-  switch (message?._tag) {
-    case "AuthorsPosted":
-      return message.accountIds.some((id) => /^\d+$/.test(id) && Datacenters.isOwn(datacenters, BigInt(id)))
-    case "PostChanged":
-      return message.event !== undefined || message.by?.length !== 0
-    default:
-      return true
-  }
+  if (message?._tag === "PostChanged") return message.event !== undefined || message.by?.length !== 0
+  if (message?._tag !== "AuthorsPosted") return true
+  return message.accountIds.some((id) => /^\d+$/.test(id) && Datacenters.isOwn(datacenters, BigInt(id)))
 }
 
 /** Listens until the scope closes. */

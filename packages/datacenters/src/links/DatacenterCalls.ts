@@ -1,5 +1,6 @@
 /** Typed questions to other datacenters, and their answers. */
 import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
+import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect, type Scope } from "effect"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"
@@ -46,5 +47,10 @@ export const answer = <Q, A, E>(
       return JsonMessage.encode(kind.answer, answered)
     }))
 
-const asReason = (failure: unknown): string =>
-  typeof failure === "string" ? failure : `it cannot be answered now (${String(failure)})`
+/** An error of the database says only "Query failed", and its cause says why. */
+const asReason = (failure: unknown): string => {
+  if (typeof failure === "string") return failure
+  const text = String(failure)
+  const reason = reasonOf(failure)
+  return `it cannot be answered now (${text.includes(reason) ? text : `${text}: ${reason}`})`
+}

@@ -1,6 +1,7 @@
 /** Reads and applies the changes of replicated tables. The migration `0057_replicated_tables` records them. */
 import { quoted } from "@rookery/store/internal/backup/Layout"
-import { operation } from "@rookery/store/internal/db/Statement"
+import { uniqueLookup } from "@rookery/store/internal/db/Lookups"
+import { int2s, int8s, operation, texts } from "@rookery/store/internal/db/Statement"
 import { allHereSql } from "@rookery/store/internal/releases/FeatureLevelStore"
 import * as Secrets from "@rookery/store/internal/secrets/Secrets"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -31,6 +32,8 @@ interface Table {
   readonly name: string
   readonly key: ReadonlyArray<string>
   readonly columns: ReadonlyArray<string>
+  /** Apart from those that record its changes. */
+  readonly hasTriggers: boolean
 }
 
 const listOf = (columns: ReadonlyArray<string>, prefix = ""): string =>
@@ -41,22 +44,43 @@ const hasKey = ({ key }: Table): string => `(${listOf(key, "t.")}) = (${listOf(k
 
 const recordOf = ({ name }: Table, json: string): string => `jsonb_populate_record(NULL::${quoted(name)}, ${json}) k`
 
-/** Writes only the columns that both versions of the program know. Others keep their value or get their default. */
+/**
+ * The statement for a JSON array of rows like `row`, or of keys. It writes only the columns that both versions of the
+ * program know. Others keep their value or get their default.
+ */
 const writeOf = (table: Table, row: string | null): string => {
-  const from = recordOf(table, "$1::text::jsonb")
-  if (row === null) return `DELETE FROM ${quoted(table.name)} t USING ${from} WHERE ${hasKey(table)}`
+  const name = quoted(table.name)
+  const from = `jsonb_populate_recordset(NULL::${name}, $1::text::jsonb) k`
+  if (row === null) {
+    return `DELETE FROM ${name} WHERE ctid = ANY(ARRAY(SELECT (SELECT ctid FROM ${name} t WHERE ${
+      hasKey(table)
+    }) FROM ${from}))`
+  }
   const sent: object = JSON.parse(row)
   const columns = table.columns.filter((column) => Object.hasOwn(sent, column))
-  return `INSERT INTO ${quoted(table.name)} (${listOf(columns)}) SELECT ${listOf(columns)} FROM ${from}
+  return `INSERT INTO ${name} (${listOf(columns)}) SELECT ${listOf(columns)} FROM ${from}
     ON CONFLICT (${listOf(table.key)}) DO UPDATE SET (${listOf(columns)}) = ROW(${listOf(columns, "excluded.")})`
 }
+
+/** Groups the versions that can share a statement. Triggers must see the changes one by one, in their order. */
+const writesOf = (
+  table: Table,
+  versions: ReadonlyArray<Version>
+): Iterable<readonly [string, ReadonlyArray<Version>]> =>
+  table.hasTriggers
+    ? versions.map((version) => [writeOf(table, version.row), [version]] as const)
+    : Map.groupBy(versions, ({ row }) => writeOf(table, row))
+
+const storedVersion = uniqueLookup("replicated_rows", { table_name: "t.name", key: "v.key::jsonb" })
 
 export const make = Effect.map(SqlClient.SqlClient, (sql): TableRows => {
   const describe = (name: string) => sql<Table>`
     SELECT name, key_columns AS key, ARRAY(
       SELECT attname::text FROM pg_attribute
       WHERE attrelid = to_regclass(quote_ident(name)) AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
-    ) AS columns FROM replicated_tables WHERE name = ${name}`
+    ) AS columns, EXISTS (
+      SELECT FROM pg_trigger WHERE tgrelid = to_regclass(quote_ident(name)) AND tgfoid <> 'replicated_changed'::regproc
+    ) AS "hasTriggers" FROM replicated_tables WHERE name = ${name}`
 
   const changes = Effect.fnUntraced(function*(name: string, after: string) {
     const [table] = yield* describe(name)
@@ -81,11 +105,17 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TableRows => {
         : Effect.map(Secrets.openRows(sql, name, version.row), (row) => ({ ...version, row })))
   })
 
-  const isNewer = (name: string, { changedAt, key, origin }: Version) =>
+  const asRows = (versions: ReadonlyArray<Version>) => sql`
+    unnest(${texts(versions.map(({ key }) => key))}, ${int8s(versions.map(({ changedAt }) => BigInt(changedAt)))},
+      ${int2s(versions.map(({ origin }) => origin))}) WITH ORDINALITY AS v (key, changed_at, origin, place)`
+
+  const newerOf = (name: string, versions: ReadonlyArray<Version>) =>
     Effect.map(
-      sql`SELECT 1 FROM replicated_rows WHERE table_name = ${name} AND key = ${key}::text::jsonb
-            AND (changed_at, origin) >= (${changedAt}::text::bigint, ${origin}::smallint)`,
-      (found) => found.length === 0
+      sql<{ index: number }>`
+        SELECT v.place::int - 1 AS index FROM ${asRows(versions)}, (SELECT ${name}::text) AS t (name) WHERE NOT EXISTS (
+          SELECT FROM ${sql.literal(storedVersion)} r WHERE (r.changed_at, r.origin) >= (v.changed_at, v.origin)
+        ) ORDER BY 1`,
+      (rows) => rows.map(({ index }) => versions[index]!)
     )
 
   const apply = Effect.fnUntraced(function*(from: number, name: string, versions: ReadonlyArray<Version>) {
@@ -94,14 +124,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TableRows => {
     // Waits for our own writers, whose versions are recorded only when they commit.
     yield* sql.unsafe(`LOCK TABLE ${quoted(name)} IN SHARE ROW EXCLUSIVE MODE`)
     yield* sql`SELECT set_config('rookery.applying', ${name}, true)`
-    const newer = yield* Effect.filter(versions, (version) => isNewer(name, version))
-    for (const { key, row } of newer) {
-      yield* sql.unsafe(writeOf(table, row), [row === null ? key : yield* Secrets.sealRows(sql, name, row)])
+    const newer = yield* newerOf(name, versions)
+    for (const [write, some] of writesOf(table, newer)) {
+      const records = yield* Effect.forEach(
+        some,
+        ({ key, row }) => row === null ? Effect.succeed(key) : Secrets.sealRows(sql, name, row)
+      )
+      yield* sql.unsafe(write, [`[${records.join()}]`])
     }
-    for (const { changedAt, key, origin } of newer) {
-      yield* sql`
-        SELECT 1 FROM replicated_record(${name}, ${key}::text::jsonb, ${changedAt}::text::bigint, ${origin}::smallint)`
-    }
+    yield* sql`SELECT count(*) FROM ${asRows(newer)}, replicated_record(${name}, v.key::jsonb, v.changed_at, v.origin)`
     yield* sql`
       INSERT INTO replicated_cursors VALUES (${from}, ${name}, ${versions.at(-1)!.position}::text::bigint)
       ON CONFLICT (datacenter, table_name) DO UPDATE SET position = excluded.position`

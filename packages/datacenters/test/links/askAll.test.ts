@@ -28,6 +28,13 @@ const start = Effect.gen(function*() {
   return all
 })
 
+it.live("a failed answer names its innermost cause", () =>
+  Effect.gen(function*() {
+    const all = yield* start
+    yield* answer(all[4], greeting, () => Effect.fail(new Error("Query failed", { cause: new Error("timeout") })))
+    assert.include((yield* Effect.flip(ask(all[0], 4, greeting, {}))).reason, "Query failed: timeout")
+  }))
+
 describe("asking all datacenters", () => {
   it.live("gives the answers that come in time, and says who is missing and why", () =>
     Effect.gen(function*() {

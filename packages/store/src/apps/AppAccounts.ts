@@ -9,6 +9,7 @@ import type { SqlClient } from "effect/sql"
 import { int8s, type Sql, texts } from "../db/Statement.ts"
 import { isActiveToday, markActive } from "../insights/ActiveDays.ts"
 import { isFrozen } from "../moderation/sanctions/Restrictions.ts"
+import { byAccount, byExternalId } from "./AppAccountSql.ts"
 
 export interface AppAccount {
   readonly app: bigint
@@ -49,7 +50,7 @@ export const make = (sql: SqlClient.SqlClient) => ({
     Effect.map(
       sql<{ id: string; account: AccountId | null }>`
         SELECT given.id, m.account FROM unnest(${texts(externalIds)}) AS given (id)
-        JOIN app_accounts m ON m.app = ${app} AND m.id_hash = external_id_hash(given.id)`,
+        CROSS JOIN LATERAL ${byExternalId(sql, app, "given.id")} m`,
       (rows) => new Map(rows.map(({ account, id }) => [id, account]))
     ),
   /** Returns the accounts in the order of the ids. An app may act for none that has a role, so those are undefined. */
@@ -61,7 +62,7 @@ export const make = (sql: SqlClient.SqlClient) => ({
           ${sql.literal(isActiveToday("a.id", "app_active_days"))} AS "isActiveToday"
         FROM unnest(${int8s(people.map(({ app }) => app))}, ${texts(people.map(({ externalId }) => externalId))})
           WITH ORDINALITY AS given (app, id, place)
-        JOIN app_accounts m ON m.app = given.app AND m.id_hash = external_id_hash(given.id)
+        CROSS JOIN LATERAL ${byExternalId(sql, sql`given.app`, "given.id")} m
         JOIN accounts a ON a.id = m.account AND NOT a.remote
         WHERE NOT EXISTS (SELECT FROM account_roles r WHERE r.account = a.id)`,
       (rows) => {
@@ -78,7 +79,8 @@ export const make = (sql: SqlClient.SqlClient) => ({
   externalIdsOf: (app: bigint, accounts: ReadonlyArray<AccountId>): Sql<ReadonlyMap<AccountId, string>> =>
     Effect.map(
       sql<{ id: string; account: AccountId }>`
-        SELECT external_id AS id, account FROM app_accounts WHERE account = ANY(${int8s(accounts)}) AND app = ${app}`,
+        SELECT m.external_id AS id, m.account FROM unnest(${int8s(accounts)}) AS given (id)
+        CROSS JOIN LATERAL ${byAccount(sql, app, "given.id")} m`,
       (rows) => new Map(rows.map(({ account, id }) => [account, id]))
     ),
   /** Returns those of the accounts that are deleted: being erased, or gone. */

@@ -4,6 +4,7 @@ import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, texts } from "../db/Statement.ts"
+import { byAccount } from "./AppAccountSql.ts"
 
 /** A post by our id, or by the app's. Without `author`, the app's id stands for the posts of all who have used it. */
 export interface Wanted {
@@ -40,6 +41,6 @@ export const make = (sql: SqlClient.SqlClient) => ({
         SELECT account, post_id FROM write_keys WHERE w.author IS NULL AND key = w.key AND key LIKE 'x:%'
         LIMIT ${limit}
       ) found
-      JOIN app_accounts m ON m.account = found.account AND m.app = ${app} LIMIT ${limit}`
+      CROSS JOIN LATERAL ${byAccount(sql, app, "found.account")} m LIMIT ${limit}`
   })
 })

@@ -7,6 +7,7 @@ import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
+import { byAccount } from "../apps/AppAccountSql.ts"
 import { float8s, int8s, type Sql, texts } from "../db/Statement.ts"
 import * as ErasedImports from "../erasure/ErasedImports.ts"
 import { isOpen } from "../posts/AudienceSql.ts"
@@ -61,7 +62,7 @@ export const postsNamed = (sql: SqlClient.SqlClient, app: ImportingApp, external
     WHERE starts_with(${named}, ${standInPrefix}) AND s.id = CASE WHEN ${named} ~ ${`^${standInPrefix}[1-8]?[0-9]{1,18}$`}
         THEN substr(${named}, ${standInPrefix.length + 1}::int)::bigint END
       AND NOT is_remote(s.id) AND s.parts -> 'createdAt' IS NULL
-      AND EXISTS (SELECT FROM app_accounts own WHERE own.account = s.author AND own.app = ${app.id} OFFSET 0)`
+      AND EXISTS ${byAccount(sql, app.id, "s.author")}`
 }
 
 /** Returns this datacenter's posts with these ids of the app. Several authors may have used one id. */

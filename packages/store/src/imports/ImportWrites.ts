@@ -5,6 +5,7 @@ import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as AppAccounts from "../apps/AppAccounts.ts"
+import { byAccount } from "../apps/AppAccountSql.ts"
 import { bools, int8s, type Sql, storable, texts } from "../db/Statement.ts"
 import type * as BulkImport from "../graph/BulkImport.ts"
 import { countedFollows } from "../relations/RelationLimits.ts"
@@ -145,6 +146,6 @@ export const namesOfApp = (sql: SqlClient.SqlClient, app: ImportingApp, keys: Re
   Effect.map(
     sql<{ key: string }>`
       SELECT username_key AS key FROM accounts a WHERE username_key = ANY(${texts(keys)})
-        AND EXISTS (SELECT FROM app_accounts m WHERE m.account = a.id AND m.app = ${app.id})`,
+        AND EXISTS ${byAccount(sql, app.id, "a.id")}`,
     (rows) => new Set(rows.map(({ key }) => key))
   )

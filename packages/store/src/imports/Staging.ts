@@ -241,9 +241,11 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
       run(sql`
         INSERT INTO posts_elsewhere SELECT * FROM unnest(${texts(posts.map(({ externalId }) => externalId))},
           ${int8s(posts.map(({ author }) => author))})`),
+    /** Call it after people were written. With the old statistics, each line might be compared with each person. */
+    analyzePeople: Effect.asVoid(run(sql`ANALYZE app_accounts`)),
     /** Moves lines that contradict others or the database to the bad ones. Returns how many there are of each kind. */
     check: Effect.gen(function*() {
-      yield* run(sql.unsafe(`ANALYZE ${kinds.map((kind) => `staged_${kind}`).join()}`))
+      yield* run(sql.unsafe(`ANALYZE app_accounts, ${kinds.map((kind) => `staged_${kind}`).join()}`))
       yield* Effect.forEach(checks(sql, app), moveBad)
       const orphans = keepOrphans ? (yield* detachOrphans)[0]!.orphans : 0
       yield* Effect.forEach(postChecks(sql, app), moveBad)
