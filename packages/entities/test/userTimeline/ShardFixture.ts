@@ -1,6 +1,6 @@
 /** A shard with readers, and deliveries of one author. */
 import { onTestFinished } from "@effect/vitest"
-import * as WindowSlab from "@rookery/domain/internal/structures/WindowSlab"
+import type * as WindowSlab from "@rookery/domain/internal/structures/WindowSlab"
 import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
 import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
