@@ -24,6 +24,7 @@ export interface Sample {
   /** When the request started, as `performance.now()`. */
   readonly at: number
   readonly millis: number
+  readonly isPost: boolean
   /** Undefined if the status was 200. */
   readonly error: string | undefined
   /** The live events that must follow from it. */
@@ -99,10 +100,11 @@ export const start = Effect.fnUntraced(function*(url: string, graph: GraphGenera
   let started = 0
   const timer = setInterval(() => {
     const at = performance.now()
-    const record = (events: ReadonlyArray<string>, error?: string) =>
-      samples.push({ at, millis: performance.now() - at, error, events })
     while (started < (at - startedAt) * plan.rate / 1_000) {
-      const act = started++ % postEvery === 0 ? post : read
+      const isPost = started++ % postEvery === 0
+      const act = isPost ? post : read
+      const record = (events: ReadonlyArray<string>, error?: string) =>
+        samples.push({ at, millis: performance.now() - at, isPost, error, events })
       act(random.int(plan.people)).then(record, (error: Error) => record([], error.message))
     }
   }, 1_000 / plan.rate)

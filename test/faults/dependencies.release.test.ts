@@ -130,7 +130,17 @@ const faultsOf = (
       // After a longer pause, the runner refuses reads until it has confirmed its locks.
       disturbed: ["home", "post"]
     },
-    { name: "the only runner is killed", begin: runner.kill("SIGKILL"), end: startRunner, failing: ["home", "post"] },
+    {
+      name: "the only runner is killed",
+      begin: runner.kill("SIGKILL"),
+      // Postgres answers for the runner while that is still a member.
+      noticed: RequestLoops.until(
+        "home fails",
+        Effect.map(Effect.orDie(traffic.sample), (answers) => answers.some((one) => one.kind === "home" && !isOk(one)))
+      ),
+      end: startRunner,
+      failing: ["home", "post"]
+    },
     { name: "a front stops", begin: fronts[0].stop, end: Effect.void }
   ]
 }

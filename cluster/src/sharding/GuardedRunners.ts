@@ -2,6 +2,7 @@
  * Sends the requests of a front through one `RunnerBreaker` for each runner. Only here is it known which runner gets a
  * request.
  */
+import { Read, ReadMemory } from "@rookery/protocol/internal/TimelineShard"
 import { Effect, Exit, FiberSet, Layer } from "effect"
 import { Reply, type RunnerAddress, Runners } from "effect/cluster"
 import { type Rpc, RpcSchema } from "effect/rpc"
@@ -9,6 +10,8 @@ import * as RunnerBreaker from "./RunnerBreaker.ts"
 import type { Knobs } from "./ShardingSettings.ts"
 
 const isStream = (rpc: Rpc.Any): boolean => RpcSchema.isStreamSchema((rpc as Rpc.AnyWithProps).successSchema)
+
+const readsHome = ({ _tag }: Rpc.Any): boolean => _tag === ReadMemory._tag || _tag === Read._tag
 
 export const layer = (knobs: Knobs): Layer.Layer<Runners.Runners, never, Runners.Runners> =>
   Layer.effect(
@@ -43,7 +46,7 @@ export const layer = (knobs: Knobs): Layer.Layer<Runners.Runners, never, Runners
           // Effect 4.1 forgets a request only when it gets a reply. If sending just failed, each refused request would
           // stay in memory.
           return Effect.catchTag(
-            breakerOf(address).guard(actor, runners.send(options)),
+            breakerOf(address).guard(actor, runners.send(options), readsHome(message.rpc)),
             "MailboxFull",
             (refusal) =>
               message.respond(new Reply.WithExit({ id: requestId, requestId, exit: Exit.fail(refusal as never) }))

@@ -10,15 +10,18 @@ import * as Breaker from "@rookery/observe/internal/Breaker"
 import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
 import * as Logs from "@rookery/observe/internal/Logs"
 import * as Metrics from "@rookery/observe/internal/Metrics"
-import { NotSent } from "@rookery/protocol/internal/Errors"
-import { Cause, Effect, Exit } from "effect"
+import { NotSent, RunnerSilent } from "@rookery/protocol/internal/Errors"
+import { Cause, Effect, Exit, Latch } from "effect"
 import { ClusterError, type EntityAddress, type RunnerAddress, type Runners } from "effect/cluster"
 
 type Send = ReturnType<Runners.Runners["Service"]["send"]>
 
 export interface RunnerBreaker {
-  /** Sends a request to an actor, unless the breaker or a throttle refuses it. */
-  readonly guard: (actor: EntityAddress.EntityAddress, send: Send) => Send
+  /**
+   * Sends a request to an actor, unless the breaker or a throttle refuses it. With `hasFallback`, the request does not
+   * wait for the next owner: it fails with `RunnerSilent` as soon as the breaker is open.
+   */
+  readonly guard: (actor: EntityAddress.EntityAddress, send: Send, hasFallback?: boolean) => Send
   /** Pings the runner while requests wait for it. Ends when nobody has sent it anything for a while. */
   readonly watch: Effect.Effect<void>
 }
@@ -53,6 +56,12 @@ export const make = ({ address, failoverMillis, now, ping }: Options): RunnerBre
   let silentTicks: number | undefined
   let latePings = 0
 
+  const opened = Latch.makeUnsafe()
+  const setOpen = (isOpen: boolean): void => {
+    breaker.setOpen(isOpen)
+    if (isOpen) opened.openUnsafe()
+    else opened.closeUnsafe()
+  }
   const isOverloaded = (): boolean => latePings >= latePingsMax
   const setLatePings = (count: number): void => {
     if (isOverloaded()) ClusterHealth.state.overloadedRunners--
@@ -65,13 +74,13 @@ export const make = ({ address, failoverMillis, now, ping }: Options): RunnerBre
     if (Exit.isFailure(exit)) return setLatePings(0)
     setLatePings(silentTicks === 0 ? 0 : latePings + 1)
     silentTicks = undefined
-    breaker.setOpen(false)
+    setOpen(false)
   })
   const tick = Effect.gen(function*() {
     yield* Effect.sleep(tickMillis)
     if (inFlight === 0) unusedTicks++
     if (silentTicks !== undefined) silentTicks++
-    if (silentTicks === silentTicksMax) breaker.setOpen(true)
+    if (silentTicks === silentTicksMax) setOpen(true)
     // If requests still come, the runner still has shards.
     if (silentTicks === failoverTicks && unusedTicks < silentTicksMax) {
       yield* Effect.annotateLogs(Effect.logWarning(Logs.names.runnerUnreachable), {
@@ -85,7 +94,7 @@ export const make = ({ address, failoverMillis, now, ping }: Options): RunnerBre
   })
   const forget = Effect.sync(() => {
     setLatePings(0)
-    breaker.setOpen(false)
+    setOpen(false)
   })
 
   const refuse = (actor: EntityAddress.EntityAddress): Send => {
@@ -94,6 +103,10 @@ export const make = ({ address, failoverMillis, now, ping }: Options): RunnerBre
     if (silentTicks! < failoverTicks) return Effect.fail(new ClusterError.RunnerUnavailable({ address }))
     breaker.refuse()
     return Effect.fail(new NotSent({ address: actor }))
+  }
+  const refuseAsSilent = (actor: EntityAddress.EntityAddress): Send => {
+    breaker.refuse()
+    return Effect.fail(new RunnerSilent({ address: actor }))
   }
   const throttleOf = (kind: string): ClientThrottle.ClientThrottle => {
     if (!throttles.has(kind)) throttles.set(kind, ClientThrottle.make(Math.random))
@@ -112,23 +125,24 @@ export const make = ({ address, failoverMillis, now, ping }: Options): RunnerBre
       Effect.ensuring(forget),
       Effect.asVoid
     ),
-    guard: (actor, send) =>
+    guard: (actor, send, hasFallback = false) =>
       Effect.suspend(() => {
         unusedTicks = 0
-        if (breaker.isOpen()) return refuse(actor)
+        if (breaker.isOpen()) return hasFallback ? refuseAsSilent(actor) : refuse(actor)
         const throttle = throttleOf(actor.entityType)
         if (!throttle.admits(now())) {
           Metrics.throttled.at(actor.entityType).value++
           return Effect.fail(new NotSent({ address: actor }))
         }
         inFlight++
-        return Effect.onExit(send, (exit) => {
+        const sent = Effect.onExit(send, (exit) => {
           inFlight--
           if (Exit.isSuccess(exit)) throttle.record(true, now())
           else if (isRefusal(exit.cause)) throttle.record(false, now())
           else if (tagOf(exit.cause) === "RunnerUnavailable") silentTicks ??= 0
           return Effect.void
         })
+        return hasFallback ? Effect.raceFirst(sent, Effect.flatMap(opened.await, () => refuseAsSilent(actor))) : sent
       })
   }
 }

@@ -18,6 +18,7 @@ import {
   type NotFound,
   NotSent,
   type Refused,
+  RunnerSilent,
   type Unavailable
 } from "@rookery/protocol/internal/Errors"
 import { ifActorIsUnknown } from "@rookery/protocol/internal/IfActorIsUnknown"
@@ -33,7 +34,7 @@ import { trackRetries } from "@rookery/protocol/internal/TrackRetries"
 import { type FollowFlags, UserTimeline } from "@rookery/protocol/internal/UserTimeline"
 import { Cause, Duration, Effect, flow, Schedule, type Stream } from "effect"
 import type { ClusterError, Sharding } from "effect/cluster"
-import { ApiError, notFound, unavailable } from "./http/Errors.ts"
+import { ApiError, notFound, runnerSilent, unavailable } from "./http/Errors.ts"
 import * as Failures from "./http/Failures.ts"
 
 /** Errors of the cluster when it cannot deliver a message. */
@@ -70,6 +71,8 @@ const answerOf = (error: CallError | Cause.TimeoutError | ApiError): ApiError =>
     ? notFound()
     : error._tag === "Refused"
     ? new ApiError({ status: 422, error: error.reason, ...error.code !== undefined && { code: error.code } })
+    : error instanceof RunnerSilent
+    ? runnerSilent
     : unavailable()
 
 /**

@@ -14,6 +14,7 @@ import { PollStore } from "@rookery/store/internal/polls/PollStore"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { FollowStore } from "@rookery/store/internal/relations/FollowStore"
 import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
+import { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
 import { Context, Effect, Stream } from "effect"
 import * as ActorCalls from "./ActorCalls.ts"
 import * as Overload from "./admission/Overload.ts"
@@ -47,6 +48,7 @@ import type { WebApp } from "./features/pages/WebApp.ts"
 import * as PostLength from "./features/posts/formatting/PostLength.ts"
 import * as ThreadsLive from "./features/replies/ThreadsLive.ts"
 import { isStream } from "./features/streaming/EventStreams.ts"
+import * as HomeTimeline from "./features/timelines/HomeTimeline.ts"
 import * as VideoSettings from "./features/video/VideoSettings.ts"
 import * as ClientAddress from "./http/ClientAddress.ts"
 import * as ArrivingFiles from "./http/input/ArrivingFiles.ts"
@@ -124,7 +126,11 @@ const makeDeps = (
       follows,
       tokens: yield* AppTokens.addTo(tokens, { accounts, directory, registry, settings, tables }, isLimited),
       notificationSubjects: NotificationSubjects.make(settings),
-      skeleton: yield* Skeleton.make(calls),
+      skeleton: HomeTimeline.withFallback({
+        skeleton: yield* Skeleton.make(calls),
+        blocksAndMutes: context,
+        homePage: (yield* TimelineStore).homePage
+      }),
       hydration,
       blocksAndMutes: context,
       interactions,

@@ -49,6 +49,9 @@ export const refused = (reason: string, code: ErrorCodes.Code, limit?: number): 
  */
 export class NotSent extends ClusterError.MailboxFull {}
 
+/** The runner answers no pings. Only reads of home timelines fail with this, since Postgres can answer them. */
+export class RunnerSilent extends NotSent {}
+
 /** How any message with a time limit can fail. The actor may have handled it all the same. */
 export type CallError =
   | Unavailable

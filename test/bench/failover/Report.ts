@@ -37,6 +37,7 @@ const resultOf = (traffic: Traffic, { at: beganAt, change, from, kind, to }: Ste
     errors,
     slow,
     slowest: slowestOf(requests),
+    slowestHome: slowestOf(requests.filter(({ isPost }) => !isPost)),
     events,
     lost: lost.length,
     repeated: repeated.length,
@@ -92,6 +93,7 @@ const goalsOf = (kind: Kind, results: ReadonlyArray<Result>, noticedMillis: numb
       none("live events lost when a front is killed", [results.find(({ change }) => change === "killed")!.lost])
     ]
   }
+  const frozen = results.find(({ change }) => change === "frozen")!
   return [
     ...common,
     below(
@@ -99,6 +101,8 @@ const goalsOf = (kind: Kind, results: ReadonlyArray<Result>, noticedMillis: numb
       results.find(({ change }) => change === "killed")!.slowest,
       1_500
     ),
+    below("slowest home timeline while a runner is frozen", frozen.slowestHome, 2_000),
+    none("errors while a runner is frozen", [frozen.errors.length]),
     below("a frozen runner is logged after", noticedMillis, 2_000),
     none("live events lost in all changes of runners", results.map(({ lost }) => lost))
   ]

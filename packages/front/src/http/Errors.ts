@@ -66,6 +66,9 @@ export const noRoom = new ApiError({ status: 507, error: SpaceRefusals.noRoom, c
 export const unavailable = (error = currentProblem().error, retryAfter = currentProblem().retryAfter) =>
   new ApiError({ status: 503, ...error === diskFull.error && diskFull, error, retryAfter })
 
+/** The 503 for a read whose runner answers no pings. Compare by identity. */
+export const runnerSilent = new ApiError({ status: 503, ...busy })
+
 const tooSlow = { error: "This took too long, try again shortly", retryAfter: 1 }
 
 /**

@@ -1,10 +1,11 @@
 /** Reads the ids of a person's home timeline. */
 import type { Entry } from "@rookery/domain/internal/timelines/TimelinePage"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import type { HomeQuery, TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect } from "effect"
+import * as FairQueue from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
-import type { ApiError } from "../../http/Errors.ts"
+import { type ApiError, runnerSilent, unavailable } from "../../http/Errors.ts"
 import type { SkeletonRead } from "../../read/Reader.ts"
 import type { Account } from "../auth/Identity.ts"
 
@@ -13,11 +14,34 @@ interface Needs extends Pick<Deps, "blocksAndMutes" | "skeleton"> {
 }
 
 /** Reads from the database, as a plain join. */
-export const idsFromDatabase = (deps: Omit<Needs, "skeleton">, me: Account): SkeletonRead<StoreError> => (query) =>
+const entriesFromDatabase = (deps: Omit<Needs, "skeleton">, me: Account, query: HomeQuery) =>
   Effect.flatMap(
     deps.blocksAndMutes.of(me, () => []),
-    ({ tags = [] }) => Effect.map(deps.homePage(me.id, { ...query, tags: [...tags] }), idsOfEntries)
+    ({ tags = [] }) => deps.homePage(me.id, { ...query, tags: [...tags] })
   )
+
+export const idsFromDatabase = (deps: Omit<Needs, "skeleton">, me: Account): SkeletonRead<StoreError> => (query) =>
+  Effect.map(entriesFromDatabase(deps, me, query), idsOfEntries)
+
+/** For each front. A saturated runner can look silent, and its load must not move to Postgres. */
+const fallbackBounds: FairQueue.Bounds = { atOnce: 2, waitingMax: 64, waitingPerKey: 8 }
+
+/** Returns a skeleton that reads from the database while a person's runner is silent. Beyond its bounds, it gives 503. */
+export const withFallback = (deps: Needs): Needs["skeleton"] => {
+  const queue = FairQueue.make(fallbackBounds)
+  const fallback: Needs["skeleton"]["home"] = (me, query) =>
+    queue(String(me.id), entriesFromDatabase(deps, me, query)).pipe(
+      Effect.tapError((error) => Effect.logDebug("the database could not answer for a silent runner", error)),
+      Effect.mapError(() => unavailable())
+    )
+  return {
+    home: (me, query) =>
+      Effect.catch(
+        deps.skeleton.home(me, query),
+        (error) => error === runnerSilent ? fallback(me, query) : Effect.fail(error)
+      )
+  }
+}
 
 /** Reads from the runners, or from the database if it must leave out many hidden posts. */
 export const idsOf = (deps: Needs, me: Account): SkeletonRead<ApiError | StoreError> => (query) =>
