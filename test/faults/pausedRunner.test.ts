@@ -3,6 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Client from "@rookery/testkit/internal/Client"
 import { draft } from "@rookery/testkit/internal/Drafts"
 import { Effect, Fiber, Schedule } from "effect"
+import { SqlClient } from "effect/sql"
 import { newest } from "../oracle/Perform.ts"
 import * as Scenario from "../oracle/Scenario.ts"
 import * as Fixture from "./Fixture.ts"
@@ -22,7 +23,11 @@ const setUp = (fixture: Fixture.Fixture) =>
     yield* fixture.startRunner()
     const client = yield* Client.make({ attemptMillis: 2_000, patienceMillis: takeoverMillis })
     const scenario = yield* Scenario.make(client, "stale", people)
-    const [author, ...readers] = scenario.people as [Scenario.TestPerson, ...Array<Scenario.TestPerson>]
+    const [author, liker, ...readers] = scenario.people as [
+      Scenario.TestPerson,
+      Scenario.TestPerson,
+      ...Array<Scenario.TestPerson>
+    ]
     yield* Effect.forEach(readers, (reader) => client.setFollow(reader.id, author.id, true), { concurrency: 4 })
     const before = yield* client.publish(author.id, "before", draft("news"))
     for (const reader of readers) assert.strictEqual((yield* client.home(reader, newest(5)))[0]?.id, before.id)
@@ -31,18 +36,29 @@ const setUp = (fixture: Fixture.Fixture) =>
     const held = yield* Effect.filter(readers, (reader) => Effect.isSuccess(direct.skeleton(reader, newest(5))), {
       concurrency: "unbounded"
     })
-    return { author, before, client, direct, held, still }
+    return { author, before, client, direct, held, liker, still }
   })
 
 describe("a runner that is paused until its lease expires", () => {
   it.live(
-    "refuses reads instead of returning old data, and loses no writes",
+    "refuses reads instead of returning old data, loses no writes, and brings no undone like back",
     () =>
       Fixture.withFixture(env, (fixture) =>
         Effect.gen(function*() {
-          const { author, before, client, direct, held, still } = yield* setUp(fixture)
+          const { author, before, client, direct, held, liker, still } = yield* setUp(fixture)
           assert.isAbove(held.length, 0)
+          const posts = yield* Effect.forEach(
+            Array.from({ length: people }, (_, i) => `liked ${i}`),
+            (key) => client.publish(liker.id, key, draft(key))
+          )
+          // This client waits for the next owner, as a front does.
+          const patient = yield* Client.make({ attemptMillis: takeoverMillis, patienceMillis: takeoverMillis })
+          const setLikes = (liked: boolean) =>
+            Effect.forEach(posts, ({ id }) => patient.setLike(liker.id, id, liked), { concurrency: "unbounded" })
+          yield* setLikes(false)
           yield* still.kill("SIGSTOP")
+          yield* setLikes(true)
+          yield* setLikes(false)
           const during = yield* client.publish(author.id, "during", draft("news"))
           // When the other runner shows the post to everybody, it has taken over all shards.
           yield* Effect.forEach(held, (reader) => client.home(reader, newest(5)), { concurrency: 4 }).pipe(
@@ -73,7 +89,8 @@ describe("a runner that is paused until its lease expires", () => {
               Effect.repeat({ until: (page) => page.length === ids.length, times: 100, schedule: Schedule.spaced(100) })
             )
           for (const reader of held) assert.deepStrictEqual(yield* home(reader), ids)
+          assert.isEmpty(yield* (yield* SqlClient.SqlClient)`SELECT FROM likes`)
         })),
-    90_000
+    180_000
   )
 })

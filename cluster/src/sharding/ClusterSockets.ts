@@ -1,11 +1,12 @@
 /**
  * Connects a member to a real cluster: shards are spread over processes that talk through TCP sockets.
  *
- * It is built like `NodeClusterSocket.layer`, with four differences that have no options there:
+ * It is built like `NodeClusterSocket.layer`, with five differences that have no options there:
  * - Nagle's algorithm is off on both sides. With it, a stream of single items took 86 ms an item.
  * - Each member has a unique machine number.
  * - `RunnerProbe` detects dead runners.
  * - `Handover` moves shards with short pauses.
+ * - `FencedWrites` revokes a write before it is repeated.
  *
  * Messages are not stored. What must not be lost is in the outbox.
  */
@@ -24,6 +25,7 @@ import { closesWithin } from "../dependencies/ClosesWithin.ts"
 import { CannotListen } from "../programs/ListenError.ts"
 import * as BatchingServer from "./BatchingServer.ts"
 import * as FairScheduler from "./FairScheduler.ts"
+import * as FencedWrites from "./FencedWrites.ts"
 import * as GuardedRunners from "./GuardedRunners.ts"
 import * as Handover from "./Handover.ts"
 import * as LostShards from "./LostShards.ts"
@@ -65,7 +67,7 @@ export const layer = (knobs: Knobs, member: Member, registered: Latch.Latch) => 
     Layer.provide(guards)
   )
   return Layer.merge(closesWithin(server, CLOSE_LIMIT_MS), watch).pipe(
-    Layer.provideMerge(Layer.provideMerge(sharding, RunnerConnections.layer)),
+    Layer.provideMerge(Layer.provideMerge(sharding, Layer.provide(FencedWrites.layer, RunnerConnections.layer))),
     // Listen before registering: other members connect as soon as a member is registered.
     Layer.provide(closesWithin(listening, CLOSE_LIMIT_MS)),
     Layer.provide([RunnerProbe.layerHealth, MessageStorage.layerNoop]),

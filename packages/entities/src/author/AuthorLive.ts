@@ -5,6 +5,7 @@
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
 import { Author } from "@rookery/protocol/internal/Author"
+import { ticketOf } from "@rookery/protocol/internal/WriteTickets"
 import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
@@ -38,9 +39,9 @@ export const AuthorLive = (
         runner.withOutboxRow(outboxId, (row) => FanoutDriver.drive(runner, state, authors, row))
 
       return Author.of({
-        Publish: ({ payload }) =>
+        Publish: ({ headers, payload }) =>
           Effect.flatMap(
-            running.publish([{ ...payload, author: state.account }]),
+            running.publish([{ ...payload, author: state.account }], ticketOf(headers)),
             ([answer]) => "_tag" in answer! ? Effect.fail(answer) : Effect.succeed(answer!)
           ),
         ApplyEdge: ({ payload }) =>
@@ -53,9 +54,14 @@ export const AuthorLive = (
             yield* reconsiderLater
             return AuthorState.modeRow(row)
           })),
-        SetOverride: ({ payload }) =>
+        SetOverride: ({ headers, payload }) =>
           orUnavailable(Effect.gen(function*() {
-            const { outboxId, row } = yield* ModeTransitions.setOverride(state, authors, payload.override)
+            const { outboxId, row } = yield* ModeTransitions.setOverride(
+              state,
+              authors,
+              payload.override,
+              ticketOf(headers)
+            )
             // An override set during a transition writes its own outbox row. Drive it now, or it waits for the next
             // sweep.
             if (outboxId === undefined) yield* reconsiderLater

@@ -48,6 +48,7 @@ export interface AuthorActor extends AuthorState {
 
 /** A post in a mailbox. */
 export interface Submission {
+  readonly ticket?: bigint | undefined
   readonly state: AuthorActor
   readonly requestKey: string
   readonly draft: PostDraft

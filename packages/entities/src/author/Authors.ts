@@ -31,7 +31,7 @@ export interface Authors {
    * Puts each post into the mailbox of its author, whose shard this runner must have. Returns the answers in order,
    * when each post is refused, or committed and in its author's own window.
    */
-  readonly publish: (posts: ReadonlyArray<NewPost>) => Effect.Effect<ReadonlyArray<AuthorState.Answer>>
+  readonly publish: (posts: ReadonlyArray<NewPost>, ticket?: bigint) => Effect.Effect<ReadonlyArray<AuthorState.Answer>>
   /** How many actors run. */
   readonly count: () => number
 }
@@ -148,7 +148,7 @@ export const make = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
           })
       )
 
-    const publish: Authors["publish"] = (posts) =>
+    const publish: Authors["publish"] = (posts, ticket) =>
       posts.length === 0 ? Effect.succeed([]) : Effect.callback((resume) => {
         const [trace, now] = [Tracing.current(), runner.now()]
         const answers: Array<AuthorState.Answer> = []
@@ -160,7 +160,7 @@ export const make = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
             answers[i] = one
             if (--open === 0) resume(Effect.succeed(answers))
           }
-          const submission: Submission = { state, requestKey, draft, trace, answer, retries: 0 }
+          const submission: Submission = { state, requestKey, draft, ticket, trace, answer, retries: 0 }
           if (AuthorState.submit(submission, now)) turns.add(state)
           return submission
         })

@@ -17,6 +17,7 @@ import * as AuthorState from "./AuthorState.ts"
 export const postsMax = 256
 
 export interface Proposal {
+  readonly ticket?: bigint | undefined
   readonly state: AuthorState.AuthorState
   readonly requestKey: string
   readonly draft: PostDraft
@@ -53,13 +54,14 @@ export const make = (write: PostStore["Service"]["publish"], claimMillis: number
     Effect.fnUntraced(function*(proposals: ReadonlyArray<Proposal>) {
       const minted = yield* ids.mintMany(proposals.length)
       const lead = ids.leadMillis?.() ?? 0
-      const results = yield* write(proposals.map(({ draft, requestKey, state }, i) => ({
+      const results = yield* write(proposals.map(({ draft, requestKey, state, ticket }, i) => ({
         id: PostId.make(minted[i]!),
         author: state.account,
         version: AuthorState.versionOf(state),
         requestKey,
         draft: Parts.dated(draft, minted[i]!, lead),
-        claimMillis
+        claimMillis,
+        ticket
       })))
       hooks.onCommit()
       if (results.some(mayHaveNotified)) hooks.onNotified()

@@ -124,5 +124,6 @@ export const resume = (
 export const setOverride = (
   state: AuthorState.AuthorState,
   authors: AuthorStore["Service"],
-  override: FanoutMode.Override
-) => write(state, authors, (row) => ({ mode: row.mode, heading: row.heading, override }))
+  override: FanoutMode.Override,
+  ticket?: bigint
+) => write(state, authors, (row) => ({ mode: row.mode, heading: row.heading, override, ticket }))

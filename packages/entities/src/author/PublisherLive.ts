@@ -2,6 +2,7 @@
 import { Unavailable } from "@rookery/protocol/internal/Errors"
 import * as LikeBatch from "@rookery/protocol/internal/likes/LikeBatch"
 import { Publisher } from "@rookery/protocol/internal/Publisher"
+import { ticketOf } from "@rookery/protocol/internal/WriteTickets"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { Liking } from "../postOwner/Liking.ts"
@@ -16,11 +17,12 @@ export const PublisherLive = (
   const open = <A, B, E>(
     items: ReadonlyArray<A>,
     actorOf: (item: A) => bigint,
-    handle: (items: ReadonlyArray<A>) => Effect.Effect<ReadonlyArray<B>, E>
+    handle: (items: ReadonlyArray<A>, ticket?: bigint) => Effect.Effect<ReadonlyArray<B>, E>,
+    ticket: bigint | undefined
   ): Effect.Effect<ReadonlyArray<B | null>, E> =>
     Effect.suspend(() => {
       const isHere = items.map((item) => holdsLock(shardOf(String(actorOf(item)))))
-      return Effect.map(handle(items.filter((_, i) => isHere[i])), (answers) => {
+      return Effect.map(handle(items.filter((_, i) => isHere[i]), ticket), (answers) => {
         let next = 0
         return isHere.map((here) => here ? answers[next++]! : null)
       })
@@ -28,12 +30,16 @@ export const PublisherLive = (
 
   return Publisher.toLayer(
     {
-      PublishAll: ({ payload }) => open(payload.posts, ({ author }) => author, authors.publish),
-      LikeAll: ({ payload }) =>
-        Effect.mapBoth(open(LikeBatch.decodeLikes(payload.likes, payload.emoji), ({ postId }) => postId, liking), {
-          onSuccess: LikeBatch.encodeOutcomes,
-          onFailure: (error) => new Unavailable({ reason: String(error) })
-        }),
+      PublishAll: ({ headers, payload }) =>
+        open(payload.posts, ({ author }) => author, authors.publish, ticketOf(headers)),
+      LikeAll: ({ headers, payload }) =>
+        Effect.mapBoth(
+          open(LikeBatch.decodeLikes(payload.likes, payload.emoji), ({ postId }) => postId, liking, ticketOf(headers)),
+          {
+            onSuccess: LikeBatch.encodeOutcomes,
+            onFailure: (error) => new Unavailable({ reason: String(error) })
+          }
+        ),
       Shards: () => Effect.sync(() => Array.from({ length: shardCount }, (_, i) => i + 1).filter(holdsLock))
     },
     { concurrency: "unbounded", disableFatalDefects: true }

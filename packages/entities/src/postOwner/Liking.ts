@@ -17,11 +17,15 @@ import * as PostOwnerState from "./PostOwnerState.ts"
 export type Needs = NotificationDelivery.Needs & Pick<PostInvalidations, "interacted">
 
 /** Returns an outcome for each like, when all are committed. */
-export type Liking = (likes: ReadonlyArray<Like>) => Effect.Effect<ReadonlyArray<Liked | "gone">, StoreError>
+export type Liking = (
+  likes: ReadonlyArray<Like>,
+  ticket?: bigint
+) => Effect.Effect<ReadonlyArray<Liked | "gone">, StoreError>
 
 /** A like that has its turn. */
 interface Admitted {
   readonly like: Like
+  readonly ticket: bigint | undefined
   readonly owner: PostOwnerState.Owner
 }
 
@@ -57,7 +61,7 @@ export const make = (
     }
     const commit = Effect.fnUntraced(function*(batch: ReadonlyArray<Admitted>) {
       const since = Date.now()
-      const committed = yield* posts.commitLikes(batch.map(({ like }) => like))
+      const committed = yield* posts.commitLikes(batch.map(({ like, ticket }) => ({ ...like, ticket })))
       for (const { owner } of batch) PostOwnerState.setCounters(owner, committed.posts.get(owner.id))
       const accounts = new Set(batch.map(({ like }) => like.account))
       yield* runner.interacted([...committed.posts.keys()], [...accounts], {
@@ -82,18 +86,21 @@ export const make = (
         })
     })
 
-    const afterWaiting = (like: Like) =>
-      Effect.map(owners.inTurn(like.postId, "shared", (owner) => batches.request([{ like, owner }])), ([one]) => one!)
+    const afterWaiting = (like: Like, ticket: bigint | undefined) =>
+      Effect.map(
+        owners.inTurn(like.postId, "shared", (owner) => batches.request([{ like, ticket, owner }])),
+        ([one]) => one!
+      )
 
-    return (likes) =>
+    return (likes, ticket) =>
       Effect.uninterruptibleMask((restore) => {
-        const joined = likes.map((like) => ({ like, owner: owners.join(like.postId) }))
+        const joined = likes.map((like) => ({ like, ticket, owner: owners.join(like.postId) }))
         const admitted = joined.filter((one): one is Admitted => one.owner !== undefined)
         const leave = Effect.sync(() => admitted.forEach(({ owner }) => owners.leave(owner)))
         const together = Effect.ensuring(restore(batches.request(admitted)), leave)
         if (admitted.length === likes.length) return together
         // The other posts are being edited or deleted. Their likes take the next turn.
-        const delayed = joined.filter(({ owner }) => owner === undefined).map(({ like }) => afterWaiting(like))
+        const delayed = joined.filter(({ owner }) => owner === undefined).map(({ like }) => afterWaiting(like, ticket))
         return Effect.zipWith(
           together,
           restore(Effect.all(delayed, { concurrency: "unbounded" })),

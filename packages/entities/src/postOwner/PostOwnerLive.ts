@@ -14,6 +14,7 @@ import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import { parentsOf, type Post } from "@rookery/domain/internal/posts/Post"
 import { NotFound, Refused, refused, Unavailable } from "@rookery/protocol/internal/Errors"
 import { editedMeanwhile, PostOwner, type SetParts } from "@rookery/protocol/internal/PostOwner"
+import { ticketOf } from "@rookery/protocol/internal/WriteTickets"
 import type { AuditInfo } from "@rookery/store/internal/moderation/ModerationStore"
 import { type EditChange, PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect, Result } from "effect"
@@ -185,7 +186,10 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
           return written.post
         })
 
-      const setPartsOnce = ({ basedOn, by, mergeCustom, parts: patch }: typeof SetParts.payloadSchema.Type) =>
+      const setPartsOnce = (
+        { basedOn, by, mergeCustom, parts: patch }: typeof SetParts.payloadSchema.Type,
+        ticket: bigint | undefined
+      ) =>
         Effect.gen(function*() {
           const post = yield* (by === undefined ? load : owned(by))
           if (post.repostOf !== null || post.absent === true) return yield* Effect.fail(gone)
@@ -193,7 +197,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
           if (parts === post.parts) return yield* invalidate("edit", post)
           if (mergeCustom !== undefined && isBlank(post, parts)) return yield* Effect.fail(blank)
           if (basedOn !== undefined && basedOn !== post.version) return yield* Effect.fail(staleEdit)
-          const written = yield* posts.setParts(id, post.version, parts)
+          const written = yield* posts.setParts(id, post.version, parts, ticket)
           if (written !== undefined) yield* afterWrite("edit", written)
           return written?.post
         })
@@ -231,17 +235,18 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
       const moderate = ({ again, ...act }: AuditInfo & { readonly again?: boolean }) =>
         removeNow(act).pipe(orAsBefore(again))
 
-      const setLike = (account: AccountId, liked: boolean, emoji: string | undefined) =>
+      const setLike = (account: AccountId, liked: boolean, emoji: string | undefined, ticket: bigint | undefined) =>
         Effect.flatMap(
-          liking([{ postId: id, account, liked, emoji, version: undefined }]),
+          liking([{ postId: id, account, liked, emoji, version: undefined }], ticket),
           ([outcome]) => outcome === "gone" ? Effect.fail(gone) : Effect.succeed(outcome!.post!)
         )
 
       const vote = (
-        { again = false, by, choices }: { readonly by: AccountId; readonly choices: number; readonly again?: boolean }
+        { again = false, by, choices }: { readonly by: AccountId; readonly choices: number; readonly again?: boolean },
+        ticket: bigint | undefined
       ) =>
         Effect.flatMap(
-          owners.inTurn(id, "shared", () => votes({ postId: id, account: by, choices })),
+          owners.inTurn(id, "shared", () => votes({ postId: id, account: by, choices, ticket })),
           ({ post, result }): Effect.Effect<Post, NotFound | Refused> => {
             if (post === undefined || result === "NotFound") return Effect.fail(gone)
             return result === "Counted" || (again && result === "Voted")
@@ -251,12 +256,14 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
         )
 
       return PostOwner.of({
-        Edit: ({ payload: { basedOn, by, ...change } }) => alone(StaleVersions.retry(editOnce(by, change, basedOn))),
-        SetParts: ({ payload }) => alone(StaleVersions.retry(setPartsOnce(payload))),
+        Edit: ({ headers, payload: { basedOn, by, ...change } }) =>
+          alone(StaleVersions.retry(editOnce(by, { ...change, ticket: ticketOf(headers) }, basedOn))),
+        SetParts: ({ headers, payload }) => alone(StaleVersions.retry(setPartsOnce(payload, ticketOf(headers)))),
         Delete: ({ payload }) => alone(remove(payload), true),
         Moderate: ({ payload }) => alone(moderate(payload), true),
-        SetLike: ({ payload }) => Effect.mapError(setLike(payload.by, payload.liked, payload.emoji), asAnswer),
-        Vote: ({ payload }) => Effect.mapError(vote(payload), asAnswer)
+        SetLike: ({ headers, payload }) =>
+          Effect.mapError(setLike(payload.by, payload.liked, payload.emoji, ticketOf(headers)), asAnswer),
+        Vote: ({ headers, payload }) => Effect.mapError(vote(payload, ticketOf(headers)), asAnswer)
       })
     }),
     { concurrency: "unbounded", disableFatalDefects: true }

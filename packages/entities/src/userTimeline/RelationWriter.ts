@@ -29,7 +29,11 @@ export interface RelationWriter {
    * Ends when this account's window shows the change. The other account's window follows at once, or later from the
    * outbox. Returns this account's new follow version, if the change touched its window.
    */
-  readonly change: (other: AccountId, change: RelationChange) => Effect.Effect<number | undefined, ChangeError>
+  readonly change: (
+    other: AccountId,
+    change: RelationChange,
+    ticket?: bigint
+  ) => Effect.Effect<number | undefined, ChangeError>
 }
 
 export interface RelationWriterDeps {
@@ -69,7 +73,7 @@ export const deliver = (
 export const make = (runner: Needs, deps: RelationWriterDeps): RelationWriter => {
   const { reader, relations } = deps
 
-  const commitOnce = (other: AccountId, change: RelationChange) =>
+  const commitOnce = (other: AccountId, change: RelationChange, ticket: bigint | undefined) =>
     Effect.gen(function*() {
       const { followVersion } = yield* deps.loadReader
       return yield* relations.change({
@@ -77,6 +81,7 @@ export const make = (runner: Needs, deps: RelationWriterDeps): RelationWriter =>
         other,
         change,
         followVersion,
+        ticket,
         claimMillis: runner.settings.claimMillis
       })
     })
@@ -122,11 +127,11 @@ export const make = (runner: Needs, deps: RelationWriterDeps): RelationWriter =>
   }
 
   return {
-    change: (other, change) =>
+    change: (other, change, ticket) =>
       other === reader
         ? Effect.fail(new Refused({ reason: "this cannot be done to oneself" }))
         : Effect.flatMap(
-          StaleVersions.retry(commitOnce(other, change), deps.forgetReader),
+          StaleVersions.retry(commitOnce(other, change, ticket), deps.forgetReader),
           (result) => finish(result, other)
         )
   }

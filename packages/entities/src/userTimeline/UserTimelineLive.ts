@@ -6,6 +6,7 @@ import { Bus } from "@rookery/bus/internal/Bus"
 import { AccountId, type LocalNo } from "@rookery/domain/internal/ids/Ids"
 import { type CallError, NotFound, Refused, refused, Unavailable } from "@rookery/protocol/internal/Errors"
 import { type FollowFlags, UserTimeline } from "@rookery/protocol/internal/UserTimeline"
+import { ticketOf } from "@rookery/protocol/internal/WriteTickets"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
 import type { EdgeRow, FollowResult, Reader } from "@rookery/store/internal/relations/FollowStore"
@@ -103,10 +104,15 @@ const actors = (runner: Needs, follows: FollowCommits.FollowCommits) =>
 
       const forgetReader = (): void => void (known = undefined)
 
-      const commit = (followee: AccountId, following: boolean, flags: FollowFlags | undefined) =>
+      const commit = (
+        followee: AccountId,
+        following: boolean,
+        flags: FollowFlags | undefined,
+        ticket: bigint | undefined
+      ) =>
         Effect.gen(function*() {
           const { followVersion } = yield* loadReader
-          const change = { follower: reader, followee, following, followVersion }
+          const change = { follower: reader, followee, following, followVersion, ticket }
           return yield* follows.set(flags === undefined ? change : { ...change, flags })
         }).pipe(
           // After an error, nobody knows whether the write happened. So the version is unknown too.
@@ -178,10 +184,15 @@ const actors = (runner: Needs, follows: FollowCommits.FollowCommits) =>
         }
       }
 
-      const setFollow = (followee: AccountId, following: boolean, flags: FollowFlags | undefined) =>
+      const setFollow = (
+        followee: AccountId,
+        following: boolean,
+        flags: FollowFlags | undefined,
+        ticket: bigint | undefined
+      ) =>
         followee === reader
           ? Effect.fail(refused("accounts cannot follow themselves", "cannot_follow"))
-          : commit(followee, following, flags).pipe(
+          : commit(followee, following, flags, ticket).pipe(
             Effect.flatMap((result) => finish(result, followee, following)),
             // Fronts cache whom the reader follows, and whose reposts they have turned off. Runners cache the follows
             // of both.
@@ -199,8 +210,8 @@ const actors = (runner: Needs, follows: FollowCommits.FollowCommits) =>
       })
 
       /** The change may have raised this account's own follow version. */
-      const changeRelation = (other: AccountId, change: RelationChange) =>
-        relationWriter.change(other, change).pipe(
+      const changeRelation = (other: AccountId, change: RelationChange, ticket?: bigint) =>
+        relationWriter.change(other, change, ticket).pipe(
           Effect.onError(() => Effect.sync(forgetReader)),
           Effect.tap((followVersion) =>
             Effect.sync(() => {
@@ -238,13 +249,22 @@ const actors = (runner: Needs, follows: FollowCommits.FollowCommits) =>
           : new Unavailable({ reason: String(error) })
 
       return UserTimeline.of({
-        SetFollow: ({ payload }) => inTurn(setFollow(payload.followee, payload.following, payload.flags)),
-        SetBlock: ({ payload }) => inTurn(changeRelation(payload.other, { _tag: "Block", blocked: payload.blocked })),
-        SetMute: ({ payload: { millis, muted, notifications, other } }) =>
-          inTurn(changeRelation(other, muted ? { _tag: "Mute", notifications, millis } : { _tag: "Unmute" })),
-        AnswerFollow: ({ payload }) =>
-          inTurn(changeRelation(payload.follower, { _tag: "Answer", accepted: payload.accepted })),
-        RemoveFollower: ({ payload }) => inTurn(changeRelation(payload.follower, { _tag: "RemoveFollower" })),
+        SetFollow: ({ headers, payload }) =>
+          inTurn(setFollow(payload.followee, payload.following, payload.flags, ticketOf(headers))),
+        SetBlock: ({ headers, payload }) =>
+          inTurn(changeRelation(payload.other, { _tag: "Block", blocked: payload.blocked }, ticketOf(headers))),
+        SetMute: ({ headers, payload: { millis, muted, notifications, other } }) =>
+          inTurn(
+            changeRelation(
+              other,
+              muted ? { _tag: "Mute", notifications, millis } : { _tag: "Unmute" },
+              ticketOf(headers)
+            )
+          ),
+        AnswerFollow: ({ headers, payload }) =>
+          inTurn(changeRelation(payload.follower, { _tag: "Answer", accepted: payload.accepted }, ticketOf(headers))),
+        RemoveFollower: ({ headers, payload }) =>
+          inTurn(changeRelation(payload.follower, { _tag: "RemoveFollower" }, ticketOf(headers))),
         ResumeEdge: ({ payload }) => orUnavailable(resumeEdge(payload.outboxId))
       })
     }),

@@ -3,6 +3,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { type Mode, modes, type Override, overrides } from "@rookery/domain/internal/timelines/FanoutMode"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { notRevoked, type Ticketed } from "../cluster/WriteFence.ts"
 import { int4s, int8s, operations, type Sql } from "../db/Statement.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import * as PendingWork from "../PendingWork.ts"
@@ -80,14 +81,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const setMode = (
     account: AccountId,
     version: number,
-    change: { readonly mode: Mode; readonly heading: "push" | "pull"; readonly override: Override }
+    change: Ticketed & { readonly mode: Mode; readonly heading: "push" | "pull"; readonly override: Override }
   ): Sql<{ readonly row: AuthorRow; readonly outboxId: bigint | undefined } | undefined> =>
     Effect.map(
       sql<StoredAuthor & { outboxId: bigint | null }>`
         WITH changed AS (
           UPDATE authors SET version = version + 1, epoch = epoch + 1, mode = ${modes.indexOf(change.mode)},
             heading = ${headings.indexOf(change.heading)}, override = ${overrides.indexOf(change.override)}
-          WHERE account = ${account} AND version = ${BigInt(version)} RETURNING ${author}
+          WHERE account = ${account} AND version = ${BigInt(version)} AND ${notRevoked(sql, [change])}
+          RETURNING ${author}
         ), told AS (
           INSERT INTO outbox (owner, kind, payload, claimed_until)
           SELECT author, ${taskKinds.Transition}, jsonb_build_object('epoch', epoch),

@@ -110,6 +110,7 @@ import crowdCaching from "./migrations/0136_crowd_caching.ts"
 import backupMedia from "./migrations/0137_backup_media.ts"
 import reactionsByAccount from "./migrations/0138_reactions_by_account.ts"
 import exclusiveInvitations from "./migrations/0139_exclusive_invitations.ts"
+import revokedWrites from "./migrations/0140_revoked_writes.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -222,5 +223,6 @@ export const migrations = {
   "0136_crowd_caching": crowdCaching,
   "0137_backup_media": backupMedia,
   "0138_reactions_by_account": reactionsByAccount,
-  "0139_exclusive_invitations": exclusiveInvitations
+  "0139_exclusive_invitations": exclusiveInvitations,
+  "0140_revoked_writes": revokedWrites
 }

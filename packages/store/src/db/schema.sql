@@ -1953,6 +1953,13 @@ CREATE TABLE retired_usernames (
 ALTER TABLE retired_usernames ADD CONSTRAINT retired_usernames_pkey PRIMARY KEY (key);
 CREATE INDEX retired_usernames_of_account ON retired_usernames USING btree (account);
 
+CREATE TABLE revoked_writes (
+  ticket bigint NOT NULL,
+  place bigint DEFAULT nextval('revoked_writes_place_seq'::regclass) NOT NULL
+);
+ALTER TABLE revoked_writes ADD CONSTRAINT revoked_writes_pkey PRIMARY KEY (ticket);
+ALTER TABLE revoked_writes ADD CONSTRAINT revoked_writes_place_key UNIQUE (place);
+
 CREATE TABLE rookery_migrations (
   migration_id integer NOT NULL,
   created_at timestamp with time zone DEFAULT now() NOT NULL,

@@ -6,13 +6,14 @@
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { notRevoked, type Ticketed } from "../cluster/WriteFence.ts"
 import { uniqueLookup } from "../db/Lookups.ts"
 import { int4s, int8s, operation, operations, type Stored } from "../db/Statement.ts"
 import { hearsGroupOf } from "../groups/GroupSql.ts"
 import { insertNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
 import { blockedText } from "../relations/RelationRules.ts"
 
-export interface Vote {
+export interface Vote extends Ticketed {
   readonly postId: PostId
   readonly account: AccountId
   /** From Poll.choicesSum. Not 0. */
@@ -58,7 +59,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           SELECT i.*, q.ballot, q.multiple, ${sql.literal(refusal)} AS refusal
           FROM unnest(${int8s(votes.map((vote) => vote.postId))}, ${int8s(votes.map((vote) => vote.account))},
             ${int4s(votes.map((vote) => vote.choices))}) WITH ORDINALITY AS i (post_id, account, choices, ord)
-          LEFT JOIN poll q ON q.post_id = i.post_id
+          LEFT JOIN poll q ON q.post_id = i.post_id WHERE ${notRevoked(sql, votes)}
         ), counted AS (
           INSERT INTO poll_votes AS v (post_id, account, ballot, choices)
           SELECT post_id, account, ballot, choices FROM input WHERE refusal IS NULL ORDER BY post_id, account

@@ -3,6 +3,7 @@ import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { LikerState, PostCounters } from "@rookery/domain/internal/posts/Counters"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
+import { notRevoked } from "../cluster/WriteFence.ts"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { bools, int8s, type Sql, texts } from "../db/Statement.ts"
 import {
@@ -123,6 +124,7 @@ const write = (
     sql<Row>`
       WITH post AS MATERIALIZED (
         SELECT id, author, version FROM posts WHERE ${isAmong(sql, "id", [...new Set(postIds)])} AND deleted_at IS NULL
+          AND ${notRevoked(sql, changes)}
       ), ${sql.literal(hasEmoji ? "asked" : "input")} AS MATERIALIZED (
         SELECT i.*, post.author, ${sql.literal(isBlocked)} AS blocked, (SELECT l.place FROM ${
           sql.literal(ownRowIn("likes"))

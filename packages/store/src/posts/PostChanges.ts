@@ -7,6 +7,7 @@ import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
+import { notRevoked } from "../cluster/WriteFence.ts"
 import { int8s, type Sql, storable, texts } from "../db/Statement.ts"
 import { mentionedMembers, unlessSilenced } from "../groups/GroupWrites.ts"
 import { unusedHours } from "../media/AttachmentStore.ts"
@@ -127,7 +128,7 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
       WITH fence AS MATERIALIZED (
         SELECT id, author, version, text, spoiler, sensitive, media, coalesce(edited_at, to_timestamp(0)) AS at FROM posts
         WHERE id = ${id} AND version = ${version} AND deleted_at IS NULL AND NOT is_remote(id)
-          AND content = ${textLocations.inRow} FOR UPDATE
+          AND content = ${textLocations.inRow} AND ${notRevoked(sql, [change])} FOR UPDATE
       ), ${replaceMedia(sql, change.media ?? [])}, named_people AS MATERIALIZED (
         SELECT id AS account, username FROM accounts WHERE username_key = ANY(${names}) AND disabled_at IS NULL
       ), changed AS (
@@ -156,12 +157,19 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
   })
 
 /** Archived posts keep their parts in the row, so their text stays where it is. */
-export const setParts = (sql: SqlClient.SqlClient, id: PostId, version: number, parts: PartsBlob | undefined) =>
+export const setParts = (
+  sql: SqlClient.SqlClient,
+  id: PostId,
+  version: number,
+  parts: PartsBlob | undefined,
+  ticket?: bigint
+) =>
   Effect.gen(function*() {
     const [queued] = yield* sql<OutboxId>`
       WITH changed AS (
         UPDATE posts SET parts = ${parts ?? null}::text::jsonb, version = version + 1
         WHERE id = ${id} AND version = ${version} AND deleted_at IS NULL AND repost_of IS NULL AND NOT is_remote(id)
+          AND ${notRevoked(sql, [{ ticket }])}
         RETURNING id, author, visibility
       )
       ${insertOutboxRow(sql, taskKinds.Edited, changeKinds.edit, editPayload)}`

@@ -188,9 +188,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       setParts: (
         id: PostId,
         version: number,
-        parts: PartsBlob | undefined
+        parts: PartsBlob | undefined,
+        ticket?: bigint
       ): Sql<{ readonly post: Post; readonly outboxId: bigint } | undefined> =>
-        PostChanges.setParts(sql, id, version, parts),
+        PostChanges.setParts(sql, id, version, parts, ticket),
       remove,
       /**
        * Returns the last version of a deleted post while its tombstone still has the text. Undefined for other posts.

@@ -7,11 +7,12 @@ import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
 import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
 import { Schema } from "effect"
 import type { AuthorRow } from "../author/AuthorStore.ts"
+import type { Ticketed } from "../cluster/WriteFence.ts"
 import type { Announced } from "../outbox/OutboxTask.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 
 /** A post that its Author actor wants to commit. */
-export interface PublishRow {
+export interface PublishRow extends Ticketed {
   readonly id: PostId
   readonly author: AccountId
   /**
@@ -49,7 +50,7 @@ export type PublishResult =
   | { readonly _tag: "Unknown" }
   | { readonly _tag: "NoMedia" }
 
-export interface EditChange {
+export interface EditChange extends Ticketed {
   readonly text: string
   readonly spoiler: string
   readonly sensitive: boolean
@@ -69,7 +70,7 @@ export interface EditChange {
 /** Nothing was written, because a picture belongs to somebody else, is not stored, or is in another post. */
 export class NoMedia extends Schema.TaggedError<NoMedia>()("NoMedia", {}) {}
 
-export interface LikeChange {
+export interface LikeChange extends Ticketed {
   readonly postId: PostId
   readonly account: AccountId
   readonly liked: boolean

@@ -5,6 +5,7 @@
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { SqlClient, Statement } from "effect/sql"
 import { authorColumns, type StoredAuthor } from "../author/AuthorRows.ts"
+import { notRevoked } from "../cluster/WriteFence.ts"
 import { uniqueLookup } from "../db/Lookups.ts"
 import { namedMembers, unlessSilenced } from "../groups/GroupWrites.ts"
 import type { StoredMedia } from "../media/MediaRows.ts"
@@ -48,6 +49,7 @@ export const readInput = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishR
         ${columns.texts}, ${columns.spoilers}, ${columns.sensitive}, ${columns.visibility}, ${columns.languages},
         ${columns.replies}, ${columns.reposts}, ${columns.apps}, ${columns.parts}, ${columns.claims}) WITH ORDINALITY
       AS i (id, author, version, key, text, spoiler, sensitive, visibility, language, reply_to, repost_of, app, parts, claim, ord)
+      WHERE ${notRevoked(sql, rows)}
     ),`
 }
 

@@ -7,6 +7,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
+import { notRevoked, type Ticketed } from "../cluster/WriteFence.ts"
 import { hasRow } from "../db/Lookups.ts"
 import { bools, int8s, type Sql, storable, texts } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
@@ -15,7 +16,7 @@ import { countedFollows } from "./RelationLimits.ts"
 import { blockedText } from "./RelationRules.ts"
 import type { EdgeRow, FollowFlags } from "./RelationTypes.ts"
 
-export interface Change {
+export interface Change extends Ticketed {
   readonly follower: AccountId
   readonly followee: AccountId
   readonly following: boolean
@@ -58,7 +59,8 @@ const write = (
         ${bools(changes.map((one) => one.flags?.reblogs ?? true))},
         ${bools(changes.map((one) => one.flags?.notify ?? false))},
         ${texts(changes.map(languagesOf))}
-      ) WITH ORDINALITY AS i (account, followee, version, active, reblogs, notify, languages, ord) ORDER BY account
+      ) WITH ORDINALITY AS i (account, followee, version, active, reblogs, notify, languages, ord)
+      WHERE ${notRevoked(sql, changes)} ORDER BY account
     ), fence AS MATERIALIZED (
       SELECT i.*, r.following FROM input i,
         LATERAL (SELECT following FROM readers WHERE account = i.account AND follow_version = i.version FOR UPDATE) r

@@ -6,6 +6,7 @@ import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
+import { notRevoked } from "../cluster/WriteFence.ts"
 import { type CursorQuery, newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { isPrivateGroup } from "../groups/GroupSql.ts"
@@ -94,7 +95,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const request = (input: Change) => sql`
     WITH fence AS MATERIALIZED (
       SELECT r.account FROM readers r
-      WHERE r.account = ${input.follower} AND r.follow_version = ${BigInt(input.followVersion)} FOR UPDATE
+      WHERE r.account = ${input.follower} AND r.follow_version = ${BigInt(input.followVersion)}
+        AND ${notRevoked(sql, [input])} FOR UPDATE
     ), asked AS (
       INSERT INTO follow_requests AS q (account, target, account_no, target_no, reblogs, notify, languages)
       SELECT a.id, b.id, a.no, b.no, ${flagColumns(sql, input.flags ?? {})}
@@ -114,6 +116,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const withdraw = (input: Change) => sql`
     WITH undone AS (
       DELETE FROM follow_requests WHERE account = ${input.follower} AND target = ${input.followee}
+        AND ${notRevoked(sql, [input])}
       RETURNING account, target
     ), ${
       withdrawNotifications(
@@ -133,8 +136,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     return sql`
       WITH asked AS (
         UPDATE follow_requests SET ${changed} WHERE account = ${input.follower} AND target = ${input.followee}
+          AND ${notRevoked(sql, [input])}
       )
-      UPDATE follows SET ${changed} WHERE follower = ${input.follower} AND followee = ${input.followee} AND active`
+      UPDATE follows SET ${changed} WHERE follower = ${input.follower} AND followee = ${input.followee} AND active
+        AND ${notRevoked(sql, [input])}`
   }
 
   const state = (input: Change) => sql<StateRow>`

@@ -7,6 +7,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
+import { notRevoked } from "../cluster/WriteFence.ts"
 import { int8s } from "../db/Statement.ts"
 import * as GroupEvents from "../groups/GroupEvents.ts"
 import { deleteNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
@@ -50,12 +51,13 @@ interface StateRow extends Omit<WindowChange, "followVersion" | "hidden" | "hidd
   readonly inExclusiveList: boolean
 }
 
-const lock = (sql: SqlClient.SqlClient, { account, other }: Input): Sql<ReadonlyArray<LockedRow>> =>
+const lock = (sql: SqlClient.SqlClient, { account, other, ticket }: Input): Sql<ReadonlyArray<LockedRow>> =>
   Effect.tap(
     sql<LockedRow>`
       SELECT r.account, r.follow_version AS "followVersion", a.disabled_at IS NULL AS enabled
       FROM readers r JOIN accounts a ON a.id = r.account
-      WHERE r.account = ANY(${int8s([account, other])}) ORDER BY r.account FOR UPDATE OF r`,
+      WHERE r.account = ANY(${int8s([account, other])}) AND ${notRevoked(sql, [{ ticket }])}
+      ORDER BY r.account FOR UPDATE OF r`,
     // Locked by id too, since publishing locks many authors in this order.
     () => sql`SELECT account FROM authors WHERE account = ANY(${int8s([account, other])}) ORDER BY account FOR UPDATE`
   )

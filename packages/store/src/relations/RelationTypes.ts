@@ -1,5 +1,6 @@
 /** What `RelationStore` and `FollowStore` take and return, and their limits. */
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import type { Ticketed } from "../cluster/WriteFence.ts"
 
 export interface EdgeRow {
   readonly follower: AccountId
@@ -137,7 +138,7 @@ export const blocksAndMutesMax = 10_000
 /** Lists of people, newest first. */
 export type RelationList = "blocks" | "mutes" | "follow_requests" | "endorsements"
 
-export interface RelationWrite {
+export interface RelationWrite extends Ticketed {
   readonly account: AccountId
   readonly other: AccountId
   readonly change: RelationChange
