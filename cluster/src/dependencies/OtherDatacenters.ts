@@ -16,8 +16,10 @@ import * as Replication from "@rookery/entities/internal/Replication"
 import * as FrontPorts from "@rookery/front/internal/OtherDatacenters"
 import type { FrontSettings } from "@rookery/front/internal/Settings"
 import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
-import { Context, Effect, Layer, Redacted, Scope } from "effect"
+import { Context, Effect, Layer, Redacted, Scope, Stream } from "effect"
+import { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
+import * as MemberExits from "../sharding/MemberExits.ts"
 import { awaitDependency, type RetryPolicy } from "./AwaitDependency.ts"
 import { PREFIX } from "./Prefix.ts"
 import * as TopologyWatch from "./TopologyWatch.ts"
@@ -129,6 +131,12 @@ export const connected = (configuration: Configuration, linked: TopologyWatch.Gr
         )
     }
   })
+
+/** Lets replication learn when another member of the cluster has ended. A single process has no other members. */
+export const inCluster = Effect.provideServiceEffect(
+  GossipContext.EndedProcesses,
+  Effect.map(SqlClient.SqlClient, (sql) => Stream.provideService(MemberExits.stream, SqlClient.SqlClient, sql))
+)
 
 export const alone = {
   replication: Effect.succeed(Replication.none),

@@ -1,12 +1,10 @@
 /** A runner: holds shards of the cluster and the actors on them. */
 import { load } from "@rookery/config/internal/Load"
-import { EndedProcesses } from "@rookery/datacenters/internal/gossip/GossipContext"
 import * as Entities from "@rookery/entities/internal/Entities"
 import * as Dependencies from "@rookery/observe/internal/Dependencies"
-import { Effect, Layer, Stream } from "effect"
-import { SqlClient } from "effect/sql"
+import { Effect, Layer } from "effect"
 import * as AdminInvalidations from "../admin/AdminInvalidations.ts"
-import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
+import { inCluster, type OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
 import * as CheckJob from "../health/CheckJob.ts"
 import * as Archive from "../jobs/Archive.ts"
 import * as BackupJob from "../jobs/BackupJob.ts"
@@ -19,7 +17,6 @@ import * as OverloadLevel from "../jobs/OverloadLevel.ts"
 import * as SearchAndTrends from "../jobs/SearchAndTrends.ts"
 import * as SecretsJob from "../jobs/SecretsJob.ts"
 import { withPorts } from "../local/FreePort.ts"
-import * as MemberExits from "../sharding/MemberExits.ts"
 import * as TracedActors from "../telemetry/TracedActors.ts"
 import * as Derive from "./Derive.ts"
 import * as Member from "./Member.ts"
@@ -28,8 +25,7 @@ import { isPartOfServer } from "./ServerDefaults.ts"
 export const program = Effect.gen(function*() {
   const configuration = yield* Effect.flatMap(load, withPorts)
   const serve = Effect.fnUntraced(function*(others: OtherDatacenters) {
-    const ended = Stream.provideService(MemberExits.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
-    const replication = yield* Effect.provideService(others.replication, EndedProcesses, ended)
+    const replication = yield* inCluster(others.replication)
     const tables = Layer.mergeAll(
       Housekeeping.layer(configuration, replication.dropCopies),
       MediaHousekeeping.layer,
