@@ -16,7 +16,8 @@ export interface Person {
   readonly cell: Cell
 }
 
-const edgesAtOnce = 1_000
+const edgesAtOnce = 2_000
+const analyzedRounds = new Set([0, 3, 15])
 const dayMillis = 86_400_000
 
 /** Processes lease the lowest machine numbers of their cell, so the highest is free. */
@@ -61,12 +62,17 @@ export const load = Effect.fnUntraced(
     const edges = workload.followers.flatMap((followers, author) =>
       followers.map((follower) => ({ follower: people[follower]!, followee: people[author]! }))
     )
-    for (const [cell, own] of Map.groupBy(edges, ({ follower }) => follower.cell)) {
-      const rows = own.map(({ followee, follower }) => ({ follower: follower.id, followee: followee.id }))
-      yield* inCell(cell)(Effect.forEach(Arrays.chunksOf(rows, edgesAtOnce), Import.importEdges))
-    }
     const accepted = "SELECT count(*) AS n FROM follows WHERE active AND NOT is_remote(followee)"
-    yield* awaitSum(cells, "follows", edges.length, accepted)
+    let loaded = 0
+    for (const [round, some] of Arrays.chunksOf(edges, edgesAtOnce).entries()) {
+      for (const [cell, own] of Map.groupBy(some, ({ follower }) => follower.cell)) {
+        const rows = own.map(({ followee, follower }) => ({ follower: follower.id, followee: followee.id }))
+        yield* inCell(cell)(Import.importEdges(rows))
+      }
+      yield* awaitSum(cells, "follows", loaded += some.length, accepted)
+      // Plans that were made for empty tables take seconds for a batch.
+      if (analyzedRounds.has(round)) yield* Effect.forEach(cells, ({ sql }) => sql`ANALYZE`)
+    }
     yield* awaitQuiet(cells)
     yield* analyze(cells)
     return people

@@ -52,7 +52,7 @@ const measure = Effect.fnUntraced(function*({ count, data, part, start }: Scenar
     pauseMillis: 0,
     ...part === "warm" && { visits: 4 * regulars, visitsPerSecond: 2 * rate }
   })
-  const [, rest] = yield* countWork(Effect.sleep(500 * seconds))
+  const [, rest] = yield* countWork(Effect.sleep(1_000 * seconds))
   const costOf = Effect.fnUntraced(function*(hasWrites: boolean) {
     const [samples, counted] = yield* countWork(Visits.play({ ...plan, hasWrites }))
     return {

@@ -22,26 +22,24 @@ export interface Counted {
   readonly heaviest: ReadonlyArray<Work & { readonly query: string }>
 }
 
-/** A comparison of `postgres/Repair.ts` also takes `BEGIN`, a setting and `COMMIT`. */
-const statementsOfComparison = 4
-const isComparison = ({ query }: Row): boolean => /\) found(?: WHERE asked|$)/.test(query)
+/**
+ * The comparisons of `postgres/Repair.ts` with their setting, and the copy of counters in `rows/AccountRanks.ts`. That
+ * copy runs every five minutes, and so would fall into only some measurements.
+ */
+const repairTexts = ["AS looked, count(*)", ") found WHERE asked", "enable_bitmapscan", "followers_elsewhere = c.followers", "AND remote AND NOT gone ORDER BY id"]
+const isRepair = ({ query }: Row): boolean => repairTexts.some((text) => query.includes(text))
 
-const heaviestMax = 15
+const heaviestMax = 30
 
 export const sum = (all: ReadonlyArray<Work>): Work => ({
   statements: all.reduce((total, { statements }) => total + statements, 0),
   buffers: all.reduce((total, { buffers }) => total + buffers, 0)
 })
 
-export const scaled = ({ buffers, statements }: Work, factor: number): Work => ({
+const scaled = ({ buffers, statements }: Work, factor: number): Work => ({
   statements: statements * factor,
   buffers: buffers * factor
 })
-
-const repairIn = (rows: ReadonlyArray<Row>): Work => {
-  const { buffers, statements } = sum(rows.filter(isComparison))
-  return { statements: statementsOfComparison * statements, buffers }
-}
 
 const heaviestIn = (rows: ReadonlyArray<Row>): Counted["heaviest"] => {
   const all = Array.from(Map.groupBy(rows, ({ query }) => query), ([query, same]) => ({ ...sum(same), query }))
@@ -61,12 +59,10 @@ export const counter = Effect.fnUntraced(function*(postgresUrl: string, database
       SELECT datname::text AS database, query, calls::float8 AS statements,
         (shared_blks_hit + shared_blks_read)::float8 AS buffers
       FROM pg_stat_statements JOIN pg_database d ON d.oid = dbid WHERE datname <> current_database()`
-    const work = databases.map((name) => {
-      const own = rows.filter(({ database }) => database === name)
-      return sum([...own, scaled(repairIn(own), -1)])
-    })
-    const heaviest = heaviestIn(rows.filter((row) => !isComparison(row)))
-    return [result, { seconds, work, repair: repairIn(rows), heaviest } satisfies Counted] as const
+    const others = rows.filter((row) => !isRepair(row))
+    const work = databases.map((name) => sum(others.filter(({ database }) => database === name)))
+    const counted: Counted = { seconds, work, repair: sum(rows.filter(isRepair)), heaviest: heaviestIn(others) }
+    return [result, counted] as const
   })
 })
 
