@@ -243,13 +243,34 @@ describe("a post of another datacenter", () => {
         yield* shows(bob, "tag/lost", [lost.id])
         yield* finds(bob, "sea", [lost.id, post.id])
 
+        // These streams may have missed events while NATS was down, so the front closes them (I9).
+        for (const { socket } of [listed, open]) {
+          yield* until("the stream is closed", Effect.sync(() => socket.readyState), (is) => is === WebSocket.CLOSED)
+        }
+        const { listedAgain, openAgain } = yield* soon(
+          "new streams receive an edit",
+          Effect.gen(function*() {
+            const listedAgain = yield* stream(bob, `stream=list&list=${list.id}`)
+            const openAgain = yield* stream(bob, "stream=public")
+            yield* at(ann).edit(lost.id, `#lost at sea ${Date.now()}`)
+            const heard = Effect.sync(() => [listedAgain.events, openAgain.events])
+            yield* until(
+              "the edit",
+              heard,
+              (all) => all.every((events) => events.includes(`status.update ${lost.id}`)),
+              10
+            )
+            return { listedAgain, openAgain }
+          })
+        )
+
         // The deletion.
         yield* at(ann).remove(post.id)
         yield* shows(bob, "tag/crow", [])
         yield* finds(bob, "sea", [lost.id])
         yield* shows(bob, `list/${list.id}`, [lost.id])
-        yield* hears("the list", listed.events, `delete ${post.id}`)
-        yield* hears("the public timeline", open.events, `delete ${post.id}`)
+        yield* hears("the list", listedAgain.events, `delete ${post.id}`)
+        yield* hears("the public timeline", openAgain.events, `delete ${post.id}`)
         assert.strictEqual((yield* history(bob, post.id)).status, 404)
       })),
     startMillis

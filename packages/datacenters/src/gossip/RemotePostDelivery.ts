@@ -24,7 +24,7 @@ const waitingMax = 64
  */
 const postsMax = 500
 
-/** Older posts come from an outage, and send no live event. Milliseconds. */
+/** Older posts come from an outage, and send no live event, except for direct messages. Milliseconds. */
 const liveMillis = 60_000
 
 const postsAtOnce = 64
@@ -63,7 +63,7 @@ const toStreams = (
   { id, kind, recipients: people, timelines, ...author }: RemotePostEvent,
   now: number
 ) =>
-  kind === "update" && Snowflake.millisOf(id) < now - liveMillis
+  kind === "update" && people.length === 0 && Snowflake.millisOf(id) < now - liveMillis
     ? Effect.void
     : Invalidations.sendStreamEvent(bus, {
       kind,
@@ -80,13 +80,16 @@ export const make = (bus: Bus["Service"], publicTimelines: Pick<PublicTimelineDe
     const recall = makeRecall()
     const deliver = (posts: ReadonlyArray<RemotePostEvent>) =>
       Effect.gen(function*() {
-        const selected = chosen(posts.flatMap(recall))
+        const now = yield* Clock.currentTimeMillis
+        const events = posts.flatMap(recall)
+        const messages = events.filter(({ recipients }) => recipients.length > 0)
+        yield* Effect.forEach(messages, (one) => toStreams(bus, one, now), { discard: true })
+        const selected = chosen(events.filter(({ recipients }) => recipients.length === 0))
         const cacheable = selected.filter((one) => one.kind !== "delete" && one.timelines.length > 0)
         yield* Effect.forEach(cacheable, (one) => publicTimelines.toCaches(one.id, one.timelines), {
           concurrency: postsAtOnce,
           discard: true
         })
-        const now = yield* Clock.currentTimeMillis
         yield* Effect.forEach(selected, (one) => toStreams(bus, one, now), { discard: true })
       })
     const failure = "remote posts were not delivered to public timelines"

@@ -57,6 +57,14 @@ describe("live events of remote posts", () => {
       assert.deepStrictEqual(caches, [[made.id, ["*", "#rook"]], [edited.id, ["*"]]])
     })).pipe(Effect.provide(BusMemory.layer)))
 
+  it.live("are sent for a direct message after a long cut, also within a large backlog (I9)", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { events, deliver } = yield* listening
+      const message = { ...postOf("update", [], Date.now() - 3_600_000), recipients: [7n] }
+      deliver([...Array.from({ length: 600 }, () => postOf("update", ["*"])), message])
+      assert.strictEqual((yield* Queue.take(events)).postId, String(message.id))
+    })).pipe(Effect.provide(BusMemory.layer)))
+
   it.live("are not sent for old posts, and prefer posts with hashtags if there are very many", () =>
     Effect.scoped(Effect.gen(function*() {
       const { events, caches, deliver } = yield* listening
