@@ -74,13 +74,22 @@ const catchUp = async ({ as }: Town): Promise<void> => {
   }
 }
 
-export const seed = async (town: Town, past: Pick<Past, "goTo">, now: number, drawings: Drawings): Promise<void> => {
+/** `onProgress` gets the share of the posts that are written. */
+export const seed = async (
+  town: Town,
+  past: Pick<Past, "goTo">,
+  now: number,
+  drawings: Drawings,
+  onProgress?: (share: number) => void
+): Promise<void> => {
   const { as } = town
   await town.join(owner)
   const ruleIds = await furnish(town, drawings)
   const ids = new Map<Post | undefined, string>()
   const groupIds = new Map<Groups.Group | undefined, string>()
-  for (const { at, group, parent, post } of entriesUntil(now)) {
+  const entries = entriesUntil(now)
+  for (const { at, group, parent, post } of entries) {
+    onProgress?.(ids.size / entries.length)
     past.goTo(at)
     if (!town.has(post.by)) await town.join(post.by)
     const isFirst = group !== undefined && !groupIds.has(group)

@@ -2,6 +2,7 @@
 import { ensureBuilt } from "@rookery/web/internal/Build"
 import { Effect } from "effect"
 import { setTimeout } from "node:timers/promises"
+import * as ProgressBar from "../../admin/ProgressBar.ts"
 import * as DatacentersConsole from "../../local/DatacentersConsole.ts"
 import { namesOf } from "../../local/LocalDatacenters.ts"
 import { say } from "../../local/OperatorConsole.ts"
@@ -84,9 +85,13 @@ export const program = (cells: number) =>
     let current = afterReplication(plain)
     const call: Call = (method, path, token, body) => current(method, path, token, body)
     const town = yield* attempt(() => Town.found(url, setupLink, passwords, drawings, call))
-    // Only a single process can give its ids the times of the past.
-    yield* attempt(() => seed(town, { goTo: () => {} }, Date.now(), drawings))
-    const readers = yield* attempt(() => Readers.join(town, call, cells, cellOf))
+    const readers = yield* ProgressBar.withSteps((onStep) =>
+      attempt(async () => {
+        // Only a single process can give its ids the times of the past.
+        await seed(town, { goTo: () => {} }, Date.now(), drawings, (share) => onStep("posts", share))
+        return await Readers.join(town, call, cells, cellOf, onStep)
+      })
+    )
     current = plain
 
     const operatorConsole = yield* DatacentersConsole.start(local, folder, [yield* Viral.make(town, readers, url)])

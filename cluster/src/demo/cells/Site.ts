@@ -4,12 +4,15 @@ import * as Topology from "@rookery/config/internal/Topology"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { oldNames } from "@rookery/observe/internal/OldNames"
 import { Deferred, Effect } from "effect"
+import { availableParallelism } from "node:os"
 import { join } from "node:path"
 import { AdminError } from "../../admin/AdminError.ts"
+import type { LocalDatacenter } from "../../local/LocalDatacenter.ts"
 import * as LocalDatacenters from "../../local/LocalDatacenters.ts"
 import { say } from "../../local/OperatorConsole.ts"
 import * as LinkFlow from "../../servers/LinkFlow.ts"
 import * as LinkProxy from "../../servers/LinkProxy.ts"
+import { UNSAFE_BUT_FAST } from "../../servers/LocalServers.ts"
 import * as Setup from "../Setup.ts"
 import * as Readers from "./Readers.ts"
 
@@ -57,6 +60,7 @@ export const start = Effect.fnUntraced(function*({ cells, env, folder, port }: O
     folder,
     site: "demo",
     datacenters: names,
+    postgresSettings: UNSAFE_BUT_FAST,
     env: {
       ...Setup.settings,
       ...env,
@@ -73,10 +77,14 @@ export const start = Effect.fnUntraced(function*({ cells, env, folder, port }: O
       else if (member !== "migrate" && line.split(" ")[1] !== "INFO") say(`[${cell} ${member}] ${line}`)
     }
   })
-  for (const cell of local.datacenters) {
+  let ready = 0
+  const startCell = Effect.fnUntraced(function*(cell: LocalDatacenter) {
     say(`Starting the cell ${cell.name} …`)
     yield* cell.start({ runners: 1, fronts: 1 })
-  }
+    say(`The cell ${cell.name} is ready (${++ready} of ${cells}).`)
+  })
+  // A cell starts one program after the other, so it uses about one core. Each program has a time limit.
+  yield* Effect.forEach(local.datacenters, startCell, { concurrency: availableParallelism(), discard: true })
   const { datacenters } = yield* Topology.load(join(folder, names[0]!, "topology.json"))
   const cellOf = (account: string): string => {
     const machine = Snowflake.machineOf(BigInt(account))
