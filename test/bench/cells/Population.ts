@@ -16,6 +16,7 @@ export interface Person {
   readonly cell: Cell
 }
 
+const accountsAtOnce = 500
 const edgesAtOnce = 2_000
 const analyzedRounds = new Set([0, 3, 15])
 const dayMillis = 86_400_000
@@ -53,7 +54,10 @@ export const load = Effect.fnUntraced(
       const accounts = people.flatMap(({ cell: own, id }, i) =>
         own === cell ? [{ id, shard: shardOf(id), username: usernameOf(i) }] : []
       )
-      yield* inCell(cell)(Import.importAccounts(accounts))
+      for (const some of Arrays.chunksOf(accounts, accountsAtOnce)) {
+        yield* inCell(cell)(Import.importAccounts(some))
+        yield* cell.sql`ANALYZE accounts`
+      }
       yield* insertTokens(cell.sql, ids, (i) => people[i]!.cell === cell ? people[i]!.token : undefined)
     }
     yield* awaitSum(cells, "profiles", cells.length * people.length, "SELECT count(*) AS n FROM accounts")

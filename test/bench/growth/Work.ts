@@ -26,7 +26,13 @@ export interface Counted {
  * The comparisons of `postgres/Repair.ts` with their setting, and the copy of counters in `rows/AccountRanks.ts`. That
  * copy runs every five minutes, and so would fall into only some measurements.
  */
-const repairTexts = ["AS looked, count(*)", ") found WHERE asked", "enable_bitmapscan", "followers_elsewhere = c.followers", "AND remote AND NOT gone ORDER BY id"]
+const repairTexts = [
+  "AS looked, count(*)",
+  ") found WHERE asked",
+  "enable_bitmapscan",
+  "followers_elsewhere = c.followers",
+  "AND remote AND NOT gone ORDER BY id"
+]
 const isRepair = ({ query }: Row): boolean => repairTexts.some((text) => query.includes(text))
 
 const heaviestMax = 30
