@@ -80,17 +80,20 @@ const newPosts = (sql: SqlClient.SqlClient, from: bigint, { before }: Checked) =
     return { rows, isFull: look!.posts === BigInt(stepMax), last: look!.last ?? from }
   })
 
-/** Returns the current state of changed posts, and the last transaction that was covered. */
+/**
+ * Returns the current state of changed posts, and the first transaction that is not covered. A step takes whole
+ * transactions, since the progress cannot point into one.
+ */
 const changedPosts = (sql: SqlClient.SqlClient, { changesFrom, hasChanges, oldestOpen }: Progress) =>
   Effect.gen(function*() {
     if (!hasChanges) return { rows: [], isFull: false, changesTo: oldestOpen }
     const changes = yield* sql<{ id: bigint; arrived: string }>`
       SELECT post_id AS id, arrived::text AS arrived FROM post_changes
       WHERE arrived >= ${changesFrom}::text::xid8 AND arrived < ${oldestOpen}::text::xid8
-      ORDER BY post_changes.arrived LIMIT ${stepMax}`
-    const isFull = changes.length === stepMax
+      ORDER BY post_changes.arrived FETCH FIRST (${stepMax}::int) ROWS WITH TIES`
+    const isFull = changes.length >= stepMax
     const rows = yield* rowsOf(sql, [...new Set(changes.map((one) => one.id))])
-    return { rows, isFull, changesTo: isFull ? changes[stepMax - 1]!.arrived : oldestOpen }
+    return { rows, isFull, changesTo: isFull ? String(BigInt(changes.at(-1)!.arrived) + 1n) : oldestOpen }
   })
 
 const withoutRepeats = (rows: ReadonlyArray<Row>): ReadonlyArray<Row> => [
@@ -181,7 +184,7 @@ export const index = <E>(sql: SqlClient.SqlClient, run: Run<E>): Effect.Effect<I
 
 /**
  * Replaces the transaction ids of another server after a restore. Changes that are not indexed yet get small ids, which
- * every server has passed. Half a step shares one id, since the index moves on only if a step sees two.
+ * every server has passed. Half a step shares one id, since a step takes all changes with the same id.
  */
 export const renumberChanges = (sql: SqlClient.SqlClient) => sql`
     WITH progress AS (UPDATE search_progress SET changes_from = '1')

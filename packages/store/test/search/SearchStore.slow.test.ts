@@ -49,6 +49,20 @@ layer(Database.layer, { excludeTestServices: true })("search of posts", (it) => 
       assert.deepStrictEqual(yield* found(ann!, "nothing of the kind"), [])
     }))
 
+  it.effect("gets past a transaction with more changes than one step takes, as after a partition", () =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const [ann] = yield* people(1)
+      const post = yield* postAt(ann!, Date.now(), "belated")
+      yield* sql`
+        INSERT INTO post_changes (post_id, author, kind) SELECT ${post.id}, ${ann!.id}, 3 FROM generate_series(1, 2500)`
+      const waiting = sql`SELECT FROM post_changes, search_progress WHERE arrived >= changes_from LIMIT 1`
+      yield* eventuallyAnswers(
+        Effect.andThen((yield* SearchStore).index, Effect.map(waiting, (rows) => rows.length)),
+        0
+      )
+    }))
+
   it.effect("supports phrases, exclusions, hashtags, people, links, replies and content warnings", () =>
     Effect.gen(function*() {
       const [ann, bob] = [yield* account("ann_b"), yield* account("bob")]
