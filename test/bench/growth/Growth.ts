@@ -21,6 +21,7 @@ const pauseMillis = 2_000
 const visitsPerSecond = 2
 /** In the part `warm`, only this many people visit, and the warm-up has four visits for each. */
 const regulars = 60
+const restRetriesMax = 20
 const countMax = 8
 
 const measure = Effect.fnUntraced(function*({ count, data, part, start }: Scenario, { seconds, seed }: BenchOptions) {
@@ -52,7 +53,13 @@ const measure = Effect.fnUntraced(function*({ count, data, part, start }: Scenar
     pauseMillis: 0,
     ...part === "warm" && { visits: 4 * regulars, visitsPerSecond: 2 * rate }
   })
-  const [, rest] = yield* countWork(Effect.sleep(1_000 * seconds))
+  const [, rest] = yield* countWork(Effect.sleep(1_000 * seconds)).pipe(
+    Effect.filterOrFail(
+      ([, counted]) => !Work.hasBacklog(counted),
+      () => new Error("the databases do not come to rest")
+    ),
+    Effect.retry({ times: restRetriesMax })
+  )
   const costOf = Effect.fnUntraced(function*(hasWrites: boolean) {
     const [samples, counted] = yield* countWork(Visits.play({ ...plan, hasWrites }))
     return {

@@ -72,6 +72,15 @@ export const counter = Effect.fnUntraced(function*(postgresUrl: string, database
   })
 })
 
+/** No periodic statement does this much in one database in a second. */
+const periodicMax: Work = { statements: 40, buffers: 500 }
+
+/** Whether a job still works off the loaded data. Subtracting that work from later requests would falsify their cost. */
+export const hasBacklog = ({ heaviest, seconds, work }: Counted): boolean => {
+  const limit = scaled(periodicMax, seconds * work.length)
+  return heaviest.some(({ buffers, statements }) => statements > limit.statements || buffers > limit.buffers)
+}
+
 /** The work of one request in each database, less the work that the database does at rest. */
 export const perRequest = (busy: Counted, rest: Counted, requests: number): ReadonlyArray<Work> =>
   busy.work.map((work, i) => scaled(sum([work, scaled(rest.work[i]!, -busy.seconds / rest.seconds)]), 1 / requests))
