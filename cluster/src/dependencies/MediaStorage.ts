@@ -19,7 +19,9 @@ class MediaFolderUnusable
   extends Data.TaggedError("MediaFolderUnusable")<{ readonly folder: string; readonly cause: unknown }>
 {
   override get message(): string {
-    return `MEDIA_FOLDER ${this.folder} cannot be used: ${
+    const { code } = (this.cause ?? {}) as NodeJS.ErrnoException
+    const hint = code === "EEXIST" || code === "ENOTDIR" ? "a part of the path is a file, not a folder: " : ""
+    return `MEDIA_FOLDER ${this.folder} cannot be used: ${hint}${
       this.cause instanceof Error ? this.cause.message : String(this.cause)
     }${isDenied(this.cause) ? `: ${chownAdvice(this.folder)}` : ""}`
   }

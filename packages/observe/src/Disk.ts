@@ -73,7 +73,7 @@ export class DiskFull extends Data.TaggedError("DiskFull")<Space & { readonly fo
   override get message(): string {
     return `the disk of ${this.folder} is too full: ${megabytes(this.freeBytes)} are free, and ${
       megabytes(this.reserveBytes)
-    } must stay free (DISK_RESERVE_MEGABYTES)`
+    } must stay free after this write (DISK_RESERVE_MEGABYTES)`
   }
 }
 

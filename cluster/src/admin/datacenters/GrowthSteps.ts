@@ -79,7 +79,9 @@ export const describe = Effect.fnUntraced(function*(grown: Grown, added: string)
     } else if (name === added) steps.push(...stepsOfNew(cell))
     else steps.push(...wasAlone && name === own ? stepsOfFirst(cell) : stepsOfKnown(cell))
   }
-  steps.push(`Wait until "${CommandLine.rookery} datacenters cells" shows ${added} as open. It then gets new accounts.`)
+  steps.push(
+    `Wait until "${CommandLine.rookery} datacenters cells" shows ${added} as open. It then gets new accounts. Invited people join their inviter's cell until you close that cell.`
+  )
   return [
     hasChanged
       ? `${wasAlone ? `This server is now the cell ${own}, and ` : ""}${added} is added. Next:`
