@@ -14,10 +14,22 @@ const copyLoadedFiles = (): void =>
     }
   }).observe({ type: "resource", buffered: true })
 
+let hasTakenControl = false
+
+/** Calls `listener` when a new worker takes control of this page, and at once if that has happened already. */
+export const onNewWorker = (listener: () => void, signal: AbortSignal): void => {
+  if (!("serviceWorker" in navigator)) return
+  navigator.serviceWorker.addEventListener("controllerchange", listener, { signal })
+  if (hasTakenControl) listener()
+}
+
 /** Starts the worker, so that the app works offline from the first visit on. */
 export const keepCopies = async (): Promise<void> => {
   if (!("serviceWorker" in navigator)) return
-  navigator.serviceWorker.addEventListener("controllerchange", copyLoadedFiles, { once: true })
+  navigator.serviceWorker.addEventListener("controllerchange", () => {
+    hasTakenControl = true
+    copyLoadedFiles()
+  }, { once: true })
   await navigator.serviceWorker.register("/worker.js")
 }
 

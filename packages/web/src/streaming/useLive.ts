@@ -13,6 +13,7 @@ import { home } from "../api/Queries.ts"
 import { receiveAnnouncement } from "../community/Queries.ts"
 import { reloadMessages } from "../conversations/Queries.ts"
 import { setBehind } from "../offline/Busy.ts"
+import { onNewWorker } from "../offline/Copies.ts"
 import { isOnline, onNetworkChange } from "../offline/Network.ts"
 import { type Reaction, reactionsOf, withCounts } from "../reactions/Likes.ts"
 import { showRules } from "../replies/Changes.ts"
@@ -129,12 +130,10 @@ export const useLive = (token: string): void => {
     window.addEventListener("visibilitychange", update, { signal })
     signal.addEventListener("abort", onNetworkChange(update))
     // A new service worker has no copy of what loaded before it.
-    if ("serviceWorker" in navigator) {
-      navigator.serviceWorker.addEventListener("controllerchange", () => {
-        reloadOthers()
-        void catchUp(api, queries, home)
-      }, { signal })
-    }
+    onNewWorker(() => {
+      reloadOthers()
+      void catchUp(api, queries, home)
+    }, signal)
     return () => {
       stop?.()
       clearTimeout(timer)
