@@ -4,7 +4,7 @@
  */
 import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import * as Jobs from "@rookery/observe/internal/Jobs"
-import { Effect, Latch } from "effect"
+import { Cause, Effect, Latch } from "effect"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 import { forEachOther, type Linked, nameOf } from "../Topology.ts"
@@ -28,6 +28,12 @@ export const start = Effect.fnUntraced(function*(topology: Linked) {
   /** When each open breaker was opened, by `performance.now()`. */
   const openedAt = new Map<number, number>()
   const probesDue = new Map<number, Latch.Latch>()
+  /** A timeout releases the owner's latch, which ends the other requests that wait for this owner. */
+  const timeouts = new Map<number, Latch.Latch>()
+  const timeoutOf = (owner: number): Latch.Latch => {
+    if (!timeouts.has(owner)) timeouts.set(owner, Latch.makeUnsafe(false))
+    return timeouts.get(owner)!
+  }
 
   /** The owner answers from its database, so a Postgres that hangs keeps the breaker open. */
   const probe = Effect.fnUntraced(function*(owner: number) {
@@ -48,20 +54,23 @@ export const start = Effect.fnUntraced(function*(topology: Linked) {
     return Jobs.start({ name: `owner-probe:${nameOf(topology, owner)}`, everyMillis: Infinity, due }, probe(owner))
   })
 
-  const onFailure = (owner: number, error: unknown): Effect.Effect<undefined> => {
+  const onFailure = Effect.fnUntraced(function*(owner: number, error: unknown) {
     if (!isImmediate(error) && !openedAt.has(owner)) {
       openedAt.set(owner, performance.now())
       probesDue.get(owner)?.openUnsafe()
     }
-    return Effect.as(Effect.logDebug(`${nameOf(topology, owner)} does not answer a read`, error), undefined)
-  }
+    if (Cause.isTimeoutError(error)) yield* timeoutOf(owner).release
+    yield* Effect.logDebug(`${nameOf(topology, owner)} does not answer a read`, error)
+    return undefined
+  })
+  const send: OwnerGuard = (owner, request) =>
+    request.pipe(
+      Effect.raceFirst(Effect.as(timeoutOf(owner).await, undefined)),
+      Effect.timeout(waitMillis),
+      Effect.catch((error) => onFailure(owner, error))
+    )
   const breaker: OwnerBreaker = {
-    guard: (owner, request) =>
-      Effect.suspend(() =>
-        openedAt.has(owner)
-          ? Effect.undefined
-          : Effect.catch(Effect.timeout(request, waitMillis), (error) => onFailure(owner, error))
-      ),
+    guard: (owner, request) => Effect.suspend(() => openedAt.has(owner) ? Effect.undefined : send(owner, request)),
     isUnavailable: (owner) => openedAt.has(owner) || !topology.links.state(nameOf(topology, owner)).connected
   }
   return breaker

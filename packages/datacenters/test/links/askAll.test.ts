@@ -1,7 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { Effect, Schema } from "effect"
+import { Effect, Fiber, Schema } from "effect"
+import { TestClock } from "effect/testing"
 import * as Datacenters from "../../src/Datacenters.ts"
 import { askAll, find, whole } from "../../src/links/AskAll.ts"
 import { answer, ask } from "../../src/links/DatacenterCalls.ts"
@@ -9,6 +10,7 @@ import { Links } from "../../src/links/DatacenterLinks.ts"
 import * as FrontScatterGather from "../../src/links/FrontScatterGather.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import { kind } from "../../src/messages/JsonMessage.ts"
+import * as OwnerBreaker from "../../src/rows/OwnerBreaker.ts"
 import * as OwnerGuard from "../../src/rows/OwnerGuard.ts"
 
 const names = ["own", "healthy", "hanging", "cut", "earlier"]
@@ -33,6 +35,19 @@ it.live("a failed answer names its innermost cause", () =>
     const all = yield* start
     yield* answer(all[4], greeting, () => Effect.fail(new Error("Query failed", { cause: new Error("timeout") })))
     assert.include((yield* Effect.flip(ask(all[0], 4, greeting, {}))).reason, "Query failed: timeout")
+  }))
+
+it.effect("an owner's first timeout ends the other requests to that owner only", () =>
+  Effect.gen(function*() {
+    const [own] = yield* start
+    const { guard } = yield* OwnerBreaker.start(own)
+    yield* Effect.forkChild(guard(2, Effect.never))
+    yield* TestClock.adjust(OwnerGuard.waitMillis - 100)
+    const slow = Effect.delay(Effect.succeed("answer"), 1_000)
+    const later = yield* Effect.forkChild(Effect.all([guard(1, slow), guard(2, slow)], { concurrency: 2 }))
+    yield* TestClock.adjust(200)
+    yield* TestClock.adjust(1_000)
+    assert.deepStrictEqual(yield* Fiber.join(later), ["answer", undefined])
   }))
 
 describe("asking all datacenters", () => {
