@@ -52,7 +52,7 @@ it.live("four idle cells run few statements, and a write wakes the sender", () =
       datacenters: 4,
       site: "main",
       settings: { sweepMillis: 1_000 },
-      gossip: { ...GossipContext.defaults, rowMillis: 7 * 86_400_000 }
+      gossip: { ...GossipContext.serverDefaults, rowMillis: 7 * 86_400_000 }
     })
     // Without a name for the site, people get their account at the front that they ask.
     const urls = yield* Effect.forEach(

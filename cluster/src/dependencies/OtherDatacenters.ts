@@ -79,7 +79,7 @@ export const remotePostCache = ({ redisUrl, remoteContentCacheMax }: Configurati
 }
 
 const gossipSettings = (configuration: Configuration): GossipContext.GossipSettings => ({
-  ...GossipContext.defaults,
+  ...GossipContext.serverDefaults,
   repairMillis: configuration.repairIntervalMillis,
   copyAgeMillis: configuration.remoteContentCacheDays * dayMillis,
   prefetchFollowers: configuration.remotePrefetchFollowers,

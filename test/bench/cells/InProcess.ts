@@ -63,7 +63,7 @@ const linked = Effect.fnUntraced(function*(postgresUrl: string, count: number) {
     postgresUrl,
     seed: 1,
     datacenters: count,
-    gossip: { ...GossipContext.defaults, ...count > pairedMax && rarely, sweepMillis, rowMillis: 7 * 86_400_000 }
+    gossip: { ...GossipContext.serverDefaults, ...count > pairedMax && rarely, sweepMillis, rowMillis: 7 * 86_400_000 }
   })
   return yield* Effect.forEach(all, (datacenter) => {
     const { context, replication } = datacenter.running()!

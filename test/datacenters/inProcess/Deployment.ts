@@ -123,7 +123,7 @@ const patience = { attemptMillis: 10_000, patienceMillis: 30_000 }
 
 /** Short intervals, so that tests do not wait long. */
 const gossipSettings = {
-  ...GossipContext.defaults,
+  ...GossipContext.serverDefaults,
   countsMillis: 200,
   tombstoneMillis,
   repairMillis: 500,

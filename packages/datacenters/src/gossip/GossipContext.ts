@@ -46,7 +46,7 @@ export interface GossipSettings {
 
 export const defaults: GossipSettings = {
   batchMillis: 10,
-  idleMillis: 1_000,
+  idleMillis: 100,
   countsMillis: 1_000,
   sweepMillis: 300_000,
   rowMillis: 0,
@@ -60,6 +60,9 @@ export const defaults: GossipSettings = {
   searchAgeMillis: 90 * 86_400_000,
   searchTextMillis: 1_000
 }
+
+/** A server's writes wake the loops through the bus, so a server polls less than other users of `defaults`. */
+export const serverDefaults: GossipSettings = { ...defaults, idleMillis: 1_000 }
 
 /** In a cluster, it emits when a process may have ended between a commit and its invalidation. */
 export const EndedProcesses = Context.Reference<Stream.Stream<unknown>>("@rookery/datacenters/EndedProcesses", {

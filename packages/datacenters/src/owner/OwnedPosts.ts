@@ -30,8 +30,8 @@ interface Columns extends Pick<OwnedPost, "recipients"> {
 }
 
 /**
- * A test compares the result with that of `gossip_post`. That function looks into five tables for each post, which
- * triples the buffers of a page. These subqueries run once for all posts, or only for the few posts with parts.
+ * A test compares the result with that of `gossip_post`. That function looks into five tables for each post.
+ * These subqueries run once for all posts, or only for the few posts with parts.
  */
 const columnsFor = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) => {
   const tagsByPost = sql`(

@@ -53,10 +53,7 @@ const tables = `accounts a JOIN authors w ON w.account = a.id LEFT JOIN readers 
 /** The accounts are `a`. */
 export const selectAccounts = `SELECT ${columns} FROM ${tables}`
 
-/**
- * Only the counters of the accounts of this datacenter among `ids`. Each table is scanned once for all accounts, which
- * takes less than half the buffers of whole accounts.
- */
+/** Only the counters of the accounts of this datacenter among `ids`. Each table is scanned once for all accounts. */
 export const selectOwnCounters = (sql: SqlClient.SqlClient, ids: ReadonlyArray<AccountId>) => {
   const isWanted = sql`account = ANY(${int8s(ids)})`
   return sql<Pick<AccountRow, "id" | "followers" | "following" | "statuses" | "lastStatusAt">>`
