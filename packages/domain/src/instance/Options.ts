@@ -95,6 +95,7 @@ export const definitions = {
   invitations_by: oneOf(SignUp.inviters, "moderator", "The lowest role that may make invitations"),
   groups_by: oneOf(Groups.creators, "member", "The lowest role that may create groups"),
   confirm_emails: flag(true, "Whether people must confirm their e-mail address, if there is a mail server"),
+  spam_protection: flag(false, "Whether new accounts that nobody has vouched for have less reach"),
   accent_color: colour("The colour of links and buttons, such as #1a7f37. Empty for the default"),
   mail_notifications: flag(false, "Whether members who have not chosen get mail about unread notifications"),
   mail_digest: oneOf(digests, "off", "How often members who have not chosen get a digest while they are away"),

@@ -113,6 +113,8 @@ export interface SignUpFacts {
   readonly invitation?: bigint | undefined
   /** Whether the account follows `invitedBy` once it is open. */
   readonly followsInviter?: boolean
+  /** Whether the person came through a single sign-on whose users the owner admits. */
+  readonly isVouchedFor?: boolean
   readonly ip: string | null
   readonly locale: string
 }

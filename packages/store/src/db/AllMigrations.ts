@@ -111,6 +111,7 @@ import backupMedia from "./migrations/0137_backup_media.ts"
 import reactionsByAccount from "./migrations/0138_reactions_by_account.ts"
 import exclusiveInvitations from "./migrations/0139_exclusive_invitations.ts"
 import revokedWrites from "./migrations/0140_revoked_writes.ts"
+import newcomers from "./migrations/0141_newcomers.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -224,5 +225,6 @@ export const migrations = {
   "0137_backup_media": backupMedia,
   "0138_reactions_by_account": reactionsByAccount,
   "0139_exclusive_invitations": exclusiveInvitations,
-  "0140_revoked_writes": revokedWrites
+  "0140_revoked_writes": revokedWrites,
+  "0141_newcomers": newcomers
 }

@@ -2086,7 +2086,8 @@ CREATE TABLE sign_ups (
   invited_by bigint,
   ip inet,
   locale text DEFAULT 'en'::text NOT NULL,
-  created_at timestamp with time zone DEFAULT now() NOT NULL
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  vouched boolean DEFAULT false NOT NULL
 );
 ALTER TABLE sign_ups ADD CONSTRAINT sign_ups_pkey PRIMARY KEY (account);
 CREATE INDEX sign_ups_pending ON sign_ups USING btree (account) WHERE pending;

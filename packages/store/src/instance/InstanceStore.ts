@@ -146,6 +146,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     yield* saveSettings(change)
     if (mode !== undefined) yield* saveOptions({ sign_up: mode })
     if (isMembersOnly !== undefined) yield* saveOptions({ members_only: isMembersOnly })
+    // A server that was in use before it got an owner keeps its behaviour.
+    const isInUse = isFound(yield* sql`SELECT 1 FROM accounts WHERE id <> ${owner} LIMIT 1`)
+    if (!isInUse) yield* saveOptions({ spam_protection: true })
     return true
   })
 

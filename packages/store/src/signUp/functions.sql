@@ -110,3 +110,71 @@ BEGIN
   RETURN NULL;
 END $function$;
 CREATE TRIGGER begin_digests AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION begin_digests();
+
+-- The owner's option of that name.
+CREATE FUNCTION spam_protection()
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN EXISTS (SELECT FROM server_options WHERE name = 'spam_protection' AND value = 'true');
+END $function$;
+
+-- Whether an account of any datacenter has signed up lately, and nobody vouches for it. All others are established.
+-- A remote account's posts can arrive before its sign-up, so a missing row exempts that account only after 30 seconds.
+CREATE FUNCTION is_newcomer(who bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE STRICT
+AS $function$
+DECLARE
+  span CONSTANT interval := '72 hours';
+  made_at timestamptz := to_timestamp(((who >> 22) + 1735689600000) / 1000.0);
+  joined sign_ups;
+BEGIN
+  IF made_at <= now() - span THEN RETURN false; END IF;
+  IF EXISTS (SELECT FROM account_roles WHERE account = who) THEN RETURN false; END IF;
+  SELECT * INTO joined FROM sign_ups WHERE account = who;
+  IF NOT FOUND THEN
+    RETURN made_at > now() - interval '30 seconds' AND is_remote(who)
+      AND NOT EXISTS (SELECT FROM app_accounts WHERE account = who) AND NOT EXISTS (SELECT FROM groups WHERE account = who);
+  END IF;
+  IF joined.vouched OR joined.created_at <= now() - span
+      OR EXISTS (SELECT FROM sign_up_decisions WHERE account = who AND approved) THEN
+    RETURN false;
+  END IF;
+  IF joined.invited_by IS NULL THEN RETURN true; END IF;
+  RETURN NOT EXISTS (SELECT FROM account_roles WHERE account = joined.invited_by) AND (
+    least(to_timestamp(((joined.invited_by >> 22) + 1735689600000) / 1000.0), (SELECT created_at FROM sign_ups WHERE account = joined.invited_by)) > joined.created_at - span
+    OR EXISTS (SELECT FROM restrictions WHERE account = joined.invited_by AND (limited OR suspended_at IS NOT NULL)));
+END $function$;
+
+-- Whether the server is too young to rely on established accounts.
+CREATE FUNCTION server_is_young()
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+DECLARE
+  oldest bigint := (SELECT min(id) FROM accounts);
+BEGIN
+  RETURN oldest IS NULL OR least(to_timestamp(((oldest >> 22) + 1735689600000) / 1000.0), (SELECT created_at FROM sign_ups WHERE account = oldest)) > now() - interval '144 hours';
+END $function$;
+
+-- Whether more newcomers than a school class signed up at about the same time as this account.
+CREATE FUNCTION joined_in_crowd(who bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE STRICT
+AS $function$
+DECLARE
+  six_hours CONSTANT bigint := 21600000::bigint << 22;
+BEGIN
+  RETURN EXISTS (
+    SELECT FROM (
+      (SELECT account FROM sign_ups WHERE account BETWEEN who - six_hours AND who ORDER BY account DESC LIMIT 200)
+      UNION ALL
+      (SELECT account FROM sign_ups WHERE account BETWEEN who + 1 AND who + six_hours ORDER BY account LIMIT 200)
+    ) near WHERE is_newcomer(account) OFFSET 40);
+END $function$;

@@ -37,6 +37,12 @@ export default function ModeSection(): ReactNode {
               ))}
             </fieldset>
             {settings.signUpLimited && <p className="quiet">{texts.limited}</p>}
+            <Switch
+              label={texts.protect}
+              hint={texts.protectHint}
+              isOn={settings.spamProtection}
+              onChange={(isOn) => void save({ spam_protection: isOn })}
+            />
           </Panel>
           <Panel title={panels.invitations}>
             <label className="setting-line">

@@ -24,6 +24,7 @@ const SignUpFacts = Schema.Struct({
   reason: Schema.String,
   invitedBy: Schema.NullOr(Account),
   invitation: Schema.optional(Schema.BigIntFromString),
+  isVouchedFor: Schema.optionalKey(Schema.Boolean),
   followsInviter: Schema.optionalKey(Schema.Boolean),
   ip: Schema.NullOr(Schema.String),
   locale: Schema.String

@@ -180,6 +180,7 @@ const factsOf = (deps: Needs, request: Request, input: SignUp, terms: Joining.Te
     invitedBy: terms.invitation?.account ?? null,
     invitation: terms.invitation?.id,
     followsInviter: terms.invitation !== undefined && input.followsInviter === true,
+    isVouchedFor: input.isVouchedFor === true,
     ip: isIP(address) === 0 ? null : address,
     locale: Input.languageOf(input.locale ?? "") ?? wordsFor(request).language.code
   }

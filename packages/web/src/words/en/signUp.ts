@@ -17,6 +17,8 @@ export const signUp = {
       admin: "Admins and owners",
       owner: "Only owners"
     },
+    protect: "Spam protection",
+    protectHint: "New accounts reach fewer strangers for three days, unless they were invited or approved.",
     confirm: "Confirm email addresses",
     confirmHint: "New accounts and new addresses count once the link in a mail is opened.",
     noMail: "This has no effect until you set up a mail server under Email."

@@ -17,6 +17,8 @@ export const signUp = {
       admin: "Administradores y propietarios",
       owner: "Solo propietarios"
     },
+    protect: "Protección contra el spam",
+    protectHint: "Las cuentas nuevas llegan a menos desconocidos durante tres días, salvo las invitadas o aprobadas.",
     confirm: "Confirmar direcciones de correo",
     confirmHint: "Las cuentas y direcciones nuevas valen al abrir el enlace de un correo.",
     noMail: "No tiene efecto hasta que configures un servidor en Correo."
