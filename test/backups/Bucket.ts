@@ -16,16 +16,16 @@ export const { isAvailable } = Seaweed
 export const makeBucket = Effect.gen(function*() {
   const port = yield* Seaweed.start(yield* Program.folder)
   const keys = { accessKeyId: "admin", secretAccessKey: Redacted.make("secret") }
-  const ask = Requests.asker({
+  const s3 = Requests.makeClient({
     endpoint: `http://127.0.0.1:${port}`,
     bucket: "safe",
     region: "us-east-1",
     pathStyle: true,
     ...keys
   })
-  yield* Effect.flatMap(soon("the bucket is made", ask("test", { method: "PUT", key: "" })), Requests.discard)
+  yield* Effect.flatMap(soon("the bucket is made", s3("test", { method: "PUT", key: "" })), Requests.discard)
   const notes = { method: "PUT", key: "club/notes.txt", body: new Uint8Array(1) } as const
-  yield* Effect.flatMap(soon("the bucket takes objects", ask("test", notes)), Requests.discard)
+  yield* Effect.flatMap(soon("the bucket takes objects", s3("test", notes)), Requests.discard)
 
   let trap: { readonly request: RegExp; readonly onHeld: () => void } | undefined
   const proxy = createServer((incoming, answer) => {
@@ -48,11 +48,11 @@ export const makeBucket = Effect.gen(function*() {
       BACKUP_S3_SECRET_ACCESS_KEY: "secret",
       BACKUP_S3_PART_MEGABYTES: "5"
     },
-    names: Effect.map(Stream.runCollect(Listing.list(ask, "test")), (all) => all.map(({ key }) => key.slice(5))),
+    names: Effect.map(Stream.runCollect(Listing.list(s3, "test")), (all) => all.map(({ key }) => key.slice(5))),
     download: (name: string) =>
-      Effect.flatMap(ask("test", { method: "GET", key: `club/${name}` }), (got) => Effect.promise(() => got.bytes())),
+      Effect.flatMap(s3("test", { method: "GET", key: `club/${name}` }), (got) => Effect.promise(() => got.bytes())),
     openUploads: Effect.map(
-      Requests.askText(ask, "test", { method: "GET", key: "?uploads=" }),
+      Requests.requestText(s3, "test", { method: "GET", key: "?uploads=" }),
       (xml) => xml.split("<Upload>").length - 1
     ),
     /** Runs `begin`, waits for such a request, by default the second part of an upload, and holds it during `meanwhile`. */

@@ -3,7 +3,7 @@
  * each kind of request.
  */
 import { assert, layer } from "@effect/vitest"
-import { askPatiently } from "@rookery/datacenters/internal/links/DatacenterCalls"
+import { askWithLongTimeout } from "@rookery/datacenters/internal/links/DatacenterCalls"
 import { LinkDown, type Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
 import * as MoveRequests from "@rookery/datacenters/internal/messages/requests/MoveRequests"
 import * as Moves from "@rookery/datacenters/internal/moves/Moves"
@@ -333,7 +333,7 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
           isLast: false
         }
         return Effect.map(
-          Effect.flip(askPatiently(from.running()!.replication, west.number, MoveRequests.data, request)),
+          Effect.flip(askWithLongTimeout(from.running()!.replication, west.number, MoveRequests.data, request)),
           ({ reason }) => reason
         )
       }

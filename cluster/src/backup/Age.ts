@@ -12,7 +12,7 @@ import { isEncrypted, type Source, startOf } from "./Source.ts"
 
 const refuse = (message: string) => new AdminError({ message })
 
-/** Writes a private key as `age-keygen` does, into a new file. Returns its public key. */
+/** Writes a private key as `age-keygen` does, into a new file. Returns the public key. */
 export const writeNewKey = (file: string): Effect.Effect<string, AdminError> =>
   Effect.tryPromise({
     try: async () => {
@@ -26,7 +26,7 @@ export const writeNewKey = (file: string): Effect.Effect<string, AdminError> =>
 
 export type Encrypt = <E, R>(plain: Stream.Stream<Uint8Array, E, R>) => Stream.Stream<Uint8Array, E | AdminError, R>
 
-/** Returns a function that encrypts a stream, so that the private key of any of `publicKeys` opens it. */
+/** Returns a function that encrypts a stream. The private key of any of `publicKeys` decrypts the result. */
 export const encrypterOf = Effect.fnUntraced(function*(publicKeys: ReadonlyArray<string>) {
   const encrypter = new Encrypter()
   for (const key of publicKeys) {
@@ -54,7 +54,9 @@ export const encrypterOf = Effect.fnUntraced(function*(publicKeys: ReadonlyArray
 const KEY_FILE_BYTES_MAX = 2 ** 20
 const KEY_START = "AGE-SECRET-KEY-"
 
-/** Errors never quote the file. */
+class NoMatchingKey extends Error {}
+
+/** Reads the private keys. Errors never quote the file's content. */
 const readKeys = Effect.fnUntraced(function*(file: string) {
   const bytes = yield* Effect.tryPromise({
     try: () => buffer(createReadStream(file, { end: KEY_FILE_BYTES_MAX })),
@@ -68,27 +70,29 @@ const readKeys = Effect.fnUntraced(function*(file: string) {
     try: () => keys.forEach((key) => decrypter.addIdentity(key)),
     catch: () => refuse(`a private key in ${file} has a typing error`)
   })
+  // The library has no error class for a wrong key. This last identity is tried only if no real key has matched.
+  decrypter.addIdentity({ unwrapFileKey: () => Promise.reject(new NoMatchingKey()) })
   return decrypter
 })
 
-/** Returns a function that decrypts a backup with the private keys in `file`. It leaves plain backups as they are. */
+/** Returns a function that decrypts a backup with the private keys in `file`. Plain backups pass unchanged. */
 export const decrypterOf = Effect.fnUntraced(function*(file: string) {
   const decrypter = yield* readKeys(file)
-  const plainOf = ({ beside, name, open }: Source): Source => ({
+  const decrypt = ({ beside, name, open }: Source): Source => ({
     name,
-    // By its name: an attached file may begin like an encrypted one.
-    ...beside && { beside: (path: string) => path.endsWith(".age") ? plainOf(beside(path)) : beside(path) },
+    // Pooled files are recognized by name: a member's attachment may begin with the header of age too.
+    ...beside && { beside: (path: string) => path.endsWith(".age") ? decrypt(beside(path)) : beside(path) },
     open: async function*(onProgress) {
       const { all, start } = await startOf(open(onProgress))
       if (!isEncrypted(start)) return yield* all
       const input = ReadableStream.from(all)
       yield* await decrypter.decrypt(input).catch(async (cause: unknown) => {
         await all.return()
-        throw reasonOf(cause).startsWith("no identity matched")
+        throw cause instanceof NoMatchingKey
           ? refuse(`${name} is encrypted for another key than those in ${file}`)
           : cause
       })
     }
   })
-  return plainOf
+  return decrypt
 })

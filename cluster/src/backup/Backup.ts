@@ -1,4 +1,4 @@
-/** Writes a backup of the database and the media, while servers use them. */
+/** Writes a backup of the database and the media. Servers may keep running. */
 import * as Paths from "@rookery/config/internal/Paths"
 import * as Disk from "@rookery/observe/internal/Disk"
 import * as dump from "@rookery/store/internal/backup/Dump"
@@ -15,41 +15,41 @@ import * as BackupFile from "./BackupFile.ts"
 import type * as ChangedMedia from "./media/ChangedMedia.ts"
 import * as MediaEntries from "./media/MediaEntries.ts"
 import * as MediaFile from "./media/MediaFile.ts"
-import * as Survey from "./media/Survey.ts"
+import * as MediaScan from "./media/MediaScan.ts"
 import type { Pool } from "./pool/Pool.ts"
 import type { Cell } from "./site/Manifest.ts"
 
-export interface Counts extends Survey.Findings {
+export interface Counts extends MediaScan.Findings {
   rows: number
 }
 
-export const noCounts = (): Counts => ({ rows: 0, ...Survey.noFindings() })
+export const noCounts = (): Counts => ({ rows: 0, ...MediaScan.noFindings() })
 
-const contentsOf = (survey: Survey.Survey) => {
+const contentsOf = (scan: MediaScan.MediaScan) => {
   const read = (file: MediaRecords.Known) => {
     const { key } = file
     const { bytes, checksum } = MediaFile.read(file)
     let isGood = false
     const note = Effect.suspend(() => {
       if (!isGood) return Effect.void
-      const record = file.checksum === null ? survey.record({ key, checksum: checksum(), copy: null }) : Effect.void
-      return Effect.andThen(record, survey.noteGood)
+      const record = file.checksum === null ? scan.record({ key, checksum: checksum(), copy: null }) : Effect.void
+      return Effect.andThen(record, scan.noteGood)
     })
     const content = Stream.onEnd(bytes, Effect.sync(() => isGood = true))
-    return Effect.map(MediaEntries.of(key, content, (fault) => survey.noteFault(key, fault, false)), Stream.onEnd(note))
+    return Effect.map(MediaEntries.of(key, content, (fault) => scan.noteFault(key, fault, false)), Stream.onEnd(note))
   }
-  return Stream.flatten(Stream.mapEffect(survey.files, read, { concurrency: MediaEntries.FILES_AT_ONCE }))
+  return Stream.flatten(Stream.mapEffect(scan.files, read, { concurrency: MediaEntries.FILES_AT_ONCE }))
 }
 
-const namesIn = (pool: Pool, survey: Survey.Survey) =>
-  survey.files.pipe(
-    Stream.mapEffect((file) => pool.add(survey, file), { concurrency: MediaEntries.FILES_AT_ONCE }),
+const namesIn = (pool: Pool, scan: MediaScan.MediaScan) =>
+  scan.files.pipe(
+    Stream.mapEffect((file) => pool.add(scan, file), { concurrency: MediaEntries.FILES_AT_ONCE }),
     Stream.filter((line) => line !== undefined),
     Stream.onEnd(pool.finish)
   )
 
 interface MediaOptions {
-  /** Takes the media files, which the backup then only names. */
+  /** With a pool, the backup has only references to the media files. */
   readonly pool: Pool | undefined
   readonly accepted: ChangedMedia.Accepted
 }
@@ -80,26 +80,26 @@ export const entriesOf = (
     onStep("rows", counts.rows / Math.max(counts.rows, source.estimatedRows))
     return { kind: "rows", table, json }
   })
-  const pictures = Stream.unwrap(Effect.map(Survey.make(source, counts, onStep, accepted), (survey) => {
+  const pictures = Stream.unwrap(Effect.map(MediaScan.make(source, counts, onStep, accepted), (scan) => {
     const lines: Stream.Stream<BackupFile.Line, AdminError | SqlError.SqlError, MediaStore | SqlClient.SqlClient> =
-      pool === undefined ? contentsOf(survey) : namesIn(pool, survey)
-    return Stream.onEnd(lines, survey.save)
+      pool === undefined ? contentsOf(scan) : namesIn(pool, scan)
+    return Stream.onEnd(lines, scan.save)
   }))
   return Stream.succeed(header).pipe(Stream.concat(rows), Stream.concat(hasPictures ? pictures : Stream.empty))
 }
 
 export interface Options {
   readonly withPictures: boolean
-  /** Takes media files as they are, although an earlier backup has seen other content. */
+  /** Accepts media files whose checksum has changed since an earlier backup. */
   readonly acceptChangedMedia?: boolean
   readonly onStep: OnStep
-  /** With these settings, it stops at the reserve of the file's disk. */
+  /** If set, the backup fails when free disk space falls to the reserve. */
   readonly reserve?: Disk.Settings
 }
 
 /**
- * Writes a temporary file, and reads it again. Only then the file gets its name, so a failure leaves an earlier backup
- * as it was. If media are missing or damaged, the file gets another name. It is kept, since they may be lost for good.
+ * Writes a temporary file, verifies the file and then renames it, so a failure leaves an earlier backup intact. A
+ * backup that lacks media gets the suffix `.incomplete`, and is kept, since the media may be lost for good.
  */
 export const backup = Effect.fnUntraced(
   function*(path: string, options: Options) {
@@ -118,7 +118,7 @@ export const backup = Effect.fnUntraced(
 
     const draft = `${path}.${yield* Clock.currentTimeMillis}.part`
     const file = yield* Effect.acquireRelease(
-      // It has private posts and hashes of passwords.
+      // Mode 0600: a backup has private posts and password hashes.
       attempt(() => open(draft, "ax", 0o600)),
       (file) => Effect.ensuring(Effect.promise(() => file.close()), Effect.promise(() => rm(draft, { force: true })))
     )
@@ -137,7 +137,7 @@ export const backup = Effect.fnUntraced(
     const target = counts.missing === 0 ? path : `${path}.incomplete`
     yield* attempt(() => rename(draft, target))
     if (counts.missing === 0) {
-      // The file is complete, also if the database may only be read.
+      // A read-only database must not fail a complete backup.
       yield* Effect.catch(LastBackup.note, (error) => Effect.logWarning("the backup's time could not be saved", error))
     }
     return { ...counts, createdAt, keys, path: target, bytes: (yield* attempt(() => file.stat())).size }

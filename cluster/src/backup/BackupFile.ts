@@ -1,16 +1,17 @@
 /**
- * The file of a backup: lines of text, compressed with Zstandard. Each line has a kind, a name and data, with tabs
- * between them.
+ * The file of a backup: lines of text, compressed with Zstandard. Each line has a kind, a name and data, separated by
+ * tabs.
  *
  *     rookery-backup  1       the header as JSON
  *     rows            TABLE   a batch of rows as JSON
  *     picture         KEY     the object in base64
- *     piece           KEY     a part of any other file in base64; the last one is empty
+ *     piece           KEY     a part of any other file in base64; the last piece is empty
  *     pooled          KEY     name, size and hash of the object in the pool that the header names
  *     end             sha256  the hash of all lines before
  *
- * A file with pieces has the format 2, and one with a pool the format 3, so that earlier versions do not call it damaged.
- * A last piece with a fourth field `void` cancels those before it. Earlier versions ignore that field.
+ * A file with pieces has the format 2, and a file with a pool the format 3, so that earlier versions report a newer
+ * format instead of damage. A last piece with a fourth field `void` cancels the earlier pieces of that key. Earlier
+ * versions ignore that field.
  */
 import * as NodeStream from "@effect/platform-node/NodeStream"
 import * as Paths from "@rookery/config/internal/Paths"
@@ -43,10 +44,10 @@ const Header = Schema.Struct({
   createdAt: Schema.String,
   hasPictures: Schema.Boolean,
   layout: Layout,
-  /** Ids of the keys that encrypt its secrets, if there are any. */
+  /** Ids of the keys that encrypt the secrets in the rows, if any. */
   keys: Schema.optionalKey(Schema.Array(Schema.String)),
   cell: Schema.optionalKey(Manifest.Cell),
-  /** The folder beside the file that has its media. */
+  /** The name of the media pool, a folder beside the backup. */
   pool: Schema.optionalKey(Schema.String.check(Schema.makeFilter(PoolNames.isPool)))
 })
 export type Header = typeof Header.Type
@@ -56,7 +57,7 @@ export type Entry =
   | { readonly kind: "rows" } & Rows
   | MediaEntry
 
-/** What a file has. Readers get the content of a pooled file instead. */
+/** A line as stored. {@link read} replaces each `pooled` line with the content from the pool. */
 export type Line = Entry | PooledFiles.Pooled
 
 const fieldsOf = (entry: Line): ReadonlyArray<string> => {
@@ -169,8 +170,8 @@ const readLines = (source: Source.Source, onProgress: OnProgress): Stream.Stream
   )
 
 /**
- * Reads the entries of a file or another source, with the media from its pool. If it is damaged, the stream fails, at the
- * latest at its end.
+ * Reads the entries of a backup, including the media from the pool. For a damaged backup the stream fails, possibly
+ * only after the last entry.
  */
 export const read = (from: string | Source.Source, onProgress: OnProgress): Stream.Stream<Entry, AdminError> =>
   Stream.unwrap(Effect.gen(function*() {
@@ -188,7 +189,7 @@ export const read = (from: string | Source.Source, onProgress: OnProgress): Stre
     )
   }))
 
-/** Reads the whole file and compares its checksum. Returns its header. */
+/** Reads the whole file and verifies the checksum. Returns the header. */
 export const check = (path: string, onProgress: OnProgress): Effect.Effect<Header, AdminError> =>
   read(path, onProgress).pipe(
     Stream.filter((entry) => entry.kind === "header"),
@@ -197,8 +198,8 @@ export const check = (path: string, onProgress: OnProgress): Effect.Effect<Heade
   )
 
 /**
- * Passes the bytes of a backup on, and reads them as a restore would. Fails before its end unless they are whole. Once
- * they are encrypted, the server can no longer do that.
+ * Passes the bytes of a new backup through, parses a copy as a restore would, and fails if the copy is invalid. This
+ * check must precede encryption, since the server has no private key.
  */
 export const checking = <E, R>(bytes: Stream.Stream<Uint8Array, E, R>): Stream.Stream<Uint8Array, E | AdminError, R> =>
   Stream.unwrap(Effect.gen(function*() {

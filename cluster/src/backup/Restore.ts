@@ -1,4 +1,4 @@
-/** Restores a backup. The database changes in one transaction, so a failure or Ctrl-C leaves it as it was. */
+/** Restores a backup. The database changes in one transaction, so a failure or Ctrl-C changes no rows. */
 import * as Load from "@rookery/config/internal/Load"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { hasData, load } from "@rookery/store/internal/backup/Load"
@@ -26,10 +26,10 @@ import type { Source } from "./Source.ts"
 /** A file that {@link check} has found complete. */
 export interface Checked {
   readonly path: string
-  /** Without it, `path` is a plain file. */
+  /** If undefined, `path` is an unencrypted local file. */
   readonly source?: Source | undefined
   readonly header: BackupFile.Header
-  /** The datacenter that it comes from. Undefined for a server that was alone. */
+  /** The datacenter that made the backup. Undefined for a server without a topology. */
   readonly owner?: string | undefined
   readonly hasAccounts?: boolean
 }
@@ -41,7 +41,8 @@ export const requireKnownSchema = (path: string, { layout: { schema } }: BackupF
 
 /** Fails unless this version can restore the file. Needs no database. */
 export const check = Effect.fnUntraced(function*(from: string | Source, onStep: OnStep) {
-  const [path, source] = typeof from === "string" ? [from, undefined] : [from.name, from]
+  const path = typeof from === "string" ? from : from.name
+  const source = typeof from === "string" ? undefined : from
   let hasAccounts = false
   const entries = yield* BackupFile.read(from, (share) => onStep("check", share)).pipe(
     Stream.tap((entry) => Effect.sync(() => hasAccounts ||= Preview.isOfAccounts(entry))),
@@ -54,7 +55,7 @@ export const check = Effect.fnUntraced(function*(from: string | Source, onStep: 
   return { path, source, header, owner, hasAccounts } satisfies Checked
 })
 
-/** Returns the ids of the backup's encryption keys that the settings lack. With `withoutKey`, that is no failure. */
+/** Fails if the settings lack an encryption key of the backup. With `withoutKey`, returns the missing ids instead. */
 export const requireKeys = Effect.fnUntraced(
   function*({ header, path }: Pick<Checked, "header" | "path">, withoutKey: boolean) {
     const keyring = Keys.keyringOf(yield* Load.load)
@@ -66,7 +67,7 @@ export const requireKeys = Effect.fnUntraced(
   }
 )
 
-/** Runs `change` in a transaction. Fails if a server uses the database, and lets none start meanwhile. */
+/** Runs `change` in a transaction. Fails if a server uses the database, and keeps servers from starting meanwhile. */
 export const whileStopped = <A, E, R>(change: Effect.Effect<A, E, R>) =>
   Effect.flatMap(
     SqlClient.SqlClient,
@@ -76,8 +77,8 @@ export const whileStopped = <A, E, R>(change: Effect.Effect<A, E, R>) =>
         sql.withTransaction(Effect.gen(function*() {
           const [lock] = yield* sql<{ taken: boolean }>`SELECT pg_try_advisory_xact_lock(${LOCK}) AS taken`
           if (lock?.taken !== true) {
-            const message = `Rookery runs on this database (${yield* ServerText
-              .location}): stop all its processes first`
+            const location = yield* ServerText.location
+            const message = `Rookery runs on this database (${location}): stop all its processes first`
             return yield* new AdminError({ message })
           }
           return yield* change
@@ -85,7 +86,7 @@ export const whileStopped = <A, E, R>(change: Effect.Effect<A, E, R>) =>
       )
   )
 
-/** It names the server, since an operator who wants to try a backup may have reached the live one. */
+/** The error describes the server, since an operator who wants to test a backup may have reached production. */
 export const requireEmpty = Effect.gen(function*() {
   if (!(yield* hasData)) return
   return yield* new AdminError({
@@ -101,7 +102,7 @@ const inTemporaryFolder = <A>(run: () => Promise<A>): Effect.Effect<A, AdminErro
     catch: (cause) => new AdminError({ message: `${tmpdir()} cannot be written: ${reasonOf(cause)}; set TMPDIR` })
   })
 
-/** Returns a function that collects the pieces of one clip after the other in a file, and stores each when it ends. */
+/** Returns a function that appends pieces to a temporary file, and uploads the file after the last piece. */
 const makeAssembler = Effect.gen(function*() {
   const media = yield* MediaStore
   let folder: string | undefined

@@ -5,11 +5,11 @@ import { dirname, join } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 
 export interface Source {
-  /** For messages. */
+  /** The path or URL, for messages. */
   readonly name: string
   /** Each call reads from the start. */
   readonly open: (onProgress: (share: number) => void) => AsyncIterable<Uint8Array>
-  /** Another file, by its path from the folder of this one. */
+  /** Opens another file, by a path relative to this file's folder. */
   readonly beside?: (path: string) => Source
 }
 
@@ -32,7 +32,7 @@ export const ofFile = (path: string): Source => ({
   }
 })
 
-/** Returns the first chunk, and all chunks including that one. The caller must read or end `all`. */
+/** Peeks at the first chunk. `all` still yields every chunk, and the caller must consume or close `all`. */
 export const startOf = async (chunks: AsyncIterable<Uint8Array>) => {
   const iterator = chunks[Symbol.asyncIterator]()
   const first = await iterator.next()

@@ -8,8 +8,8 @@ import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBacku
 import { Clock, Effect, Layer } from "effect"
 import { dirname, join } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
+import * as Destinations from "../backup/scheduled/Destinations.ts"
 import * as Due from "../backup/scheduled/Due.ts"
-import * as Places from "../backup/scheduled/Places.ts"
 import * as KnownCells from "../backup/site/KnownCells.ts"
 import * as MemberProcess from "../local/MemberProcess.ts"
 import { packaged } from "../programs/Packaged.ts"
@@ -56,8 +56,8 @@ const roundOf = (started: Configuration, databaseUrl: string) => {
   let isFirst = true
   return Effect.gen(function*() {
     const configuration = yield* KnownCells.refresh(started)
-    const place = yield* Places.ofSettings(configuration)
-    if (yield* (isFirst ? Due.isDueOrMissing : Due.isDue)(place, configuration)) {
+    const destination = yield* Destinations.ofSettings(configuration)
+    if (yield* (isFirst ? Due.isDueOrMissing : Due.isDue)(destination, configuration)) {
       yield* Effect.tapError(
         Jobs.idle(runChild(configuration, databaseUrl)),
         ({ message }) => ScheduledBackups.noteFailure(message)

@@ -1,9 +1,9 @@
 /**
  * A front's circuit breaker and throttles for one runner (decision 153).
  *
- * It judges the runner by pings. An actor's answer may also wait for Postgres or for the lock of a shard, but a ping
- * waits only for the runner's event loop. It counts time in ticks, so a pause of this front is one tick, however long
- * it was.
+ * The breaker judges the runner by pings. An actor's answer may also wait for Postgres or for the lock of a shard, but
+ * a ping waits only for the runner's event loop. Time is counted in ticks, so even a long pause of this front is a
+ * single tick.
  */
 import * as ClientThrottle from "@rookery/domain/internal/admission/ClientThrottle"
 import * as Breaker from "@rookery/observe/internal/Breaker"
@@ -18,11 +18,11 @@ type Send = ReturnType<Runners.Runners["Service"]["send"]>
 
 export interface RunnerBreaker {
   /**
-   * Sends a request to an actor, unless the breaker or a throttle refuses it. With `hasFallback`, the request does not
-   * wait for the next owner: it fails with `RunnerSilent` as soon as the breaker is open.
+   * Sends a request to an actor, unless the breaker or a throttle refuses. With `hasFallback`, the request does not
+   * wait for the next owner, but fails with `RunnerSilent` as soon as the breaker is open.
    */
   readonly guard: (actor: EntityAddress.EntityAddress, send: Send, hasFallback?: boolean) => Send
-  /** Pings the runner while requests wait for it. Ends when nobody has sent it anything for a while. */
+  /** Pings the runner while requests are in flight. Ends after `unusedTicksMax` ticks without a request. */
   readonly watch: Effect.Effect<void>
 }
 
@@ -46,13 +46,13 @@ const tagOf = (cause: Cause.Cause<Effect.Error<Send>>) => cause.reasons.find(Cau
 
 export const make = ({ address, failoverMillis, now, ping }: Options): RunnerBreaker => {
   const breaker = Breaker.make("runners")
-  /** One for each kind of actor, so that too many likes do not stop reads. */
+  /** A throttle for each kind of actor, so that too many likes do not stop reads. */
   const throttles = new Map<string, ClientThrottle.ClientThrottle>()
   const failoverTicks = silentTicksMax + Math.ceil(failoverMillis / tickMillis)
   let inFlight = 0
   let unusedTicks = 0
   let isPinging = false
-  /** Ticks since the first ping or request that the runner did not answer; undefined if it answered the last ping. */
+  /** Ticks since the first ping or request that the runner did not answer; undefined after a successful ping. */
   let silentTicks: number | undefined
   let latePings = 0
 
@@ -98,8 +98,7 @@ export const make = ({ address, failoverMillis, now, ping }: Options): RunnerBre
   })
 
   const refuse = (actor: EntityAddress.EntityAddress): Send => {
-    // The cluster repeats the request after this error. So it waits here, and reaches the next owner of its shard
-    // without delay.
+    // The cluster retries after this error, so the request reaches the shard's next owner without delay.
     if (silentTicks! < failoverTicks) return Effect.fail(new ClusterError.RunnerUnavailable({ address }))
     breaker.refuse()
     return Effect.fail(new NotSent({ address: actor }))

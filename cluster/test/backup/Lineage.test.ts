@@ -8,7 +8,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { DAY_MS } from "../../src/backup/scheduled/Due.ts"
-import * as FolderPlace from "../../src/backup/scheduled/FolderPlace.ts"
+import * as FolderDestination from "../../src/backup/scheduled/FolderDestination.ts"
 import * as Lineage from "../../src/backup/scheduled/Lineage.ts"
 import * as Names from "../../src/backup/scheduled/Names.ts"
 import { isPrivateTmp } from "../../src/backup/scheduled/Safeguards.ts"
@@ -19,7 +19,7 @@ const setUp = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const folder = mkdtempSync(join(tmpdir(), "rookery-lineage-"))
   yield* Effect.addFinalizer(() => Effect.sync(() => rmSync(folder, { recursive: true })))
-  const place = FolderPlace.make(folder)
+  const destination = FolderDestination.make(folder)
   const store = (number, daysAgo) => {
     const name = Names.format({ cell: "home", server: live, number }, Date.now() - daysAgo * DAY_MS, false)
     writeFileSync(join(folder, name), "")
@@ -33,14 +33,14 @@ const setUp = Effect.gen(function*() {
       Moments.record(sql, "restoredAt")
     ]))
   const prepare = Effect.map(
-    Effect.flatMap(place.list, (files) => Lineage.prepare(place, files, "home")),
+    Effect.flatMap(destination.list, (files) => Lineage.prepare(destination, files, "home")),
     ({ next, own }) => ({ ...next, own: own.map(({ name }) => name) })
   )
-  return { folder, place, prepare, restore, sql, store }
+  return { folder, destination, prepare, restore, sql, store }
 })
 
 const story = Effect.gen(function*() {
-  const { folder, place, prepare, restore, sql, store } = yield* setUp
+  const { folder, destination, prepare, restore, sql, store } = yield* setUp
   const first = store(1, 30)
 
   // A server that goes back to its own backup stays itself.
@@ -55,7 +55,10 @@ const story = Effect.gen(function*() {
   assert.notStrictEqual(server, live)
   yield* restore([first])
   assert.deepStrictEqual(yield* prepare, { server, number: 2, own: [] })
-  assert.deepStrictEqual(Lineage.notesIn(yield* place.list), [{ server, restoredFrom: { server: live, number: 1 } }])
+  assert.deepStrictEqual(Lineage.notesIn(yield* destination.list), [{
+    server,
+    restoredFrom: { server: live, number: 1 }
+  }])
 
   // After a week it takes over the earlier backups, unless their server goes on.
   yield* sql`UPDATE cluster_settings SET value = ${`${Date.now() - 8 * DAY_MS}`} WHERE name = 'restoredAt'`
@@ -83,7 +86,7 @@ for (const [when, number] of [["in the same night", 5], ["later", 6]]) {
   it.live(
     `a server takes a new id when a clone of its disk has made a backup ${when}`,
     withDatabase(Effect.gen(function*() {
-      const { place, prepare, store } = yield* setUp
+      const { destination, prepare, store } = yield* setUp
       const own = store(5, 2)
       yield* ScheduledBackups.begin(own)
       // The operator has put an old one back.
@@ -94,11 +97,11 @@ for (const [when, number] of [["in the same night", 5], ["later", 6]]) {
       const next = yield* prepare
       assert.notStrictEqual(next.server, live)
       assert.deepStrictEqual([next.own, yield* prepare], [[], next])
-      const notes = Lineage.notesIn(yield* place.list)
+      const notes = Lineage.notesIn(yield* destination.list)
       assert.deepStrictEqual(notes, [{ server: next.server, restoredFrom: { server: live, number } }])
       const name = Names.format({ cell: "home", ...next }, Date.now(), false)
       const successor = Effect.map(
-        place.list,
+        destination.list,
         (files) => Lineage.successorOf(Names.backupsIn(files)[0], [{ ...Names.parse(name), state: "complete" }], notes)
       )
       // So far, this may be a rollback. Once the clone goes on, a restore does not choose between the two.

@@ -6,7 +6,7 @@ import { join } from "node:path"
 import * as BackupFile from "../../src/backup/BackupFile.ts"
 import { DAY_MS } from "../../src/backup/scheduled/Due.ts"
 import * as Find from "../../src/backup/scheduled/Find.ts"
-import * as FolderPlace from "../../src/backup/scheduled/FolderPlace.ts"
+import * as FolderDestination from "../../src/backup/scheduled/FolderDestination.ts"
 import * as Names from "../../src/backup/scheduled/Names.ts"
 import * as NewestOfCells from "../../src/backup/site/NewestOfCells.ts"
 import * as CellFolder from "../../src/local/CellFolder.ts"
@@ -27,7 +27,7 @@ it.live("a site is made of each cell's newest backup, if they fit together", () 
       const cell = { name, datacenters, shardsPerGroup: 127, fingerprint: null, isEmbedded: true, files }
       const header = { createdAt: new Date(day * DAY_MS).toISOString(), hasPictures: true, layout, cell }
       const file = Names.format({ cell: name, server, number }, day * DAY_MS, false)
-      return FolderPlace.make(folder).write(file, BackupFile.encode(Stream.succeed({ kind: "header", header })))
+      return FolderDestination.make(folder).write(file, BackupFile.encode(Stream.succeed({ kind: "header", header })))
     }
     const none = { identity: undefined, servers: [], withoutBackup: [], acceptOldBackup: false }
     const check = (options = {}) =>

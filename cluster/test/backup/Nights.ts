@@ -13,7 +13,7 @@ import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import * as Age from "../../src/backup/Age.ts"
 import * as BackupFile from "../../src/backup/BackupFile.ts"
-import * as FolderPlace from "../../src/backup/scheduled/FolderPlace.ts"
+import * as FolderDestination from "../../src/backup/scheduled/FolderDestination.ts"
 import * as Names from "../../src/backup/scheduled/Names.ts"
 import * as Run from "../../src/backup/scheduled/Run.ts"
 import * as Source from "../../src/backup/Source.ts"
@@ -34,75 +34,87 @@ export const contentOf = (extension: Media.Extension, size: number): Buffer => {
   return bytes
 }
 
-export const makeServer = Effect.fnUntraced(function*(env: Readonly<Record<string, string>>, sharedPlace?: string) {
-  const folder = yield* temporaryFolder
-  const [mediaFolder, placeFolder, identity] = [
-    join(folder, "media"),
-    sharedPlace ?? join(folder, "place"),
-    join(folder, "key")
-  ]
-  const publicKey = yield* Age.writeNewKey(identity)
-  const url = Redacted.make(yield* TestCluster.database(inject("postgresUrl")))
-  const context = yield* Layer.build(Layer.fresh(Client.operatorLayer({ url, applicationName: "test" })))
-  const sql = yield* Effect.provide(SqlClient.SqlClient, context)
-  const media = MediaStoreFolder.make(mediaFolder)
-  const place = FolderPlace.make(placeFolder)
-  const provide = (effect, store = media) =>
-    effect.pipe(Effect.provideService(MediaStore, store), Effect.provide(context))
-  /** The files that the server should have. */
-  const files = new Map<string, Buffer>()
-  let lastId = 0n
-  return {
-    files,
-    folder,
-    media,
-    place,
-    provide,
-    publicKey,
-    sql,
-    pathOf: (key: string) => join(mediaFolder, key),
-    /** The post has the id of its file plus 1,000. */
-    add: Effect.fnUntraced(function*(extension: Media.Extension = "jpg", size = 2_000) {
-      const id = ++lastId
-      const key = Media.keyOf(Media.stemOf(id, randomBytes(16).toString("hex")), "original", extension)
-      files.set(key, contentOf(extension, size))
-      yield* media.put(key, files.get(key)!)
-      const shown = JSON.stringify(extension === "bin" ? { file: { key, size } } : {})
-      yield* sql`INSERT INTO media (id, account, purpose, state, objects, shown, post_id)
+export const makeServer = Effect.fnUntraced(
+  function*(env: Readonly<Record<string, string>>, sharedDestination?: string) {
+    const folder = yield* temporaryFolder
+    const [mediaFolder, destinationFolder, identity] = [
+      join(folder, "media"),
+      sharedDestination ?? join(folder, "destination"),
+      join(folder, "key")
+    ]
+    const publicKey = yield* Age.writeNewKey(identity)
+    const url = Redacted.make(yield* TestCluster.database(inject("postgresUrl")))
+    const context = yield* Layer.build(Layer.fresh(Client.operatorLayer({ url, applicationName: "test" })))
+    const sql = yield* Effect.provide(SqlClient.SqlClient, context)
+    const media = MediaStoreFolder.make(mediaFolder)
+    const destination = FolderDestination.make(destinationFolder)
+    const provide = (effect, store = media) =>
+      effect.pipe(Effect.provideService(MediaStore, store), Effect.provide(context))
+    /** The files that the server should have. */
+    const files = new Map<string, Buffer>()
+    let lastId = 0n
+    return {
+      files,
+      folder,
+      media,
+      destination,
+      provide,
+      publicKey,
+      sql,
+      pathOf: (key: string) => join(mediaFolder, key),
+      /** The post has the id of its file plus 1,000. */
+      add: Effect.fnUntraced(function*(extension: Media.Extension = "jpg", size = 2_000) {
+        const id = ++lastId
+        const key = Media.keyOf(Media.stemOf(id, randomBytes(16).toString("hex")), "original", extension)
+        files.set(key, contentOf(extension, size))
+        yield* media.put(key, files.get(key)!)
+        const shown = JSON.stringify(extension === "bin" ? { file: { key, size } } : {})
+        yield* sql`INSERT INTO media (id, account, purpose, state, objects, shown, post_id)
         VALUES (${id}, 1, 0, 1, ARRAY[${key}::text], ${shown}::text::jsonb, ${id + 1_000n})`
-      return key
-    }),
-    remove: (key: string) => {
-      files.delete(key)
-      return Effect.andThen(sql`DELETE FROM media WHERE id = ${Media.idOf(key)}`, media.remove([key]))
-    },
-    night: (changed: { env?: object; place?: typeof place; media?: typeof media; acceptChangedMedia?: boolean } = {}) =>
-      Effect.flatMap(
-        CellFolder.withEnvironment({ DATA_DIR: folder, ...env, ...changed.env })(load),
-        (configuration) => {
-          const options = { acceptChangedMedia: changed.acceptChangedMedia ?? false, onStep: () => {} }
-          return provide(Run.run(changed.place ?? place, configuration, options), changed.media)
-        }
+        return key
+      }),
+      remove: (key: string) => {
+        files.delete(key)
+        return Effect.andThen(sql`DELETE FROM media WHERE id = ${Media.idOf(key)}`, media.remove([key]))
+      },
+      night: (
+        changed: {
+          env?: object
+          destination?: typeof destination
+          media?: typeof media
+          acceptChangedMedia?: boolean
+        } = {}
+      ) =>
+        Effect.flatMap(
+          CellFolder.withEnvironment({ DATA_DIR: folder, ...env, ...changed.env })(load),
+          (configuration) => {
+            const options = { acceptChangedMedia: changed.acceptChangedMedia ?? false, onStep: () => {} }
+            return provide(Run.run(changed.destination ?? destination, configuration, options), changed.media)
+          }
+        ),
+      /** The newest first. */
+      backups: Effect.map(
+        destination.list,
+        (all) => Names.backupsIn(all).map(({ name }) => join(destinationFolder, name))
       ),
-    /** The newest first. */
-    backups: Effect.map(place.list, (all) => Names.backupsIn(all).map(({ name }) => join(placeFolder, name))),
-    pooled: () =>
-      readdirSync(placeFolder, { recursive: true, withFileTypes: true })
-        .filter((entry) => entry.isFile() && entry.parentPath !== placeFolder)
-        .map(({ name, parentPath }) => join(parentPath, name)),
-    /** The media that a restore would store. */
-    filesIn: Effect.fnUntraced(function*(path: string) {
-      const found = new Map<string, Buffer>()
-      const source = (yield* Age.decrypterOf(identity))(Source.ofFile(path))
-      for (const entry of yield* Stream.runCollect(BackupFile.read(source, () => {}))) {
-        if (entry.kind === "header" || entry.kind === "rows") continue
-        if (entry.isVoid) found.delete(entry.key)
-        else found.set(entry.key, Buffer.concat([found.get(entry.key) ?? Buffer.alloc(0), entry.bytes]))
-      }
-      return found
-    })
+      pooled: () =>
+        readdirSync(destinationFolder, { recursive: true, withFileTypes: true })
+          .filter((entry) => entry.isFile() && entry.parentPath !== destinationFolder)
+          .map(({ name, parentPath }) => join(parentPath, name)),
+      /** The media that a restore would store. */
+      filesIn: Effect.fnUntraced(function*(path: string) {
+        const found = new Map<string, Buffer>()
+        const source = (yield* Age.decrypterOf(identity))(Source.ofFile(path))
+        for (const entry of yield* Stream.runCollect(BackupFile.read(source, () => {}))) {
+          if (entry.kind === "header" || entry.kind === "rows") continue
+          if (entry.isVoid) found.delete(entry.key)
+          else found.set(entry.key, Buffer.concat([found.get(entry.key) ?? Buffer.alloc(0), entry.bytes]))
+        }
+        return found
+      })
+    }
   }
-})
+)
 
 export const without = (files: ReadonlyMap<string, Buffer>, keys: ReadonlyArray<string>) =>
   new Map([...files].filter(([key]) => !keys.includes(key)))

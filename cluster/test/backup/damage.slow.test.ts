@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, rmSync, symlinkSync, truncateSync, writeFileSy
 import { join } from "node:path"
 import { Readable } from "node:stream"
 import * as Backup from "../../src/backup/Backup.ts"
-import * as Survey from "../../src/backup/media/Survey.ts"
+import * as MediaScan from "../../src/backup/media/MediaScan.ts"
 import * as Restore from "../../src/backup/Restore.ts"
 import { makeServer, without } from "./Nights.ts"
 
@@ -36,7 +36,7 @@ const addVictims = Effect.fnUntraced(function*(server) {
     keys: victims.map(({ key }) => key),
     harm: () => victims.forEach(({ key, reason }) => harms[reason](server.pathOf(key))),
     requireNamed: (findings) => {
-      const { message } = Survey.complaintOf(findings)
+      const { message } = MediaScan.damageError(findings)
       assert.lengthOf(findings.damaged, victims.length)
       for (const { key, reason } of victims) {
         assert.match(message, new RegExp(`post ${Media.idOf(key) + 1_000n}: ${key} .*(${reason})`))

@@ -22,19 +22,22 @@ const withRoomFor = (server, capacity: number, onFull = full) => {
   let used: number | undefined
   const write = (name, bytes) =>
     Effect.suspend(() => {
-      if (!name.includes(".pool/")) return server.place.write(name, bytes)
+      if (!name.includes(".pool/")) return server.destination.write(name, bytes)
       used = (used ?? server.pooled().length) + 1
-      return used > capacity ? onFull : server.place.write(name, bytes)
+      return used > capacity ? onFull : server.destination.write(name, bytes)
     })
-  return { place: { ...server.place, write } }
+  return { destination: { ...server.destination, write } }
 }
 
 /** Options for a backup that stores all media, and stops at its last file. */
-const stoppingLast = ({ place }, stop) => ({
-  place: { ...place, write: (name, bytes) => name.endsWith(".sha256") ? stop : place.write(name, bytes) }
+const stoppingLast = ({ destination }, stop) => ({
+  destination: {
+    ...destination,
+    write: (name, bytes) => name.endsWith(".sha256") ? stop : destination.write(name, bytes)
+  }
 })
 
-const chosenIn = ({ place }) => Effect.map(Find.one(place.address, undefined), ({ source }) => source.name)
+const chosenIn = ({ destination }) => Effect.map(Find.one(destination.address, undefined), ({ source }) => source.name)
 
 const wrongMediaOf = ({ folder }) => ({ media: MediaStoreFolder.make(join(folder, "wrong")) })
 
@@ -44,7 +47,7 @@ it.live("a backup that does not fit frees its space, and succeeds once there is 
     yield* Effect.replicateEffect(server.add(), 30)
     assert.strictEqual((yield* Effect.flip(server.night(withRoomFor(server, 24)))).message, "the disk is full")
     assert.isEmpty(server.pooled())
-    assert.isEmpty(yield* server.place.list)
+    assert.isEmpty(yield* server.destination.list)
 
     yield* Effect.exit(server.night(withRoomFor(server, 24, killed)))
     assert.isNotEmpty(server.pooled())
@@ -69,7 +72,7 @@ it.live(
       yield* server.add()
       yield* Effect.exit(server.night(stoppingLast(server, killed)))
       assert.deepInclude((yield* server.night()).pool, { added: 0, repaired: 0 })
-      assert.lengthOf(readdirSync(server.place.address), 4)
+      assert.lengthOf(readdirSync(server.destination.address), 4)
     }),
   LIMIT_MS
 )
@@ -109,7 +112,7 @@ describe.each(["false", "true"])("with BACKUP_MEDIA_POOL=%s", (BACKUP_MEDIA_POOL
       const lost = yield* makeServer(env)
       yield* lost.add()
       const { address } = yield* lost.night()
-      const restored = yield* makeServer(env, lost.place.address)
+      const restored = yield* makeServer(env, lost.destination.address)
       const checked = yield* Restore.check(address, () => {})
       yield* restored.provide(Restore.restore(checked, { replace: true, onStep: () => {} }))
       yield* restored.night(wrongMediaOf(restored))
@@ -164,7 +167,10 @@ it.live("a restore suggests an earlier backup only if the newest file itself is 
   Effect.gen(function*() {
     const folder = yield* temporaryFolder
     const server = yield* makeServer({ BACKUP_MEDIA_POOL: "true" }, join(folder, "damaged-server"))
-    const failure = Effect.map(Effect.flip(findAndCheck(server.place.address, undefined)), ({ message }) => message)
+    const failure = Effect.map(
+      Effect.flip(findAndCheck(server.destination.address, undefined)),
+      ({ message }) => message
+    )
     yield* server.add()
     const earlier = yield* server.night()
     const newest = yield* server.night()

@@ -13,8 +13,8 @@ import { makeServer, without } from "./Nights.ts"
 const env = { BACKUP_MEDIA_POOL: "true", BACKUP_KEEP: "2" }
 const flip = (path: string) => writeFileSync(path, readFileSync(path).map((byte, i) => i === 900 ? byte ^ 1 : byte))
 
-/** Counts all bytes that pass from the media store, and to or from the place, except those of the backup's own file. */
-const metered = ({ media, place }) => {
+/** Counts all bytes that pass from the media store, and to or from the destination, except those of the backup's own file. */
+const metered = ({ media, destination }) => {
   const moved = { bytes: 0 }
   const add = (name: string, { length }) => void (moved.bytes += name.endsWith(".backup") ? 0 : length)
   return {
@@ -24,13 +24,14 @@ const metered = ({ media, place }) => {
       get: (key, range) =>
         Effect.tap(media.get(key, range), ({ end, start }) => Effect.sync(() => moved.bytes += end - start + 1))
     },
-    place: {
-      ...place,
-      write: (name, bytes) => place.write(name, Stream.tap(bytes, (chunk) => Effect.sync(() => add(name, chunk)))),
+    destination: {
+      ...destination,
+      write: (name, bytes) =>
+        destination.write(name, Stream.tap(bytes, (chunk) => Effect.sync(() => add(name, chunk)))),
       source: (file) => ({
-        ...place.source(file),
+        ...destination.source(file),
         open: async function*(onProgress) {
-          for await (const chunk of place.source(file).open(onProgress)) {
+          for await (const chunk of destination.source(file).open(onProgress)) {
             add(file.name, chunk)
             yield chunk
           }
@@ -96,7 +97,7 @@ it.live("a file goes with the last backup that names it, and a pool with its key
     assert.deepStrictEqual(yield* sizesAfter(encrypted), [2, 1])
     assert.lengthOf(yield* server.sql`SELECT FROM backup_media`, 1)
     assert.deepStrictEqual(yield* sizesAfter({ env: { BACKUP_MEDIA_POOL: "false" } }), [1, 0])
-    assert.lengthOf(readdirSync(server.place.address), 4)
+    assert.lengthOf(readdirSync(server.destination.address), 4)
     assert.lengthOf(yield* server.sql`SELECT FROM scheduled_backups`, 2)
     assert.deepInclude((yield* server.night(encrypted)).pool, { added: 1, repaired: 0 })
   }), 300_000)
@@ -160,7 +161,7 @@ it.live(
       const live = yield* makeServer({ ...env, BACKUP_KEEP: "1" })
       const [first, second] = [yield* live.add(), yield* live.add()]
       yield* live.night()
-      const clone = yield* makeServer({ ...env, BACKUP_KEEP: "1" }, live.place.address)
+      const clone = yield* makeServer({ ...env, BACKUP_KEEP: "1" }, live.destination.address)
       cpSync(live.pathOf(""), clone.pathOf(""), { recursive: true })
       live.files.forEach((bytes, key) => clone.files.set(key, bytes))
       for (const table of ["media", "backup_media", "scheduled_backups"]) {
@@ -196,7 +197,7 @@ it.live(
 )
 
 it.live(
-  "a crash before any change of the place leaves every backup whole, and the next night cleans up",
+  "a crash before any change of the destination leaves every backup whole, and the next night cleans up",
   () =>
     Effect.gen(function*() {
       const server = yield* makeServer({ ...env, BACKUP_KEEP: "1" })
@@ -213,14 +214,14 @@ it.live(
         key = yield* Effect.andThen(server.remove(key), server.add())
         let left = steps
         const step = (change) => Effect.suspend(() => left-- > 0 ? change : Effect.die("killed"))
-        const { place } = server
+        const { destination } = server
         const dying = {
-          ...place,
-          write: (name, bytes) => place.write(name, Stream.onEnd(bytes, step(Effect.void))),
-          remove: (name) => step(place.remove(name)),
-          abort: (name) => Effect.suspend(() => left < 0 ? Effect.void : place.abort(name))
+          ...destination,
+          write: (name, bytes) => destination.write(name, Stream.onEnd(bytes, step(Effect.void))),
+          remove: (name) => step(destination.remove(name)),
+          abort: (name) => Effect.suspend(() => left < 0 ? Effect.void : destination.abort(name))
         }
-        hasCrashed = (yield* Effect.exit(server.night({ place: dying })))._tag === "Failure"
+        hasCrashed = (yield* Effect.exit(server.night({ destination: dying })))._tag === "Failure"
         const backups = yield* server.backups
         assert.isTrue(backups.some((path) => existsSync(`${path}.sha256`)))
         for (const path of backups) {
@@ -232,15 +233,19 @@ it.live(
   600_000
 )
 
-it.live("a server that is restored from the place leaves the live one's pool alone", () =>
-  Effect.gen(function*() {
-    const live = yield* makeServer({ ...env, BACKUP_KEEP: "1" })
-    const [key] = [yield* live.add(), yield* live.add("mp4")]
-    const { address } = yield* live.night()
-    const copy = yield* makeServer({ ...env, BACKUP_KEEP: "1" }, live.place.address)
-    const checked = yield* Restore.check((yield* Find.one(live.place.address, undefined)).source, () => {})
-    yield* copy.provide(Restore.restore(checked, { replace: true, onStep: () => {} }))
-    yield* copy.remove(key)
-    assert.deepStrictEqual(yield* copy.filesIn((yield* copy.night()).address), without(live.files, [key]))
-    assert.deepStrictEqual(yield* live.filesIn(address), live.files)
-  }), 300_000)
+it.live(
+  "a server that is restored from the destination leaves the live one's pool alone",
+  () =>
+    Effect.gen(function*() {
+      const live = yield* makeServer({ ...env, BACKUP_KEEP: "1" })
+      const [key] = [yield* live.add(), yield* live.add("mp4")]
+      const { address } = yield* live.night()
+      const copy = yield* makeServer({ ...env, BACKUP_KEEP: "1" }, live.destination.address)
+      const checked = yield* Restore.check((yield* Find.one(live.destination.address, undefined)).source, () => {})
+      yield* copy.provide(Restore.restore(checked, { replace: true, onStep: () => {} }))
+      yield* copy.remove(key)
+      assert.deepStrictEqual(yield* copy.filesIn((yield* copy.night()).address), without(live.files, [key]))
+      assert.deepStrictEqual(yield* live.filesIn(address), live.files)
+    }),
+  300_000
+)

@@ -21,7 +21,7 @@ describe("a backup is due", () => {
     assert.strictEqual(Due.isOutdated(last, { backupAt: "02:00", now: at(now), setup: "" }), expected)
   })
 
-  it("after a change of the place, the key or the cells", () => {
+  it("after a change of the destination, the key or the cells", () => {
     const setupOf = (address, backupPublicKeys, names) =>
       Due.setupOf({ address } as never, { backupPublicKeys, datacenters: names.map((name) => ({ name })) } as never)
     const last = { beganAt: at("10T02:00"), setup: setupOf("/a", [], ["a"]) }

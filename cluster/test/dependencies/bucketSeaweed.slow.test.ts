@@ -25,8 +25,8 @@ const envOf = (bucket: string, key = "admin", host = "127.0.0.1") => ({
 
 const prepare = Effect.gen(function*() {
   port = yield* Seaweed.start(yield* folder)
-  const ask = Requests.asker(yield* settingsOf(envOf("pictures")))
-  yield* Effect.flatMap(untilOk(ask("create the bucket", { method: "PUT", key: "" })), Requests.discard)
+  const s3 = Requests.makeClient(yield* settingsOf(envOf("pictures")))
+  yield* Effect.flatMap(untilOk(s3("create the bucket", { method: "PUT", key: "" })), Requests.discard)
 })
 
 beforeAll(() => Seaweed.isAvailable ? Effect.runPromise(Scope.provide(prepare, scope)) : undefined, 300_000)

@@ -1,6 +1,6 @@
 /**
- * Delivers one post to every timeline shard that has followers of its author, and records which shards have it.
- * If a run fails, its outbox row stays, and another run continues later. Delivering a post twice does no harm.
+ * Delivers a post to every timeline shard with followers of the author, and records which shards have accepted the
+ * post. After a failure the outbox row stays, and a later run continues. Delivery is idempotent.
  */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { Mode } from "@rookery/domain/internal/timelines/FanoutMode"
@@ -12,7 +12,7 @@ import type { OnResult } from "./ShardQueue.ts"
 
 type Visit = (shard: number, numbers: Uint32Array, from: number, to: number) => void
 
-/** Visits every shard that must get the post, with its readers: `numbers[from…to)`. */
+/** Visits every shard that must get the post, with the shard's readers: `numbers[from…to)`. */
 export type Recipients = (visit: Visit) => void
 
 export interface FanoutJob {
@@ -20,21 +20,22 @@ export interface FanoutJob {
   readonly authorNo: number
   readonly epoch: number
   /**
-   * What to send to the shards. `both` sends a push and a refresh. `remove` deletes the post; `edit` sends a live event
-   * to online readers.
+   * What to send to the shards. `push` writes the post into the readers' windows. `pull` sends a refresh, which adds
+   * the post to the author feed cache. `both` sends a push and a refresh. `remove` deletes the post; `edit` sends a
+   * live event to online readers.
    */
   readonly how: Mode | "remove" | "edit"
   readonly recipients: Recipients
-  /** A bitmap of the shards that have the post. `run` updates it. */
+  /** A bitmap of the shards that have the post, updated during the delivery. */
   readonly progress: Uint8Array
 }
 
-/** Some shards did not accept the post. `progress` has those that did. */
+/** Some shards did not accept the post. `progress` has the successful shards. */
 export class FanoutIncomplete {
   readonly _tag = "FanoutIncomplete"
 }
 
-/** The mode `both` sends a refresh after its push. */
+/** The mode `both` sends a refresh after the push. */
 const firstKindOf: Record<FanoutJob["how"], Kind> = {
   push: kinds.push,
   pull: kinds.refresh,
@@ -45,17 +46,21 @@ const firstKindOf: Record<FanoutJob["how"], Kind> = {
 
 const nobody = new Uint32Array(0)
 
-/** The number of readers in a group. Their windows are prefetched together. */
+/** The number of readers whose windows are prefetched into the CPU's cache together. */
 const groupReaders = 448
 
-/** Visits the shards in groups. `look` gets each group before its first shard is visited. */
-const inGroups = (recipients: Recipients, look: (numbers: Uint32Array, parts: Parts) => void, visit: Visit): void => {
+/** Visits the shards in groups, and calls `prefetch` before each group. */
+const inGroups = (
+  recipients: Recipients,
+  prefetch: (numbers: Uint32Array, parts: Parts) => void,
+  visit: Visit
+): void => {
   const parts: Array<number> = []
   let numbers: Uint32Array = nobody
   let readers = 0
   const close = () => {
     if (parts.length === 0) return
-    look(numbers, parts)
+    prefetch(numbers, parts)
     for (let i = 0; i < parts.length; i += 3) visit(parts[i]!, numbers, parts[i + 1]!, parts[i + 2]!)
     parts.length = 0
     readers = 0
@@ -69,7 +74,7 @@ const inGroups = (recipients: Recipients, look: (numbers: Uint32Array, parts: Pa
   close()
 }
 
-/** Combines the results of two records for one shard. The shard has the post if it accepted both. */
+/** Combines the results of two records for one shard. The shard must accept both records. */
 const afterBoth = (onResult: OnResult): OnResult => {
   let first: boolean | undefined
   return (shard, delivered) => {
@@ -79,8 +84,8 @@ const afterBoth = (onResult: OnResult): OnResult => {
 }
 
 /**
- * Delivers the post, and calls `done` when every shard has answered: with false if one did not accept the post. If all
- * shards are in this process, that is usually before `start` returns.
+ * Delivers the post, and calls `done` when every shard has answered: with false if a shard did not accept the post. If
+ * all shards are in this process, that is usually before `start` returns.
  */
 export const start = (queues: DeliveryQueues, job: FanoutJob, done: (isComplete: boolean) => void): void => {
   const { authorNo, epoch, how, postId, progress } = job
@@ -93,8 +98,9 @@ export const start = (queues: DeliveryQueues, job: FanoutJob, done: (isComplete:
     else isComplete = false
     if (--open === 0) done(isComplete)
   }
-  const look = (numbers: Uint32Array, parts: Parts) => kind === kinds.push && queues.prefetch(authorNo, numbers, parts)
-  inGroups(job.recipients, look, (shard, numbers, from, to) => {
+  const prefetch = (numbers: Uint32Array, parts: Parts) =>
+    kind === kinds.push && queues.prefetch(authorNo, numbers, parts)
+  inGroups(job.recipients, prefetch, (shard, numbers, from, to) => {
     if (ShardBitmap.has(progress, shard)) return
     open++
     if (how !== "both") return queues.offer(shard, header, numbers, from, how === "pull" ? from : to, onResult)
@@ -105,7 +111,7 @@ export const start = (queues: DeliveryQueues, job: FanoutJob, done: (isComplete:
   if (--open === 0) done(isComplete)
 }
 
-/** Delivers the post. Ends when every shard has answered, and fails if one did not accept the post. */
+/** Delivers the post. Ends when every shard has answered, and fails if a shard did not accept the post. */
 export const run = (queues: DeliveryQueues, job: FanoutJob): Effect.Effect<void, FanoutIncomplete> =>
   Effect.callback((resume) =>
     start(queues, job, (isComplete) => resume(isComplete ? Effect.void : Effect.fail(new FanoutIncomplete())))

@@ -1,5 +1,5 @@
 /**
- * A circuit breaker. While it is open, calls of a dependency fail at once instead of waiting for their timeout.
+ * A circuit breaker. While the breaker is open, calls of a dependency fail at once instead of waiting for a timeout.
  * Decision 153 says why we do not use Effect's breaker.
  */
 import { Cause, Data, Effect, Exit } from "effect"
@@ -14,13 +14,13 @@ export class BreakerOpen extends Data.TaggedError("BreakerOpen")<{ readonly depe
 
 export interface Breaker {
   readonly isOpen: () => boolean
-  /** Opens or closes the breaker, for code that probes the dependency by itself. */
+  /** Opens or closes the breaker, for code with a separate probe of the dependency. */
   readonly setOpen: (isOpen: boolean) => void
-  /** Counts a call that is not sent, and returns its error. */
+  /** Counts a call that is not sent, and returns the error. */
   readonly refuse: () => BreakerOpen
   /**
-   * Runs a call, unless the breaker refuses it. An open breaker lets trial calls through, and the first success closes
-   * it. `isFailure` says whether an error counts towards opening it. Other errors and interruptions change nothing.
+   * Runs a call, unless the breaker refuses. An open breaker lets trial calls through, and the first success closes the
+   * breaker. `isFailure` says whether an error counts towards opening. Other errors and interruptions change nothing.
    */
   readonly guard: <A, E, R>(
     call: Effect.Effect<A, E, R>,
@@ -31,12 +31,12 @@ export interface Breaker {
 /** Failures in a row that open a breaker. */
 const failuresMin = 5
 /**
- * Time after which the next trial starts although the last one has not ended, in milliseconds. A trial that hangs must
- * not delay recovery.
+ * Time after which the next trial starts although the last trial has not ended, in milliseconds. A trial that hangs
+ * must not delay recovery.
  */
 const trialMillis = 250
 
-/** `dependency` is the label in the metrics; several breakers may share it. `now` returns milliseconds. */
+/** `dependency` is the label in the metrics; several breakers may share a label. `now` returns milliseconds. */
 export const make = (dependency: string, now: () => number = () => performance.now()): Breaker => {
   const openCount = Metrics.breakersOpen.at(dependency)
   const openings = Metrics.breakerOpenings.at(dependency)
@@ -44,7 +44,7 @@ export const make = (dependency: string, now: () => number = () => performance.n
   const refusal = new BreakerOpen({ dependency })
   let isOpen = false
   let failures = 0
-  /** The latest trial, while it runs. */
+  /** The latest trial call, while in flight. */
   let trial: { readonly since: number } | undefined
 
   const setOpen = (to: boolean): void => {

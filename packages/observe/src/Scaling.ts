@@ -1,42 +1,40 @@
 /**
- * Computes how many processes the load of this one needs. The sum over all fronts is the number of fronts to run, and
+ * Computes how many processes this process's load needs. The sum over all fronts is the number of fronts to run, and
  * likewise for runners. So no process must know the others.
  *
- * CPU time would mislead: it includes threads for pictures and garbage collection, and stops rising when a front sheds
- * load. Resident timelines are a cache that fills under any load, so only those of connected people count. The outbox
- * also grows when Postgres is slow, which more runners would make worse.
+ * CPU time is a poor signal: CPU time includes threads for pictures and garbage collection, and stops rising when a
+ * front sheds load. Resident timelines are a cache that fills under any load, so only the timelines of connected people
+ * count. The outbox also grows when Postgres is slow, which more runners would make worse.
  */
 import { Effect, type Scope } from "effect"
 import * as Counters from "./Counters.ts"
 import * as Jobs from "./Jobs.ts"
 import * as Metrics from "./Metrics.ts"
 
-/** The share of its capacity that a process should use. If one of three fails, the other two then use 90 %. */
+/** The target utilization of a process. If one of three processes fails, the other two then run at 90 %. */
 export const targetShare = 0.6
 const sampleMillis = 1_000
 const windowMillis = 30_000
-/**
- * Refusals multiply the need by this at most. Clients repeat refused requests, so their number overstates the demand.
- */
+/** Refusals multiply the need by this at most. Clients repeat refused requests, so refusals overstate the demand. */
 const demandMax = 4
 
 /** What a process did during `millis`. */
 export interface Work {
   readonly millis: number
   /**
-   * Time in which the event loop did not wait. Unlike CPU time, it leaves out other threads, which do not limit the
-   * process.
+   * Time in which the event loop did not wait. Unlike CPU time, this time leaves out other threads, which do not limit
+   * the process.
    */
   readonly busyMillis: number
-  /** All HTTP requests, and those of them that were refused because of overload. */
+  /** All HTTP requests, and the requests that were refused because of overload. */
   readonly requests: number
   readonly refused: number
 }
 
-/** A young process counts as idle before its start. Otherwise filling its caches would ask for yet another process. */
+/** The time before a process started counts as idle. Otherwise warming the caches would ask for yet another process. */
 const busyShare = ({ busyMillis, millis }: Work): number => busyMillis / Math.max(millis, windowMillis)
 
-/** Fronts needed for this work. `streamShare` is the number of open streams divided by their limit. */
+/** Fronts needed for this work. `streamShare` is the number of open streams divided by the limit. */
 export const frontsFor = (work: Work, streamShare: number): number => {
   const demand = work.refused === 0 ? 1 : Math.min(demandMax, work.requests / Math.max(1, work.requests - work.refused))
   return Math.max(busyShare(work) * demand, streamShare) / targetShare

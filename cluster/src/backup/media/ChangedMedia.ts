@@ -11,7 +11,7 @@ export type Accepted = "none" | "reported" | "all"
 
 export const asNew = (file: Known): Known => ({ ...file, checksum: null, copy: null })
 
-/** False for a file that is missing, unreadable or truncated: its record may lead to the only good copy. */
+/** False for a file that is missing, unreadable or truncated: the file's record may lead to the only good copy. */
 export const isAccepted = Effect.fnUntraced(function*(file: Known, accepted: Accepted) {
   const isEligible = accepted === "all" || (accepted === "reported" && file.wasDamaged)
   if (!isEligible || file.checksum === null) return false

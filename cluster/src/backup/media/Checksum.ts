@@ -1,14 +1,14 @@
-/** The size and the hash of bytes that pass in pieces. */
+/** Computes the size and the SHA-256 of a stream of bytes. */
 import type { Checksum } from "@rookery/store/internal/backup/MediaRecords"
 import { createHash } from "node:crypto"
 
-export interface Summer {
+export interface Hasher {
   readonly add: (bytes: Uint8Array) => void
-  /** Of the bytes so far. */
+  /** The checksum of the bytes added so far. */
   readonly result: () => Checksum
 }
 
-export const makeSummer = (): Summer => {
+export const makeHasher = (): Hasher => {
   const hash = createHash("sha256")
   let size = 0
   return {

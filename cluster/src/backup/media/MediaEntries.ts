@@ -9,13 +9,13 @@ export interface MediaEntry {
   readonly kind: "picture" | "piece"
   readonly key: string
   readonly bytes: Buffer
-  /** On the last piece of a file that turned out to be damaged. The pieces before it are to be discarded. */
+  /** Set on the last piece of a file that turned out to be damaged. A restore discards all pieces of that file. */
   readonly isVoid?: boolean
 }
 
 /**
- * Reads a picture at once, so that several can be read ahead. Any other file is read when the returned stream is, and
- * never held whole. If `content` fails and `onFailure` does not, the file is left out.
+ * Returns the entries of a media file. A picture is read eagerly, so that callers can prefetch several pictures. Other
+ * files are streamed, and never held in memory. If `content` fails and `onFailure` succeeds, the file is left out.
  */
 export const of = <E, R, E2, R2>(
   key: string,

@@ -1,21 +1,21 @@
-/** Reads a file of the media store for a backup, and finds out whether it is still what was uploaded. */
+/** Reads a file of the media store for a backup, and detects whether the file is missing, truncated or changed. */
 import * as NodeStream from "@effect/platform-node/NodeStream"
 import * as Media from "@rookery/domain/internal/media/Media"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import type { Checksum, Known } from "@rookery/store/internal/backup/MediaRecords"
 import { type ByteRange, MediaStore, type Suffix } from "@rookery/store/internal/media/MediaStore"
-import { isTransient, patiently } from "@rookery/store/internal/s3/Requests"
+import { isTransient, withRetries } from "@rookery/store/internal/s3/Requests"
 import { Data, Effect, Stream } from "effect"
-import { makeSummer } from "./Checksum.ts"
-import * as Shape from "./Shape.ts"
+import { makeHasher } from "./Checksum.ts"
+import * as Truncation from "./Truncation.ts"
 
 const STALL_LIMIT = "2 minutes"
-/** How often a file is opened again where it broke off. */
+/** How often an interrupted download is resumed. */
 const RESUMES_MAX = 3
-/** A picture must fit into one line of a backup. None of ours comes near. */
+/** A picture must fit into one line of a backup. Pictures that Rookery encodes are far smaller. */
 const PICTURE_BYTES_MAX = 128 * 2 ** 20
 
-/** `reason` continues a sentence that begins with the key. `unavailable` says more of the store than of the file. */
+/** `reason` continues a sentence that begins with the key. `unavailable` is a transient error of the store. */
 export class Fault extends Data.TaggedError("Fault")<{
   readonly kind: "missing" | "damaged" | "unavailable"
   readonly reason: string
@@ -29,7 +29,7 @@ const unreadable = (cause: unknown, kind: Fault["kind"] = "damaged"): Fault =>
 /** The content is open until the scope closes. */
 const open = Effect.fnUntraced(function*(key: string, range?: ByteRange | Suffix) {
   const store = yield* MediaStore
-  const getting = patiently(store.get(key, range)).pipe(
+  const getting = withRetries(store.get(key, range)).pipe(
     Effect.mapError((error) => unreadable(error, isTransient(error) ? "unavailable" : "damaged")),
     Effect.timeoutOrElse({ duration: STALL_LIMIT, orElse: () => unreadable(new Error("it stalls"), "unavailable") })
   )
@@ -41,14 +41,14 @@ const open = Effect.fnUntraced(function*(key: string, range?: ByteRange | Suffix
 
 const requireSize = ({ checksum, key, uploadedSize }: Known, size: number): Effect.Effect<void, Fault> => {
   const expected = checksum?.size ?? uploadedSize
-  // An attached file may be empty, and the copy that a report keeps of it has no row.
+  // An attached file may be empty, and a report's copy of an attached file has no recorded size.
   if (size === expected || (expected === null && Media.isAsUploaded(key))) return Effect.void
   if (size === 0) return damaged("is empty")
   if (expected !== null) return damaged(`has ${size} bytes instead of ${expected}`)
   return Media.isPicture(key) && size > PICTURE_BYTES_MAX ? damaged("is too large for a picture") : Effect.void
 }
 
-/** Reads no more than a byte. */
+/** Checks the file's size by downloading only the last byte. */
 export const checkSize = (file: Known): Effect.Effect<void, Fault, MediaStore> =>
   Effect.scoped(Effect.flatMap(open(file.key, { last: 1 }), ({ total }) => requireSize(file, total)))
 
@@ -67,28 +67,28 @@ const bytesFrom = (file: Known, start: number, resumes: number): Stream.Stream<B
   }))
 
 export interface Content {
-  /** To be read once. If the file is damaged, it fails, at the latest at its end. */
+  /** Can be consumed only once. Fails for a damaged file, possibly only after the last byte. */
   readonly bytes: Stream.Stream<Buffer, Fault, MediaStore>
-  /** After the last bytes. */
+  /** Valid once `bytes` has ended. */
   readonly checksum: () => Checksum
 }
 
 export const read = (file: Known): Content => {
-  const summer = makeSummer()
-  const shape = file.checksum === null ? Shape.watch(file.key) : undefined
-  const requireWhole = Effect.suspend(() => {
-    const hasChanged = file.checksum !== null && file.checksum.sha256 !== summer.result().sha256
-    const fault = hasChanged ? "has changed since an earlier backup" : shape?.fault()
+  const hasher = makeHasher()
+  const truncation = file.checksum === null ? Truncation.makeDetector(file.key) : undefined
+  const requireIntact = Effect.suspend(() => {
+    const hasChanged = file.checksum !== null && file.checksum.sha256 !== hasher.result().sha256
+    const fault = hasChanged ? "has changed since an earlier backup" : truncation?.fault()
     return fault === undefined ? Effect.void : damaged(fault)
   })
   const bytes = bytesFrom(file, 0, 0).pipe(
     Stream.tap((piece) =>
       Effect.sync(() => {
-        summer.add(piece)
-        shape?.add(piece)
+        hasher.add(piece)
+        truncation?.add(piece)
       })
     ),
-    Stream.onEnd(requireWhole)
+    Stream.onEnd(requireIntact)
   )
-  return { bytes, checksum: summer.result }
+  return { bytes, checksum: hasher.result }
 }

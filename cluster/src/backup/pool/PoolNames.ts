@@ -1,9 +1,9 @@
 /**
- * A pool is a folder beside the backups, with each media file of one server once:
+ * A pool is a folder beside the backups, with a single copy of each media file of a server:
  *
  *     CELL.SERVER.KEYS.pool/XX/NAME[.age]
  *
- * `KEYS` is a hash of the public keys, or `plain`. `NAME` is a hash, and `XX` its start.
+ * `KEYS` is a hash of the public keys, or `plain`. `NAME` is a hash, and `XX` the first two digits of `NAME`.
  */
 import { hash } from "node:crypto"
 import type { Name } from "../scheduled/Names.ts"
@@ -18,18 +18,18 @@ export const isPool = (text: string): boolean => /^[\w-]{1,100}\.[0-9a-f]{8}\.(?
 export const isEncrypted = (pool: string): boolean => !pool.endsWith(".plain.pool")
 
 /**
- * The name of a file that this backup adds. It tells nothing about the file. No other backup chooses it, so a name never
- * stands for two contents, even if two copies of a server write into one pool.
+ * The name of a file that `backup` adds to the pool. The hash hides the media key, and includes the backup's name, so
+ * that two clones of a server never write different content under the same name.
  */
 export const nameOf = (key: string, backup: Name): string => hash("sha256", `${backup.name} ${key}`).slice(0, 32)
 
 export const isName = (text: string): boolean => /^[0-9a-f]{32}$/.test(text)
 
-/** Relative to the place. */
+/** Relative to the destination. */
 export const pathOf = (pool: string, name: string): string =>
   `${pool}/${name.slice(0, 2)}/${name}${isEncrypted(pool) ? ".age" : ""}`
 
-/** Undefined for a path that is not one of ours. */
+/** The inverse of {@link pathOf}. Undefined for a file that Rookery has not written. */
 export const nameIn = (pool: string, path: string): string | undefined => {
   const name = path.slice(`${pool}/XX/`.length).split(".", 1)[0]!
   return isName(name) && pathOf(pool, name) === path ? name : undefined

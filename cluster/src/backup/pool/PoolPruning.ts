@@ -1,34 +1,34 @@
 /**
- * Deletes the files of pools that no backup names. It goes by the indexes in the place, not by the database, so it also
- * spares the backups of another server that began as a copy of this one.
+ * Deletes the pool files that no backup refers to. Pruning reads the indexes at the destination instead of the
+ * database, and so also respects the backups of a clone of this server.
  */
 import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
 import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
 import { Clock, Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import { FILES_AT_ONCE } from "../media/MediaEntries.ts"
+import type { Destination } from "../scheduled/Destination.ts"
 import * as Names from "../scheduled/Names.ts"
-import type { Place } from "../scheduled/Place.ts"
 import * as PoolIndex from "./PoolIndex.ts"
 import * as PoolNames from "./PoolNames.ts"
 
-/** Another server's backup that has no file after so long has died, or was deleted. */
+/** Another server's index without a backup file counts as a running backup for this long, and then as abandoned. */
 const RUNNING_MILLIS_MAX = 7 * 86_400_000
-/** After so many deletions it looks again whether another server has begun a backup. */
+/** Deletions between two checks whether another server has begun a backup. */
 const BATCH_FILES = 200
 
 const stateOf = (files: ReadonlyArray<Names.File>, server: string): string =>
   PoolIndex.backupsIn(files).filter((one) => one.server === server).map(({ name, size }) => `${name} ${size}`).sort()
     .join()
 
-/** Returns false if it gave way to another backup. */
+/** Deletes the files that are not in `named`. Stops and returns false if the server's indexes change meanwhile. */
 const deleteOthers = (
-  place: Place,
+  destination: Destination,
   pool: string,
   named: ReadonlySet<string>,
   isUnchanged: Effect.Effect<boolean, AdminError>
 ) =>
-  place.listBelow(pool).pipe(
+  destination.listBelow(pool).pipe(
     Stream.filter((file) => {
       const name = PoolNames.nameIn(pool, file.name)
       return name !== undefined && !named.has(name)
@@ -36,7 +36,10 @@ const deleteOthers = (
     Stream.grouped(BATCH_FILES),
     Stream.mapEffect(Effect.fnUntraced(function*(batch) {
       if (!(yield* isUnchanged)) return false
-      yield* Effect.forEach(batch, ({ name }) => place.remove(name), { concurrency: FILES_AT_ONCE, discard: true })
+      yield* Effect.forEach(batch, ({ name }) => destination.remove(name), {
+        concurrency: FILES_AT_ONCE,
+        discard: true
+      })
       return true
     })),
     Stream.takeUntil((isDone) => !isDone),
@@ -44,12 +47,12 @@ const deleteOthers = (
   )
 
 const pruneServer = Effect.fnUntraced(function*(
-  place: Place,
+  destination: Destination,
   server: string,
   own: ReadonlySet<string>,
   spared: ReadonlyArray<string>
 ) {
-  const files = yield* place.list
+  const files = yield* destination.list
   const now = yield* Clock.currentTimeMillis
   const present = new Set(files.map(({ name }) => name))
   const named = new Set(spared)
@@ -58,11 +61,11 @@ const pruneServer = Effect.fnUntraced(function*(
   for (const { name } of PoolIndex.backupsIn(files).filter((one) => one.server === server)) {
     const mayRun = !own.has(name) && now - Names.timeOf(name) < RUNNING_MILLIS_MAX
     const isKept = present.has(name) || mayRun
-    const { isWhole, pool } = yield* PoolIndex.read(place, name, isKept ? named : undefined)
-    if (isKept && !isWhole) {
+    const { isComplete, pool } = yield* PoolIndex.read(destination, name, isKept ? named : undefined)
+    if (isKept && !isComplete) {
       if (!present.has(name)) return []
       return yield* new AdminError({
-        message: `${place.address}/${
+        message: `${destination.address}/${
           Names.indexFileOf(name)
         } is damaged, so no media are pruned while that backup is there`
       })
@@ -70,10 +73,10 @@ const pruneServer = Effect.fnUntraced(function*(
     if (own.has(name) && pool !== undefined) pools.add(pool)
     if (own.has(name) && !isKept) released.push(name)
   }
-  const isUnchanged = Effect.map(place.list, (later) => stateOf(later, server) === stateOf(files, server))
+  const isUnchanged = Effect.map(destination.list, (later) => stateOf(later, server) === stateOf(files, server))
   for (const pool of pools) {
-    if (!(yield* deleteOthers(place, pool, named, isUnchanged))) return []
-    yield* place.abortBelow(pool)
+    if (!(yield* deleteOthers(destination, pool, named, isUnchanged))) return []
+    yield* destination.abortBelow(pool)
   }
   return released
 })
@@ -82,30 +85,34 @@ const pruneServer = Effect.fnUntraced(function*(
  * Prunes the pools of the backups in `own`, except for the files in `spared`. Returns the deleted and failed backups whose
  * pools are now pruned.
  */
-const prune = Effect.fnUntraced(function*(place: Place, own: ReadonlySet<string>, spared: ReadonlyArray<string>) {
-  const indexed = PoolIndex.backupsIn(yield* place.list).filter(({ name }) => own.has(name))
-  const servers = new Set(indexed.map(({ server }) => server))
-  return (yield* Effect.forEach(servers, (server) => pruneServer(place, server, own, spared))).flat()
-})
+const prune = Effect.fnUntraced(
+  function*(destination: Destination, own: ReadonlySet<string>, spared: ReadonlyArray<string>) {
+    const indexed = PoolIndex.backupsIn(yield* destination.list).filter(({ name }) => own.has(name))
+    const servers = new Set(indexed.map(({ server }) => server))
+    return (yield* Effect.forEach(servers, (server) => pruneServer(destination, server, own, spared))).flat()
+  }
+)
 
 /** A backup's index is removed last: after a crash, the index says which pool is still to be pruned. */
-export const afterSuccess = Effect.fnUntraced(function*(place: Place, own: ReadonlySet<string>) {
-  for (const name of yield* prune(place, own, [])) {
-    yield* place.remove(Names.indexFileOf(name))
+export const afterSuccess = Effect.fnUntraced(function*(destination: Destination, own: ReadonlySet<string>) {
+  for (const name of yield* prune(destination, own, [])) {
+    yield* destination.remove(Names.indexFileOf(name))
     yield* ScheduledBackups.forget(name)
   }
 })
 
 /** Deletes what interrupted backups have added, except for the recorded copies, which the next backup reuses. */
-export const afterInterruption = Effect.fnUntraced(function*(place: Place, own: ReadonlySet<string>) {
+export const afterInterruption = Effect.fnUntraced(function*(destination: Destination, own: ReadonlySet<string>) {
   const copies = yield* MediaRecords.copies
-  yield* prune(place, own, copies.map(({ name }) => name))
+  yield* prune(destination, own, copies.map(({ name }) => name))
 })
 
 /** Deletes all that the failed backup has added, since the files may have filled the database's disk. */
-export const afterFailure = Effect.fnUntraced(function*(place: Place, own: ReadonlySet<string>, failed: Names.Name) {
-  const copies = yield* MediaRecords.copies
-  const earlier = copies.filter(({ key, name }) => name !== PoolNames.nameOf(key, failed))
-  const released = yield* prune(place, own, earlier.map(({ name }) => name))
-  if (released.includes(failed.name)) yield* place.remove(Names.indexFileOf(failed.name))
-})
+export const afterFailure = Effect.fnUntraced(
+  function*(destination: Destination, own: ReadonlySet<string>, failed: Names.Name) {
+    const copies = yield* MediaRecords.copies
+    const earlier = copies.filter(({ key, name }) => name !== PoolNames.nameOf(key, failed))
+    const released = yield* prune(destination, own, earlier.map(({ name }) => name))
+    if (released.includes(failed.name)) yield* destination.remove(Names.indexFileOf(failed.name))
+  }
+)

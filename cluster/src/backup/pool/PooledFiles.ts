@@ -1,33 +1,33 @@
-/** Reads the files that a backup names from its pool. */
+/** Reads the pool files that a backup refers to. */
 import * as Paths from "@rookery/config/internal/Paths"
 import type { Checksum } from "@rookery/store/internal/backup/MediaRecords"
 import { Console, Context, Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import { count } from "../../admin/Figures.ts"
-import { makeSummer } from "../media/Checksum.ts"
+import { makeHasher } from "../media/Checksum.ts"
 import * as MediaEntries from "../media/MediaEntries.ts"
 import type { Source } from "../Source.ts"
 import * as PoolNames from "./PoolNames.ts"
 
-/** Reading stops at so many lost files, unless they are accepted: the whole pool is probably missing. */
+/** Without `AcceptsLost`, reading stops after this many lost files: the whole pool is probably missing. */
 const LOST_MAX = 20
 
-/** The checksum is that of the plain file. */
+/** A backup's reference to a pool file. The checksum covers the unencrypted content. */
 export interface Pooled extends Checksum {
   readonly kind: "pooled"
   readonly key: string
   readonly name: string
 }
 
-/** Whether reading leaves out the files that are missing or damaged in the pool. Otherwise it fails. */
+/** Whether reading skips missing and damaged pool files instead of failing. */
 export const AcceptsLost = Context.Reference<boolean>("rookery/cluster/PooledFiles/AcceptsLost", {
   defaultValue: () => false
 })
 
-/** Fails with a line for people. */
+/** Reads and verifies a pool file. The error is a message for the operator. */
 const contentOf = (backup: Source, pool: string, { name, sha256, size }: Pooled): Stream.Stream<Uint8Array, string> => {
   const path = PoolNames.pathOf(pool, name)
-  const summer = makeSummer()
+  const hasher = makeHasher()
   let read = 0
   const source = backup.beside?.(path)
   if (source === undefined) return Stream.fail(`${path} is not beside it`)
@@ -36,12 +36,12 @@ const contentOf = (backup: Source, pool: string, { name, sha256, size }: Pooled)
     source.open(() => {}),
     (cause) => `${source.name}: ${Paths.failureOf(source.name, cause)}`
   ).pipe(
-    Stream.tap((bytes) => (read += bytes.length) > size ? differs : Effect.sync(() => summer.add(bytes))),
-    Stream.onEnd(Effect.suspend(() => summer.result().sha256 === sha256 ? Effect.void : differs))
+    Stream.tap((bytes) => (read += bytes.length) > size ? differs : Effect.sync(() => hasher.add(bytes))),
+    Stream.onEnd(Effect.suspend(() => hasher.result().sha256 === sha256 ? Effect.void : differs))
   )
 }
 
-/** For one pass through a backup. `finish` comes after its last entry. */
+/** A reader serves a single pass through a backup. Run `finish` after the last entry. */
 export const makeReader = Effect.fnUntraced(function*(backup: Source) {
   const acceptsLost = yield* AcceptsLost
   const lost: Array<string> = []

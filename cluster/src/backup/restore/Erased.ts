@@ -9,7 +9,7 @@ import { counted } from "../../admin/Figures.ts"
 import * as Moderation from "../../admin/Moderation.ts"
 import * as ServerText from "./ServerText.ts"
 
-/** A script gets no question, and Ctrl-C or Ctrl-D is a no. */
+/** Asks for confirmation. Returns false without a terminal, and after Ctrl-C or Ctrl-D. */
 const agrees = (question: string): Effect.Effect<boolean> =>
   !process.stdin.isTTY || !process.stdout.isTTY ? Effect.succeed(false) : Effect.promise(async (signal) => {
     using terminal = createInterface(process.stdin, process.stdout)
@@ -19,8 +19,8 @@ const agrees = (question: string): Effect.Effect<boolean> =>
 const commandFor = (command: string, all: ReadonlyArray<string | bigint>): ReadonlyArray<string> =>
   all.length > 1 ? [`  for one in ${all.join(" ")}; do ${command} $one; done`] : all.map((one) => `  ${command} ${one}`)
 
-/** Prints what is back, with the commands that delete it. Returns it, or undefined if nothing is. */
-const name = Effect.fnUntraced(function*(deletions: Contents.Deletions) {
+/** Prints and returns the accounts and posts that are back, with the commands for deletion. Undefined if none are. */
+const reportRevived = Effect.fnUntraced(function*(deletions: Contents.Deletions) {
   const { posts, usernames } = yield* Contents.stillHere(deletions)
   if (usernames.length + posts.length === 0) return undefined
   const what = [
@@ -38,9 +38,12 @@ const name = Effect.fnUntraced(function*(deletions: Contents.Deletions) {
   return { posts, usernames }
 })
 
-/** Needs a database that no server uses. One that must rejoin may not be written to, and may learn of the deletions then. */
+/**
+ * Needs a database that no server uses. Deletes nothing in a datacenter that must still rejoin: writes are forbidden
+ * until then, and the rejoin may bring the deletions.
+ */
 export const offer = Effect.fnUntraced(function*(deletions: Contents.Deletions, eraseAgain: boolean) {
-  const back = yield* name(deletions)
+  const back = yield* reportRevived(deletions)
   if (back === undefined) return
   if (yield* mustRejoin) return yield* Console.log("do that after the rejoin, unless other datacenters know of it")
   if (!(eraseAgain || (yield* agrees("Erase them again now?")))) return

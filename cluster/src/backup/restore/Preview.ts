@@ -7,11 +7,11 @@ import type { Source } from "../Source.ts"
 export const isOfAccounts = (entry: BackupFile.Entry): boolean => entry.kind === "rows" && entry.table === "accounts"
 
 const isAfterAccounts = ({ tables }: Layout, entry: BackupFile.Entry): boolean => {
-  const placeOf = (table: string) => tables.findIndex(({ name }) => name === table)
-  return entry.kind !== "header" && (entry.kind !== "rows" || placeOf(entry.table) > placeOf("accounts"))
+  const positionOf = (table: string) => tables.findIndex(({ name }) => name === table)
+  return entry.kind !== "header" && (entry.kind !== "rows" || positionOf(entry.table) > positionOf("accounts"))
 }
 
-/** A backup has its tables in the order of its header, and the accounts are among the first. */
+/** Returns the header, and whether the backup has accounts. Tables are in the header's order, with `accounts` early. */
 export const of = Effect.fnUntraced(function*(from: string | Source) {
   let header: BackupFile.Header | undefined
   let hasAccounts = false

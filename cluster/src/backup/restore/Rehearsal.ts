@@ -1,6 +1,6 @@
 /**
- * Restores a backup into a scratch folder, and starts a server on it that reaches nothing: not the live server's database,
- * media or backups, and no mail server, push service, webhook or identity provider.
+ * Restores a backup into a scratch folder, and starts an isolated server there. That server reaches neither the live
+ * server's database, media and backups, nor any mail server, push service, webhook or identity provider.
  */
 import { type Configuration, load } from "@rookery/config/internal/Load"
 import * as Disk from "@rookery/observe/internal/Disk"
@@ -21,15 +21,15 @@ import * as Scratch from "./Scratch.ts"
 import * as ServerText from "./ServerText.ts"
 
 export interface Options {
-  /** The scratch folder is made in this one. */
+  /** The parent of the scratch folder. */
   readonly folder: string
-  /** Serves on this port until it is interrupted. Undefined stops once the server has answered. */
+  /** The port to serve on until Ctrl-C. If undefined, the rehearsal ends after the server's first response. */
   readonly port: number | undefined
 }
 
-const cutOff: Variant = { ids: identity, front: { outgoing: { standIn: () => undefined } } }
+const isolated: Variant = { ids: identity, front: { outgoing: { standIn: () => undefined } } }
 
-/** Of the live server's settings, only these apply. Any other may lead outside. */
+/** The only settings that the rehearsal inherits from the live server. Other settings could break the isolation. */
 const ownSettings = (live: Configuration) => ({
   encryptionKey: live.encryptionKey,
   encryptionOldKeys: live.encryptionOldKeys,
@@ -41,19 +41,21 @@ const ownSettings = (live: Configuration) => ({
 const findMissingMedia = Effect.gen(function*() {
   const media = yield* MediaStore
   const found = { files: 0, missing: 0, example: "" }
-  const look = (key: string) =>
+  const checkFile = (key: string) =>
     Effect.map(media.get(key), (object) => {
       object?.bytes.destroy()
       found.files++
       if (object === undefined || object.total === 0) Object.assign(found, { missing: found.missing + 1, example: key })
     })
-  yield* Stream.runDrain(Stream.mapEffect(Contents.mediaKeys, look, { concurrency: FILES_AT_ONCE }))
+  yield* Stream.runDrain(Stream.mapEffect(Contents.mediaKeys, checkFile, { concurrency: FILES_AT_ONCE }))
   return found
 })
 
 const restoreAndReport = Effect.fnUntraced(function*(checked: Restore.Checked) {
   const leftOut = yield* withSteps((onStep) => Restore.restore(checked, { replace: false, onStep }))
-  const [summary, { posts }, media] = [yield* Contents.summary, yield* Contents.madeSince(0), yield* findMissingMedia]
+  const summary = yield* Contents.summary
+  const { posts } = yield* Contents.madeSince(0)
+  const media = yield* findMissingMedia
   yield* Console.log(
     `restored ${ServerText.contentsOf(summary!)}: ${counted(posts, "post")}, and ${
       count(media.files - media.missing)
@@ -63,7 +65,7 @@ const restoreAndReport = Effect.fnUntraced(function*(checked: Restore.Checked) {
   return { media, shardsPerGroup: yield* storedShardCount }
 }, (effect) => effect.pipe(AdminLayer.withMedia, AdminLayer.withAnySchema({ mustExist: false })))
 
-/** The live database may be on the same disk. */
+/** Fails once free space falls to the reserve, since the live database may be on the same disk. */
 const untilReserve = (folder: string, { diskReserveMegabytes }: Configuration): Effect.Effect<never, AdminError> =>
   Disk.requireRoom(folder, 0, { diskReserveMegabytes, isAlwaysReserved: true }).pipe(
     Effect.repeat(Schedule.spaced("200 millis")),
@@ -92,10 +94,10 @@ const serve = Effect.fnUntraced(function*(configuration: Configuration, isKept: 
         `"ssh -L ${new URL(url).port}:${new URL(url).host} THIS-MACHINE"`
     )
   })
-  yield* Effect.raceFirst(Effect.scoped(Start.run(configuration, onReady, cutOff)), Deferred.await(done))
+  yield* Effect.raceFirst(Effect.scoped(Start.run(configuration, onReady, isolated)), Deferred.await(done))
 }, AdminLayer.withLogs)
 
-/** Fails unless the backup gives a server that starts, and has all its media. */
+/** Fails unless the restored server starts, and all media are present. */
 export const run = Effect.fnUntraced(function*(checked: Restore.Checked, { folder, port }: Options) {
   const live = yield* load
   const dataDir = yield* Scratch.make(folder)

@@ -1,4 +1,6 @@
-/** What a restore owes the database that it replaces: to say what is lost, and to leave a way back. */
+/**
+ * Before a restore replaces a database, reports what will be lost, and saves the rows so that the operator can undo.
+ */
 import { load } from "@rookery/config/internal/Load"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import * as Contents from "@rookery/store/internal/backup/Contents"
@@ -14,13 +16,14 @@ import * as ServerText from "./ServerText.ts"
 
 const noDeletions: Contents.Deletions = { accounts: [], posts: [] }
 
-/** The database may be damaged, and the disk full. That is when a restore is needed. */
+/** Turns a failure into a warning: a restore must also work with a damaged database or a full disk. */
 const orWarn = <B>(what: string, otherwise: B) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.catch(effect, (error) => Effect.as(Console.warn(`warning: ${what} (${reasonOf(error)})`), otherwise))
 
-/** Returns what the database knows to be deleted. Undefined if it has nothing to lose. */
+/** Prints what will be lost, and returns the deletions since the backup. Undefined for an empty database. */
 const announce = Effect.fnUntraced(function*({ header }: Restore.Checked) {
-  const [summary, backupAt] = [yield* Contents.summary, Date.parse(header.createdAt)]
+  const summary = yield* Contents.summary
+  const backupAt = Date.parse(header.createdAt)
   if (summary?.newestAt === undefined) return undefined
   const { accounts, posts } = yield* Contents.madeSince(backupAt)
   const loss = summary.newestAt <= backupAt
@@ -44,7 +47,7 @@ const saveRows = Effect.gen(function*() {
   return file
 }).pipe(orWarn("its rows are not saved, so this restore cannot be undone", undefined))
 
-/** Runs `restore`, which replaces the database. Also returns what the replaced one knew to be deleted. */
+/** Runs `restore`, which replaces the database. Also returns the deletions since the backup. */
 export const around = Effect.fnUntraced(function*<A, E, R>(checked: Restore.Checked, restore: Effect.Effect<A, E, R>) {
   yield* Restore.whileStopped(Effect.void)
   const deletions = yield* announce(checked)

@@ -1,4 +1,4 @@
-/** The folder of a rehearsal. It has all data of a backup, so it must not outlive its command (I22). */
+/** The temporary folder of a rehearsal. The folder has all data of a backup, and must not outlive the command (I22). */
 import * as Paths from "@rookery/config/internal/Paths"
 import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
 import { Clock, Effect, Schedule } from "effect"
@@ -8,7 +8,10 @@ import { join, resolve } from "node:path"
 import { AdminError } from "../../admin/AdminError.ts"
 import { lockFolder, recover } from "../../servers/PostgresFolder.ts"
 
-/** A rehearsal touches its folder every minute. The server cannot see its process from a sandbox or a container. */
+/**
+ * A rehearsal touches the folder every minute as a heartbeat. A process id would not work, since a server in a sandbox
+ * or a container cannot see the rehearsal's process.
+ */
 const ABANDONED_MS = 3_600_000
 
 const within = (parent: string): string => resolve(parent, "rookery-rehearsal")

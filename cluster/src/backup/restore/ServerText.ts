@@ -1,4 +1,4 @@
-/** Describes the data of a server, so that an operator can tell which one a command has found. */
+/** Describes the data of a server, so that an operator can tell which database a command has found. */
 import { load } from "@rookery/config/internal/Load"
 import { withoutPassword } from "@rookery/config/internal/Setting"
 import * as TerminalText from "@rookery/domain/internal/text/TerminalText"
@@ -8,13 +8,13 @@ import { resolve } from "node:path"
 import { counted } from "../../admin/Figures.ts"
 import { quote, rookery } from "../../programs/CommandLine.ts"
 
-/** Where the settings lead. */
+/** The data folder, or DATABASE_URL without the password. */
 export const location = Effect.map(
   load,
   ({ dataDir, databaseUrl }) => databaseUrl === undefined ? resolve(dataDir) : withoutPassword(databaseUrl)
 )
 
-/** What a printed command begins with, so that it reaches this database. A DATABASE_URL may have a password. */
+/** The prefix of printed commands for this database. DATABASE_URL may have a password, and so is not printed. */
 export const command = Effect.map(
   load,
   ({ dataDir, databaseUrl }) =>

@@ -4,8 +4,8 @@ import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBacku
 import { Clock, Effect } from "effect"
 import { hash } from "node:crypto"
 import * as KnownCells from "../site/KnownCells.ts"
+import type { Destination } from "./Destination.ts"
 import * as Names from "./Names.ts"
-import type { Place } from "./Place.ts"
 
 export const DAY_MS = 86_400_000
 /** The clocks of two runners may differ by this much. */
@@ -17,25 +17,29 @@ export const latestTime = (backupAt: string, now: number): number => {
   return Math.floor((now - offset) / DAY_MS) * DAY_MS + offset
 }
 
-/** After a change of these, the last backup is not what a restore would need: it lacks a new cell, for example. */
-export const setupOf = (place: Place, configuration: Configuration): string =>
-  hash("sha256", JSON.stringify([place.address, configuration.backupPublicKeys, KnownCells.namesOf(configuration)]))
+/** A hash of the destination, the public keys and the cells. A change of the hash makes a new backup due. */
+export const setupOf = (destination: Destination, configuration: Configuration): string =>
+  hash(
+    "sha256",
+    JSON.stringify([destination.address, configuration.backupPublicKeys, KnownCells.namesOf(configuration)])
+  )
 
-/** A backup with a date in the future was made with a wrong clock, so its age is unknown. */
+/** A backup with a date in the future was made with a wrong clock, and counts as outdated. */
 export const isOutdated = (
   last: ScheduledBackups.Last | undefined,
   { backupAt, now, setup }: { readonly backupAt: string; readonly now: number; readonly setup: string }
 ): boolean => last?.setup !== setup || last.beganAt < latestTime(backupAt, now) || last.beganAt > now + SKEW_MS
 
-/** By the database alone. */
-export const isDue = Effect.fnUntraced(function*(place: Place, configuration: Configuration) {
-  const [last, now] = [yield* ScheduledBackups.last, yield* Clock.currentTimeMillis]
-  return isOutdated(last, { backupAt: configuration.backupAt, now, setup: setupOf(place, configuration) })
+/** Reads only the database, and sends no request to the destination. */
+export const isDue = Effect.fnUntraced(function*(destination: Destination, configuration: Configuration) {
+  const last = yield* ScheduledBackups.last
+  const now = yield* Clock.currentTimeMillis
+  return isOutdated(last, { backupAt: configuration.backupAt, now, setup: setupOf(destination, configuration) })
 })
 
-/** Also if the place has no backup of this server any more. */
-export const isDueOrMissing = Effect.fnUntraced(function*(place: Place, configuration: Configuration) {
-  if (yield* isDue(place, configuration)) return true
+/** Like {@link isDue}, and also true if the destination has no verified backup of this server. */
+export const isDueOrMissing = Effect.fnUntraced(function*(destination: Destination, configuration: Configuration) {
+  if (yield* isDue(destination, configuration)) return true
   const own = new Set((yield* ScheduledBackups.own).map(({ name }) => name))
-  return !Names.backupsIn(yield* place.list).some(({ name, state }) => own.has(name) && state !== "unchecked")
+  return !Names.backupsIn(yield* destination.list).some(({ name, state }) => own.has(name) && state !== "unchecked")
 })

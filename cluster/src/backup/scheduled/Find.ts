@@ -1,4 +1,4 @@
-/** Finds the backups that the argument of a restore means: a file, or the newest in a folder or a bucket. */
+/** Resolves the argument of `restore`: a file, or the newest backup in a folder or a bucket. */
 import { bucketAddressOf, hasScheme } from "@rookery/config/internal/BackupSettings"
 import { load } from "@rookery/config/internal/Load"
 import type { BackupServer } from "@rookery/store/internal/backup/BackupServer"
@@ -9,33 +9,33 @@ import { bytes } from "../../admin/Figures.ts"
 import * as Age from "../Age.ts"
 import * as Preview from "../restore/Preview.ts"
 import * as Source from "../Source.ts"
-import * as FolderPlace from "./FolderPlace.ts"
+import type { Destination } from "./Destination.ts"
+import * as Destinations from "./Destinations.ts"
+import * as FolderDestination from "./FolderDestination.ts"
 import * as Lineage from "./Lineage.ts"
 import * as Names from "./Names.ts"
-import type { Place } from "./Place.ts"
-import * as Places from "./Places.ts"
 
 const refuse = (message: string) => new AdminError({ message })
 
 const isBucket = (address: string): boolean => hasScheme(address) && !existsSync(address)
 
-const bucketAt = (address: string) => Effect.flatMap(load, (configuration) => Places.at(address, configuration))
+const bucketAt = (address: string) => Effect.flatMap(load, (configuration) => Destinations.at(address, configuration))
 
 export interface Newest {
-  readonly place: Place
-  /** One for each server. */
+  readonly destination: Destination
+  /** The newest backup of each server. */
   readonly backups: ReadonlyArray<Names.Stored>
-  /** The servers that were restored from others. */
+  /** The origin of each server that was restored from another server's backup (Lineage.ts). */
   readonly notes: ReadonlyArray<BackupServer>
 }
 
 /** Undefined for a path that is no folder with scheduled backups. A folder needs no settings. */
 export const newestAt = Effect.fnUntraced(function*(address: string) {
   if (!isBucket(address) && !(existsSync(address) && statSync(address).isDirectory())) return undefined
-  const place = isBucket(address) ? yield* bucketAt(address) : FolderPlace.make(address)
-  const files = yield* place.list
+  const destination = isBucket(address) ? yield* bucketAt(address) : FolderDestination.make(address)
+  const files = yield* destination.list
   const backups = Names.newestOfEach(Names.backupsIn(files))
-  if (backups.length > 0) return { place, backups, notes: Lineage.notesIn(files) } satisfies Newest
+  if (backups.length > 0) return { destination, backups, notes: Lineage.notesIn(files) } satisfies Newest
   return isBucket(address) ? yield* refuse(`${address} has no backups`) : undefined
 })
 
@@ -45,9 +45,9 @@ export const serverText = (server: string, notes: Newest["notes"]): string => {
   return `server ${server}${from === undefined ? "" : `, restored from backup ${from.number} of ${from.server}`}`
 }
 
-/** One line for each, for people. */
-export const describe = (place: Place, backups: ReadonlyArray<Names.Stored>): string =>
-  backups.map((one) => `  ${place.source(one).name}  ${bytes(one.size)}, ${one.state}`).join("\n")
+/** Lists backups for the operator, a line each. */
+export const describe = (destination: Destination, backups: ReadonlyArray<Names.Stored>): string =>
+  backups.map((one) => `  ${destination.source(one).name}  ${bytes(one.size)}, ${one.state}`).join("\n")
 
 /** Returns a function that gives a backup's plain bytes. `identityFile` has private keys. */
 export const openerOf = (identityFile: string | undefined) =>
@@ -55,12 +55,15 @@ export const openerOf = (identityFile: string | undefined) =>
 
 export type Opener = (source: Source.Source) => Source.Source
 
-/** One that cannot be opened may be the only one with data. */
+/** Whether the backup has no accounts. An unreadable backup may have data, and so does not count as empty. */
 const isEmpty = (source: Source.Source): Effect.Effect<boolean> =>
   Effect.match(Preview.of(source), { onSuccess: ({ hasAccounts }) => !hasAccounts, onFailure: () => false })
 
-/** Leaves out, and names, the servers whose place a restored one has taken, and empty ones beside one with data. */
-export const candidates = Effect.fnUntraced(function*({ backups, notes, place }: Newest, plainOf: Opener) {
+/**
+ * Returns the backups that a restore may choose, and prints why other backups are skipped: a restored server has
+ * replaced the backup's server, or the backup is empty while another backup of the same cell has data.
+ */
+export const candidates = Effect.fnUntraced(function*({ backups, notes, destination }: Newest, decrypt: Opener) {
   const current: Array<Names.Stored> = []
   for (const backup of backups) {
     const successor = Lineage.successorOf(backup, backups, notes)
@@ -70,57 +73,59 @@ export const candidates = Effect.fnUntraced(function*({ backups, notes, place }:
   const rivalsOf = (backup: Names.Stored) => current.filter((one) => one !== backup && one.cell === backup.cell)
   const empty = yield* Effect.filter(
     current.filter((one) => rivalsOf(one).length > 0),
-    (one) => isEmpty(plainOf(place.source(one)))
+    (one) => isEmpty(decrypt(destination.source(one)))
   )
-  const hiding = empty.filter((backup) => rivalsOf(backup).some((one) => one.size > 0 && !empty.includes(one)))
-  for (const { name } of hiding) yield* Console.log(`passing over ${name}: it is the backup of an empty server`)
-  return current.filter((one) => !hiding.includes(one))
+  const emptyBesideData = empty.filter((backup) => rivalsOf(backup).some((one) => one.size > 0 && !empty.includes(one)))
+  for (const { name } of emptyBesideData) {
+    yield* Console.log(`passing over ${name}: it is the backup of an empty server`)
+  }
+  return current.filter((one) => !emptyBesideData.includes(one))
 })
 
 /** Warns of an incomplete backup, and names the last complete backup of the same server. */
-export const sourceOf = Effect.fnUntraced(function*(place: Place, backup: Names.Stored) {
+export const sourceOf = Effect.fnUntraced(function*(destination: Destination, backup: Names.Stored) {
   if (backup.state === "incomplete") {
-    const all = Names.backupsIn(yield* place.list)
+    const all = Names.backupsIn(yield* destination.list)
     const complete = all.find(({ server, state }) => server === backup.server && state === "complete")
-    const advice = complete === undefined ? "" : `. The last complete backup is ${place.source(complete).name}`
+    const advice = complete === undefined ? "" : `. The last complete backup is ${destination.source(complete).name}`
     yield* Console.warn(`warning: ${backup.name} lacks media that were missing or damaged when it was made${advice}`)
   }
-  return place.source(backup)
+  return destination.source(backup)
 })
 
 const objectAt = Effect.fnUntraced(function*(address: string, name: string) {
-  const place = yield* bucketAt(address.slice(0, address.lastIndexOf(name)))
-  const file = (yield* place.list).find((one) => one.name === name)
-  return file === undefined ? yield* refuse(`${address} does not exist`) : place.source(file)
+  const destination = yield* bucketAt(address.slice(0, address.lastIndexOf(name)))
+  const file = (yield* destination.list).find((one) => one.name === name)
+  return file === undefined ? yield* refuse(`${address} does not exist`) : destination.source(file)
 })
 
-/** For the error about a damaged backup. */
+/** Lists up to three earlier backups of the same server, for the error about a damaged backup. */
 export const adviceOnEarlier = Effect.fnUntraced(function*(address: string, damaged: string) {
-  const place = (yield* newestAt(address))?.place
-  if (place === undefined) return ""
-  const all = Names.backupsIn(yield* place.list)
-  const { number = 0, server } = all.find((one) => place.source(one).name === damaged) ?? {}
+  const destination = (yield* newestAt(address))?.destination
+  if (destination === undefined) return ""
+  const all = Names.backupsIn(yield* destination.list)
+  const { number = 0, server } = all.find((one) => destination.source(one).name === damaged) ?? {}
   const earlier = all.filter((one) => one.server === server && one.number < number).slice(0, 3)
-  return earlier.length === 0 ? "" : `\nYou can name an earlier one:\n${describe(place, earlier)}`
+  return earlier.length === 0 ? "" : `\nYou can name an earlier one:\n${describe(destination, earlier)}`
 })
 
 /**
- * The plain bytes of the one backup that `address` means. `isChosen` is false if it names a file. If the place has backups
- * of `cell`, those of other cells do not count.
+ * Returns the decrypted source of the backup at `address`, and fails if several backups qualify. `isChosen` is false if
+ * `address` names a file. If the destination has backups of `cell`, other cells are ignored.
  */
 export const one = Effect.fnUntraced(function*(address: string, identityFile: string | undefined, cell?: string) {
-  const plainOf = yield* openerOf(identityFile)
+  const decrypt = yield* openerOf(identityFile)
   const name = bucketAddressOf(address)?.path.split("/").at(-1) ?? ""
   const isObject = name.endsWith(".backup") || name.endsWith(".age")
   const newest = isObject ? undefined : yield* newestAt(address)
   if (newest === undefined) {
-    return { source: plainOf(isObject ? yield* objectAt(address, name) : Source.ofFile(address)), isChosen: false }
+    return { source: decrypt(isObject ? yield* objectAt(address, name) : Source.ofFile(address)), isChosen: false }
   }
-  const { notes, place } = newest
-  const all = yield* candidates(newest, plainOf)
+  const { notes, destination } = newest
+  const all = yield* candidates(newest, decrypt)
   const backups = Map.groupBy(all, (one): string | undefined => one.cell).get(cell) ?? all
-  if (backups.length === 1) return { source: plainOf(yield* sourceOf(place, backups[0]!)), isChosen: true }
-  const lines = backups.map((one) => `${describe(place, [one])}, ${serverText(one.server, notes)}`)
+  if (backups.length === 1) return { source: decrypt(yield* sourceOf(destination, backups[0]!)), isChosen: true }
+  const lines = backups.map((one) => `${describe(destination, [one])}, ${serverText(one.server, notes)}`)
   if (backups.some(({ state }) => state === "incomplete")) {
     lines.push("An incomplete backup lacks media, for example because its server had a wrong MEDIA_FOLDER.")
   }

@@ -14,9 +14,9 @@ import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
 import { Clock, Console, Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { hash, randomBytes } from "node:crypto"
+import type { Destination } from "./Destination.ts"
 import { DAY_MS } from "./Due.ts"
 import * as Names from "./Names.ts"
-import type { Place } from "./Place.ts"
 
 const SILENT_MS = 7 * DAY_MS
 
@@ -33,10 +33,12 @@ const identify = Effect.gen(function*() {
   return { noted, newest, server: noted?.server ?? newest?.server }
 })
 
-/** Runs `load`, which replaces the database. A server that goes back to one of its own backups keeps its id. */
+/**
+ * Runs `load`, which replaces the database, and then assigns a new server id, unless the backup is of the same server.
+ */
 export const across = Effect.fnUntraced(function*<A, E, R>(load: Effect.Effect<A, E, R>) {
   const sql = yield* SqlClient.SqlClient
-  // A damaged database must not keep its backup out. The restored one then counts as another server.
+  // A damaged database must not prevent the restore. The restored server then gets a new id.
   const before = !(yield* BackupServer.isKnown) ? undefined : yield* Effect.catch(
     sql.withTransaction(identify),
     (error) => Effect.as(Effect.logWarning("the id of this server's backups cannot be read", error), undefined)
@@ -55,7 +57,7 @@ export const across = Effect.fnUntraced(function*<A, E, R>(load: Effect.Effect<A
 const noteOf = (cell: string, { restoredFrom, server }: BackupServer.BackupServer): string =>
   `${cell}.${server}.restored-from.${restoredFrom.server}.${String(restoredFrom.number).padStart(6, "0")}`
 
-/** The servers that the files of a place show to be restored. */
+/** Parses the `restored-from` files of a destination. */
 export const notesIn = (files: ReadonlyArray<Names.File>): ReadonlyArray<BackupServer.BackupServer> =>
   files.flatMap(({ name }) => {
     const found = /^[\w-]{1,100}\.([0-9a-f]{8})\.restored-from\.([0-9a-f]{8})\.([0-9]{6,9})$/.exec(name)
@@ -63,8 +65,9 @@ export const notesIn = (files: ReadonlyArray<Names.File>): ReadonlyArray<BackupS
   })
 
 /**
- * The server that has replaced the maker of `newest`, which has made no backup since. `backups` has the newest backup of
- * each server. The successor's backup must be complete: otherwise only `newest` may have the media.
+ * Returns the server that was restored from `newest`, the last backup of the original server, or from a later backup.
+ * `backups` has the newest backup of each server. The successor's backup must be complete: otherwise only `newest` may
+ * have the media.
  */
 export const successorOf = (
   newest: Names.Name,
@@ -76,21 +79,26 @@ export const successorOf = (
     backups.some((one) => one.server === server && one.state === "complete")
   )?.server
 
-/** The note is needed while the place has backups of the earlier server. */
+/** Writes or removes the `restored-from` file, which is needed while backups of the original server remain. */
 const updateNote = Effect.fnUntraced(
-  function*(place: Place, files: ReadonlyArray<Names.File>, cell: string, noted: BackupServer.BackupServer) {
+  function*(
+    destination: Destination,
+    files: ReadonlyArray<Names.File>,
+    cell: string,
+    noted: BackupServer.BackupServer
+  ) {
     const name = noteOf(cell, noted)
     const { server } = noted.restoredFrom
     const isNeeded = Names.backupsIn(files).some((one) => one.server === server)
     if (isNeeded === files.some((one) => one.name === name)) return
-    if (!isNeeded) return yield* place.remove(name)
+    if (!isNeeded) return yield* destination.remove(name)
     const text =
       `The server ${noted.server} was restored from a backup of ${server}. "rookery restore" reads this name.\n`
-    yield* Effect.andThen(place.abort(name), place.write(name, Stream.succeed(Buffer.from(text))))
+    yield* Effect.andThen(destination.abort(name), destination.write(name, Stream.succeed(Buffer.from(text))))
   }
 )
 
-/** Takes a new id if unknown backups have this server's id, and are newer than its last backup and its last restore. */
+/** Takes a new id if unknown backups have this server's id, and are newer than the last backup and restore. */
 const changeIdIfDiverged = Effect.fnUntraced(
   function*(stored: ReadonlyArray<Names.Stored>, rows: ReadonlyArray<ScheduledBackups.Own>, restoredAt: number) {
     const { newest, server } = yield* identify
@@ -112,27 +120,29 @@ const changeIdIfDiverged = Effect.fnUntraced(
   }
 )
 
-/** Returns the server and number of the next backup, and the earlier ones that this server may delete. */
-export const prepare = Effect.fnUntraced(function*(place: Place, files: ReadonlyArray<Names.File>, cell: string) {
-  const rows = yield* ScheduledBackups.own
-  const stored = Names.backupsIn(files)
-  const restoredAt = yield* BackupServer.restoredAt
-  yield* changeIdIfDiverged(stored, rows, restoredAt)
-  const { newest, noted, server = newId() } = yield* identify
-  const number = Math.max(newest?.number ?? 0, stored.find((one) => one.server === server)?.number ?? 0) + 1
-  if (noted === undefined) return { next: { server, number }, own: rows }
+/** Returns the server and number of the next backup, and the earlier backups that this server may delete. */
+export const prepare = Effect.fnUntraced(
+  function*(destination: Destination, files: ReadonlyArray<Names.File>, cell: string) {
+    const rows = yield* ScheduledBackups.own
+    const stored = Names.backupsIn(files)
+    const restoredAt = yield* BackupServer.restoredAt
+    yield* changeIdIfDiverged(stored, rows, restoredAt)
+    const { newest, noted, server = newId() } = yield* identify
+    const number = Math.max(newest?.number ?? 0, stored.find((one) => one.server === server)?.number ?? 0) + 1
+    if (noted === undefined) return { next: { server, number }, own: rows }
 
-  yield* updateNote(place, files, cell, noted)
-  const weekAgo = (yield* Clock.currentTimeMillis) - SILENT_MS
-  const earlier = noted.restoredFrom.server
-  const since = Math.max(restoredAt, noted.partedAt ?? 0)
-  if (stored.some((one) => one.server === earlier && Names.timeOf(one.name) > Math.max(since, weekAgo))) {
-    yield* Console.warn(
-      `warning: this server has the same origin as ${earlier}, which still makes backups here. ${twoServers}`
-    )
+    yield* updateNote(destination, files, cell, noted)
+    const weekAgo = (yield* Clock.currentTimeMillis) - SILENT_MS
+    const earlier = noted.restoredFrom.server
+    const since = Math.max(restoredAt, noted.partedAt ?? 0)
+    if (stored.some((one) => one.server === earlier && Names.timeOf(one.name) > Math.max(since, weekAgo))) {
+      yield* Console.warn(
+        `warning: this server has the same origin as ${earlier}, which still makes backups here. ${twoServers}`
+      )
+    }
+    const hasWaited = since < weekAgo && (yield* DeletionPause.allows(yield* SqlClient.SqlClient, SILENT_MS))
+    const isOwn = (id: string | undefined) =>
+      id === server || (hasWaited && !stored.some((one) => one.server === id && Names.timeOf(one.name) > weekAgo))
+    return { next: { server, number }, own: rows.filter(({ name }) => isOwn(Names.parse(name)?.server)) }
   }
-  const hasWaited = since < weekAgo && (yield* DeletionPause.allows(yield* SqlClient.SqlClient, SILENT_MS))
-  const isOwn = (id: string | undefined) =>
-    id === server || (hasWaited && !stored.some((one) => one.server === id && Names.timeOf(one.name) > weekAgo))
-  return { next: { server, number }, own: rows.filter(({ name }) => isOwn(Names.parse(name)?.server)) }
-})
+)

@@ -1,11 +1,12 @@
 /**
- * The files of scheduled backups. A name says all that is needed to choose one, without a key:
+ * The files of scheduled backups. A restore can choose a backup by name, without the private key:
  *
  *     CELL.SERVER.NUMBER.TIME.backup[.age]                      the backup
- *     CELL.SERVER.NUMBER.TIME.backup[.age][.incomplete].sha256  its hash, written once it is checked
- *     CELL.SERVER.NUMBER.TIME.backup[.age].media                the index of its files in the pool, if it has one
+ *     CELL.SERVER.NUMBER.TIME.backup[.age][.incomplete].sha256  the hash, written after verification
+ *     CELL.SERVER.NUMBER.TIME.backup[.age].media                the index, for a backup with a media pool
  *
- * `SERVER` tells apart databases that use one place. `NUMBER` orders the backups of one: a clock may have been wrong.
+ * `SERVER` tells apart databases that share a destination. `NUMBER` orders a server's backups, since the clock may have
+ * been wrong.
  */
 
 export interface Name {
@@ -20,7 +21,7 @@ export interface File {
   readonly size: number
 }
 
-/** `incomplete` lacks media that were not found or are damaged. `unchecked` has no hash beside it. */
+/** `incomplete` lacks media that were not found or are damaged. `unchecked` has no hash file. */
 export type State = "complete" | "incomplete" | "unchecked"
 
 export type Stored = Name & File & { readonly state: State }
@@ -35,7 +36,7 @@ export const parse = (name: string): Name | undefined => {
   return found === null ? undefined : { name, cell: found[1]!, server: found[2]!, number: Number(found[3]) }
 }
 
-/** When it began, by the clock of its server, in milliseconds. */
+/** When the backup began, in milliseconds since 1970, by the server's clock. */
 export const timeOf = (name: string): number => {
   const time = name.split(".")[3]!
   return Date.parse(`${time.slice(0, 13)}:${time.slice(14, 16)}:${time.slice(17, 19)}.${time.slice(20)}`)
@@ -48,7 +49,7 @@ export const isEncrypted = ({ name }: Name): boolean => name.endsWith(".age")
 export const hashFileOf = (name: string, state: Exclude<State, "unchecked">): string =>
   `${name}${state === "incomplete" ? ".incomplete" : ""}.sha256`
 
-/** The backups among the files of a place, the newest first. */
+/** The backups among the files of a destination, the newest first. */
 export const backupsIn = (files: ReadonlyArray<File>): ReadonlyArray<Stored> => {
   const names = new Set(files.map(({ name }) => name))
   return files.flatMap((file): ReadonlyArray<Stored> => {
@@ -58,15 +59,15 @@ export const backupsIn = (files: ReadonlyArray<File>): ReadonlyArray<Stored> => 
   }).toSorted((one, other) => other.number - one.number || (one.name < other.name ? 1 : -1))
 }
 
-/** One without a hash counts only if the server has no other, as when somebody has copied only that file. */
+/** The newest verified backup of each server. Falls back to a backup without a hash file, such as a manual copy. */
 export const newestOfEach = (backups: ReadonlyArray<Stored>): ReadonlyArray<Stored> =>
   [...Map.groupBy(backups, ({ server }) => server).values()]
     .map((all) => all.find(({ state }) => state !== "unchecked") ?? all[0]!)
     .toSorted((one, other) => one.name < other.name ? -1 : 1)
 
 /**
- * Those of a server's backups that its newest one makes surplus. An incomplete backup never displaces a complete one,
- * which may have the only copy of the missing media.
+ * Returns the backups to delete, so that `keep` remain. `own` is sorted newest first. An incomplete backup never
+ * displaces a complete backup, which may have the only copy of the missing media.
  */
 export const surplus = (own: ReadonlyArray<Stored>, keep: number): ReadonlyArray<Stored> => {
   const { state } = own[0]!

@@ -1,14 +1,15 @@
-/** Chooses the backups to delete, and spares those that have the last good copy of a media file. */
+/** Chooses the backups to delete, and spares any backup with the last good copy of a media file. */
 import type { Configuration } from "@rookery/config/internal/Load"
 import * as Names from "./Names.ts"
 
-/** How long the backup stays that came before the loss of a file, unless the file is put back or deleted. */
+/** How long the last backup before the loss of a media file is held, unless the file is put back or deleted. */
 export const HOLD_DAYS = 30
 
 /**
- * `own` begins with the newest. A backup with a pool has every good copy that the earlier ones in that pool have, so once
- * nothing is held, an incomplete one displaces a complete one too. Otherwise one lost file would keep deleted content for
- * good.
+ * Returns the backups to delete. `own` is sorted newest first, and the backups in `held` always stay.
+ *
+ * A backup with a pool refers to every good copy in that pool. So once no backup is held, an incomplete backup may
+ * displace a complete backup. Otherwise a single lost file would keep deleted content for good.
  */
 export const surplus = (
   own: ReadonlyArray<Names.Stored>,

@@ -1,4 +1,4 @@
-/** Makes one scheduled backup, and then deletes those that it replaces. */
+/** Makes a scheduled backup, and then deletes the oldest backups. */
 import type { Configuration } from "@rookery/config/internal/Load"
 import * as dump from "@rookery/store/internal/backup/Dump"
 import * as LastBackup from "@rookery/store/internal/backup/LastBackup"
@@ -13,24 +13,24 @@ import * as BackupFile from "../BackupFile.ts"
 import * as Pool from "../pool/Pool.ts"
 import * as PoolPruning from "../pool/PoolPruning.ts"
 import * as Cells from "../site/Cells.ts"
+import type { Destination } from "./Destination.ts"
 import * as Due from "./Due.ts"
 import * as Lineage from "./Lineage.ts"
 import * as Names from "./Names.ts"
-import type { Place } from "./Place.ts"
 import * as Retention from "./Retention.ts"
 import * as Verified from "./Verified.ts"
 
 /** A stopping server must not wait long. The next backup removes what is left. */
 const CLEAN_UP_LIMIT = "5 seconds"
 
-/** The hash goes first, so that it never vouches for a file that is gone. */
-const remove = (place: Place, name: string) =>
-  Effect.forEach([Names.hashFileOf(name, "complete"), Names.hashFileOf(name, "incomplete"), name], place.remove)
+/** Deletes the hash file first, so that a crash leaves no hash without a backup. */
+const remove = (destination: Destination, name: string) =>
+  Effect.forEach([Names.hashFileOf(name, "complete"), Names.hashFileOf(name, "incomplete"), name], destination.remove)
 
-const abort = (place: Place, name: string) =>
+const abort = (destination: Destination, name: string) =>
   Effect.forEach(
     [name, Names.hashFileOf(name, "complete"), Names.hashFileOf(name, "incomplete"), Names.indexFileOf(name)],
-    place.abort
+    destination.abort
   )
 
 interface Options {
@@ -40,7 +40,13 @@ interface Options {
 
 /** `previous` is the newest stored backup of this server, or of the server that it was restored from. */
 const store = Effect.fnUntraced(
-  function*(place: Place, name: string, previous: string | undefined, configuration: Configuration, options: Options) {
+  function*(
+    destination: Destination,
+    name: string,
+    previous: string | undefined,
+    configuration: Configuration,
+    options: Options
+  ) {
     const { onStep } = options
     const accepted = options.acceptChangedMedia ? "reported" : "none"
     const { backupMediaPool, backupPublicKeys } = configuration
@@ -48,83 +54,92 @@ const store = Effect.fnUntraced(
     const cell = yield* Cells.describeOwn(configuration)
     const written = yield* dump.read(Effect.fnUntraced(function*(source) {
       const counts = Backup.noCounts()
-      const pool = backupMediaPool ? yield* Pool.open(place, Names.parse(name)!, backupPublicKeys, encrypt) : undefined
+      const pool = backupMediaPool
+        ? yield* Pool.open(destination, Names.parse(name)!, backupPublicKeys, encrypt)
+        : undefined
       const entries = Backup.entriesOf(source, true, counts, onStep, cell, { accepted, pool })
       const plain = BackupFile.checking(BackupFile.encode(entries))
-      // After a failure of a replica, this runs again.
+      // If a read replica fails, `dump.read` repeats this function, so remove the partial file.
       const checksum = yield* Effect.tapErrorTag(
-        Verified.write(place, name, encrypt(plain)),
+        Verified.write(destination, name, encrypt(plain)),
         "SqlError",
-        () => place.abort(name)
+        () => destination.abort(name)
       )
       return { ...counts, ...checksum, pool: pool?.counts }
     }))
-    yield* Verified.check(place, name, written.sha256, (share) => onStep("check", share))
+    yield* Verified.check(destination, name, written.sha256, (share) => onStep("check", share))
     yield* MediaRecords.noteDamaged(written.damaged, previous)
     // In the form that `sha256sum --check` reads.
     const line = Buffer.from(`${written.sha256}  ${name}\n`)
-    yield* place.write(Names.hashFileOf(name, written.missing === 0 ? "complete" : "incomplete"), Stream.succeed(line))
-    return { ...written, address: place.source({ name }).name }
+    yield* destination.write(
+      Names.hashFileOf(name, written.missing === 0 ? "complete" : "incomplete"),
+      Stream.succeed(line)
+    )
+    return { ...written, address: destination.source({ name }).name }
   }
 )
 
 /**
- * Needs the lock of `ScheduledBackups`. A failure leaves all earlier backups as they are. `problems` are those of
- * removing files, which do the new backup no harm.
+ * The caller must hold the lock of `ScheduledBackups`. A failure leaves all earlier backups intact. `problems` in the
+ * result lists the errors in deleting old files, which do not affect the new backup.
  */
-export const run = Effect.fnUntraced(function*(place: Place, configuration: Configuration, options: Options) {
-  const problems: Array<string> = []
-  const noting = <E, R>(removal: Effect.Effect<unknown, E | AdminError, R>) =>
-    Effect.catchIf(
-      removal,
-      (error): error is AdminError => error instanceof AdminError,
-      ({ message }) => Effect.sync(() => problems.push(message))
-    )
-  const files = yield* place.list
-  const { next, own } = yield* Lineage.prepare(place, files, configuration.datacenter)
-  const names = new Set(own.map((one) => one.name))
-  const before = Names.backupsIn(files)
-  const ownBefore = before.filter((one) => names.has(one.name))
-  // A backup with an index is forgotten only when its pool is pruned.
-  const forget = (name: string) =>
-    files.some((file) => file.name === Names.indexFileOf(name)) ? Effect.void : ScheduledBackups.forget(name)
-  const beganAt = yield* Clock.currentTimeMillis
-  const { backupPublicKeys, datacenter: cell } = configuration
-  const name = Names.format({ cell, ...next }, beganAt, backupPublicKeys.length > 0)
-  yield* ScheduledBackups.begin(name)
-  names.add(name)
+export const run = Effect.fnUntraced(
+  function*(destination: Destination, configuration: Configuration, options: Options) {
+    const problems: Array<string> = []
+    const collectingProblems = <E, R>(removal: Effect.Effect<unknown, E | AdminError, R>) =>
+      Effect.catchIf(
+        removal,
+        (error): error is AdminError => error instanceof AdminError,
+        ({ message }) => Effect.sync(() => problems.push(message))
+      )
+    const files = yield* destination.list
+    const { next, own } = yield* Lineage.prepare(destination, files, configuration.datacenter)
+    const names = new Set(own.map((one) => one.name))
+    const before = Names.backupsIn(files)
+    const ownBefore = before.filter((one) => names.has(one.name))
+    // The row of a backup with an index stays until the pool is pruned.
+    const forget = (name: string) =>
+      files.some((file) => file.name === Names.indexFileOf(name)) ? Effect.void : ScheduledBackups.forget(name)
+    const beganAt = yield* Clock.currentTimeMillis
+    const { backupPublicKeys, datacenter: cell } = configuration
+    const name = Names.format({ cell, ...next }, beganAt, backupPublicKeys.length > 0)
+    yield* ScheduledBackups.begin(name)
+    names.add(name)
 
-  // What a crash has left goes first: the new backup may need the space.
-  for (const abandoned of own.filter(({ isStored }) => !isStored)) {
-    const isWhole = before.some((one) => one.name === abandoned.name)
-    yield* noting(
-      Effect.andThen(abort(place, abandoned.name), isWhole ? Effect.void : forget(abandoned.name))
+    // Delete the leftovers of crashed backups first: the new backup may need the space.
+    for (const abandoned of own.filter(({ isStored }) => !isStored)) {
+      const isComplete = before.some((one) => one.name === abandoned.name)
+      yield* collectingProblems(
+        Effect.andThen(abort(destination, abandoned.name), isComplete ? Effect.void : forget(abandoned.name))
+      )
+    }
+    if (own.some(({ isStored }) => !isStored)) {
+      yield* collectingProblems(PoolPruning.afterInterruption(destination, names))
+    }
+    const cleanUp = Effect.all([abort(destination, name), remove(destination, name)]).pipe(
+      Effect.interruptible,
+      Effect.timeout(CLEAN_UP_LIMIT),
+      Effect.ignore
     )
-  }
-  if (own.some(({ isStored }) => !isStored)) yield* noting(PoolPruning.afterInterruption(place, names))
-  const cleanUp = Effect.all([abort(place, name), remove(place, name)]).pipe(
-    Effect.interruptible,
-    Effect.timeout(CLEAN_UP_LIMIT),
-    Effect.ignore
-  )
-  const freePool = Effect.catch(
-    PoolPruning.afterFailure(place, names, { name, cell, ...next }),
-    (error) => Effect.logWarning("the media files of the failed backup could not be removed", error)
-  )
-  const known = new Set((yield* ScheduledBackups.own).map((one) => one.name))
-  const previous = before.find((one) => known.has(one.name) && one.state !== "unchecked")?.name
-  const written = yield* store(place, name, previous, configuration, options).pipe(
-    Effect.onError(() => cleanUp),
-    Effect.tapError(() => configuration.backupMediaPool ? freePool : Effect.void)
-  )
-  yield* ScheduledBackups.noteStored(name, { beganAt, setup: Due.setupOf(place, configuration) })
-  if (written.missing === 0) yield* LastBackup.note
+    const freePool = Effect.catch(
+      PoolPruning.afterFailure(destination, names, { name, cell, ...next }),
+      (error) => Effect.logWarning("the media files of the failed backup could not be removed", error)
+    )
+    const known = new Set((yield* ScheduledBackups.own).map((one) => one.name))
+    const previous = before.find((one) => known.has(one.name) && one.state !== "unchecked")?.name
+    const written = yield* store(destination, name, previous, configuration, options).pipe(
+      Effect.onError(() => cleanUp),
+      Effect.tapError(() => configuration.backupMediaPool ? freePool : Effect.void)
+    )
+    yield* ScheduledBackups.noteStored(name, { beganAt, setup: Due.setupOf(destination, configuration) })
+    if (written.missing === 0) yield* LastBackup.note
 
-  const state = written.missing === 0 ? "complete" : "incomplete"
-  const all = [{ ...Names.parse(name)!, size: written.size, state } as const, ...ownBefore]
-  for (const old of Retention.surplus(all, yield* MediaRecords.heldBackups(Retention.HOLD_DAYS), configuration)) {
-    yield* noting(Effect.andThen(remove(place, old.name), forget(old.name)))
+    const state = written.missing === 0 ? "complete" : "incomplete"
+    const all = [{ ...Names.parse(name)!, size: written.size, state } as const, ...ownBefore]
+    for (const old of Retention.surplus(all, yield* MediaRecords.heldBackups(Retention.HOLD_DAYS), configuration)) {
+      yield* collectingProblems(Effect.andThen(remove(destination, old.name), forget(old.name)))
+    }
+    yield* collectingProblems(PoolPruning.afterSuccess(destination, names))
+    return { ...written, problems }
   }
-  yield* noting(PoolPruning.afterSuccess(place, names))
-  return { ...written, problems }
-})
+)

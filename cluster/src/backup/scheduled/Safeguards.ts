@@ -11,13 +11,13 @@ import { AdminError } from "../../admin/AdminError.ts"
 import type { Checked } from "../Restore.ts"
 import * as Preview from "../restore/Preview.ts"
 import * as ServerText from "../restore/ServerText.ts"
+import type { Destination } from "./Destination.ts"
 import * as Due from "./Due.ts"
 import * as Names from "./Names.ts"
-import type { Place } from "./Place.ts"
 
 const storedNames = Effect.map(ScheduledBackups.own, (own) => own.flatMap(({ isStored, name }) => isStored ? name : []))
 
-/** Fails if the next backup would be plain, although the operator seems to want it encrypted. */
+/** Fails if the next backup would be unencrypted by mistake: BACKUP_PUBLIC_KEY is misspelled, or was removed. */
 export const requireIntendedKey = Effect.fnUntraced(function*({ backupPublicKeys }: Configuration) {
   if (backupPublicKeys.length > 0) return
   const { name: setting } = backups.backupPublicKeys
@@ -33,19 +33,19 @@ export const requireIntendedKey = Effect.fnUntraced(function*({ backupPublicKeys
   })
 })
 
-/** Whether all earlier backups have vanished from their place. Under a disk that is not mounted is an empty folder. */
-export const areEarlierGone = Effect.fnUntraced(function*(place: Place, configuration: Configuration) {
-  if ((yield* ScheduledBackups.last)?.setup !== Due.setupOf(place, configuration)) return false
+/** Whether all earlier backups have vanished from the destination, as when the disk is not mounted. */
+export const areEarlierGone = Effect.fnUntraced(function*(destination: Destination, configuration: Configuration) {
+  if ((yield* ScheduledBackups.last)?.setup !== Due.setupOf(destination, configuration)) return false
   const stored = new Set(yield* storedNames)
-  return stored.size > 0 && !(yield* place.list).some(({ name }) => stored.has(name))
+  return stored.size > 0 && !(yield* destination.list).some(({ name }) => stored.has(name))
 })
 
 const hasAccounts = Effect.map(Contents.summary, (summary) => summary !== undefined && summary.accounts > 0)
 
-/** A timer goes on after the data is lost, and would write the empty server's backup over the last real one. */
+/** Keeps a cron job from overwriting the last real backup with an empty backup, after the database was lost. */
 export const requireNoRealBackupAt = Effect.fnUntraced(function*(file: string) {
   if (!existsSync(file) || (yield* hasAccounts)) return
-  // Any other file is replaced as always.
+  // A file that is no readable backup may be overwritten.
   if (!(yield* Effect.match(Preview.of(file), { onSuccess: (one) => one.hasAccounts, onFailure: () => false }))) return
   return yield* new AdminError({
     message: `${file} is the backup of a server with accounts, and ${yield* ServerText.location} has none: ` +
@@ -53,7 +53,7 @@ export const requireNoRealBackupAt = Effect.fnUntraced(function*(file: string) {
   })
 })
 
-/** For a backup that was picked from a place, and not named. */
+/** Refuses to replace a server that has accounts with an empty backup, when `restore` has chosen the backup. */
 export const requireNoEmptyReplacement = Effect.fnUntraced(function*(checked: Checked) {
   if (checked.hasAccounts !== false || !(yield* hasAccounts)) return
   return yield* new AdminError({
@@ -62,15 +62,15 @@ export const requireNoEmptyReplacement = Effect.fnUntraced(function*(checked: Ch
   })
 })
 
-/** Whether systemd has put a folder of its own in the place of this one, as it does for /tmp and /var/tmp. */
+/** Whether the folder is under a mount of systemd's `PrivateTmp`, such as /tmp and /var/tmp. */
 export const isPrivateTmp = (mountInfo: string, folder: string): boolean =>
   mountInfo.split("\n").map((line) => line.split(" "))
     .map(([, , , root = "", at]) => ({ root, at: at?.replaceAll(String.raw`\040`, " ") ?? "" }))
     .filter(({ at }) => at !== "" && `${folder}/`.startsWith(`${at}/`))
     .sort((one, other) => one.at.length - other.at.length).at(-1)?.root.includes("/systemd-private-") === true
 
-/** Fails if the place is emptied whenever the service stops. */
-export const requireLasting = Effect.fnUntraced(function*({ address }: Place) {
+/** Fails if the destination is emptied whenever the service stops. */
+export const requirePersistent = Effect.fnUntraced(function*({ address }: Destination) {
   if (!existsSync("/proc/self/mountinfo")) return
   const folder = existsSync(address) ? yield* Effect.promise(() => realpath(address)) : address
   if (!isPrivateTmp(yield* Effect.promise(() => readFile("/proc/self/mountinfo", "utf8")), folder)) return

@@ -1,28 +1,29 @@
-/** Writes a file into a place, and reads it back. */
+/** Writes a file to a destination, and verifies the stored bytes. */
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
-import { makeSummer } from "../media/Checksum.ts"
-import type { Place } from "./Place.ts"
+import { makeHasher } from "../media/Checksum.ts"
+import type { Destination } from "./Destination.ts"
 
-/** Returns the checksum of what it has written. */
+/** Returns the checksum of the written bytes. */
 export const write = Effect.fnUntraced(
-  function*<E, R>(place: Place, name: string, bytes: Stream.Stream<Uint8Array, E, R>) {
-    const summer = makeSummer()
-    yield* place.write(name, Stream.tap(bytes, (chunk) => Effect.sync(() => summer.add(chunk))))
-    return summer.result()
+  function*<E, R>(destination: Destination, name: string, bytes: Stream.Stream<Uint8Array, E, R>) {
+    const hasher = makeHasher()
+    yield* destination.write(name, Stream.tap(bytes, (chunk) => Effect.sync(() => hasher.add(chunk))))
+    return hasher.result()
   }
 )
 
 export const check = Effect.fnUntraced(
-  function*(place: Place, name: string, sha256: string, onProgress: (share: number) => void = () => {}) {
-    const [source, summer] = [place.source({ name }), makeSummer()]
+  function*(destination: Destination, name: string, sha256: string, onProgress: (share: number) => void = () => {}) {
+    const source = destination.source({ name })
+    const hasher = makeHasher()
     const bytes = Stream.fromAsyncIterable(
       source.open(onProgress),
       (cause) => new AdminError({ message: `${source.name} cannot be read back: ${reasonOf(cause)}` })
     )
-    yield* Stream.runForEach(bytes, (chunk) => Effect.sync(() => summer.add(chunk)))
-    if (summer.result().sha256 === sha256) return
+    yield* Stream.runForEach(bytes, (chunk) => Effect.sync(() => hasher.add(chunk)))
+    if (hasher.result().sha256 === sha256) return
     return yield* new AdminError({ message: `${source.name} differs from what was written: its storage is faulty` })
   }
 )

@@ -1,4 +1,4 @@
-/** Opens the cells of a site for a command that works on all of them. */
+/** Opens the cells of a site, for the commands of `rookery site`. */
 import { type Configuration, load } from "@rookery/config/internal/Load"
 import { Cause, Effect } from "effect"
 import { existsSync } from "node:fs"
@@ -16,11 +16,11 @@ export interface Cell {
   readonly name: string
   readonly configuration: Configuration
   readonly environment: CellFolder.Environment
-  /** It runs on another machine with the embedded Postgres, so a restore fills its folder here instead. */
+  /** Whether the cell uses the embedded Postgres on another machine, and is restored locally (StandIns.ts). */
   readonly isStandIn?: boolean
 }
 
-/** Runs an effect with the settings of a cell. Its errors name the cell. */
+/** Runs an effect with the settings of a cell. Errors name the cell. */
 export const within =
   ({ environment, name }: Omit<Cell, "configuration">) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
     Effect.mapError(
@@ -39,7 +39,7 @@ const known = ({ environment, name, settingsFile }: SiteCells.Cell): Effect.Effe
     )
     : within({ name, environment })(Effect.map(load, (configuration) => ({ name, environment, configuration })))
 
-/** Fails unless the settings of all cells are known, or they are among the `embedded` ones. Starts nothing. */
+/** Loads the settings of all cells, and starts nothing. Only the `embedded` cells may have an unknown database. */
 export const allWith = Effect.fnUntraced(function*(embedded: ReadonlyArray<string>) {
   const cells = yield* Effect.forEach(
     yield* SiteCells.list(yield* load),
@@ -63,7 +63,7 @@ export const all = allWith([])
 export const fingerprintOf = ({ configuration: { links } }: Pick<Cell, "configuration">): string | null =>
   links === undefined ? null : Manifest.hashOf(links.credentials.own.password)
 
-/** For the header of a scheduled backup. */
+/** Describes this cell for the header of a scheduled backup. */
 export const describeOwn = Effect.fnUntraced(function*(configuration: Configuration) {
   const { dataDir, datacenter: name, datacenters, shardsPerGroup } = configuration
   return {
@@ -76,7 +76,9 @@ export const describeOwn = Effect.fnUntraced(function*(configuration: Configurat
   } satisfies Manifest.Cell
 })
 
-/** Opens the database and the media of a cell, until the scope closes. Fails if they are those of another cell. */
+/**
+ * Opens the database and the media of a cell, until the scope closes. Fails if the database belongs to another cell.
+ */
 export const open = Effect.fnUntraced(function*(cell: Cell, options: { readonly mustExist: boolean }) {
   const services = yield* within(cell)(AdminLayer.openAnySchema(options))
   const run = <A, E, R>(effect: Effect.Effect<A, E, R>) => within(cell)(Effect.provideContext(effect, services))

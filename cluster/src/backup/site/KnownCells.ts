@@ -5,14 +5,14 @@ import { Effect } from "effect"
 
 export const namesOf = ({ datacenters }: Configuration): ReadonlyArray<string> => datacenters.map(({ name }) => name)
 
-/** Adds the cells that came while the process ran. The job `topology` reports a file that cannot be read. */
+/** Reloads the topology, to include cells that were added since the start. The job `topology` reports errors. */
 export const refresh = (started: Configuration): Effect.Effect<Configuration> =>
   Effect.match(Topology.load(started.topology), {
     onSuccess: ({ datacenters }) => ({ ...started, datacenters }),
     onFailure: () => started
   })
 
-/** Makes a child process the same cell as this one. */
+/** The environment that makes a child process work on this process's cell. */
 export const environmentOf = ({ dataDir, topology }: Configuration): Readonly<Record<string, string>> => ({
   DATA_DIR: dataDir,
   TOPOLOGY: topology

@@ -1,6 +1,6 @@
 /**
- * The backup of a site is a folder. It has an ordinary backup for each cell, and `site.json`, which names them. That file
- * is written last and at once, so the folder holds a whole backup at every moment.
+ * The backup of a site is a folder with an ordinary backup of each cell, and the manifest `site.json`, which lists the
+ * backups. The manifest is written last and atomically, so the folder always holds a complete set.
  */
 import * as Paths from "@rookery/config/internal/Paths"
 import * as Topology from "@rookery/config/internal/Topology"
@@ -24,12 +24,12 @@ const staysInside = (path: string): boolean =>
 
 const Part = Schema.Struct({
   cell: Schema.String,
-  /** In the same folder. */
+  /** The name of the cell's backup, in the manifest's folder. */
   file: Schema.String.check(Schema.makeFilter((file) => file === basename(file))),
-  /** As in the header of that file. It tells the file from other backups of the cell. */
+  /** Equals `createdAt` in the backup's header, which distinguishes the file from other backups of the cell. */
   createdAt: Schema.String,
   shardsPerGroup: Schema.Int,
-  /** A hash of the password of its links. It tells sites with equal names and topologies apart. */
+  /** A hash of the cell's NATS password, which distinguishes sites with equal names and topologies. */
   fingerprint: Schema.NullOr(Schema.String)
 })
 export type Part = typeof Part.Type
@@ -38,15 +38,15 @@ const Files = Schema.Array(
   Schema.Struct({ path: Schema.String.check(Schema.makeFilter(staysInside)), text: Schema.String })
 )
 
-/** What a scheduled backup has in place of a manifest, since each cell makes its own. */
+/** Part of the header of a scheduled backup. Cells make scheduled backups independently, without a manifest. */
 export const Cell = Schema.Struct({
   name: Schema.String,
   datacenters: Schema.Array(Topology.Datacenter),
   shardsPerGroup: Schema.Int,
   fingerprint: Schema.NullOr(Schema.String),
-  /** Whether its database is in its data folder. */
+  /** Whether the cell uses the embedded Postgres. */
   isEmbedded: Schema.Boolean,
-  /** Paths are relative to that folder. */
+  /** The cell's configuration files, with paths relative to the data folder. */
   files: Files
 })
 export type Cell = typeof Cell.Type
@@ -55,7 +55,7 @@ const Manifest = Schema.Struct({
   createdAt: Schema.String,
   datacenters: Schema.Array(Topology.Datacenter),
   parts: Schema.NonEmptyArray(Part),
-  /** The settings of a site that lives in a data folder. Paths are relative to it. */
+  /** The site's configuration files, with paths relative to the data folder. */
   files: Files
 })
 export type Manifest = typeof Manifest.Type
@@ -64,7 +64,7 @@ const Envelope = Schema.Struct({ [MAGIC]: Schema.Int, sha256: Schema.Unknown, si
 
 export const hashOf = (text: string): string => createHash("sha256").update(text).digest("hex")
 
-/** Neither the layout of the JSON nor the order of its keys counts, so a program that formats it does no harm. */
+/** Ignores whitespace and the order of keys, so that a reformatted manifest stays valid. */
 const checksumOf = (site: unknown): string =>
   hashOf(
     JSON.stringify(site, (_, value: unknown) =>
@@ -75,17 +75,18 @@ const checksumOf = (site: unknown): string =>
 
 export const write = async (file: string, site: Manifest): Promise<void> => {
   const text = JSON.stringify({ [MAGIC]: FORMAT, sha256: checksumOf(site), site }, undefined, 2)
-  // It has passwords.
+  // Mode 0600: the manifest has passwords.
   await writeFile(`${file}.part`, `${text}\n`, { mode: 0o600, flush: true })
   await rename(`${file}.part`, file)
 }
 
 export const isIn = (folder: string): boolean => Object.values(names).some((name) => existsSync(join(folder, name)))
 
-/** `path` is the folder of a backup, or one of its manifests. */
+/** Returns the path of the manifest. `path` is the folder of a backup, or a manifest. */
 export const fileOf = (path: string): string => {
   if (!existsSync(path) || !statSync(path).isDirectory()) return path
-  const [complete, incomplete] = [join(path, names.complete), join(path, names.incomplete)]
+  const complete = join(path, names.complete)
+  const incomplete = join(path, names.incomplete)
   return !existsSync(complete) && existsSync(incomplete) ? incomplete : complete
 }
 

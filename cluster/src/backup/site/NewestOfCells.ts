@@ -1,4 +1,4 @@
-/** Puts the backup of a site together from the scheduled backups that its cells have made, each by itself. */
+/** Assembles the backup of a site from the newest scheduled backup of each cell. */
 import { loadOne } from "@rookery/config/internal/Load"
 import { ageMarginMillis } from "@rookery/datacenters/internal/postgres/Settings"
 import { Effect } from "effect"
@@ -23,20 +23,22 @@ const refuse = (message: string) => new AdminError({ message })
 
 type Part = Restore.Checked & { readonly cell: Cell }
 
-const choose = Effect.fnUntraced(function*(found: Find.Newest, { servers }: Options, plainOf: Find.Opener) {
-  const { backups, place } = found
+const choose = Effect.fnUntraced(function*(found: Find.Newest, { servers }: Options, decrypt: Find.Opener) {
+  const { backups, destination } = found
   const unknown = servers.find((id) => !backups.some(({ server }) => server === id))
   const chosen = servers.length === 0
-    ? yield* Find.candidates(found, plainOf)
+    ? yield* Find.candidates(found, decrypt)
     : backups.filter(({ server }) => servers.includes(server))
   if (unknown === undefined && new Set(chosen.map(({ cell }) => cell)).size === chosen.length) return chosen
   return yield* refuse(
-    `${place.address} has ${unknown === undefined ? "several servers for one cell" : `no backup of ${unknown}`}. ` +
-      `Give --server for each cell, with the second part of its file's name:\n${Find.describe(place, backups)}`
+    `${destination.address} has ${
+      unknown === undefined ? "several servers for one cell" : `no backup of ${unknown}`
+    }. ` +
+      `Give --server for each cell, with the second part of its file's name:\n${Find.describe(destination, backups)}`
   )
 })
 
-/** A restore must not bring a cell back empty only because its backups went elsewhere, or failed. */
+/** Fails if a cell has no backup here, since the cell would otherwise come back empty. */
 const requireAllCells = Effect.fnUntraced(
   function*(parts: ReadonlyArray<Part>, { datacenters, name }: Cell, { withoutBackup }: Options) {
     const { site } = datacenters.find((one) => one.name === name)!
@@ -52,7 +54,7 @@ const requireAllCells = Effect.fnUntraced(
   }
 )
 
-/** A cell forgets deletions after `TOMBSTONE_DAYS`, and could no longer tell an older backup of them. */
+/** A cell forgets deletions after `TOMBSTONE_DAYS`, so a much older backup of another cell would revive posts. */
 const requireNoGap = Effect.fnUntraced(function*(oldest: Part, newest: Part) {
   const gapMillis = Date.parse(newest.header.createdAt) - Date.parse(oldest.header.createdAt)
   if (gapMillis <= (yield* loadOne("tombstoneDays")) * DAY_MS - ageMarginMillis) return
@@ -65,7 +67,10 @@ const requireNoGap = Effect.fnUntraced(function*(oldest: Part, newest: Part) {
 
 const has = ({ files }: Cell, path: string): boolean => files.some((file) => file.path === path)
 
-/** The first cell has the files of all. But a cell on another machine runs on copies, which its operator adapts. */
+/**
+ * Returns the site's configuration files. The first cell's backup has the files of all cells. A cell on another machine
+ * runs on copies that the operator may have edited, so the edited copies win.
+ */
 const filesOf = Effect.fnUntraced(function*(cells: ReadonlyArray<Cell>) {
   const first = cells.find((cell) => has(cell, "site/topology.json"))
   if (first === undefined) return [] as Manifest["files"]
@@ -82,13 +87,13 @@ const filesOf = Effect.fnUntraced(function*(cells: ReadonlyArray<Cell>) {
   return Array.from(files, ([path, text]) => ({ path, text }))
 })
 
-/** Fails unless this version can restore each cell's newest backup, and they fit together. Needs no database. */
+/** Fails unless this version can restore each cell's newest backup, and the backups fit together. Needs no database. */
 export const check = Effect.fnUntraced(function*(found: Find.Newest, options: Options) {
-  const plainOf = yield* Find.openerOf(options.identity)
+  const decrypt = yield* Find.openerOf(options.identity)
   const parts = yield* Effect.forEach(
-    yield* choose(found, options, plainOf),
+    yield* choose(found, options, decrypt),
     Effect.fnUntraced(function*(backup) {
-      const checked = yield* Restore.check(plainOf(yield* Find.sourceOf(found.place, backup)), () => {})
+      const checked = yield* Restore.check(decrypt(yield* Find.sourceOf(found.destination, backup)), () => {})
       const { cell } = checked.header
       if (cell?.name === backup.cell) return { ...checked, cell } satisfies Part
       return yield* refuse(`${checked.path} is no scheduled backup of the cell ${backup.cell}`)

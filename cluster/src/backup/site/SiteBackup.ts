@@ -1,4 +1,4 @@
-/** Writes a backup of all cells of a site, while they run. */
+/** Writes a backup of all cells of a site. The cells may keep running. */
 import { load } from "@rookery/config/internal/Load"
 import * as Paths from "@rookery/config/internal/Paths"
 import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
@@ -13,7 +13,7 @@ import * as Cells from "./Cells.ts"
 import * as Manifest from "./Manifest.ts"
 import * as SiteFiles from "./SiteFiles.ts"
 
-/** A manifest that cannot be read names no files, so they stay. */
+/** The files that a manifest lists. Empty for an unreadable manifest, so that no file is deleted. */
 const partsOf = (manifest: string): Effect.Effect<ReadonlyArray<string>> =>
   existsSync(manifest)
     ? Effect.match(Manifest.read(manifest), {
@@ -23,8 +23,8 @@ const partsOf = (manifest: string): Effect.Effect<ReadonlyArray<string>> =>
     : Effect.succeed([])
 
 /**
- * An earlier backup in the folder stays whole until this one is. If pictures are missing, it stays for good, and this one
- * gets another manifest.
+ * An earlier backup in the folder is deleted only after the new backup is complete. If media are missing, the earlier
+ * backup stays, and the new manifest is `site.incomplete.json`.
  */
 export const backup = Effect.fnUntraced(function*(folder: string, options: Omit<Backup.Options, "onStep">) {
   const attempt = (run: () => Promise<unknown>) =>
@@ -42,7 +42,7 @@ export const backup = Effect.fnUntraced(function*(folder: string, options: Omit<
   const now = yield* Clock.currentTimeMillis
   let leftovers: Array<string> = []
   yield* Effect.addFinalizer(() => Effect.catch(remove(leftovers), ({ message }) => Effect.logWarning(message)))
-  // All begin together, so that their snapshots are only moments apart.
+  // All backups begin together, so that the snapshots are only moments apart.
   const written = yield* Effect.forEach(
     cells,
     (cell) =>

@@ -1,4 +1,6 @@
-/** The settings of a site that lives in a data folder. With them, a restore needs nothing but an empty folder. */
+/**
+ * Backs up and restores the configuration files in a site's data folder, so that a restore needs only an empty folder.
+ */
 import { type Configuration, loadOne } from "@rookery/config/internal/Load"
 import { settings } from "@rookery/config/internal/Settings"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
@@ -15,7 +17,7 @@ import type { Manifest } from "./Manifest.ts"
 
 const keys = [settings.encryptionKey.name, settings.encryptionOldKeys.name, settings.pushTokenSecret.name]
 
-/** A backup must not have the key of its own secrets. */
+/** Removes the encryption keys from `cell.env`: a stolen backup must not reveal the secrets in the rows. */
 const withoutKeys = (text: string): string =>
   text.split("\n").filter((line) => !keys.some((key) => key in parseEnv(line))).join("\n")
 
@@ -31,20 +33,20 @@ const readAll = (dataDir: string, paths: ReadonlyArray<string>): Effect.Effect<M
 
 const siteTopology = (dataDir: string): string => resolve(dataDir, "site", "topology.json")
 
-/** There are none unless `topology` is that of the site in this data folder. */
+/** Reads the files of all cells. Empty if the topology is outside this data folder. */
 export const read = (dataDir: string, topology: string): Effect.Effect<Manifest["files"], AdminError> =>
   readAll(dataDir, topology === siteTopology(dataDir) ? SiteCells.filesIn(dataDir) : [])
 
-/** The same for the first cell. Another one has only its own. */
+/** The files for a scheduled backup: all files in the first cell, and only the cell's own files in other cells. */
 export const ofCell = ({ dataDir, linkCredentials, topology }: Configuration) =>
   resolve(linkCredentials) === resolve(dataDir, "links.json")
     ? readAll(dataDir, SiteCells.filesOfCell(dataDir))
     : read(dataDir, topology)
 
-/** The file itself, or the highest of its folders that does not exist. */
+/** The topmost part of `path` that does not exist. */
 const firstMissing = (path: string): string => existsSync(dirname(path)) ? path : firstMissing(dirname(path))
 
-/** Writes the files that the folder lacks. `undo` removes them again, with the folders that were made for them. */
+/** `write` creates the files that the data folder lacks. `undo` removes the created files and folders. */
 const restorer = (dataDir: string, files: Manifest["files"]) => {
   const missing = files.map(({ path, text }) => ({ file: resolve(dataDir, path), text })).filter(({ file }) =>
     !existsSync(file)
@@ -63,8 +65,8 @@ const restorer = (dataDir: string, files: Manifest["files"]) => {
 }
 
 /**
- * Gives the data folder the files that it lacks, unless `TOPOLOGY` leads elsewhere, and runs `restore` with the settings
- * in them. If that fails before it has called `keep`, the folder is left as it was.
+ * Writes the missing configuration files, unless `TOPOLOGY` names another file, and runs `restore` with that
+ * configuration. If `restore` fails before calling `keep`, the written files are removed.
  */
 export const withFiles = Effect.fnUntraced(
   function*<A, E, R>(all: Manifest["files"], restore: (keep: () => void) => Effect.Effect<A, E, R>) {

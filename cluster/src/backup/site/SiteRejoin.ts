@@ -1,4 +1,4 @@
-/** Connects the stopped cells of a site, so that they can rejoin together. */
+/** Reconciles the stopped cells of a site after a restore. */
 import * as Datacenters from "@rookery/datacenters/internal/Datacenters"
 import * as StreamPurge from "@rookery/datacenters/internal/nats/StreamPurge"
 import * as RemotePostCacheRedis from "@rookery/datacenters/internal/redis/RemotePostCacheRedis"
@@ -23,7 +23,7 @@ export interface Options {
   readonly acceptOldBackup: boolean
 }
 
-/** Reaches the NATS server and the Redis of a cell, until the scope closes. */
+/** Connects to the NATS server and the Redis of a cell, until the scope closes. */
 const connect = Effect.fnUntraced(function*({ configuration }: Cells.Cell, hasOthersToAsk: boolean) {
   const { redisUrl } = configuration
   const { credentials: { own, tls }, natsUrl: url } = configuration.links!
@@ -41,7 +41,7 @@ const connect = Effect.fnUntraced(function*({ configuration }: Cells.Cell, hasOt
 
 type Connected = Effect.Success<ReturnType<typeof connect>>
 
-const away: Connected = { outside: undefined, forgetLostTime: Effect.void }
+const unavailable: Connected = { outside: undefined, forgetLostTime: Effect.void }
 
 const memberOf = Effect.fnUntraced(function*(cell: Cells.Open, { forgetLostTime, outside }: Connected) {
   const { configuration } = cell
@@ -55,8 +55,8 @@ const memberOf = Effect.fnUntraced(function*(cell: Cells.Open, { forgetLostTime,
 })
 
 /**
- * Fails unless it reaches all that a rejoin needs beside the databases, and changes nothing. Returns the function that
- * runs it. That returns undefined for a server that is alone.
+ * Connects to each cell's NATS and Redis, and changes nothing. Returns the function that runs the rejoin, whose result
+ * is undefined for a server without other datacenters.
  */
 export const prepare = Effect.fnUntraced(function*(cells: ReadonlyArray<Cells.Cell>, options: Options) {
   const { datacenters, links } = cells[0]!.configuration
@@ -70,11 +70,13 @@ export const prepare = Effect.fnUntraced(function*(cells: ReadonlyArray<Cells.Ce
   const connected = new Map<string, Connected>()
   for (const cell of links === undefined ? [] : cells) {
     const connecting = Cells.within(cell)(connect(cell, hasOthersToAsk))
-    // Its machine may be lost, and the configuration for a new NATS server is only in the backup.
-    const mayBeAway = cell.isStandIn === true && !hasOthersToAsk
+    // A stand-in's machine may be lost, and the configuration for a new NATS server is only in the backup.
+    const mayBeUnavailable = cell.isStandIn === true && !hasOthersToAsk
     connected.set(
       cell.name,
-      yield* mayBeAway ? Effect.orElseSucceed(Effect.timeout(connecting, "20 seconds"), () => away) : connecting
+      yield* mayBeUnavailable
+        ? Effect.orElseSucceed(Effect.timeout(connecting, "20 seconds"), () => unavailable)
+        : connecting
     )
   }
   return Effect.fnUntraced(function*(open: ReadonlyArray<Cells.Open>) {
@@ -86,7 +88,7 @@ export const prepare = Effect.fnUntraced(function*(cells: ReadonlyArray<Cells.Ce
       (inner, { services }) => Effect.provideContext(Effect.scoped(withoutServers(inner)), services),
       Effect.mapError(rejoin, explainFailure)
     )
-    const steps = open.flatMap((cell) => StandIns.stepsOf(cell, connected.get(cell.name) !== away))
+    const steps = open.flatMap((cell) => StandIns.stepsOf(cell, connected.get(cell.name) !== unavailable))
     return { differences, steps, cells: open.map(({ name }, i) => ({ name, summary: summaries[i]! })) }
   }, Effect.scoped)
 })

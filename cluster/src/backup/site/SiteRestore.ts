@@ -1,6 +1,6 @@
 /**
- * Restores all cells of a site, and brings them to one state. Each cell is one transaction, and stays unable to start
- * until all are done. A run that was interrupted goes on with the cells that are left.
+ * Restores and reconciles all cells of a site. Each cell is restored in a single transaction, and cannot start until
+ * all cells are done. After an interruption, the next run continues with the remaining cells.
  */
 import * as Datacenters from "@rookery/datacenters/internal/Datacenters"
 import { hasData } from "@rookery/store/internal/backup/Load"
@@ -60,7 +60,7 @@ export interface Options extends SiteRejoin.Options {
   readonly otherSite: boolean
 }
 
-/** The site may have got more cells since the backup. */
+/** Fails for the backup of another site. Cells that were added since the backup are allowed. */
 const requireSameSite = Effect.fnUntraced(
   function*({ datacenters, parts }: Checked, cells: ReadonlyArray<Cells.Cell>, { otherSite }: Options) {
     const cellOf = (part: Part) => cells.find(({ name }) => name === part.cell)
@@ -133,7 +133,7 @@ const prepare = Effect.fnUntraced(function*(backup: Checked, options: Options) {
   return Effect.flatMap(Effect.forEach(cells, restoreCell, { concurrency: CELLS_AT_ONCE }), rejoin)
 })
 
-/** Returns what it has done, for people. */
+/** Restores the database of a cell. Returns a message for the operator. */
 const load = Effect.fnUntraced(function*(backup: Checked, cell: Cells.Cell) {
   const sql = yield* SqlClient.SqlClient
   const part = partOf(backup, cell)
@@ -157,14 +157,14 @@ const load = Effect.fnUntraced(function*(backup: Checked, cell: Cells.Cell) {
   return leftOut.length === 0 ? "restored" : `restored without ${leftOut.join(", ")}, which are not Rookery's`
 })
 
-/** If a check fails, the data folder is left as it was too. */
+/** If a check fails, the data folder is unchanged too. */
 export const restore = (backup: Checked, options: Options) =>
   SiteFiles.withFiles(
     backup.files,
     (keep) => Effect.scoped(Effect.flatten(Effect.tap(prepare(backup, options), Effect.sync(keep))))
   )
 
-/** For cells that were restored one by one, or with the tools of Postgres. */
+/** Reconciles cells that were restored separately, or with the tools of Postgres. */
 export const rejoin = Effect.fnUntraced(function*(options: SiteRejoin.Options) {
   const cells = yield* Cells.all
   const open = yield* Effect.forEach(cells, (cell) => Cells.open(cell, { mustExist: true }))

@@ -1,6 +1,6 @@
 /**
- * No command reaches the embedded Postgres of a stopped cell on another machine. So `site restore` restores that cell into
- * its folder here, which the operator then copies to it, as when it was added.
+ * No command reaches the embedded Postgres of a stopped cell on another machine. So `site restore` restores that cell
+ * into a local folder, the stand-in, which the operator then copies to the cell's machine.
  */
 import { Effect } from "effect"
 import { resolve, sep } from "node:path"
@@ -8,7 +8,7 @@ import { AdminError } from "../../admin/AdminError.ts"
 import * as Derive from "../../programs/Derive.ts"
 import type { Cell } from "./Cells.ts"
 
-/** Its database cannot be asked, so its fronts are. */
+/** Probes the cell's fronts, since the lock in the cell's database is out of reach. */
 export const requireStopped = Effect.fnUntraced(function*({ configuration: { datacenters }, name }: Cell) {
   for (const url of datacenters.find((one) => one.name === name)!.fronts ?? []) {
     const answers = yield* Effect.promise(() =>

@@ -15,7 +15,7 @@ import { withSteps } from "../../admin/ProgressBar.ts"
 import { withReplicas } from "../../admin/ReadReplicas.ts"
 import * as Backup from "../../backup/Backup.ts"
 import * as BackupFile from "../../backup/BackupFile.ts"
-import * as Survey from "../../backup/media/Survey.ts"
+import * as MediaScan from "../../backup/media/MediaScan.ts"
 import * as PooledFiles from "../../backup/pool/PooledFiles.ts"
 import * as Restore from "../../backup/Restore.ts"
 import * as Erased from "../../backup/restore/Erased.ts"
@@ -41,7 +41,7 @@ export const identity = Flag.String("identity").pipe(
 
 export const acceptLostMedia = toggle("accept-lost-media", "leave out files that are missing or damaged in the pool")
 
-/** For a command with that flag. */
+/** Applies `--accept-lost-media` to a command. */
 export const withLostMedia = <A, E, R>(command: Effect.Effect<A, E, R>, flags: { readonly acceptLostMedia: boolean }) =>
   Effect.provideService(command, PooledFiles.AcceptsLost, flags.acceptLostMedia)
 
@@ -91,7 +91,7 @@ export const backup = Command.make(
     if (written.deleted > 0) {
       yield* Console.log(`it lacks ${count(written.deleted)} files of pictures that were deleted meanwhile`)
     }
-    if (written.missing > 0) return yield* Survey.complaintOf(written)
+    if (written.missing > 0) return yield* MediaScan.damageError(written)
   })
 ).pipe(Command.withDescription("Write the database and the pictures into one file, also while Rookery runs"))
 
@@ -135,7 +135,7 @@ export const withoutKey = toggle("without-key", "restore although an encryption 
 
 export const eraseAgain = toggle("erase-again", "with --replace: delete the accounts and posts that were deleted since")
 
-/** Finds the backup that `address` means, reads all of it, and says what it is. */
+/** Finds and verifies the backup at `address`, and prints a summary. */
 export const findAndCheck = Effect.fnUntraced(
   function*(address: string, identityFile: string | undefined, cell?: string) {
     if (Manifest.isIn(address)) {

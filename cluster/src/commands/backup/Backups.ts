@@ -11,12 +11,12 @@ import { pathArgument } from "../../admin/PathArgument.ts"
 import { type OnStep, withSteps } from "../../admin/ProgressBar.ts"
 import { withReplicas } from "../../admin/ReadReplicas.ts"
 import * as Age from "../../backup/Age.ts"
-import * as Complaint from "../../backup/scheduled/Complaint.ts"
+import * as BackupProblem from "../../backup/scheduled/BackupProblem.ts"
+import * as Destinations from "../../backup/scheduled/Destinations.ts"
 import * as Due from "../../backup/scheduled/Due.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
 import * as Lineage from "../../backup/scheduled/Lineage.ts"
 import * as Names from "../../backup/scheduled/Names.ts"
-import * as Places from "../../backup/scheduled/Places.ts"
 import * as Run from "../../backup/scheduled/Run.ts"
 import * as Safeguards from "../../backup/scheduled/Safeguards.ts"
 import { acceptChangedMedia, toggle } from "./Backup.ts"
@@ -31,24 +31,24 @@ const now = Command.make(
   },
   Effect.fnUntraced(function*({ acceptChangedMedia, ifDue, unencrypted }) {
     const configuration = yield* load
-    const place = yield* Places.ofSettings(configuration)
+    const destination = yield* Destinations.ofSettings(configuration)
     const written = yield* Effect.gen(function*() {
       yield* requireSchema
       yield* ScheduledBackups.takeLock
-      if (ifDue && !(yield* Due.isDueOrMissing(place, configuration))) return undefined
-      yield* Safeguards.requireLasting(place)
+      if (ifDue && !(yield* Due.isDueOrMissing(destination, configuration))) return undefined
+      yield* Safeguards.requirePersistent(destination)
       if (!unencrypted) yield* Safeguards.requireIntendedKey(configuration)
-      const areEarlierGone = yield* Safeguards.areEarlierGone(place, configuration)
-      const run = (onStep: OnStep) => Run.run(place, configuration, { acceptChangedMedia, onStep })
+      const areEarlierGone = yield* Safeguards.areEarlierGone(destination, configuration)
+      const run = (onStep: OnStep) => Run.run(destination, configuration, { acceptChangedMedia, onStep })
       // The server logs this output, where progress bars would bury an error.
       const stored = yield* ifDue ? run(() => {}) : withSteps(run)
-      const complaint = Complaint.of(stored, place, areEarlierGone)
+      const problem = BackupProblem.of(stored, destination, areEarlierGone)
       // Storing has cleared the last failure, and tonight's backup may no longer be due.
-      if (complaint !== undefined) yield* ScheduledBackups.noteFailure(complaint.message)
-      return { ...stored, complaint }
+      if (problem !== undefined) yield* ScheduledBackups.noteFailure(problem.message)
+      return { ...stored, problem }
     }).pipe(Effect.scoped, withReplicas, AdminLayer.withMedia, AdminLayer.withAnySchema({ mustExist: true }))
     if (written === undefined) return yield* Console.log("no backup is due")
-    const { address, complaint, pictures, pool, rows, size } = written
+    const { address, problem, pictures, pool, rows, size } = written
     yield* Console.log(
       `wrote and checked ${address}: ${count(rows)} rows, ${count(pictures)} files of pictures, ${bytes(size)}`
     )
@@ -57,7 +57,7 @@ const now = Command.make(
         `its media are in the pool: ${count(pool.added)} files added, ${count(pool.verified)} verified`
       )
     }
-    if (complaint !== undefined) return yield* complaint
+    if (problem !== undefined) return yield* problem
   })
 ).pipe(Command.withDescription("Make a backup as the server does at night, after one that is running"))
 
@@ -65,13 +65,13 @@ const list = Command.make(
   "list",
   {},
   Effect.fnUntraced(function*() {
-    const place = yield* Places.ofSettings(yield* load)
-    const files = yield* place.list
+    const destination = yield* Destinations.ofSettings(yield* load)
+    const files = yield* destination.list
     const backups = Names.backupsIn(files)
-    if (backups.length === 0) return yield* Console.log(`${place.address} has no backups`)
+    if (backups.length === 0) return yield* Console.log(`${destination.address} has no backups`)
     for (const [server, all] of Map.groupBy(backups, (one) => one.server)) {
       yield* Console.log(
-        `${Find.serverText(server, Lineage.notesIn(files))}, newest first:\n${Find.describe(place, all)}`
+        `${Find.serverText(server, Lineage.notesIn(files))}, newest first:\n${Find.describe(destination, all)}`
       )
     }
   })

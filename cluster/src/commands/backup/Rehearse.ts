@@ -6,7 +6,7 @@ import { Argument, Command, Flag } from "effect/cli"
 import { AdminError } from "../../admin/AdminError.ts"
 import { duration } from "../../admin/Figures.ts"
 import { pathArgument, pathFlag } from "../../admin/PathArgument.ts"
-import * as Places from "../../backup/scheduled/Places.ts"
+import * as Destinations from "../../backup/scheduled/Destinations.ts"
 import * as Keys from "../../secrets/Keys.ts"
 import { acceptLostMedia, findAndCheck, identity, toggle, withLostMedia } from "./Backup.ts"
 
@@ -31,7 +31,7 @@ export const command = Command.make(
   flags,
   Effect.fnUntraced(function*({ file, folder, identity, port, serve }) {
     const configuration = yield* load
-    const address = Option.isSome(file) ? file.value : (yield* Places.ofSettings(configuration)).address
+    const address = Option.isSome(file) ? file.value : (yield* Destinations.ofSettings(configuration)).address
     const { checked } = yield* findAndCheck(address, identity, configuration.datacenter)
     const ageMillis = (yield* Clock.currentTimeMillis) - Date.parse(checked.header.createdAt)
     yield* Console.log(
@@ -42,7 +42,7 @@ export const command = Command.make(
     if (missing.length > 0) {
       return yield* new AdminError({ message: `${checked.path} needs ${Keyring.describeMissing(keyring, missing)}` })
     }
-    // It loads the whole server, which the nightly backup does not need.
+    // Imported lazily: the module loads the whole server, which the nightly backup does not need.
     const Rehearsal = yield* Effect.promise(() => import("../../backup/restore/Rehearsal.ts"))
     yield* Rehearsal.run(checked, {
       folder: Option.getOrElse(folder, () => configuration.dataDir),

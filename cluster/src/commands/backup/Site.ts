@@ -7,7 +7,7 @@ import { withLogs } from "../../admin/AdminLayer.ts"
 import * as RejoinReport from "../../admin/datacenters/RejoinReport.ts"
 import { bytes, count } from "../../admin/Figures.ts"
 import { pathArgument } from "../../admin/PathArgument.ts"
-import * as Survey from "../../backup/media/Survey.ts"
+import * as MediaScan from "../../backup/media/MediaScan.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
 import * as Manifest from "../../backup/site/Manifest.ts"
 import * as NewestOfCells from "../../backup/site/NewestOfCells.ts"
@@ -39,7 +39,7 @@ const backup = Command.make(
     yield* printKeys(written.flatMap(({ keys }) => keys))
     const lacking = written.find(({ missing }) => missing > 0)
     if (lacking === undefined) return yield* Console.log(`wrote and checked ${resolve(folder)}`)
-    return yield* Survey.complaintOf(lacking, `the cell ${lacking.cell.name} in ${resolve(manifest)}`)
+    return yield* MediaScan.damageError(lacking, `the cell ${lacking.cell.name} in ${resolve(manifest)}`)
   }, withLogs)
 ).pipe(Command.withDescription("Write the databases and pictures of all cells into a folder, also while they run"))
 

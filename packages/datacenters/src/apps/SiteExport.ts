@@ -2,7 +2,7 @@
 import type * as ExportRows from "@rookery/store/internal/imports/ExportRows"
 import type { ImportingApp } from "@rookery/store/internal/imports/ImportWrites"
 import { Effect } from "effect"
-import { askPatiently } from "../links/DatacenterCalls.ts"
+import { askWithLongTimeout } from "../links/DatacenterCalls.ts"
 import { answerBytesMax } from "../links/LinkBounds.ts"
 import * as AppRequests from "../messages/requests/AppRequests.ts"
 import * as Topology from "../Topology.ts"
@@ -14,7 +14,7 @@ export const sources = <E>(
   explain: (error: unknown) => E
 ): ReadonlyArray<ExportRows.Source<E>> =>
   Topology.otherCells(topology).map((cell) => (kind, after) =>
-    Effect.mapBoth(askPatiently(topology, cell, AppRequests.exportRows, { app: app.id, kind, after }), {
+    Effect.mapBoth(askWithLongTimeout(topology, cell, AppRequests.exportRows, { app: app.id, kind, after }), {
       onFailure: explain,
       onSuccess: ({ rows }) => rows
     })

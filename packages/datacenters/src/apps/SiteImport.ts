@@ -11,7 +11,7 @@ import type { ImportingApp, Limited } from "@rookery/store/internal/imports/Impo
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
-import { askPatiently } from "../links/DatacenterCalls.ts"
+import { askWithLongTimeout } from "../links/DatacenterCalls.ts"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as AppRequests from "../messages/requests/AppRequests.ts"
 import { Refused } from "../Refused.ts"
@@ -62,7 +62,7 @@ const makeCalls = <E>(topology: Topology.Linked, app: ImportingApp, explain: (er
       bytes += size
       parts.at(-1)!.push(item)
     }
-    const asking = Effect.forEach(parts, (items) => askPatiently(topology, cell, kind, { app: app.id, items }))
+    const asking = Effect.forEach(parts, (items) => askWithLongTimeout(topology, cell, kind, { app: app.id, items }))
     return Effect.mapError(asking, explain)
   },
   /** Runs `write` for the items of each cell, for all cells at once. */

@@ -41,7 +41,7 @@ const isPicture = ({ pattern }: Route): boolean => pattern === MediaJson.path ||
 
 /**
  * Whether this datacenter can answer without knowing the caller: public content, and the log-in page. Not if the token
- * is in the query, since this datacenter would check it.
+ * is in the query, since this datacenter would check the token.
  */
 const isForAnybody = (route: Route, request: IncomingMessage): boolean =>
   (request.method === "GET" || request.method === "HEAD") && !isPicture(route) &&
@@ -52,8 +52,8 @@ export interface ForwarderOptions {
   readonly limits: ForwardingLimits
   readonly addressOf: (request: IncomingMessage) => string
   /**
-   * Maximum unknown e-mail addresses from one network that we look up in other datacenters. The limits are those for
-   * wrong passwords.
+   * Maximum unknown e-mail addresses from one network that we look up in other datacenters. The limits are the same as
+   * for wrong passwords.
    */
   readonly addressesMax: number
   readonly addressesSeconds: number

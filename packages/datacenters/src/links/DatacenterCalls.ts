@@ -1,4 +1,4 @@
-/** Typed questions to other datacenters, and their answers. */
+/** Typed requests to other datacenters, and the handlers for such requests. */
 import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect, type Scope } from "effect"
@@ -6,7 +6,7 @@ import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"
 import type { LinkError } from "./DatacenterLinks.ts"
 
-/** Maximum time for an answer, in milliseconds. It is short, since a client's request waits for it. */
+/** The default timeout in milliseconds. Short, since a client is waiting. */
 const askMillis = 3_000
 
 export const ask = <Q, A>(
@@ -27,7 +27,7 @@ export const ask = <Q, A>(
 const commandMillis = 30_000
 
 /** Asks for an operator's command, which can wait longer than a client. */
-export const askPatiently = <Q, A>(
+export const askWithLongTimeout = <Q, A>(
   topology: Topology.Linked,
   to: number,
   kind: JsonMessage.RequestKind<Q, A>,

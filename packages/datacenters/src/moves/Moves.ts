@@ -89,9 +89,9 @@ const prepare = Effect.fnUntraced(
       )
     }
     for (const other of others(context)) {
-      if (other !== to) yield* DatacenterCalls.askPatiently(context, other, MoveRequests.prepare, { email: null })
+      if (other !== to) yield* DatacenterCalls.askWithLongTimeout(context, other, MoveRequests.prepare, { email: null })
     }
-    const answer = yield* DatacenterCalls.askPatiently(context, to, MoveRequests.prepare, { email })
+    const answer = yield* DatacenterCalls.askWithLongTimeout(context, to, MoveRequests.prepare, { email })
     return answer.isEmailTaken
       ? yield* refuse(`another account in ${nameOf(context, to)} has the e-mail address of ${username}`)
       : answer.id

@@ -63,7 +63,7 @@ export const make = <Q extends Move, A, E>(
     ): Effect.Effect<A, E | DatacenterUnreachable | SqlError.SqlError> =>
       datacenter === context.datacenters.own
         ? run(context, request)
-        : DatacenterCalls.askPatiently(context, datacenter, kind, request),
+        : DatacenterCalls.askWithLongTimeout(context, datacenter, kind, request),
     serve: (context: MoveContext) =>
       DatacenterCalls.answer(
         context,

@@ -16,11 +16,11 @@ const whileStarting = Schedule.spaced("500 millis").pipe(Schedule.upTo({ duratio
 export const open = Effect.fnUntraced(function*(options: Connection.ConnectionOptions) {
   const fail = (cause: unknown) =>
     new LinkError({ reason: `the NATS server of its links cannot be used (${reasonOf(cause)})`, cause })
-  const patiently = <A>(run: () => Promise<A>) =>
+  const withRetries = <A>(run: () => Promise<A>) =>
     Effect.retry(Effect.tryPromise({ try: run, catch: fail }), whileStarting)
   const connection = yield* Connection.make(options, fail)
-  const { streams } = yield* patiently(() => jetstreamManager(connection))
-  return Effect.asVoid(patiently(() =>
+  const { streams } = yield* withRetries(() => jetstreamManager(connection))
+  return Effect.asVoid(withRetries(() =>
     streams.purge(LinkNames.stream).catch((cause: unknown) => {
       if (!(cause instanceof JetStreamApiError && cause.status === 404)) throw cause
     })

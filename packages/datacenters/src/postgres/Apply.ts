@@ -84,7 +84,8 @@ const within = (
     const mayQuote = isAsked ? set.Post.filter(({ quoted }) => quoted !== undefined) : set.Post
     yield* LocalNotifications.ofQuotes(sql, mayQuote.map((change) => change.id), visibleAgain)
     // Runners of earlier versions cannot deliver a shared outbox row. A sparse datacenter has none of them.
-    const [together, liked] = retention.isSparse ? [relations.liked, []] : [[], relations.liked]
+    const together = retention.isSparse ? relations.liked : []
+    const liked = retention.isSparse ? [] : relations.liked
     yield* LocalNotifications.create(sql, posted.notifiable, { ...relations, liked }, visibleAgain)
     const notified = yield* LocalNotifications.ofLikes(sql, together)
     const named = new Set(set.Account.map((change) => change.id))

@@ -15,7 +15,8 @@ import * as PostContent from "./PostContent.ts"
 
 /**
  * Returns contents, and changes that the asker does not know. A post counts as missing if it was deleted, never
- * existed, or is a direct post to nobody in the asker's datacenter. The asker decides who there may see the others.
+ * existed, or is a direct post to nobody in the asker's datacenter. The asker decides who there may see the returned
+ * posts.
  */
 const contents = (context: GossipContext, posts: PostStore["Service"], asker: number, data: Uint8Array) =>
   Effect.gen(function*() {
@@ -42,7 +43,7 @@ const contents = (context: GossipContext, posts: PostStore["Service"], asker: nu
     )
   })
 
-/** Returns the edit history of a post. It is empty for posts that count as missing. */
+/** Returns the edit history of a post. Empty for posts that count as missing. */
 const history = (context: GossipContext, posts: PostStore["Service"], asker: number, data: Uint8Array) =>
   Effect.gen(function*() {
     const id = yield* Effect.try({ try: () => PostHistoryCodec.decodeRequest(data), catch: String })

@@ -1,7 +1,6 @@
 /**
- * Keeps cached contents of remote posts up to date. It drops copies of changed posts. It also fetches new posts of
- * authors with many readers here, before anybody asks. Each datacenter knows its own readers, so the owner keeps no
- * lists.
+ * Keeps the cached contents of remote posts up to date: drops the copies of changed posts, and prefetches new posts of
+ * authors with many local readers. The reading datacenter decides, so the owner needs no list of subscribers.
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
@@ -23,10 +22,10 @@ const authorsMax = 20_000
 const manyMillis = 60_000
 const fewMillis = 10_000
 
-/** Maximum batches of new posts that wait. Later ones are not prefetched. */
+/** Maximum batches of new posts that wait. Further batches are not prefetched. */
 const waitingMax = 64
 
-/** Timeout for the contents of one owner, in milliseconds. Those of other owners are fetched all the same. */
+/** Timeout for the contents of one owner, in milliseconds. A timeout does not affect other owners. */
 const fetchMillisMax = 10_000
 
 interface Known {
@@ -53,7 +52,8 @@ const makeReaders = (authors: AuthorStore["Service"], least: number) => {
 
 /**
  * Returns the newest version of each post that is not deleted. Repair and repeated messages announce versions that are
- * known already. Their copies must stay: they are all that an owner can recover after a loss (rejoin/AdoptPosts.ts).
+ * known already. Cached copies of such versions must stay, since the copies are all that an owner can recover after a
+ * loss (rejoin/AdoptPosts.ts).
  */
 const currentVersions = (updates: ReadonlyArray<PostUpdate>): ReadonlyMap<PostId, number> => {
   const versions = new Map<PostId, number>()
@@ -66,7 +66,7 @@ const currentVersions = (updates: ReadonlyArray<PostUpdate>): ReadonlyMap<PostId
 
 const notFetched = (cause: Cause.Cause<unknown>) => Effect.logDebug("contents were not prefetched", cause)
 
-/** Fetches contents of posts from their owner, and caches them. A failure is only logged. */
+/** Fetches contents of posts from the owner into the cache. A failure is only logged. */
 export type Fetch<E = unknown> = (owner: number, wants: ReadonlyArray<Want>) => Effect.Effect<void, E>
 
 export const make = (context: GossipContext, authors: AuthorStore["Service"], fetch: Fetch) =>

@@ -1,7 +1,6 @@
 /**
- * Loads contents of posts that another datacenter owns. They come from copies in this datacenter, or from a fetcher
- * that asks the owner once for all readers. Contents that do not arrive in time stay absent and are requested again
- * soon.
+ * Loads contents of posts that another datacenter owns: from this datacenter's cache, or from a fetcher that asks the
+ * owner once for all readers. Contents that do not arrive in time stay absent and are requested again soon.
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
@@ -20,7 +19,7 @@ import { type CachedContent, saveCopies } from "./RemotePostCache.ts"
 export interface PostContents {
   /** Returns posts with their contents. `later` lists posts whose content is not available yet. */
   readonly byIds: PostSource["byIds"]
-  /** Adds the content to a post that an actor returned, if it is available. */
+  /** Adds the content to a post that an actor returned, if available. */
   readonly fill: (post: Post) => Effect.Effect<Post>
 }
 
@@ -29,8 +28,8 @@ export interface Completing {
   /** Returns the copies that this datacenter has. */
   readonly copiesOf: (ids: ReadonlyArray<PostId>) => Effect.Effect<Found>
   /**
-   * Adds the contents to posts, and stores those in `received`. The fetchers get only what an available owner has not
-   * sent: releases up to 0.7 send no contents, and long texts may not fit into an answer.
+   * Adds the contents to posts, and caches the contents in `received`. The fetchers get only what an available owner
+   * has not sent: releases up to 0.7 send no contents, and long texts may not fit into an answer.
    */
   readonly complete: (
     posts: ReadonlyArray<Post>,
@@ -39,7 +38,7 @@ export interface Completing {
   ) => Effect.Effect<Effect.Success<ReturnType<PostSource["byIds"]>>>
 }
 
-/** Adds the content to a post that was announced without it. Returns any other post unchanged. */
+/** Adds the content to a post that was announced without content. Returns any other post unchanged. */
 export const withContent = (
   announced: Post,
   { language, media, mentions, parts, spoiler, text, version }: Omit<PostContent, "id">
@@ -131,11 +130,11 @@ export const make = (topology: Topology, waitMillis: number, isUnavailable: (own
         return copy !== undefined && copy !== "missing" && copy.version >= post.version ? withContent(post, copy) : post
       })
 
-    /** Reposts have no text of their own, so they never need content. */
+    /** Reposts have no text, and so never need content. */
     const wantsOf = (found: ReadonlyArray<Post>) =>
       found.filter((post) => post.absent === true && post.repostOf === null).map(({ id, version }) => ({ id, version }))
 
-    /** Separates the posts that have their content from those that may get it later. */
+    /** Separates the complete posts from the posts whose content may arrive later. */
     const outcome = (posts: ReadonlyArray<Post>, wants: ReadonlyArray<PostContentCodec.Want>, contents: Found) => {
       const available = merge(posts, contents).filter((post) => post.absent !== true || post.repostOf !== null)
       const ids = new Set(available.map((post) => post.id))

@@ -1,6 +1,6 @@
 /**
- * Messages of the RemoteContentFetcher actor. It fetches the content of remote posts for all processes of this
- * datacenter. If many processes need a post at the same time, its owner gets only one request. Its entity id is the
+ * Messages of the RemoteContentFetcher actor, which fetches the content of remote posts for all processes of this
+ * datacenter. If many processes need a post at the same time, the owner gets only one request. The entity id is the
  * number of the owning datacenter, `-`, and a part number. Each part handles some of the posts.
  */
 import { PostId } from "@rookery/domain/internal/ids/Ids"
@@ -28,8 +28,8 @@ export const Fetch = Rpc.make("Fetch", {
 })
 
 /**
- * Gives a post a row, because somebody is about to act on it. `changes` has its announcement and its poll, as its owner
- * sent them (`encodeChanges`). So this works while the owner is unavailable. A deleted post gets none.
+ * Stores a row for a remote post before a write such as a like or reply. `changes` has the post's announcement and poll
+ * (`encodeChanges`), so the message works while the owner is unavailable. A deleted post gets no row.
  */
 export const Keep = Rpc.make("Keep", { payload: { id: PostId, changes: Schema.Uint8Array }, error: Unavailable })
 

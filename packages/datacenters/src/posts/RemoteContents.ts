@@ -1,8 +1,8 @@
 /**
- * Loads the contents of remote posts, from the local cache or from their owner. Parallel requests for the same post
- * reach the owner once.
+ * Loads the contents of remote posts, from the local cache or from the owner. Parallel requests for the same post reach
+ * the owner once.
  *
- * If the owner cannot answer now, the result is `later`. If it is known to be unreachable, that comes at once.
+ * If the owner cannot answer now, the result is `later`. An owner that is known to be unreachable causes no wait.
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Metrics from "@rookery/observe/internal/Metrics"
@@ -36,8 +36,8 @@ export interface Fetcher {
 
 const askMillis = 3_000
 /**
- * After a request without an answer, the owner gets no new ones for this time, in milliseconds. The link may be down
- * without being reported as down.
+ * After a request without an answer, the owner gets no new requests for this time, in milliseconds. The link may be
+ * down without being reported as down.
  */
 const backoffMillis = 2_000
 const questionsAtOnce = 4
@@ -103,8 +103,8 @@ interface OwnerAnswer {
 }
 
 /**
- * Requests the posts from their owner, at most `PostContentCodec.wantsMax` at a time. It applies unknown changes before
- * it returns.
+ * Requests the posts from the owner, at most `PostContentCodec.wantsMax` at a time. Also applies the changes in the
+ * response.
  */
 export const askOwner = (
   context: GossipContext,
@@ -115,7 +115,7 @@ export const askOwner = (
   Effect.gen(function*() {
     const { answer, changes } = yield* ask(context, origin, wants)
     const later = new Set(answer.later)
-    // Ignore posts that were not requested. Another datacenter may own them.
+    // Ignore posts that were not requested. Another datacenter may own such posts.
     const wanted = new Set(wants.map(({ id }) => id))
     const contents = new Map(
       answer.contents.flatMap((content) => wanted.has(content.id) ? [[content.id, content] as const] : [])

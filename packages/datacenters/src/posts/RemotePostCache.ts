@@ -8,7 +8,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Clock, Context, Effect } from "effect"
 import type { PostContent } from "./PostContent.ts"
 
-/** `missing`: the owner has no such post, or does not show it to this datacenter. */
+/** `missing`: the owner has no such post, or does not show the post to this datacenter. */
 export type CachedContent = PostContent | "missing"
 
 export interface RemotePostCacheSettings {
@@ -31,12 +31,12 @@ export const defaults: RemotePostCacheSettings = {
 export class RemotePostCache extends Context.Service<RemotePostCache, {
   /** Returns the cached posts and counts as a read of each. At most 1,000. */
   readonly get: (ids: ReadonlyArray<PostId>) => Effect.Effect<ReadonlyMap<PostId, CachedContent>, StoreError>
-  /** Stores posts. An older version never replaces a newer one. At most 1,000. */
+  /** Stores posts. An older version never replaces a newer version. At most 1,000 posts. */
   readonly put: (contents: ReadonlyArray<PostContent>) => Effect.Effect<void, StoreError>
   readonly putMissing: (ids: ReadonlyArray<PostId>) => Effect.Effect<void, StoreError>
   /**
    * Removes the copies, and what is known of missing posts. At most 10,000. A copy stays if `current` has a version for
-   * it, and the copy is not older.
+   * the post, and the copy is not older.
    */
   readonly drop: (ids: ReadonlyArray<PostId>, current?: ReadonlyMap<PostId, number>) => Effect.Effect<void, StoreError>
   readonly size: Effect.Effect<number, StoreError>

@@ -34,7 +34,8 @@ const combine = (own: PostCache, remote: PostCache, isRemote: (id: bigint) => bo
     return Effect.map(
       Effect.all([own.all(ownIds), Effect.tap(remote.all(remoteIds), noteGaps)], { concurrency: 2 }),
       ([ownPosts, remotePosts]) => {
-        let [nextOwn, nextRemote] = [0, 0]
+        let nextOwn = 0
+        let nextRemote = 0
         return ids.map((id) => isRemote(id) ? remotePosts[nextRemote++] : ownPosts[nextOwn++])
       }
     )
@@ -66,7 +67,7 @@ export const of = (topology: Topology, { byIds, fill }: PostContents.PostContent
   }
 }
 
-/** The lifetime of a post that has changed, or that no change feed covers. Its counters are at most 10 s old. */
+/** The lifetime of a post that has changed, or that no change feed covers. The post's counters are at most 10 s old. */
 const sparseMillis = 10_000 - PostStates.freshMillis
 
 /** Uses the first cache until the datacenter has become sparse, and the second from then on. */

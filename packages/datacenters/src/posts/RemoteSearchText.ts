@@ -31,8 +31,7 @@ export const fetch = (
     const { contents, missing } = yield* RemoteContents.askOwner(context, listener, origin, wants)
     const indexed = yield* context.gossip.addTexts([...contents.values()], missing)
     Metrics.remoteSearchTextFetches.at(nameOf(context, origin)).value += indexed
-    // Texts of another version than the row are skipped. They are requested again when the row of that version has
-    // arrived.
+    // Texts of another version than the row are skipped, and requested again when the row of that version has arrived.
     return wants.length === wantsMax && indexed > 0 ? 0 : searchTextMillis
   })
 

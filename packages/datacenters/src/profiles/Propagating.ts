@@ -28,7 +28,7 @@ const decisions = kind(
   { totals: Totals, version: Schema.BigIntFromString }
 )
 
-/** The owner of `other` waits until it has these follows. */
+/** The owner of `other` waits until these follows are replicated there. */
 const follows = kind(
   "await-follows",
   { account: Account, other: Account, following: Schema.Boolean, followedBy: Schema.Boolean },
@@ -58,7 +58,9 @@ const copyTables = (topology: Topology.Linked, sql: SqlClient.SqlClient, from: n
   Effect.provideService(TableReplication.catchUp(topology, from, () => true), SqlClient.SqlClient, sql)
 
 const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
-  const [sql, accounts, store] = [yield* SqlClient.SqlClient, yield* AccountStore, yield* FollowStore]
+  const sql = yield* SqlClient.SqlClient
+  const accounts = yield* AccountStore
+  const store = yield* FollowStore
   yield* answer(
     topology,
     decisions,
@@ -82,7 +84,9 @@ const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
 
 /** Also answers the other datacenters, until the scope closes. */
 export const make = Effect.fnUntraced(function*(topology: Topology.Linked, probes: Probes, owners: Owners) {
-  const [sql, store, bus] = [yield* SqlClient.SqlClient, yield* FollowStore, yield* Bus]
+  const sql = yield* SqlClient.SqlClient
+  const store = yield* FollowStore
+  const bus = yield* Bus
   yield* serve(topology)
 
   const atOwnerOf = <E>(

@@ -1,7 +1,4 @@
-/**
- * Asks other datacenters whom their accounts follow, and answers the same question. Suggestions and chains of follows
- * need it.
- */
+/** Fetches the followees of remote accounts, for suggestions and chains of follows, and serves the same request. */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { FolloweesElsewhere } from "@rookery/graph/internal/RemoteFollowees"
 import type { GraphStore } from "@rookery/store/internal/graph/GraphStore"

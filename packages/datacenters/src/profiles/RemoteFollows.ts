@@ -87,7 +87,7 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked, stor
         lists: store.ownFamiliar(viewer, accounts, Math.floor(idsPerAnswer / Math.max(1, accounts.length)))
       })
   )
-  // It reads all accounts. That is cheap as long as they are too few to fill the list.
+  // The query reads all accounts. A short result means a small server, where the query is cheap and needs no cache.
   const popular = yield* Cache.makeWith(store.ownPopular, {
     capacity: 4,
     timeToLive: (exit, limit) => Exit.isSuccess(exit) && exit.value.accounts.length >= limit ? popularLife.full : 0

@@ -1,4 +1,7 @@
-/** Implements the port `RemoteProfiles` of fronts: asks the owner of an account what it features. */
+/**
+ * Implements the port `RemoteProfiles` of fronts: asks the owner of an account for the featured hashtags, accounts and
+ * posts.
+ */
 import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { RemoteProfiles } from "@rookery/front/internal/features/accounts/FeaturedProfiles"
 import { unavailable } from "@rookery/front/internal/http/Errors"
@@ -15,10 +18,12 @@ const retrySeconds = 5
 
 const unreachable = unavailable("The datacenter of this account cannot be reached: try again later", retrySeconds)
 
-/** Answers other datacenters' questions about the accounts of this one, until the scope closes. */
+/** Answers other datacenters' questions about local accounts, until the scope closes. */
 const serve = (topology: Topology.Linked) =>
   Effect.gen(function*() {
-    const [featuredTags, relations, savedPosts] = [yield* FeaturedTagStore, yield* RelationStore, yield* SavedPostStore]
+    const featuredTags = yield* FeaturedTagStore
+    const relations = yield* RelationStore
+    const savedPosts = yield* SavedPostStore
     yield* answer(topology, IdentityRequests.featured, ({ account }) =>
       Effect.gen(function*() {
         const id = AccountId.make(BigInt(account))

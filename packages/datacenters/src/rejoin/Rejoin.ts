@@ -9,7 +9,7 @@ import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import { gossipKinds } from "../gossip/GossipStore.ts"
-import { ask, askPatiently } from "../links/DatacenterCalls.ts"
+import { ask, askWithLongTimeout } from "../links/DatacenterCalls.ts"
 import * as RejoinRequests from "../messages/requests/RejoinRequests.ts"
 import * as ApplyAccounts from "../postgres/ApplyAccounts.ts"
 import { saveVotes } from "../postgres/ApplyPolls.ts"
@@ -76,7 +76,7 @@ export const fetchUsernames = Effect.fnUntraced(
     )
     for (const other of others) {
       yield* CopyRequests.forEachPage(
-        (after: string | null) => askPatiently(context, other, RejoinRequests.usernames, { after }),
+        (after: string | null) => askWithLongTimeout(context, other, RejoinRequests.usernames, { after }),
         (rows) => assignUsernames(sql, rows)
       )
     }
@@ -87,7 +87,7 @@ const fetchVotes = Effect.fnUntraced(
   function*(sql: SqlClient.SqlClient, context: GossipContext, others: ReadonlyArray<number>) {
     for (const other of others) {
       yield* CopyRequests.forEachPage(
-        (after: RejoinRequests.VoteKey | null) => askPatiently(context, other, RejoinRequests.votes, { after }),
+        (after: RejoinRequests.VoteKey | null) => askWithLongTimeout(context, other, RejoinRequests.votes, { after }),
         (rows) => saveVotes(sql, rows)
       )
     }
@@ -97,7 +97,7 @@ const fetchVotes = Effect.fnUntraced(
 
 const fetchMoves = (sql: SqlClient.SqlClient, context: GossipContext, other: number, report: Options["report"]) =>
   CopyRequests.forEachPage(
-    (after: AccountId | null) => askPatiently(context, other, RejoinRequests.moves, { after }),
+    (after: AccountId | null) => askWithLongTimeout(context, other, RejoinRequests.moves, { after }),
     Effect.fnUntraced(function*(rows) {
       for (const { username } of yield* AdoptAccounts.moves(sql, rows)) {
         yield* report(
@@ -230,5 +230,6 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
 export const behind = (context: GossipContext, others: ReadonlyArray<number>) =>
   Effect.filter(
     others,
-    (other) => Effect.map(askPatiently(context, other, RejoinRequests.ready, {}), ({ isBehind }) => isBehind === true)
+    (other) =>
+      Effect.map(askWithLongTimeout(context, other, RejoinRequests.ready, {}), ({ isBehind }) => isBehind === true)
   )

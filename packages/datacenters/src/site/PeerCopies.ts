@@ -10,7 +10,7 @@ import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { ofSecret } from "../http/SecretOwner.ts"
 import * as UsernameReservationStore from "../identity/UsernameReservationStore.ts"
-import { ask, askPatiently } from "../links/DatacenterCalls.ts"
+import { ask, askWithLongTimeout } from "../links/DatacenterCalls.ts"
 import * as PeerRequests from "../messages/requests/PeerRequests.ts"
 import * as Topology from "../Topology.ts"
 import * as Addresses from "./Addresses.ts"
@@ -65,7 +65,7 @@ const pageOf = ({ store, topology: { datacenters } }: Deps, part: PeerRequests.P
 const copyPage = Effect.fnUntraced(
   function*(deps: Deps, cell: number, part: PeerRequests.Part, after: string | null) {
     const { names, store, topology } = deps
-    const page = yield* askPatiently(topology, cell, PeerRequests.page, { part, after })
+    const page = yield* askWithLongTimeout(topology, cell, PeerRequests.page, { part, after })
     yield* names.confirm(
       page.names.map((name) => ({
         ...name,

@@ -8,7 +8,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { isDeepStrictEqual } from "node:util"
-import { answer, ask, askPatiently } from "../links/DatacenterCalls.ts"
+import { answer, ask, askWithLongTimeout } from "../links/DatacenterCalls.ts"
 import * as SharedRead from "../links/SharedRead.ts"
 import * as TableRequests from "../messages/requests/TableRequests.ts"
 import * as Retention from "../rows/Retention.ts"
@@ -92,7 +92,7 @@ export const catchUp = Effect.fnUntraced(
     if (theirs._tag === "None") return false
     for (const { name, position } of (yield* rows.cursors(from)).filter(({ name }) => isWanted(name))) {
       for (let after = position; BigInt(after) < BigInt(theirs.value.positions[name] ?? 0);) {
-        const { versions } = yield* askPatiently(topology, from, TableRequests.changes, { table: name, after })
+        const { versions } = yield* askWithLongTimeout(topology, from, TableRequests.changes, { table: name, after })
         if (versions.length === 0) break
         yield* rows.apply(from, name, versions)
         after = versions.at(-1)!.position

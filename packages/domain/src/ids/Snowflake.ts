@@ -13,7 +13,7 @@ export const epochMillis = 1_735_689_600_000
 export const machineMax = 1023
 export const sequenceMax = 4095
 
-/** The largest id that fits into Postgres' signed `bigint`. Ids stay below it until 2094. */
+/** The largest id that fits into Postgres' signed `bigint`. Ids reach this limit in 2094. */
 export const idMax = 0x7fff_ffff_ffff_ffffn
 
 const machineShift = 12n

@@ -13,7 +13,7 @@ export const overrides = ["auto", "push", "pull"] as const
 export type Override = (typeof overrides)[number]
 
 export interface Threshold {
-  /** From this number of local followers on, an author switches to pull. */
+  /** The number of local followers at which an author switches to pull. */
   readonly promoteAt: number
   /**
    * Below this share of `promoteAt`, an author switches back to push. The gap prevents frequent switching near the
@@ -24,7 +24,7 @@ export interface Threshold {
 
 export const defaultThreshold: Threshold = { promoteAt: 10_000, demoteShare: 0.7 }
 
-/** The mode that an author should have. During a transition (`both`), `heading` is the mode that it leads to. */
+/** The mode that an author should have. During a transition (`both`), `heading` is the transition's target. */
 export const target = (
   mode: Mode,
   heading: "push" | "pull",

@@ -1,7 +1,7 @@
 /**
- * Reads one page of a timeline from memory. It merges the reader's window with the newest posts of the pulled authors
- * and hashtags that they follow. Memory is only complete from the highest floor of these sources up; older entries come
- * from the database.
+ * Reads a page of a timeline from memory, by merging the reader's window with the newest posts of followed pulled
+ * authors and hashtags. Each source is complete only down to an id, the source's floor. Entries below the highest floor
+ * come from the database.
  */
 import * as Snowflake from "../ids/Snowflake.ts"
 import * as IdHeap from "../structures/IdHeap.ts"
@@ -11,7 +11,7 @@ import * as TimelineWindow from "./TimelineWindow.ts"
 export interface PageQuery {
   readonly maxId: bigint | undefined
   readonly sinceId: bigint
-  /** Unless it is 0n, the page has the oldest entries above this id instead of the newest ones. */
+  /** Unless 0n, the page has the oldest entries above this id instead of the newest entries. */
   readonly minId: bigint
   readonly limit: number
 }
@@ -49,10 +49,10 @@ export const highestFloor = (sources: ReadonlyArray<TimelineWindow.TimelineWindo
 
 const emptyPage = (floor: bigint, complete: boolean): MemoryPage => ({ entries: [], complete, floor })
 
-/** Merges are synchronous, so all share it. */
+/** Merges are synchronous, and so can share a heap. */
 const heap = IdHeap.make()
 
-/** Merges the sources from their `ranks` on, upwards or downwards, for as long as `isWanted`. Each id comes once. */
+/** A k-way merge without duplicates. Starts at the positions `ranks`, and stops at the first id that is not wanted. */
 const merge = (
   sources: ReadonlyArray<TimelineWindow.TimelineWindow>,
   ranks: Array<number>,

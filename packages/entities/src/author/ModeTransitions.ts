@@ -1,6 +1,7 @@
 /**
- * Moves an author between push and pull. First it writes mode `both`. When every shard with followers has acknowledged
- * that, it writes the target mode. All steps can be repeated safely, so another runner can continue after a crash.
+ * Moves an author between push and pull. A transition first writes mode `both`. When every shard with followers has
+ * acknowledged that mode, the transition writes the target mode. All steps can be repeated safely, so another runner
+ * can continue after a crash.
  */
 import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
 import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
@@ -32,7 +33,7 @@ type Change = Parameters<AuthorStore["Service"]["setMode"]>[2]
 
 /**
  * Writes the mode if the row version is current. After a stale write, `change` is called again with the reloaded row.
- * It returns undefined if there is nothing to do.
+ * `change` returns undefined if there is nothing to do.
  */
 const write = (
   state: AuthorState.AuthorState,
@@ -50,7 +51,7 @@ const write = (
   return StaleVersions.retry(attempt)
 }
 
-/** Sends the mode to every shard with followers. Ends when all have acknowledged it. */
+/** Sends the mode to every shard with followers. Ends when all shards have acknowledged. */
 const sendMode = (runner: Needs, state: AuthorState.AuthorState, row: AuthorRow) =>
   Effect.gen(function*() {
     const followers = yield* AuthorState.followers(state)

@@ -1,6 +1,7 @@
 /**
- * Delivers the posts of one commit, and then deletes their shared outbox row. Effect runs once for the commit. A post
- * gets a fiber only if it must wait for its author's followers, or for a public timeline on another runner.
+ * Delivers the posts of a commit, and then deletes the shared outbox row. To save CPU time, the whole commit runs in a
+ * single fiber. A post gets another fiber only to wait for the author's follower list, or for a public timeline on
+ * another runner.
  */
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { Post } from "@rookery/domain/internal/posts/Post"
@@ -23,21 +24,21 @@ export type Needs = FanoutDriver.Needs & OutboxClaims
 export interface NewPost {
   readonly state: AuthorState.AuthorState
   readonly post: Post
-  /** Undefined for a repeated request. Its post goes only to the author again, whose window may have been lost. */
+  /** Undefined for a repeated request. The post then goes only to the author again, whose window may have been lost. */
   readonly outboxId: bigint | undefined
   readonly trace: Tracing.Parent | undefined
   /**
-   * Called when the author can read the post, or when their shard has not accepted it and the outbox takes over. While
-   * their shard moves, it first gets an error. Only the first call counts.
+   * Responds to the client once the author's window has the post, or that delivery has failed and is left to the
+   * outbox. While the author's shard moves, the first call has an error. Only the first call counts.
    */
   readonly answer: (post: Post | Unavailable) => void
 }
 
-/** A post on its way. Its parts are the author's own window, the followers, and the public timelines. */
+/** The delivery of a post has three parts: the author's own window, the followers, and the public timelines. */
 interface Delivery {
   readonly of: NewPost
   readonly progress: Uint8Array
-  /** Parts that have not ended. */
+  /** The number of unfinished parts. */
   open: number
   hasFailed: boolean
 }
@@ -65,7 +66,7 @@ const later = (runner: Needs, part: Effect.Effect<void, unknown>, done: Done): v
   ))
 
 const toFollowers = (runner: Needs, { of: { post, state }, progress }: Delivery, done: Done): void => {
-  // A group delivers its posts from an outbox row of its own.
+  // Posts in groups are delivered from a separate outbox row.
   if (!Audience.reachesFollowers(Audience.of(post))) return done(true)
   const followers = AuthorState.followersInMemory(state)
   if (followers === undefined || state.row === undefined) {
@@ -73,7 +74,7 @@ const toFollowers = (runner: Needs, { of: { post, state }, progress }: Delivery,
   } else Fanout.start(runner.deliveryQueues, FanoutDriver.jobOf(state.row, followers, progress, post.id), done)
 }
 
-/** Returns true if the post is in all its timelines already. Its live event is then left to the caller. */
+/** Returns true if all public timelines of the post are on this runner. The caller must then send the live event. */
 const toPublicTimelines = (runner: Needs, post: Post, done: Done): boolean => {
   const { toCaches, toLocalCaches, toStreams } = runner.publicTimelines
   const elsewhere = toLocalCaches(post.id, PublicTimelines.forPost(post))
@@ -82,7 +83,10 @@ const toPublicTimelines = (runner: Needs, post: Post, done: Done): boolean => {
   return elsewhere.length === 0
 }
 
-/** Ends when every part of every post has ended. With `isFull`, only the authors get their posts now. */
+/**
+ * Ends when every part of every post has ended. `isFull` means that the runner is at `fanoutsMax`: only the authors'
+ * windows get the posts, and the outbox delivers the rest later.
+ */
 const deliverAll = (runner: Needs, deliveries: ReadonlyArray<Delivery>, isFull: boolean) =>
   Effect.callback<void>((resume) => {
     const startedAt = runner.now()
@@ -108,9 +112,9 @@ const deliverAll = (runner: Needs, deliveries: ReadonlyArray<Delivery>, isFull: 
     runner.runFork(Effect.forEach(toStream, (post) => runner.publicTimelines.toStreams(post), { discard: true }))
   })
 
-/** Returns the function that starts the delivery of the posts of one commit, which must be in the order of their ids. */
+/** Returns the function that starts the delivery of a commit's posts. The posts must be sorted by id. */
 export const make = (runner: Needs, outbox: Pick<OutboxStore["Service"], "splitForRetry">) => {
-  /** Posts on their way, other than the one that each row in `driving` stands for. */
+  /** `runner.driving` counts outbox rows in delivery. This number adds the posts beyond the first of each row. */
   let sharing = 0
 
   const drive = (outboxId: bigint, posts: ReadonlyArray<NewPost>) => {

@@ -1,8 +1,7 @@
 /**
- * Commits the likes that `PostOwner` actors have let through. All that arrive together are one statement, one
- * invalidation and one outbox row, whichever posts they belong to. The statement returns the counters, so a post is
- * read only for a sender who lacks its version, and only if its actor lacks it too. A post with reactions is
- * read once for each batch.
+ * Commits the likes that `PostOwner` actors have admitted. Concurrent likes, even of different posts, share a
+ * statement, an invalidation and an outbox row. The statement returns the counters, so a post is read only if both the
+ * front and the actor lack the current version. A post with reactions is read once for each batch.
  */
 import * as Batcher from "@rookery/protocol/internal/Batcher"
 import type { Like, Liked } from "@rookery/protocol/internal/likes/LikeBatch"
@@ -22,14 +21,14 @@ export type Liking = (
   ticket?: bigint
 ) => Effect.Effect<ReadonlyArray<Liked | "gone">, StoreError>
 
-/** A like that has its turn. */
+/** A like that the post's actor has admitted, since no edit or deletion is running. */
 interface Admitted {
   readonly like: Like
   readonly ticket: bigint | undefined
   readonly owner: PostOwnerState.Owner
 }
 
-/** Most likes in one statement. Its joins compare each like with each post. */
+/** Most likes in one statement. The joins compare each like with each post. */
 const statementMax = 256
 /** Most messages whose likes are collected for the next statements. */
 const messagesMax = 256
@@ -42,7 +41,9 @@ const outcomeOf = (one: Admitted, state: Liked["state"]): Liked | "gone" => {
   return counters === undefined ? "gone" : { counters, state, post: needsPost(one) ? copy?.post : undefined }
 }
 
-/** Returns the likes of each post of a commit, or null unless that number is all that changed, and has not fallen. */
+/**
+ * Returns the new like count of each post, or null if fronts must drop the post: after an unlike, or with reactions.
+ */
 const risenLikes = (batch: ReadonlyArray<Admitted>, { posts }: CommittedLikes): ReadonlyArray<number | null> => {
   const unliked = new Set(batch.filter(({ like }) => !like.liked).map(({ like }) => like.postId))
   return Array.from(posts, ([id, { hasReactions, likes }]) => hasReactions === true || unliked.has(id) ? null : likes)
@@ -76,7 +77,7 @@ export const make = (
       }
       return batch.map((one, i) => outcomeOf(one, committed.states[i]!))
     })
-    // One batch is in flight at a time, so commits keep the order of the turns.
+    // One batch is in flight at a time, so commits keep the order of admission.
     const batches = yield* Batcher.make({
       batchMax: messagesMax,
       send: (messages: ReadonlyArray<ReadonlyArray<Admitted>>) =>
@@ -99,7 +100,7 @@ export const make = (
         const leave = Effect.sync(() => admitted.forEach(({ owner }) => owners.leave(owner)))
         const together = Effect.ensuring(restore(batches.request(admitted)), leave)
         if (admitted.length === likes.length) return together
-        // The other posts are being edited or deleted. Their likes take the next turn.
+        // The likes of posts that are being edited or deleted wait for that write.
         const delayed = joined.filter(({ owner }) => owner === undefined).map(({ like }) => afterWaiting(like, ticket))
         return Effect.zipWith(
           together,

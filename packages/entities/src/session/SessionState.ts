@@ -1,8 +1,8 @@
 /**
- * The state of the `Session` actors of one shard, and every change of it. A person's state is their entry in the table:
- * the fronts through which they are connected.
+ * The state of the `Session` actors of one shard, and every change of that state. A person's state is an entry in the
+ * table: the fronts with the person's open streams.
  *
- * - Only the person's actor connects them (`SessionLive.ts`). A connection ends through it too, or with its channel.
+ * - Only the person's actor adds a connection (`SessionLive.ts`). The actor or a closing channel ends the connection.
  * - Each front has one bounded channel of live events (`EventChannels.ts`).
  * - The shard hosts the table, so events for many people start no entity, and the state outlives the entity.
  */
@@ -15,15 +15,18 @@ import type { ReadOnly } from "../ReadOnly.ts"
 import * as SharedChannel from "./SharedChannel.ts"
 
 /**
- * Maximum chunks that wait in one channel. If a front falls further behind, its channel ends and it must subscribe
- * again.
+ * Maximum chunks that wait in one channel. If a front falls further behind, the channel ends and the front must
+ * subscribe again.
  */
 export const channelChunksMax = 1_024
 
 interface Channel {
   readonly queue: Queue.Queue<Uint8Array, Unavailable>
   pending: Array<EventBatch.LiveEvent>
-  /** If set, events go there, and `queue` has only signals. Fronts of earlier versions do not share channels. */
+  /**
+   * If set, events go to the shared channel, and `queue` has only signals. Fronts of earlier versions do not share
+   * channels.
+   */
   shared?: { readonly feed: SharedChannel.SharedChannel; readonly member: SharedChannel.Member }
 }
 
@@ -31,7 +34,7 @@ interface Channel {
 const deliveredMax = 4_096
 
 export interface SessionTable {
-  /** The fronts of each connected person. Most people have one, stored without an array. */
+  /** The fronts of each connected person. Most people have a single front, stored without an array. */
   readonly frontsOf: ReadonlyMap<number, string | ReadonlyArray<string>>
   /** The event channel of each front. Releases promise the names of this field and of `shared.feed`. */
   readonly feeds: Map<string, Channel>
@@ -80,7 +83,7 @@ export const frontCount = (table: ReadOnly<SessionTable>, person: number): numbe
 
 export const isOnline = (table: ReadOnly<SessionTable>, person: number): boolean => table.frontsOf.has(person)
 
-/** Queues a live event for one person. `flush` sends it, unless the channel is shared: that sends by itself. */
+/** Queues a live event for one person. Call `flush` afterwards; only shared channels flush automatically. */
 export const enqueue = (
   table: SessionTable,
   person: number,
@@ -97,7 +100,7 @@ export const enqueue = (
   }
 }
 
-/** Sends each notification once, to those of its people who are connected. Ids are never reused. */
+/** Sends each notification once, to the connected recipients. Ids are never reused. */
 export const notify = (view: ReadOnly<SessionTable>, events: ReadonlyArray<EventBatch.LiveEvent>): void => {
   const table = view as SessionTable
   for (const event of events) {
@@ -127,8 +130,8 @@ const endChannel = (table: SessionTable, front: string, reason: string): void =>
 const fellBehind = "the event channel fell behind"
 
 /**
- * Sends all queued events. A full channel ends, since its front is too slow. The front reads the missed posts when it
- * subscribes again.
+ * Sends all queued events. A full channel ends, since the front is too slow. The front reads the missed posts after
+ * subscribing again.
  */
 export const flush = (view: ReadOnly<SessionTable>): void => {
   const table = view as SessionTable
@@ -168,9 +171,7 @@ export const share = (
   return member
 }
 
-/**
- * Closes the channel, unless it has ended or the front has opened a newer one. Returns the people who were connected.
- */
+/** Closes the channel, if `queue` is still the front's current channel. Returns the people who were connected. */
 export const close = (
   table: SessionTable,
   front: string,

@@ -1,9 +1,11 @@
 /**
- * The authors whose posts this runner pulls, and a feed cache of post ids for each. All shards of the runner share them.
+ * The authors whose posts this runner pulls, and a feed cache of post ids for each author. All shards of the runner
+ * share the table.
  *
- * A window is loaded with the posts of all followees, pulled or not. So a feed cache needs only the posts that have been
- * delivered here since, and reads never load or renew it (docs/decisions/0003). When one is evicted, the windows that
- * relied on it read its posts from Postgres. Only the change back to push loads a whole feed cache.
+ * A window is loaded with the posts of all followees, pulled or not. So a feed cache needs only the posts that have
+ * been delivered here since that load, and reads never load or renew a feed cache (docs/decisions/0003). After an
+ * eviction, the followers' windows read the author's posts from Postgres. Only the change back to push loads a whole
+ * feed cache.
  */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
@@ -22,7 +24,7 @@ export interface PulledAuthor {
   readonly author: bigint
   /** The table's `version` that added the author. */
   readonly enteredAt: number
-  /** The table's `evictions` after this author's last one. */
+  /** The table's `evictions` after the last eviction of this author's feed cache. */
   evictedAt: number
   /** Undefined until a post arrives. */
   feedCache: TimelineWindow.TimelineWindow | undefined
@@ -37,22 +39,22 @@ export interface PulledAuthor {
 
 export interface PulledAuthors {
   readonly byNo: Map<number, PulledAuthor>
-  /** The newest known epoch of each author, including pushed ones. */
+  /** The newest known epoch (version of the fan-out mode) of each author, including pushed authors. */
   readonly epochs: Map<number, number>
-  /** Rises when an author is added to `byNo` or removed from it. */
+  /** Rises with each addition to `byNo`, and each removal. */
   version: number
-  /** Authors whose pulled posts have arrived without their mode. `Modes.ts` looks them up. */
+  /** Authors whose pulled posts have arrived before the change of mode. `Modes.ts` looks up the modes. */
   readonly unknown: Set<number>
   /** The bytes of each feed cache with delivered posts, the oldest cache first. */
   readonly cached: Map<PulledAuthor, number>
   cachedBytes: number
-  /** Counts evictions, so that a window can tell which came after its load. */
+  /** Counts evictions, so that a window can tell whether a feed cache was evicted after the window's load. */
   evictions: number
   readonly feedCacheBytesMax: number
   readonly feedCacheEntriesMax: number
   readonly readFeedCache: ReadFeedCache
   readonly now: () => number
-  /** Starts work that continues after its caller has ended. It ends with the runner. */
+  /** Forks an effect that outlives the caller, and ends with the runner. */
   readonly runFork: (effect: Effect.Effect<void>) => void
 }
 
@@ -66,7 +68,7 @@ export const defaults: Settings = { feedCacheBytesMax: 64 * 1024 * 1024 }
 /** Memory for the objects around a feed cache, in bytes. */
 const objectBytes = 350
 
-/** Further authors are noted with a later post. */
+/** The size limit of `unknown`. An author who does not fit is added at a later post. */
 const unknownMax = 4_096
 
 export const make = (
@@ -103,7 +105,7 @@ export const enter = (table: PulledAuthors, row: Omit<ModeRow, "mode">): boolean
   return true
 }
 
-/** Notes an author who is not in the table, unless their post is older than their last known mode. */
+/** Notes an author who is not in the table, unless the post is older than the author's last known mode. */
 export const noteUnknown = (table: PulledAuthors, authorNo: number, epoch: number): void => {
   if (epoch > (table.epochs.get(authorNo) ?? -1) && table.unknown.size < unknownMax) table.unknown.add(authorNo)
 }
@@ -126,15 +128,15 @@ export const leave = (table: PulledAuthors, authorNo: number, epoch: number): vo
   table.version++
 }
 
-/** Adds a post to the author's feed cache, if there is one. */
+/** Adds a post to the author's feed cache, if the cache exists. */
 export const publish = (pulled: PulledAuthor, hi: number, lo: number): void => {
   if (pulled.arriving !== undefined) TimelineWindow.insert(pulled.arriving, hi, lo, pulled.authorNo)
   if (pulled.feedCache !== undefined) TimelineWindow.insert(pulled.feedCache, hi, lo, pulled.authorNo)
 }
 
 /**
- * Takes a delivered post. Beyond the memory limit, the oldest feed caches are evicted whole: cutting one would raise the
- * floor of every page that merges it.
+ * Takes a delivered post. Beyond the memory limit, the oldest feed caches are evicted whole: truncating a cache would
+ * raise the floor of every follower's page.
  */
 export const receive = (table: PulledAuthors, pulled: PulledAuthor, hi: number, lo: number): void => {
   pulled.feedCache ??= TimelineWindow.make(table.feedCacheEntriesMax)
@@ -183,7 +185,7 @@ const load = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effect<void, R
     pulled.readAt = startedAt
   })
 
-/** Adds the posts since the last load. If these alone fill the feed cache, loads it anew instead. */
+/** Adds the posts since the last load. If the new posts alone fill the feed cache, does a full load instead. */
 const renew = (
   table: PulledAuthors,
   pulled: PulledAuthor,
@@ -201,7 +203,9 @@ const renew = (
     pulled.readAt = startedAt
   })
 
-/** Completes the feed cache from Postgres. Parallel callers share one load. It continues if a caller is interrupted. */
+/**
+ * Completes the feed cache from Postgres. Concurrent callers share a load, which continues if a caller is interrupted.
+ */
 export const refresh = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effect<void, RefreshError> =>
   Effect.suspend(() => {
     if (pulled.loading !== undefined) return Deferred.await(pulled.loading)

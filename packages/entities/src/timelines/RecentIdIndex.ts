@@ -1,7 +1,7 @@
 /**
  * Builds cold windows from this runner's index of recent post ids (docs/decisions/0003). A job fills the index once
  * enough cold readers come. After that, the statement that reads a reader's follows also brings what has changed. So
- * the index is never behind when it is used, and an idle runner reads nothing.
+ * the index is current at each use, and an idle runner reads nothing.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
@@ -15,28 +15,28 @@ import { Duration, Effect, Latch, type Scope } from "effect"
 import * as Budget from "./RecentIdBudget.ts"
 
 export interface Settings {
-  /** Memory for the index, in bytes. 0 turns it off. */
+  /** Memory for the index, in bytes. 0 disables the index. */
   readonly recentIdsBytesMax: number
   /** The index is filled when cold windows have looked up this many followees within a minute. At least 1. */
   readonly recentIdsDemandMin: number
 }
 
-/** The demand is an estimate of what pays for a fill within the life of an index. */
+/** `recentIdsDemandMin` estimates the demand at which an index saves more work than the fill costs. */
 export const defaults: Settings = { recentIdsBytesMax: 64 * 1024 * 1024, recentIdsDemandMin: 4_000 }
 
-/** An index ends at this age, so that a runner without cold readers gets its memory back. */
+/** An index ends at this age, so that a runner without cold readers frees the memory. */
 const lifeMillis = 3 * 3_600_000
 
-/** Older posts get this share of the memory. The rest is for new ones. */
+/** Older posts get this share of the memory. The rest is for new posts. */
 const fillShare = 0.75
 const fillRowsMax = 10_000
 
-/** With more changes for one statement, the index steps aside. */
+/** If a statement finds this many changes, the index is suspended. */
 const changedRowsMax = 20_000
 
 /**
- * For this long after a read of all recent posts, statements leave out those of transactions that had ended by then.
- * The next full read does not rely on it, since a failover can reuse the ids of transactions.
+ * For this long after a read of all recent posts, statements leave out the posts of transactions that had ended by
+ * then. The next full read has no such filter, since a failover can reuse the ids of transactions.
  */
 const fullReadMillis = 1_000
 
@@ -46,7 +46,7 @@ interface Current {
   isFilled: boolean
   /** The index has all posts that were being written at this time, in milliseconds since 1970. */
   completeAt: number
-  /** It becomes `completeAt` when the transactions that were open then have ended. */
+  /** The next `completeAt`, once the transactions that were open at this position have ended. */
   pending: Position
   lastFullRead: { readonly at: number; readonly xmin: bigint }
 }
@@ -76,14 +76,14 @@ export const noteLookups = (index: RecentIdIndex, followees: number): void => {
   if (Budget.addDemand(index.budget, followees, index.now()) >= recentIdsDemandMin) index.due.openUnsafe()
 }
 
-/** Frees the index. New demand fills another. */
+/** Frees the index. New demand fills a new index. */
 const drop = (index: RecentIdIndex): void => {
   index.current = undefined
   index.budget = Budget.make()
   recentIdsBytes.value = 0
 }
 
-const stepAside = (index: RecentIdIndex): void => {
+const suspend = (index: RecentIdIndex): void => {
   drop(index)
   index.budget = Budget.aside(index.now())
 }
@@ -96,7 +96,7 @@ const fillStep = Effect.fnUntraced(function*(index: RecentIdIndex): Effect.fn.Re
   // A step must leave room for new posts, even in a small index.
   const rows = Math.min(fillRowsMax, Math.ceil(recentIdsBytesMax / EntryBytes.entryBytes / 16))
   const { entries, floor, ...position } = yield* index.store.idsBelow(ids.floor, rows)
-  if (position.generation === null || !RecentIds.add(ids, entries)) return stepAside(index)
+  if (position.generation === null || !RecentIds.add(ids, entries)) return suspend(index)
   ids.floor = floor
   index.current ??= {
     ids,
@@ -110,7 +110,7 @@ const fillStep = Effect.fnUntraced(function*(index: RecentIdIndex): Effect.fn.Re
   index.current.isFilled = floor === 0n || RecentIds.usedBytes(ids) >= fillShare * recentIdsBytesMax
 })
 
-/** One round of the job. While it fills, it rests for as long as it works. */
+/** A round of the job. During a fill, each step is followed by a pause of equal length. */
 export const maintain = Effect.fnUntraced(
   function*(index: RecentIdIndex): Effect.fn.Return<Jobs.Pause | undefined, StoreError> {
     if (index.current !== undefined && index.now() - index.current.createdAt > lifeMillis) drop(index)
@@ -129,15 +129,15 @@ export const start = (index: RecentIdIndex): Effect.Effect<unknown, never, Scope
     failure: "the index of recent post ids could not be filled"
   }, maintain(index))
 
-/** Applies the changes, or drops an index that cannot take them. Statements may end in any order. */
+/** Applies the changes, or drops the index if that is impossible. Statements may end in any order. */
 const catchUp = (index: RecentIdIndex, { ids, pending }: Current, sinceMillis: number, changes: Changes): void => {
   const hasClockGoneBack = Math.min(index.now(), changes.millis) < sinceMillis - Limits.clockSkewMillisMax
-  if (changes.rows >= changedRowsMax || changes.generation !== pending.generation || hasClockGoneBack) stepAside(index)
+  if (changes.rows >= changedRowsMax || changes.generation !== pending.generation || hasClockGoneBack) suspend(index)
   else if (!RecentIds.add(ids, changes.added) || !RecentIds.remove(ids, changes.deleted)) drop(index)
   else recentIdsBytes.value = RecentIds.usedBytes(ids)
 }
 
-/** `at` is this runner's time before the statement. Of the two clocks, the one that is behind counts. */
+/** `at` is this runner's time before the statement. The earlier of `at` and the database's time counts. */
 const noteFullRead = (current: Current, at: number, { generation, millis, xmin, xnext }: Position): void => {
   current.lastFullRead = { at, xmin }
   if (xmin < current.pending.xnext) return
@@ -147,14 +147,14 @@ const noteFullRead = (current: Current, at: number, { generation, millis, xmin, 
 
 export interface Wanted {
   readonly reader: AccountId
-  /** Fewer will do only if the timeline has no more. */
+  /** A window may have fewer entries only if the timeline has no more. */
   readonly entriesMin: number
   readonly entriesMax: number
 }
 
 const merged = (ids: RecentIds.RecentIds, window: WindowRows, wanted: Wanted): WindowRows | undefined => {
   const hidden = new Set(window.hidden)
-  // The reader comes first, so that their post in a group counts as their own.
+  // The reader comes first, so that the reader's post in a group is attributed to the reader.
   const authors = [-1 * window.readerNo]
   for (const authorNo of window.followees) if (!hidden.has(authorNo)) authors.push(authorNo)
   const entries = RecentIds.merge(ids, authors, wanted.entriesMax)
@@ -164,7 +164,7 @@ const merged = (ids: RecentIds.RecentIds, window: WindowRows, wanted: Wanted): W
   return { ...window, entries, floor: count === wanted.entriesMax ? EntryBytes.idAt(entries, count - 1) : ids.floor }
 }
 
-/** Returns the windows in order, with undefined for those that Postgres must build. */
+/** Returns the windows in order, with undefined for each window that Postgres must build. */
 export const windowsOf = Effect.fnUntraced(function*(
   index: RecentIdIndex,
   wanted: ReadonlyArray<Wanted>
@@ -192,6 +192,6 @@ export const windowsOf = Effect.fnUntraced(function*(
     rowsReturned: EntryBytes.countOf(changes.added) + changes.deleted.length,
     hasFallenShort: built.includes(undefined)
   })
-  if (!pays) stepAside(index)
+  if (!pays) suspend(index)
   return built
 })

@@ -121,10 +121,7 @@ const startLoad = (
   runner.runFork(loadAndReport)
 }
 
-/**
- * Drops a window that could not be loaded. For an online reader it tries again, since they get no live events without a
- * window.
- */
+/** Drops a window that could not be loaded. An online reader's load is retried, since live events need a window. */
 const failed = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
@@ -165,13 +162,13 @@ const register = (
   const resident = UserTimelineState.make(readerNo, reader, runner.settings.windowEntriesMax, runner.now(), shard.slab)
   ShardWindows.add(shard, resident)
   startLoad(runner, shard, resident, pauseMillis)
-  // Evict only after the load has started, which protects this window. Otherwise, if all others are protected, it would
-  // be evicted again and again.
+  // Evict only after the load has started, which protects this window. Otherwise, if all other windows are protected,
+  // this window would be evicted again and again.
   if (residentTimelines.value > runner.settings.residentTimelinesMax) evict(runner)
   return resident
 }
 
-/** Returns the reader's window, and registers it if needed. It is loaded unless `loading` is set. */
+/** Returns the reader's window, and starts a load if needed. `loading` is set until the window is ready. */
 export const touch = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
@@ -188,8 +185,8 @@ export const touch = (
 }
 
 /**
- * Loads the older entries of a partial window, which keeps serving meanwhile. If its follows or its floor change during
- * the load, the window stays as it is, and a later read tries again.
+ * Loads the older entries of a partial window, which keeps serving meanwhile. If the follows or the floor change during
+ * the load, the window stays unchanged, and a later read tries again.
  */
 export const extend = (
   runner: Needs,
@@ -217,8 +214,7 @@ export const extend = (
   })
 
 /**
- * Drops a window that has missed a change. For an online reader it is loaded again at once, since they get no live
- * events without a window.
+ * Drops a window that has missed a change. An online reader's window reloads at once, since live events need a window.
  */
 export const reload = (
   runner: Needs,
@@ -232,7 +228,7 @@ export const reload = (
   UserTimelineState.setAlreadySent(register(runner, shard, resident, pauseMillis), alreadySent)
 }
 
-/** Drops all windows of a runner. Those of online readers are loaded again at once. */
+/** Drops all windows of a runner. The windows of online readers are loaded again at once. */
 export const reloadAll = (view: Runtime & ReadonlyTimelineMemory): void => {
   const runner = view as Needs
   for (const shard of runner.shards.values()) {
@@ -241,15 +237,12 @@ export const reloadAll = (view: Runtime & ReadonlyTimelineMemory): void => {
 }
 
 /**
- * How often windows of online readers are checked for mutes that ended. Milliseconds. Other windows are checked when
- * they are read.
+ * How often windows of online readers are checked for mutes that ended. Milliseconds. Other windows are checked at each
+ * read.
  */
 const currentMillis = 1_000
 
-/**
- * Loads the window of an online reader again when one of their mutes has ended, so that they get live events of that
- * account.
- */
+/** Reloads the window of an online reader when a mute expires, so that the unmuted account's live events resume. */
 export const keepCurrent = (runner: Needs) =>
   Jobs.start(
     { name: "outdated-windows", everyMillis: currentMillis },
@@ -269,9 +262,9 @@ export const keepCurrent = (runner: Needs) =>
   )
 
 /**
- * Stops the fan-out to inactive people, while `mustSave` is true. It drops their windows, so they get no deliveries
- * and no snapshots. Their next read loads the window with everything that they missed (decision 150).
- * That load costs more than the deliveries would have, but it moves the work out of the peak.
+ * Sheds load while `mustSave` is true, by dropping the windows of inactive people, which stops deliveries and snapshots
+ * (decision 150). The next read loads the window again. That load costs more than the deliveries would have, but comes
+ * after the peak.
  */
 export const dropAwayPeople = <R>(runner: Needs, mustSave: Effect.Effect<boolean, never, R>) => {
   const dropIn = (shard: ShardWindows.ShardWindows): void => {

@@ -1,5 +1,5 @@
 /**
- * The `UserTimeline` states that one shard hosts, and how a batch of deliveries reaches them. Plain code over maps and
+ * The `UserTimeline` states that one shard hosts, and the delivery of posts into the windows. Plain code over maps and
  * typed arrays.
  */
 import type { Slab } from "@rookery/domain/internal/structures/WindowSlab"
@@ -23,7 +23,7 @@ export interface ShardWindows extends HeldEvents.HeldEvents {
   readonly byNo: Map<number, ResidentWindow>
   readonly sessions: SessionState.SessionTable
   readonly publicTimelines: PublicTimelineCache.PublicTimelineCache
-  /** The readers who follow each hashtag, by local number. Only those with a loaded window. */
+  /** The readers who follow each hashtag, by local number. Only readers with a loaded window. */
   readonly tagReaders: Map<string, Set<number>>
   readonly pulled: PulledAuthors.PulledAuthors
   readonly onlineFollowers: OnlineFollowers.OnlineFollowers
@@ -35,14 +35,14 @@ export interface ShardWindows extends HeldEvents.HeldEvents {
   readonly slab: Slab | undefined
 }
 
-/** A shard outside this folder. Its two caches are no actor's state. */
+/** The view of a shard for code outside this folder. The two caches are no actor's state, and stay writable. */
 export type ReadonlyShard =
   & ReadOnly<Omit<ShardWindows, "publicTimelines" | "pulled">>
   & Pick<ShardWindows, "publicTimelines" | "pulled">
 
 const announcedMax = 4_096
 
-/** Call it after a change of the reader's connections or followees. */
+/** Updates `onlineFollowers`. Call after a change of the reader's connections or followees. */
 const trackOnline = (shard: ShardWindows, readerNo: number): void => {
   const followees = shard.byNo.get(readerNo)?.followees
   if (!SessionState.isOnline(shard.sessions, readerNo)) {
@@ -71,14 +71,14 @@ export const make = (shard: number, pulled: PulledAuthors.PulledAuthors, slab?: 
   return windows
 }
 
-/** Hosts the window of a reader who has none here. It counts as resident until `forget` drops it. */
+/** Hosts the window of a reader who has none here. The window counts as resident until `forget`. */
 export const add = (shard: ShardWindows, resident: ResidentWindow): void => {
   shard.byNo.set(resident.readerNo, resident)
   trackOnline(shard, resident.readerNo)
   residentTimelines.value++
 }
 
-/** Drops a window. Code that still holds it finds it empty. */
+/** Drops a window. Remaining references see an empty window. */
 export const forget = (shard: ShardWindows, readerNo: number): void => {
   const resident = shard.byNo.get(readerNo)
   if (resident === undefined) return
@@ -145,7 +145,7 @@ export const clear = (shard: ShardWindows): void => {
 
 const idOf = (record: DeliveryBatch.RecordView): bigint => (BigInt(record.hi) << 32n) | BigInt(record.lo)
 
-/** Whether the post is in the timeline already, but its reader has not got the live event yet. */
+/** Whether the post is in the timeline already, but the reader has not got the live event yet. */
 const isEventPending = (
   shard: ShardWindows,
   resident: ResidentWindow,
@@ -158,8 +158,8 @@ const isEventPending = (
 }
 
 /**
- * Adds a post to the windows of the readers `words[from…to)`, and queues live events for those who are online. Returns
- * true if there are events to flush.
+ * Adds a post to the windows of the readers `words[from…to)`, and queues live events for online readers. Returns true
+ * if there are events to flush.
  */
 const pushTo = (shard: ShardWindows, record: DeliveryBatch.RecordView, from: number, to: number): boolean => {
   const { authorNo, hi, lo, words } = record
@@ -209,15 +209,17 @@ const lookAhead = (shard: ReadonlyShard, { authorNo, from, kind, to, words }: De
   }
 }
 
-/** A record without readers comes from a pulled author. Of their followers, only those who are online need it. */
+/** A record without readers comes from a pulled author. Only the author's online followers need such a record. */
 const readersOf = (shard: ShardWindows, { authorNo, from, to, words }: DeliveryBatch.RecordView): Iterable<number> =>
   from === to ? OnlineFollowers.of(shard.onlineFollowers, shard.pulled, authorNo) : words.subarray(from, to)
 
-/** A post that is older than all remembered ones counts as new: late posts are far more common than such late repeats. */
+/**
+ * A post that is older than all of `announced` counts as new: late posts are far more common than such late repeats.
+ */
 const isRepeat = ({ announced }: ShardWindows, { authorNo, hi, lo }: DeliveryBatch.RecordView): boolean =>
   !TimelineWindow.insert(announced, hi, lo, authorNo) && !TimelineWindow.isBelowFloor(announced, hi, lo)
 
-/** Queues one live event for each online follower of a pulled author. Their windows do not change. */
+/** Queues one live event for each online follower of a pulled author. Windows do not change. */
 const announce = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   const { authorNo, hi, lo } = record
   if (shard.sessions.frontsOf.size === 0 || isRepeat(shard, record)) return
@@ -250,7 +252,7 @@ const refresh = (shard: ShardWindows, record: DeliveryBatch.RecordView): void =>
   PulledAuthors.noteUnknown(shard.pulled, record.authorNo, record.epoch)
 }
 
-/** Whether the reader follows the author. True while the window is loading, since the reader may follow them. */
+/** Whether the reader follows the author. True while the window is loading, since the followees are unknown. */
 const followsAuthor = ({ followees }: ResidentWindow, authorNo: number): boolean =>
   followees === undefined || UserTimelineState.follows(followees, authorNo)
 
@@ -300,7 +302,10 @@ const edit = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   }
 }
 
-/** Sends a live event to online readers who follow one of the hashtags. Leaves out those who get it from fan-out. */
+/**
+ * Sends a live event to online readers who follow one of the hashtags. Leaves out readers who get the event from
+ * fan-out.
+ */
 export const announceToTagReaders = (
   view: ReadonlyShard,
   tags: ReadonlyArray<string>,
@@ -354,8 +359,8 @@ export const deliverOne = (shard: ReadonlyShard, record: DeliveryBatch.RecordVie
 }
 
 /**
- * Copies the posts of an author's feed cache into every follower's window, and raises the windows' floors to that of
- * the feed cache. After this, the windows contain the author's posts without the feed cache.
+ * Copies the posts of an author's feed cache into every follower's window, and raises the windows' floors to the feed
+ * cache's floor. After this, the windows contain the author's posts without the feed cache.
  */
 export const absorbFeedCache = (
   view: ReadonlyShard,
@@ -363,7 +368,7 @@ export const absorbFeedCache = (
   feedCache: TimelineWindow.TimelineWindow
 ): void => {
   const shard = view as ShardWindows
-  // The feed cache was read from Postgres, so the fan-out of its newest posts may still be on its way.
+  // The feed cache was read from Postgres, so the fan-out of the newest posts may still be in flight.
   const unannounced = PendingLiveEvents.notIn(shard.announced, [...PendingLiveEvents.newestOf(feedCache)])
   for (const resident of shard.byNo.values()) {
     if (SessionState.isOnline(shard.sessions, resident.readerNo) && UserTimelineState.accepts(resident, authorNo)) {

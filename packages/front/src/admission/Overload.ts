@@ -1,6 +1,6 @@
 /**
- * Measures how long requests wait before they start, and protects the front when that takes too long: first by simpler
- * answers, then by refusing the least important requests. An operator can set a level too.
+ * Load shedding. Measures the queueing delay of requests. When the delay is too long, the front first degrades
+ * responses, and then refuses the least important requests. An operator can set a level too.
  */
 import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
 import * as Logs from "@rookery/observe/internal/Logs"
@@ -10,22 +10,20 @@ import * as Admission from "./Admission.ts"
 import * as Levels from "./Levels.ts"
 import { personNumber } from "./PersonNumber.ts"
 
-/** The level that an operator has set, and each change of it. `normal` leaves the decision to the front. */
+/** The level that an operator has set, and each later change. `normal` leaves the decision to the front. */
 export type LevelsByHand = Stream.Stream<Levels.Level>
 
 export interface Overload {
-  /** The level now: by hand or by load, whichever is higher. */
+  /** The current level: the higher of the operator's level and the measured level. */
   readonly level: () => Levels.Level
-  /** Whether routes must shed load, with an older or a simpler answer. */
+  /** Whether routes must degrade, with a stale or simpler response. */
   readonly isSaving: () => boolean
   /**
-   * Notes that a request came while `underWay` others run. Returns whether `admits` must decide about it. On a quiet
-   * front that is all a request pays for.
+   * Counts a request that arrives while `underWay` requests run. Returns whether the caller must ask `admits`. Without
+   * overload, this call is a request's only cost.
    */
   readonly mustDecide: (underWay: number) => boolean
-  /**
-   * Returns whether a request is admitted. `sender` identifies the person: their token, or their address without one.
-   */
+  /** Returns whether a request is admitted. `sender` identifies the person: the token, or else the IP address. */
   readonly admits: (priority: Admission.Priority, sender: string) => boolean
 }
 
@@ -35,15 +33,16 @@ export interface Overload {
  */
 const measureMillis = 20
 /**
- * A quiet front measures only every `restMillis`, since waking up costs more than the measurement. It is quiet while it
- * has at most this many requests in that time, and is busy for at most this share of it.
+ * A quiet front measures only every `restMillis`, since waking up costs more than the measurement. A quiet front has at
+ * most this many requests in that time, and is busy for at most this share of the time.
  */
 const quiet = { requestsMax: 20, busyMax: 0.25 }
 const restMillis = 1_000
-/** How long a level lasts after the load has fallen, in milliseconds, so that it does not change all the time. */
+/** How long a level lasts after the load has fallen, in milliseconds, to prevent flapping. */
 const holdMillis = 3_000
 /**
- * A front is also overloaded after this many long waits without a rest. Even in a surge, short waits come between them.
+ * A front is also overloaded after this many long waits without idle time. The waits need not be consecutive, since
+ * even a surge has short waits.
  */
 const longWaitsMax = 4
 
@@ -67,14 +66,14 @@ export const makeState = (
   /** Requests since the last short wait. */
   let requests = 0
   /**
-   * Long waits since the process last rested. Without any, requests pile up because of another server, and refusals
-   * would not help.
+   * Long waits since the process was last idle. At 0, requests pile up because of another server, and refusals would
+   * not help.
    */
   let longWaits = 0
   let underWay = 0
   /**
-   * Requests that were under way while the front rested, before it became overloaded. They wait for other servers, so
-   * they are no backlog.
+   * Requests that were in flight while the front was idle, before the overload. Such requests wait for other servers,
+   * and do not count as backlog.
    */
   let waitingElsewhere = 0
   /** The lowest limit that the backlog has caused since the last measurement. */
@@ -105,7 +104,7 @@ export const makeState = (
       byHand = to
       update()
     },
-    /** Saving also relieves runners: they compute suggestions and know who is online. */
+    /** The level `saving` also relieves runners, which compute suggestions and presence. */
     observeRunners: (isAnyOverloaded: boolean, now: number): void => {
       if (isAnyOverloaded) runnersHeldUntil = now + holdMillis
       byRunners = now < runnersHeldUntil ? "saving" : "normal"
@@ -122,7 +121,7 @@ export const makeState = (
       const limit = Math.min(admission.limit(), lowestLimit)
       lowestLimit = Levels.limitOf.normal
       const isOverloaded = isGettingWorse || (isLong && longWaits >= longWaitsMax)
-      // With fewer requests, something else keeps the process busy, such as its start.
+      // With fewer requests, something else keeps the process busy, such as the startup.
       if (level === "normal" && (!isOverloaded || requests < Admission.requestsMin)) return
       const needed = Levels.higher(Levels.ofLimit(limit), isOverloaded ? "saving" : "normal")
       if (needed !== "normal" && needed === Levels.higher(needed, byLoad)) heldUntil = now + holdMillis
@@ -154,8 +153,8 @@ export const makeLog = () => {
 }
 
 /**
- * Measures until the scope closes. `waitMillisMax` is the longest acceptable wait of a request before it starts;
- * `Infinity` never refuses any.
+ * Measures until the scope closes. `waitMillisMax` is the longest acceptable queueing delay; `Infinity` never refuses a
+ * request.
  */
 export const make = (
   waitMillisMax: number,

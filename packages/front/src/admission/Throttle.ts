@@ -1,6 +1,6 @@
 /**
- * Rate limits: first for each address, then for each token and account. An app's server key counts in place of its
- * address, since it sends the requests of many people. A client over a limit is refused before its body is read and
+ * Rate limits: first for each address, then for each token and account. An app's server key counts instead of the
+ * address, since an app sends the requests of many people. A client over a limit is refused before the body is read and
  * before any query.
  */
 import {
@@ -31,16 +31,16 @@ import * as Pacing from "./Pacing.ts"
 import * as Proofs from "./Proofs.ts"
 import { rateLimitHeaders } from "./RateLimitHeaders.ts"
 
-/** A request and what the limits know about it. */
+/** The rate limit state of a request. */
 export interface CountedRequest {
   readonly client: Client
   readonly rateClass: RouteClass
-  /** Whether it was counted as a request without a person's token. */
+  /** Whether the request was counted for the limit `anonymous`. */
   isAnonymous: boolean
-  /** Whether it was counted for the key of an app. */
+  /** Whether the request was counted for the key of an app. */
   isCountedForKey?: boolean
   readonly isEntrance?: boolean
-  /** Whether its address has got it back. */
+  /** Whether the request was refunded to the address's limit. */
   isRefunded?: boolean
   /** State of the limit with the fewest requests left, among all that count this request. */
   usage: Usage | undefined
@@ -55,8 +55,8 @@ export interface Throttle {
     isEntrance?: boolean
   ) => ApiError | undefined
   /**
-   * Counts a request for its address as soon as it is called, before the body is parsed. `hasToken`: in the headers or
-   * the query. Fails with 429.
+   * Counts a request for the client's address, eagerly, before the body is parsed. `hasToken`: in the headers or the
+   * query. Fails with 429.
    */
   readonly enter: (
     counted: CountedRequest,
@@ -73,15 +73,18 @@ export interface Throttle {
     headers: IncomingHttpHeaders,
     fields: Fields
   ) => Effect.Effect<Identity | undefined, ApiError | StoreError>
-  /** Delays a request that may be refunded, if its address has others. `work` includes `enter`. */
+  /** Limits the concurrent refundable requests of an address. `work` includes `enter`. */
   readonly pace: <A, E>(
     counted: CountedRequest,
     wasForwarded: boolean,
     work: Effect.Effect<A, E>
   ) => Effect.Effect<A, E>
-  /** Counts a request for the proof instead of its address, as long as the proof's own limit allows. */
+  /**
+   * Charges a request to a proof, such as a correct password or an invitation, and refunds the address, as long as the
+   * proof's own limit allows.
+   */
   readonly prove: (counted: CountedRequest, proof: Proofs.Proof) => Effect.Effect<void, ApiError>
-  /** Gives the address a request back that another datacenter has counted for a proof. */
+  /** Refunds the address for a request that another datacenter has charged to a proof. */
   readonly refund: (counted: CountedRequest) => Effect.Effect<void>
 }
 
@@ -112,7 +115,7 @@ export const makeCounted = (client: Client, rateClass: RouteClass, isEntrance = 
   usage: undefined
 })
 
-/** Removes our rate limit headers from an answer that another datacenter gave: it has its own. */
+/** Omits this front's rate limit headers from a forwarded response, which has the other datacenter's headers. */
 export const forgetUsage = (counted: CountedRequest): void => {
   counted.usage = undefined
 }
@@ -146,15 +149,15 @@ const refuse = (rateClass: RouteClass, rule: Rule, { limit, resetAt }: Usage): A
 }
 
 /**
- * Runs `next` after `first`, without Effect's overhead if `first` is already done. It runs several times for each
- * request.
+ * Runs `next` after `first`, without Effect's overhead if `first` is already done. This helper runs several times for
+ * each request.
  */
 const andThen = <E, E2>(
   first: Effect.Effect<void, E>,
   next: () => Effect.Effect<void, E2>
 ): Effect.Effect<void, E | E2> => first === Effect.void ? next() : Effect.flatMap(first, next)
 
-/** Counts one request as soon as it is called. Fails if the key is over the limit. */
+/** Counts a request eagerly, before the returned effect runs. Fails if the key is over the limit. */
 const count = (counted: CountedRequest, rule: Rule | undefined, key: string): Effect.Effect<void, ApiError> => {
   if (rule === undefined) return Effect.void
   const applyUsage = (usage: Usage): Effect.Effect<void, ApiError> => {
@@ -183,7 +186,7 @@ const refusalAt = (
     : refuse(rateClass, rule, usage)
 }
 
-/** The owner chooses a key's limit, so it applies to exempt addresses too. */
+/** The owner chooses a key's limit, so the limit applies to exempt addresses too. */
 const makeKeyLimits = (rateLimits: RateLimits["Service"], tokens: Tokens) => {
   const byLimit = new Map<number, Rule>()
   const ruleOf = (limit: number): Rule => {
@@ -207,7 +210,10 @@ const makeKeyLimits = (rateLimits: RateLimits["Service"], tokens: Tokens) => {
   }
 }
 
-/** Requests of one address that begin together, well below what its limits leave for a class that mistypes. */
+/**
+ * Concurrent refundable requests of an address. Requests count until the refund, so the numbers are far below the
+ * limits, which leaves room for a school class that mistypes passwords.
+ */
 const refundableAtOnce: Readonly<Partial<Record<RouteClass, number>>> = { "log-in": 4, "sign-up": 1 }
 
 const makeRefunds = (
@@ -232,7 +238,7 @@ const makeRefunds = (
     refund,
     pace: (counted, wasForwarded, work) => {
       if (refundable(counted) === undefined) return work
-      // Two datacenters that forward to each other must not wait for each other's places.
+      // Two datacenters that forward to each other must not wait for each other's permits.
       const key = `${counted.rateClass} ${counted.client.address} ${wasForwarded}`
       return pacing(key, refundableAtOnce[counted.rateClass]!, work)
     },
@@ -243,7 +249,7 @@ const makeRefunds = (
       if (refundable(counted) === undefined) return
       countProof ??= Proofs.makeCount(rateLimits)
       if (yield* countProof(proof, address)) return yield* refund(counted, proof.steps)
-      // Beyond its rate, an invitation leaves the limit that strangers have.
+      // Once an invitation is over the limit, the address's ordinary sign-up limit applies.
       if (proof.kind === "invitation" && rateClass !== "sign-up") yield* count(counted, rules["sign-up"], address)
     })
   }
@@ -349,14 +355,14 @@ export const make = (
       Effect.flatMap(authorize(tokens.peek, resolve(counted), access, headers, fields), (identity) => {
         const key = identity?.key
         const ofCaller = countCaller(counted, identity)
-        // The key comes last, so that one person over their limit does not use up that of all others.
+        // The key is counted last, so that a person's refused requests do not use up the whole app's limit.
         const counting = key === undefined ? ofCaller : andThen(ofCaller, () => countKey(counted, key))
         return counting === Effect.void ? Effect.succeed(identity) : Effect.as(counting, identity)
       })
   }
 }
 
-/** Returns the function that authorizes and counts a stream when it opens. */
+/** Returns the function that authorizes and counts a new stream. */
 export const forStreams =
   (throttle: Throttle, clientOf: (request: IncomingMessage) => Client): AuthorizeStream =>
   (request, access, headers) => {

@@ -1,8 +1,8 @@
 /**
- * A cache that loads each missing key once, however many readers wait for it. One query loads all keys that one turn of
- * the event loop needs. Keys that arrive while all queries are busy share the next one. Its size is limited in bytes
- * (domain/structures/ClockCache.ts). Absent keys are remembered too. If a key is invalidated during its load, the
- * waiting readers get the value, but it is not cached.
+ * A cache that loads each missing key once, however many readers wait. One query loads all keys that one turn of the
+ * event loop needs. Keys that arrive while all queries are busy share the next query. The cache's size is limited in
+ * bytes (domain/structures/ClockCache.ts). Absent keys are remembered too. If a key is invalidated during a load, the
+ * waiting readers get the value, but the value is not cached.
  */
 import * as ClockCache from "@rookery/domain/internal/structures/ClockCache"
 import type * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
@@ -22,11 +22,11 @@ export interface Options<K, V> {
   readonly sizeOf: (value: V) => number
   /** Lifetime of a value, in milliseconds. */
   readonly millis: number
-  /** A longer lifetime, for values whose source vouches for them. `loadedAt` is by `performance.now()`. */
+  /** A longer lifetime, for values that the source reports as unchanged. `loadedAt` is by `performance.now()`. */
   readonly extension?: { readonly millis: number; readonly isUnchanged: (key: K, loadedAt: number) => boolean }
   /**
-   * Whether values in use are reloaded before they expire (RefreshAhead.ts). Useful if many keys are read several times
-   * in each lifetime.
+   * Whether values in use are reloaded before expiry (RefreshAhead.ts). Useful if many keys are read several times in
+   * each lifetime.
    */
   readonly refreshesAhead?: boolean
   /** How long to remember that a key is absent, in milliseconds. 0 means not at all. */
@@ -37,7 +37,7 @@ export interface Options<K, V> {
   readonly batchMax: number
   readonly loadsMax: number
   readonly load: (keys: ReadonlyArray<K>) => Effect.Effect<ReadonlyMap<K, V>, StoreError>
-  /** Whether `load` may return values that nobody has asked for yet. They are cached like those of `fillDuring`. */
+  /** Whether `load` may return values that nobody has asked for yet. Such values are cached as in `fillDuring`. */
   readonly loadsAhead?: boolean
   readonly onHit?: (count: number) => void
   readonly onMiss?: (count: number) => void
@@ -48,21 +48,21 @@ export interface LoadingCache<K, V> {
   readonly all: (keys: ReadonlyArray<K>) => Effect.Effect<ReadonlyArray<V | undefined>, StoreError>
   readonly invalidate: (key: K) => void
   /**
-   * Replaces a cached value without changing when it expires; undefined drops it. Results of loads under way are not
+   * Replaces a cached value without changing the expiry; undefined drops the entry. Results of loads under way are not
    * cached.
    */
   readonly change: (key: K, to: (value: V) => V | undefined) => void
   /** Calls `visit` for every cached value. */
   readonly forEach: (visit: (value: V) => void) => void
   readonly clear: () => void
-  /** Reloads cached values little by little (Revalidation.ts), because they may be out of date. */
+  /** Gradually reloads all cached values (Revalidation.ts), for when an invalidation may have been lost. */
   readonly revalidate: () => void
   readonly bytes: () => number
   readonly size: () => number
 }
 
 export interface Fillable<K, V> {
-  /** Runs somebody else's query. `offer` caches a value from it, unless the key is cached or was invalidated meanwhile. */
+  /** Runs a caller's own query. `offer` caches a result, unless the key is cached or was invalidated meanwhile. */
   readonly fillDuring: <A, E>(query: (offer: (key: K, value: V) => void) => Effect.Effect<A, E>) => Effect.Effect<A, E>
 }
 
@@ -75,7 +75,7 @@ interface PendingLoad<K, V> {
    */
   readonly listeners: Array<(exit: Exit.Exit<V | undefined, StoreError>) => void>
   stale: boolean
-  /** The first sampled request that waits for it. */
+  /** The first sampled request that waits for the load. */
   trace: Tracing.Parent | undefined
 }
 
@@ -188,7 +188,7 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
         }
         scheduleLoads()
       })
-    /** Loads all keys as if they were missing. Readers get the cached values meanwhile. */
+    /** Loads all keys even if cached. Readers get the cached values meanwhile. */
     const reload = (keys: ReadonlyArray<K>) => Effect.runForkWith(services)(loadAll([], keys, keys.map((_, i) => i)))
     const refreshAhead = options.refreshesAhead === true
       ? RefreshAhead.make({ millis: options.millis, batchMax: options.batchMax, reload })
@@ -212,8 +212,8 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
     return {
       all: (keys) =>
         Effect.suspend(() => {
-          // While Postgres is unavailable, expired entries are better than none. They look fresh then, so nothing
-          // reloads them ahead.
+          // While Postgres is unavailable, expired entries are better than none. The entries look fresh then, so no
+          // refresh starts.
           const now = performance.now() - WithoutDatabase.graceMillis()
           const values: Array<V | undefined> = new Array(keys.length)
           let missing: Array<number> | undefined

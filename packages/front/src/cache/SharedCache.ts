@@ -1,10 +1,10 @@
 /**
  * A cache for expensive results that are the same for all viewers. One front in the cluster loads each key. Meanwhile
- * other requests get the previous result; they wait only if there is none. Nothing invalidates these results.
+ * other requests get the previous result, and wait only if there is none. Nothing invalidates these results.
  *
  * This is the lease of Nishtala et al., Scaling Memcache at Facebook (NSDI 2013). The holder waits for the new result,
- * or a quiet server would always show old ones. Without Redis, each front loads for itself. Timelines need no lease,
- * since one actor loads each. Posts and accounts load in batches, and would need invalidation.
+ * or a quiet server would always show stale results. Without Redis, each front loads independently. Timelines need no
+ * lease, since one actor loads each timeline. Posts and accounts load in batches, and would need invalidation.
  */
 import * as ClockCache from "@rookery/domain/internal/structures/ClockCache"
 import * as Metrics from "@rookery/observe/internal/Metrics"
@@ -17,14 +17,14 @@ import * as LoadingCache from "./LoadingCache.ts"
 /** What all shared caches of a front have in common. */
 export interface Sharing {
   readonly results: SharedResults["Service"]
-  /** While it returns true, a previous result is good enough. */
+  /** Whether the front sheds load. A stale result is then good enough. */
   readonly isSaving: () => boolean
 }
 
 export interface Options<V> {
   /**
-   * Unique among the caches. Change it if the meaning of the values changes, since two versions share them during an
-   * upgrade.
+   * Unique among the caches. Change the name if the meaning of the values changes, since two versions share the values
+   * during an upgrade.
    */
   readonly name: string
   /** Encodes a value as JSON data. */
@@ -39,9 +39,9 @@ export type SharedCache<V> = (key: string) => Effect.Effect<V, StoreError>
 
 const bytesMax = 16 * 1024 * 1024
 const loadsMax = 4
-/** How long a result may be used after it has become stale, in milliseconds. */
+/** How long a stale result may be used, in milliseconds. */
 const graceMillis = 600_000
-/** Time after which another front loads the key, since the first one may have died. */
+/** Time after which another front loads the key, since the lease's holder may have died. */
 const leaseMillis = 5_000
 const pollMillis = 25
 const polls = Schedule.upTo(Schedule.spaced(pollMillis), { duration: leaseMillis + pollMillis })
@@ -75,7 +75,7 @@ export const make = <V>(
     return value
   }
 
-  // Failures of Redis are ignored here: its watch logs them, and each front then loads for itself.
+  // Failures of Redis are ignored here: the health check logs the outage, and each front loads independently.
   const loadAndShare = Effect.fnUntraced(function*(key: string, lease: Lease | undefined) {
     const value = yield* Effect.onError(
       load(key),
@@ -105,7 +105,7 @@ export const make = <V>(
     return count(copyOf(key, 0) === undefined ? "stale" : "shared", known)
   })
 
-  // It stores nothing. It only lets the requests of this front share a refresh, and limits how many run at once.
+  // This cache stores nothing, but lets the requests of this front share a refresh, and limits how many run at once.
   const makeRefreshes = LoadingCache.make<string, V>({
     bytesMax: 0,
     sizeOf: () => 0,

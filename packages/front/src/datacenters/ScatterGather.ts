@@ -1,7 +1,7 @@
 /**
  * Port for scatter-gather: sends one question to the fronts of other datacenters, and collects their answers until a
- * deadline. A feature declares a question with its answer once, and gets the functions that ask it. The response to the
- * client is marked as partial by itself.
+ * deadline. A feature declares a question and a handler once, and gets the functions for asking. A missing answer
+ * automatically marks the client's response as partial.
  */
 import { Context, Effect, type Schema, type Scope } from "effect"
 import type { DatacenterUnreachable } from "../features/auth/Registry.ts"
@@ -9,7 +9,7 @@ import type { DatacenterUnreachable } from "../features/auth/Registry.ts"
 export interface Gathered<A> {
   /** In the order of the topology. */
   readonly answers: ReadonlyArray<{ readonly datacenter: number; readonly answer: A }>
-  /** Those that are unavailable, are too slow, or run a release that does not know the question. */
+  /** The datacenters that are unavailable, are too slow, or run a release that does not know the question. */
   readonly missing: ReadonlyArray<{ readonly datacenter: number; readonly error: DatacenterUnreachable }>
 }
 
@@ -19,18 +19,18 @@ export interface Question<Q, A> {
   readonly name: string
   readonly request: Schema.Codec<Q, unknown>
   readonly answer: Schema.Codec<A, unknown>
-  /** Only the cells of one site ask and answer it. */
+  /** Whether the question is limited to the cells of a site. */
   readonly isForSite?: boolean
   /** The deadline. Default: 1.5 s. */
   readonly millis?: number
 }
 
 export interface Asker<Q, A> {
-  /** Asks all other datacenters, or with `site` the other cells of this one. */
+  /** Asks all other datacenters, or with `site` the other cells of this site. */
   readonly all: (question: Q, among?: "site") => Effect.Effect<Gathered<A>>
-  /** Asks the datacenter that owns the id. If that is this one, nothing is answered and nothing is missing. */
+  /** Asks the datacenter that owns the id. For a local id, both `answers` and `missing` are empty. */
   readonly owner: (id: bigint, question: Q) => Effect.Effect<Gathered<A>>
-  /** Asks each other datacenter that owns some of the ids. `questionFor` gets those. */
+  /** Asks each other datacenter that owns some of the ids. `questionFor` gets that datacenter's ids. */
   readonly owners: <Id extends bigint>(
     ids: ReadonlyArray<Id>,
     questionFor: (ids: ReadonlyArray<Id>) => Q
@@ -38,7 +38,7 @@ export interface Asker<Q, A> {
 }
 
 export interface ScatterGather {
-  /** Answers other datacenters with `handle` until the scope closes. It must not ask the same question itself. */
+  /** Answers other datacenters with `handle` until the scope closes. `handle` must not ask the same question. */
   readonly share: <Q, A, E>(
     question: Question<Q, A>,
     handle: (question: Q) => Effect.Effect<A, E>
@@ -52,7 +52,7 @@ export const ScatterGather = Context.Reference<ScatterGather>("@rookery/front/da
   defaultValue: () => ({ share: () => Effect.succeed({ all: nobody, owner: nobody, owners: nobody }) })
 })
 
-/** Returns a function that runs `handle` in every datacenter. The answer of this one comes first. */
+/** Returns a function that runs `handle` in every datacenter. The local answer comes first. */
 export const everywhere = Effect.fnUntraced(
   function*<Q, A, E>(question: Question<Q, A>, handle: (question: Q) => Effect.Effect<A, E>) {
     const ask = yield* (yield* ScatterGather).share(question, handle)

@@ -1,19 +1,19 @@
 /**
- * Lets shared caches in front of the server store public answers. Only requests without a token get such answers. No
- * cache may store the answer to a signed-in client.
+ * Lets a CDN or caching proxy store public responses to requests without a token. No cache may store the response to a
+ * signed-in client.
  */
 import { createHash } from "node:crypto"
 import type { FrontLimits } from "../Settings.ts"
 import type { Answer } from "./Answer.ts"
 import type { Request } from "./Route.ts"
 
-/** Allowed range. A setting outside it counts as the nearest value. */
+/** The range to which `edgeCacheSeconds` is clamped. */
 const secondsMin = 60
 const secondsMax = 180
 
 const tagOf = (body: Answer["body"]): string => `"${createHash("sha1").update(body).digest("base64url")}"`
 
-/** Whether the client already has this answer. Weak tags count as strong ones here. */
+/** Whether `If-None-Match` has the ETag, by weak comparison. */
 export const has = (request: Request, tag: string): boolean => {
   const known = request.headers["if-none-match"]
   return known !== undefined &&

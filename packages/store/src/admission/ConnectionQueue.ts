@@ -11,7 +11,7 @@ import { Context, Effect, type Scope } from "effect"
 export interface Consumer {
   /** Lower ranks go first. Rank 0 has core routes, actors, jobs, and the loads that requests share. */
   readonly rank: number
-  /** The consumer gets another connection while: held connections < this factor × connections free for its rank. */
+  /** The consumer gets another connection while: held connections < this factor × connections free for the rank. */
   readonly timesFree: number
   /** A request that has been queued for longer is late, and may be shed. */
   readonly waitMillisMax: number
@@ -24,7 +24,9 @@ export interface Caller {
   readonly consumer: Consumer
   /** Aborts a late request. Undefined for requests that must finish, such as writes. */
   abort?: (() => void) | undefined
-  /** Whether the request has had a connection. Its next statements then go ahead of the route's new requests. */
+  /**
+   * Whether the request has had a connection. The request's next statements then go ahead of the route's new requests.
+   */
   hasBegun?: boolean
 }
 
@@ -56,7 +58,7 @@ const operationTimesFree = 2
 
 const operations = new Map<string, Caller>()
 
-/** Counts the connections of `effect` for the operation with this name, unless they count for another consumer. */
+/** Counts the connections of `effect` for the operation with this name, unless a caller is set already. */
 export const asOperation = (name: string) => <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
   Effect.withFiber((fiber) => {
     if (fiber.getRef(CurrentCaller) !== defaultCaller) return effect

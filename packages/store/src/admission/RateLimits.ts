@@ -20,13 +20,13 @@ export interface Usage {
   readonly resetAt: number
 }
 
-/** Never fails: while the shared store is down, each process counts by itself. */
+/** Never fails: while the shared store is down, each process counts locally. */
 export interface Limiter {
   /** Counts one use. */
   readonly take: (key: string) => Effect.Effect<Usage>
   /**
-   * Counts one use without a call to the shared store, if possible. Undefined if not: then nothing was counted, and you
-   * must call `take`.
+   * Counts one use without a call to the shared store, if possible. If the result is undefined, nothing was counted,
+   * and the caller must call `take`.
    */
   readonly takeLocally: (key: string) => Usage | undefined
   /**
@@ -42,9 +42,7 @@ export class RateLimits extends Context.Service<RateLimits, {
   readonly limiter: (rule: Rule) => Limiter
 }>()("rookery/store/RateLimits") {}
 
-/**
- * Maximum number of keys that a process counts for each rule, about 150 bytes each. With more, it forgets the oldest.
- */
+/** Maximum number of keys that a process counts for each rule, about 150 bytes each. The oldest keys are evicted. */
 export const keysMax = 50_000
 
 /** Implements `Limiter.exceeded`. */

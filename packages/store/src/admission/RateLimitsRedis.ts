@@ -1,7 +1,7 @@
 /**
  * Rate limits that all processes share through Redis. A call to Redis for each request would often cost more than the
- * request. So each process counts by itself, and reports to Redis after every 5 % of a limit. With n processes, a key
- * can exceed its limit by n × 5 % at most; limits below 40 are exact.
+ * request. So each process counts locally, and reports to Redis after every 5 % of a limit. With n processes, a key can
+ * exceed the limit by n × 5 % at most; limits below 40 are exact.
  */
 import * as RateWindows from "@rookery/domain/internal/structures/RateWindows"
 import * as Outages from "@rookery/observe/internal/Outages"
@@ -12,7 +12,7 @@ import { acquire, attempt, type Connection } from "../redis/Connection.ts"
 import { exceeded, keysMax, type Limiter, RateLimits, type Rule, type Usage, usageOf } from "./RateLimits.ts"
 
 export interface Settings extends Connection {
-  /** Prefix of every key; each cluster has its own. */
+  /** Prefix of every key; unique for each cluster. */
   readonly keyPrefix: string
 }
 

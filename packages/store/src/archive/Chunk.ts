@@ -1,6 +1,6 @@
 /**
  * Format of a chunk: the texts of some hundred posts, as JSON compressed with zstd. The JSON has one list for each
- * column, since similar values compress well together. Ids are differences to the previous one, in base 36.
+ * column, since similar values compress well together. Ids are differences to the previous id, in base 36.
  */
 import { promisify } from "node:util"
 import { constants, zstdCompress, zstdDecompress } from "node:zlib"
@@ -17,13 +17,13 @@ export interface ArchivedEdit {
   readonly poll?: ReadonlyArray<string> | null
   /** As in the column. Missing in chunks of older versions. */
   readonly parts?: unknown
-  /** ISO 8601 with microseconds, as Postgres writes it in JSON. */
+  /** ISO 8601 with microseconds, as in Postgres' JSON. */
   readonly at: string
 }
 
 /**
- * What a chunk has of a post. Its current parts stay in the row: a runner of release 0.2 drops unknown columns when it
- * rewrites a chunk, and restores only these fields for an edit.
+ * The archived fields of a post. The post's current parts stay in the row: a runner of release 0.2 drops unknown
+ * columns when rewriting a chunk, and restores only these fields for an edit.
  */
 export interface ArchivedText {
   readonly text: string
@@ -35,7 +35,7 @@ export interface ArchivedText {
 /** Posts by id, ascending. */
 export type Chunk = ReadonlyMap<bigint, ArchivedText>
 
-/** `ids` and `texts` have an entry for each post. The others are rare, so their keys are positions in these lists. */
+/** `ids` and `texts` have an entry for each post. The other columns are sparse, and keyed by the position in `ids`. */
 interface Columns {
   readonly ids: ReadonlyArray<string>
   readonly texts: ReadonlyArray<string>
@@ -64,12 +64,12 @@ const columnsOf = (chunk: Chunk): Columns => {
   const { edits, media, spoilers }: Columns = columns
   let before = 0n
   for (const [id, post] of chunk) {
-    const place = columns.ids.push((id - before).toString(36)) - 1
+    const position = columns.ids.push((id - before).toString(36)) - 1
     before = id
     columns.texts.push(post.text)
-    if (post.spoiler !== "") spoilers[place] = post.spoiler
-    if (post.media !== null) media[place] = post.media
-    if (post.edits.length > 0) edits[place] = post.edits
+    if (post.spoiler !== "") spoilers[position] = post.spoiler
+    if (post.media !== null) media[position] = post.media
+    if (post.edits.length > 0) edits[position] = post.edits
   }
   return columns
 }
@@ -99,13 +99,13 @@ export const decode = async (codec: number, data: Uint8Array): Promise<Chunk> =>
   const { edits, ids, media, spoilers, texts }: Columns = JSON.parse(raw.toString())
   const chunk = new Map<bigint, ArchivedText>()
   let id = 0n
-  ids.forEach((difference, place) => {
-    id = place === 0 && difference.startsWith("-") ? -parse36(difference.slice(1)) : id + parse36(difference)
+  ids.forEach((difference, position) => {
+    id = position === 0 && difference.startsWith("-") ? -parse36(difference.slice(1)) : id + parse36(difference)
     chunk.set(id, {
-      text: texts[place]!,
-      spoiler: spoilers[place] ?? "",
-      media: media[place] ?? null,
-      edits: edits[place] ?? []
+      text: texts[position]!,
+      spoiler: spoilers[position] ?? "",
+      media: media[position] ?? null,
+      edits: edits[position] ?? []
     })
   })
   return chunk

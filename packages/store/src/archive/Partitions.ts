@@ -1,4 +1,4 @@
-/** The partitions of `posts`, and the one that is being archived. */
+/** The partitions of `posts`, and the partition that is being archived. */
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 

@@ -1,4 +1,4 @@
-/** Compares counters with the rows that they count, and corrects them, while people go on writing. */
+/** Recounts denormalized counters from the rows, and corrects wrong counters, while the server takes writes. */
 import { Effect, Option, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { isPrivateGroup } from "../groups/GroupSql.ts"
@@ -14,24 +14,24 @@ interface Counters {
   readonly ids: string
   readonly table: string
   readonly key: string
-  /** Whether a missing row means that all its counters are 0. */
+  /** Whether a missing row means that all counters are 0. */
   readonly isSparse?: true
   /** The right value of each column, for the id `i.id` and the row `c`. */
   readonly columns: Readonly<Record<string, string>>
-  /** For counters that cannot be counted for one id. Their `ids` brings the right values along. */
+  /** For counters without an index to count by. The query `ids` then also returns the correct values. */
   readonly correctAll?: (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) => Sql<unknown>
 }
 
 const countOf = (rows: string): string => `(SELECT count(*) FROM ${rows})`
 
-/** Each datacenter counts what its own people did, and reports that to the others. */
+/** Each datacenter counts the actions of local accounts, and reports the counts to the other datacenters. */
 const elsewhere = (column: string): string => `(
   SELECT coalesce(sum(e.${column}), 0) FROM post_counts_elsewhere e
   WHERE e.post_id = i.id AND e.datacenter NOT IN (SELECT number FROM gossip_datacenters WHERE own))`
 
 const openPosts = `posts p WHERE p.deleted_at IS NULL AND ${isOpen("p")} AND NOT is_remote(p.id)`
 const unreportedLikes = "remote_likes l WHERE l.post_id = i.id AND l.active AND l.place IS NOT NULL AND l.counted"
-/** Replies in a private group count, since all who see the post see them. */
+/** Replies in a private group count, since all who see the post see the replies. */
 const countedReplies = `posts p WHERE p.reply_to = i.id AND p.deleted_at IS NULL AND NOT is_remote(p.id)
   AND (${isOpen("p")} OR ${isInGroup("p")})`
 const ownReposts = "reposts r WHERE r.post_id = i.id AND NOT is_remote(r.account)"
@@ -46,7 +46,10 @@ const wrongBookmarks = `
   ) b GROUP BY post_id HAVING CASE WHEN sum(counted) <> sum(stored)
     THEN EXISTS (SELECT FROM posts p WHERE p.id = post_id AND p.deleted_at IS NULL) END`
 
-/** Writers do not change the difference, so no row is locked during the scan. Two repairs must not both add it. */
+/**
+ * Adds the difference between the rows and the counter. Concurrent writes do not change that difference, so the scan
+ * locks no row. The advisory lock keeps two repairs from both adding the difference.
+ */
 const correctBookmarks = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>): Sql<unknown> =>
   sql.withTransaction(Effect.andThen(
     sql`SELECT 1 FROM pg_advisory_xact_lock(hashtextextended('repair of bookmarks', 0))`,
@@ -129,7 +132,7 @@ export interface Step {
   readonly wrong: ReadonlyArray<{ readonly id: bigint; readonly differences: string }>
 }
 
-/** One statement sees counters and rows at the same moment, so it needs no lock. */
+/** One statement sees counters and rows at the same moment, and so needs no lock. */
 const compare = (sql: SqlClient.SqlClient, { columns, ids, key, table }: Counters, after: bigint) => {
   const differences = Object.entries(columns).map(([name, right]) => {
     const stored = `coalesce(c.${name}::text, '0')`
@@ -144,7 +147,7 @@ const compare = (sql: SqlClient.SqlClient, { columns, ids, key, table }: Counter
   )
 }
 
-/** Counts again while it locks the row. Writers wait for the lock, and then add their own change. */
+/** Recounts under a lock on the counter's row. Concurrent writers wait for the lock, and then update the new value. */
 const correct = (sql: SqlClient.SqlClient, { columns, isSparse, key, table }: Counters, id: bigint) =>
   sql.withTransaction(Effect.gen(function*() {
     if (isSparse) yield* sql.unsafe(`INSERT INTO ${table} (${key}) VALUES ($1) ON CONFLICT DO NOTHING`, [id])
@@ -155,7 +158,7 @@ const correct = (sql: SqlClient.SqlClient, { columns, isSparse, key, table }: Co
     ])
   }))
 
-/** Checks all counters. With `repair`, each step has corrected the wrong ones that it names. */
+/** Checks all counters. With `repair`, the counters that a step reports are already corrected. */
 export const checkCounters = (
   options: { readonly repair: boolean }
 ): Stream.Stream<Step, SqlError.SqlError, SqlClient.SqlClient> =>

@@ -1,10 +1,10 @@
 /**
- * Mints ids with a leased machine id. The lease is renewed in the background, or at once if an id needs it. A lost
- * lease is replaced by one for another machine id. While the lease cannot be proven, nothing is minted.
+ * Mints ids with a leased machine id. The lease is renewed in the background, or on demand. After losing a lease, the
+ * process leases another machine id. While the lease cannot be proven, nothing is minted.
  *
- * Ids contain the database's time. Between renewals, this process advances it with its monotonic clock. So all
- * processes of a datacenter agree on the time, and changes of the wall clock have no effect. While posts from a
- * clock that was ahead exist, all processes add the same lead (clock/IdLead.ts).
+ * Ids contain the database's time. Between renewals, this process advances that time with the monotonic clock. So all
+ * processes of a datacenter agree on the time, and changes of the wall clock have no effect. While posts from a clock
+ * that was ahead exist, all processes add the same lead (clock/IdLead.ts).
  */
 import * as IdGenerator from "@rookery/domain/internal/ids/IdGenerator"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
@@ -26,8 +26,8 @@ export interface LeasedIdsOptions {
   readonly process: string
   readonly leaseMillis: number
   /**
-   * How far ahead of the database's time a lease reserves ids. After the clock was set back, ids can be ahead of it by
-   * as much.
+   * How far ahead of the database's time a lease reserves ids. After the clock was set back, ids can be ahead of the
+   * clock by as much.
    */
   readonly aheadMillis: number
   readonly renewMillis: number
@@ -48,8 +48,8 @@ export const defaults = {
 const failedPauseMillis = 200
 const pauseMillis = 10
 /**
- * After this many renewals without an id, the process only keeps its lease, and renews it after this share of its time.
- * The next id may then wait for a renewal.
+ * After `idleRounds` renewals without a new id, the process renews only every `idleLeaseShare` of the lease time. The
+ * next id may then wait for a renewal.
  */
 const idleRounds = 10
 const idleLeaseShare = 0.4
@@ -78,7 +78,7 @@ const makeLeasing = (options: LeasedIdsOptions, state: State) =>
     const store = yield* LeaseStore
     const holder = `${options.process}/${randomUUID()}`
 
-    /** Calls the lease store and uses the lease that it returns. Returns false if there is none. */
+    /** Calls the lease store and uses the returned lease. Returns false if there is none. */
     const take = (call: Effect.Effect<MachineLease | undefined, StoreError>) =>
       Effect.gen(function*() {
         const askedAt = state.clock.read()
@@ -126,7 +126,7 @@ const makeLeasing = (options: LeasedIdsOptions, state: State) =>
     return { round, release }
   })
 
-/** Renews the lease every `renewMillis`, or at once when an id needs it. */
+/** Renews the lease every `renewMillis`, or on demand. */
 const keepLeased = (options: LeasedIdsOptions, state: State, round: Effect.Effect<void>) =>
   Jobs.start(
     { name: "machine-lease", everyMillis: options.renewMillis, due: state.wanted, isQuiet: true },
@@ -136,14 +136,14 @@ const keepLeased = (options: LeasedIdsOptions, state: State, round: Effect.Effec
       yield* Deferred.succeed(state.round, undefined)
       state.round = Deferred.makeUnsafe()
       yield* Effect.sleep(state.failure === undefined ? pauseMillis : failedPauseMillis)
-      // The round has logged it.
+      // The round has logged the failure.
       if (state.failure !== undefined) return yield* Effect.fail(state.failure)
       const isIdle = ++state.roundsWithoutId > idleRounds
       return isIdle ? Jobs.after(Math.max(options.renewMillis, idleLeaseShare * options.leaseMillis)) : undefined
     })
   )
 
-/** Starts a renewal and waits until it ends. */
+/** Starts a renewal and waits for the result. */
 const awaitRound = (state: State): Effect.Effect<void> =>
   Effect.suspend(() => Effect.andThen(state.wanted.open, Deferred.await(state.round)))
 
@@ -153,7 +153,7 @@ const unavailable = (state: State) =>
     return Effect.fail(new IdsUnavailable({ reason: state.failure ?? "leaseUnproven" }))
   })
 
-/** Adds ids until there are `count`. Returns the reason if it must stop earlier. */
+/** Adds ids until there are `count`. Returns the reason if the generator must stop earlier. */
 const fill = (state: State, ids: Array<bigint>, count: number): IdGenerator.Refusal | undefined => {
   while (ids.length < count) {
     const id = IdGenerator.next(state.mint, LeaseClock.now(state.clock))
@@ -164,12 +164,12 @@ const fill = (state: State, ids: Array<bigint>, count: number): IdGenerator.Refu
 }
 
 const makeMinting = (options: LeasedIdsOptions, state: State) => {
-  const fillPatiently = (ids: Array<bigint>, count: number): Effect.Effect<Array<bigint>> =>
+  const fillWithRetries = (ids: Array<bigint>, count: number): Effect.Effect<Array<bigint>> =>
     Effect.suspend(() => {
       const refusal = fill(state, ids, count)
       if (refusal === undefined) return Effect.succeed(ids)
       const pause = refusal._tag === "Wait" ? Effect.sleep(refusal.millis) : awaitRound(state)
-      return Effect.andThen(pause, fillPatiently(ids, count))
+      return Effect.andThen(pause, fillWithRetries(ids, count))
     })
 
   const mintMany = (count: number) =>
@@ -181,7 +181,7 @@ const makeMinting = (options: LeasedIdsOptions, state: State) => {
       if (fill(state, ids, count) === undefined) return Effect.succeed(ids)
       // The renewals go on in the background.
       if (Outages.breakers.Postgres.isOpen()) return unavailable(state)
-      return Effect.timeoutOrElse(fillPatiently(ids, count), {
+      return Effect.timeoutOrElse(fillWithRetries(ids, count), {
         duration: options.mintMillisMax,
         orElse: () => unavailable(state)
       })
@@ -220,7 +220,8 @@ const make = (
   })
 
 /**
- * Holds a lease for as long as the layer lives. Building it fails if no machine id becomes free within one lease time.
+ * Holds a lease for as long as the layer lives. Building the layer fails if no machine id becomes free within one lease
+ * time.
  */
 export const layer = (options: LeasedIdsOptions): Layer.Layer<IdSource, IdsUnavailable, LeaseStore> =>
   Layer.effect(IdSource, make(options))

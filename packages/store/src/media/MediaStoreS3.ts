@@ -30,9 +30,9 @@ const demand = (key: string): string => {
   return key
 }
 
-const storeOf = (ask: Requests.Ask, probes: Probes.Probes): MediaStore["Service"] => {
+const storeOf = (s3: Requests.S3Client, probes: Probes.Probes): MediaStore["Service"] => {
   const get = (key: string, range?: ByteRange | Suffix): Effect.Effect<MediaObject | undefined, StoreError> =>
-    ask("MediaStore.get", { method: "GET", key, headers: range === undefined ? {} : rangeHeader(range) }).pipe(
+    s3("MediaStore.get", { method: "GET", key, headers: range === undefined ? {} : rangeHeader(range) }).pipe(
       Effect.map(objectOf),
       Effect.catch((error) => {
         const { code, status } = Requests.refusalOf(error)
@@ -43,18 +43,18 @@ const storeOf = (ask: Requests.Ask, probes: Probes.Probes): MediaStore["Service"
       })
     )
   const put = (key: string, body: Uint8Array<ArrayBuffer> | Requests.FileBody) =>
-    ask("MediaStore.put", {
+    s3("MediaStore.put", {
       method: "PUT",
       key: demand(key),
       body,
       // For a CDN that reads the bucket directly.
       headers: { "content-type": Media.typeOf(key), "cache-control": Media.cacheControl }
     }).pipe(Effect.flatMap(Requests.discard))
-  const remove = (key: string) => Requests.remove(ask, "MediaStore.remove", demand(key))
+  const remove = (key: string) => Requests.remove(s3, "MediaStore.remove", demand(key))
   const watched = <A>(request: Effect.Effect<A, StoreError>) =>
     Effect.tapError(request, () => Effect.sync(probes.noteFailure))
   return {
-    list: Stream.filter(Listing.list(ask, "MediaStore.list"), ({ key }) => Media.isKey(key)),
+    list: Stream.filter(Listing.list(s3, "MediaStore.list"), ({ key }) => Media.isKey(key)),
     put: (key, bytes) => watched(Effect.suspend(() => put(key, new Uint8Array(bytes)))),
     putFile: (key, path) =>
       Effect.flatMap(Requests.fileBody("MediaStore.put", path), (body) => watched(put(key, body))),
@@ -70,9 +70,9 @@ const storeOf = (ask: Requests.Ask, probes: Probes.Probes): MediaStore["Service"
 
 /** Returns the store and the checks of its bucket. It sends no request yet. */
 export const make = (settings: Settings): { readonly store: MediaStore["Service"]; readonly probes: Probes.Probes } => {
-  const ask = Requests.asker(settings)
-  const probes = Probes.make(ask)
-  return { store: storeOf(ask, probes), probes }
+  const s3 = Requests.makeClient(settings)
+  const probes = Probes.make(s3)
+  return { store: storeOf(s3, probes), probes }
 }
 
 export const layer = (settings: Settings): Layer.Layer<MediaStore> => Layer.succeed(MediaStore, make(settings).store)

@@ -1,4 +1,4 @@
-/** Sets likes of many posts in one statement, together with their counters and notifications. */
+/** Sets likes of many posts in one statement, together with the counters and notifications. */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { LikerState, PostCounters } from "@rookery/domain/internal/posts/Counters"
 import { Effect } from "effect"
@@ -18,23 +18,23 @@ import * as ReactionSql from "../reactions/ReactionSql.ts"
 import type { CommittedLikes, LikeChange } from "./PostTypes.ts"
 import { isAmong } from "./RecentPosts.ts"
 
-/** `place` counts the changes of the statement from 1. */
+/** `place` is the position of the change in the statement, from 1. */
 type StateRow = readonly [place: number, liked: boolean, reposted: boolean, bookmarked: boolean]
 
 interface Row {
   readonly posts: ReadonlyArray<PostCounters & { readonly id: string }> | null
   /** Only states that do not follow from the change alone. */
   readonly states: ReadonlyArray<StateRow> | null
-  readonly told: (ManyPayload & { readonly id: string }) | null
+  readonly outbox: (ManyPayload & { readonly id: string }) | null
 }
 
 const compare = (a: bigint, b: bigint): number => a < b ? -1 : a > b ? 1 : 0
 
 /**
- * Keeps only the last change of each account and post, and sorts them, so that two writers cannot deadlock. `places`
- * has the position in `rows` for each change.
+ * Keeps only the last change of each account and post, and sorts the changes, so that two writers cannot deadlock.
+ * `places` has the position in `rows` for each change.
  */
-const settled = (changes: ReadonlyArray<LikeChange>) => {
+const deduplicated = (changes: ReadonlyArray<LikeChange>) => {
   const order = (a: LikeChange, b: LikeChange): number => compare(a.postId, b.postId) || compare(a.account, b.account)
   const rows: Array<LikeChange> = []
   const places = new Array<number>(changes.length)
@@ -55,7 +55,7 @@ const favourite = `${notificationKind.favourite}::smallint`
 
 const undone = `SELECT p.author, ${favourite}, u.account, p.id FROM unset u JOIN post p ON p.id = u.post_id`
 
-/** Most batches take no like back, and get a statement without these parts. */
+/** Most batches have no unlike, and get a statement without these parts. */
 const unlikes = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
   unset AS (
     DELETE FROM likes WHERE ctid = ANY(ARRAY(SELECT known FROM input WHERE NOT liked AND known IS NOT NULL))
@@ -64,8 +64,8 @@ const unlikes = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
 const noUnlikes = "unset AS (SELECT * FROM set_now WHERE false)"
 
 /**
- * Only batches with an emoji get these parts, which follow the CTE `asked`. A reaction for which the post has no room is
- * refused like one that a block forbids.
+ * Only batches with an emoji get these parts, which follow the CTE `asked`. A reaction beyond the post's limit of
+ * different emoji is refused like a blocked person's reaction.
  */
 const reactions = `, surplus AS MATERIALIZED (${ReactionSql.surplusOf("asked")}), input AS MATERIALIZED (
     SELECT post_id, account, liked, emoji, place, author, known, reposted, bookmarked,
@@ -95,7 +95,7 @@ const countsAfter = `
     ) c ON true
   )`
 
-/** A block refuses a new like, but leaves an earlier one. */
+/** A block refuses a new like, but leaves an earlier like. */
 const unusualStates = `
   SELECT json_agg(json_build_array(place, liked AND (NOT blocked OR known IS NOT NULL), reposted, bookmarked))
   FROM input i WHERE blocked OR reposted OR bookmarked`
@@ -104,17 +104,17 @@ const unusualStates = `
 interface Writer {
   /** For a like that another transaction has just inserted. */
   readonly onConflict: string
-  /** The CTE that writes the outbox, and an expression for its row. */
+  /** The CTE that writes the outbox, and an expression for the outbox row. */
   readonly announce: Statement.Fragment
-  readonly told: string
+  readonly outbox: string
 }
 
 const write = (
   sql: SqlClient.SqlClient,
   changes: ReadonlyArray<LikeChange>,
-  { announce, onConflict, told }: Writer
+  { announce, onConflict, outbox }: Writer
 ): Sql<CommittedLikes> => {
-  const { places, rows } = settled(changes)
+  const { places, rows } = deduplicated(changes)
   const postIds = rows.map((row) => row.postId)
   const accounts: ReadonlyArray<AccountId> = rows.map((row) => row.account)
   const hasEmoji = rows.some(({ emoji }) => emoji !== undefined)
@@ -141,13 +141,13 @@ const write = (
       ), ${rows.every((row) => row.liked) ? sql.literal(noUnlikes) : unlikes(sql)},
       ${createNotifications(sql, sql.literal(candidates))}, ${announce}, ${sql.literal(countsAfter)}
       SELECT (SELECT json_agg(counters) FROM counters) AS posts, (${sql.literal(unusualStates)}) AS states,
-        ${sql.literal(told)} AS told`,
+        ${sql.literal(outbox)} AS outbox`,
     ([row]) => committedOf(row!, rows, places)
   )
 }
 
 const committedOf = (
-  { posts, states, told }: Row,
+  { posts, states, outbox }: Row,
   rows: ReadonlyArray<LikeChange>,
   places: ReadonlyArray<number>
 ): CommittedLikes => {
@@ -162,20 +162,20 @@ const committedOf = (
   return {
     posts: counters,
     states: places.map((place) => after[place]!),
-    announced: told === null ? undefined : { outboxId: BigInt(told.id), notifications: announcedOf(told) }
+    announced: outbox === null ? undefined : { outboxId: BigInt(outbox.id), notifications: announcedOf(outbox) }
   }
 }
 
 /**
- * For actors. Writes one outbox row for all notifications; the caller has its claim, and delivers them. An actor sends
- * one batch after the other, so its likes need no `ON CONFLICT`, which writes more log. If another writer inserts the
- * same like meanwhile, the primary key refuses the statement, and the store repeats it.
+ * For actors. Writes one outbox row for all notifications; the caller holds the row's claim, and delivers the
+ * notifications. An actor serializes batches, so the statement needs no `ON CONFLICT`, which writes more WAL. If
+ * another writer inserts the same like meanwhile, the primary key refuses the statement, and the store retries.
  */
 export const commitLikes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<LikeChange>): Sql<CommittedLikes> =>
   write(sql, changes, {
     onConflict: "",
     announce: announceTogether(sql),
-    told: "(SELECT payload || jsonb_build_object('id', id::text) FROM noticed_told)"
+    outbox: "(SELECT payload || jsonb_build_object('id', id::text) FROM noticed_told)"
   })
 
 /** For writers outside of runners: leaves the notifications to the outbox. Returns the new numbers of likes. */
@@ -184,6 +184,6 @@ export const setLikes = (
   changes: ReadonlyArray<LikeChange>
 ): Sql<ReadonlyMap<PostId, number>> =>
   Effect.map(
-    write(sql, changes, { onConflict: "ON CONFLICT DO NOTHING", announce: announceEach(sql), told: "NULL::jsonb" }),
+    write(sql, changes, { onConflict: "ON CONFLICT DO NOTHING", announce: announceEach(sql), outbox: "NULL::jsonb" }),
     ({ posts }) => new Map(Array.from(posts, ([id, { likes }]) => [id, likes]))
   )

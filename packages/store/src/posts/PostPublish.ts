@@ -4,10 +4,10 @@
  * All statements take locks in the same order: authors, posts, counters, each by id. So batches cannot deadlock.
  *
  * The statement locks the author row at the expected version. If that succeeds, nobody else has used this author's
- * request keys or created reposts for them since the snapshot. Without an expected version, it uses the one in the
- * snapshot.
+ * request keys or created reposts for the author since the snapshot. Without an expected version, the statement uses
+ * the version in the snapshot.
  *
- * The statements here and in PostChanges.ts count every post. A trigger subtracts private ones
+ * The statements here and in PostChanges.ts count every post. A trigger subtracts private posts
  * (db/migrations/0033_private_counts.ts).
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
@@ -39,8 +39,8 @@ const refersToOthers = ({ draft }: PublishRow): boolean =>
 const isMessage = ({ draft }: PublishRow): boolean => Audience.isMessage(Audience.of(draft))
 
 /**
- * Postgres sets up every part of a statement each time, also those that get no rows. For a single post that takes
- * longer than the work. So the statement has only the parts that its batch needs.
+ * Postgres sets up every part of a statement each time, even parts that get no rows. For a single post that takes
+ * longer than the work. So the statement has only the parts that the batch needs.
  */
 const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules: Steps.Rules) => {
   const nothing = sql.literal("")
@@ -155,8 +155,8 @@ export const publish = publishAll(false)
 export const publishTogether = publishAll(true)
 
 /**
- * Publishes a post that the database has lost. It was allowed at its time, so later blocks and suspensions do not
- * count, and its parent may be gone. Returns false if its author is deleted, or the post that it reposts.
+ * Publishes a post that the database has lost. The post was allowed when written, so later blocks and suspensions do
+ * not count, and the parent may be gone. Returns false if the author or the reposted post is deleted.
  */
 export const republish = (
   sql: SqlClient.SqlClient,
@@ -170,7 +170,7 @@ export const republish = (
     mayReply: "true",
     original: sql`JOIN posts p ON p.id = c.repost_of AND p.deleted_at IS NULL`,
     mayRepost: "true",
-    // The caller adds the row, unless a revocation has brought it back already.
+    // The caller adds the row of `quotes`, unless a replicated revocation has restored that row already.
     hasQuotes: false,
     sharesOutboxRow: false
   }).pipe(Effect.map((published) => published.length > 0))

@@ -1,4 +1,4 @@
-/** Provides the credentials for S3: fixed ones, or those of a role, which it renews before they expire. */
+/** Provides the credentials for S3: a fixed access key, or a role's temporary credentials, renewed before expiry. */
 import { Redacted } from "effect"
 import * as Roles from "./Roles.ts"
 
@@ -19,13 +19,13 @@ export interface Credentials {
 export interface Provider {
   /** Returns the same object for as long as the credentials stay the same. */
   readonly get: () => Promise<Credentials>
-  /** Says that the store refused these credentials. Returns whether `get` may have others. */
+  /** Reports credentials that the store has refused. Returns whether `get` may return new credentials. */
   readonly discard: (refused: Credentials) => boolean
 }
 
-/** Milliseconds. Amazon has new credentials ready at least five minutes before the old ones expire. */
+/** Milliseconds. Amazon has new credentials ready at least five minutes before expiry. */
 const renewBeforeMillis = 240_000
-/** Minimum pause between two requests for credentials, since the platforms limit them. */
+/** Minimum pause between two requests for credentials, since the platforms have rate limits. */
 const pauseMillis = 1_000
 
 const ofRole = (role: Roles.Role, now: () => number): Provider => {
@@ -41,7 +41,7 @@ const ofRole = (role: Roles.Role, now: () => number): Provider => {
   return {
     get: async () => {
       if (current === undefined || now() >= current.expiresAt) return await renew()
-      // Requests do not wait while the old ones are valid. A lasting failure reaches them when those expire.
+      // Renew in the background. If renewals keep failing, requests get the error once the credentials expire.
       if (now() >= current.expiresAt - renewBeforeMillis) renew().catch(() => {})
       return current
     },

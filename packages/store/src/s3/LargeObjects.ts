@@ -1,15 +1,23 @@
-/** Writes and reads objects of any size, with one part in memory at a time. Each request is repeated patiently. */
+/** Writes and reads objects of any size, with one part in memory at a time. Transient errors are retried. */
 import { Effect, Option, Stream } from "effect"
 import { StoreError } from "../StoreError.ts"
-import { type Ask, askXml, brokenAnswer, discard, operationMillisMax, patiently, refusalOf } from "./Requests.ts"
+import {
+  discard,
+  operationMillisMax,
+  refusalOf,
+  requestXml,
+  type S3Client,
+  truncatedResponse,
+  withRetries
+} from "./Requests.ts"
 import { textOf } from "./Xml.ts"
 
-/** The limit of S3. */
+/** The most parts that S3 allows in a multipart upload. */
 export const partsMax = 10_000
 /** About 0.25 Mbit/s: a server may be behind a home connection. */
 const slowestBytesPerMilli = 32
-/** Some stores copy all parts when they join them. */
-const joinMillisMax = 1_800_000
+/** Timeout for completing a multipart upload. Some stores copy all parts in that step. */
+const completeMillisMax = 1_800_000
 const rangeBytes = 8 * 2 ** 20
 
 const failure = (operation: string, reason: string) => new StoreError({ operation, cause: new Error(reason) })
@@ -21,11 +29,11 @@ const uploadAt = (key: string, id: string): string => `${key}?uploadId=${encodeU
 const isUploadGone = (error: StoreError): boolean => refusalOf(error).code === "NoSuchUpload"
 
 /** Returns the bytes from `start`, at most `length`, and the size of the whole object. */
-const readRange = Effect.fnUntraced(function*(ask: Ask, key: string, start: number, length: number) {
+const readRange = Effect.fnUntraced(function*(s3: S3Client, key: string, start: number, length: number) {
   const operation = "downloading"
   const range = `bytes=${start}-${start + length - 1}`
   const response = yield* Effect.catchIf(
-    ask(operation, { method: "GET", key, headers: { range } }),
+    s3(operation, { method: "GET", key, headers: { range } }),
     // An empty object has no range.
     (error) => start === 0 && refusalOf(error).status === 416,
     () => Effect.succeed(new Response())
@@ -37,63 +45,68 @@ const readRange = Effect.fnUntraced(function*(ask: Ask, key: string, start: numb
   }
   const bytes = yield* Effect.tryPromise(() => response.bytes()).pipe(
     Effect.timeout(operationMillisMax + length / slowestBytesPerMilli),
-    Effect.mapError((cause) => brokenAnswer(operation, cause))
+    Effect.mapError((cause) => truncatedResponse(operation, cause))
   )
   if (status !== 206) return { bytes, size: bytes.length }
-  return bytes.length === Math.min(length, size - start) ? { bytes, size } : yield* brokenAnswer(operation)
-}, patiently)
+  return bytes.length === Math.min(length, size - start) ? { bytes, size } : yield* truncatedResponse(operation)
+}, withRetries)
 
-/** Reads range by range, so that a slow reader keeps no connection open, and a broken one costs only its range. */
-export const read = (ask: Ask, key: string): Stream.Stream<{ bytes: Uint8Array; size: number }, StoreError> =>
+/** Reads range by range, so that a slow reader keeps no connection open, and a retry repeats only a range. */
+export const read = (s3: S3Client, key: string): Stream.Stream<{ bytes: Uint8Array; size: number }, StoreError> =>
   Stream.paginate(0, (start) =>
-    Effect.map(readRange(ask, key, start, rangeBytes), (range) => {
+    Effect.map(readRange(s3, key, start, rangeBytes), (range) => {
       const end = start + range.bytes.length
       return [[range], end < range.size ? Option.some(end) : Option.none()] as const
     }))
 
-const begin = Effect.fnUntraced(function*(ask: Ask, key: string) {
+const begin = Effect.fnUntraced(function*(s3: S3Client, key: string) {
   const operation = "beginning the upload"
-  const xml = yield* askXml(ask, operation, { method: "POST", key: `${key}?uploads=` }, "InitiateMultipartUploadResult")
+  const xml = yield* requestXml(
+    s3,
+    operation,
+    { method: "POST", key: `${key}?uploads=` },
+    "InitiateMultipartUploadResult"
+  )
   const id = textOf(xml, "UploadId")
   return id === undefined ? yield* failure(operation, "the answer has no UploadId") : uploadAt(key, id)
-}, patiently)
+}, withRetries)
 
 /** Returns the ETag. */
-const put = Effect.fnUntraced(function*(ask: Ask, key: string, body: Uint8Array<ArrayBuffer>) {
-  const response = yield* ask("uploading", { method: "PUT", key, body, moreMillis: body.length / slowestBytesPerMilli })
+const put = Effect.fnUntraced(function*(s3: S3Client, key: string, body: Uint8Array<ArrayBuffer>) {
+  const response = yield* s3("uploading", { method: "PUT", key, body, moreMillis: body.length / slowestBytesPerMilli })
   yield* discard(response)
   return response.headers.get("etag") ?? ""
-}, patiently)
+}, withRetries)
 
-const join = (ask: Ask, upload: string, tags: ReadonlyArray<string>) => {
+const complete = (s3: S3Client, upload: string, tags: ReadonlyArray<string>) => {
   const parts = tags.map((tag, i) => `<Part><PartNumber>${i + 1}</PartNumber><ETag>${escaped(tag)}</ETag></Part>`)
-  return patiently(askXml(ask, "finishing the upload", {
+  return withRetries(requestXml(s3, "finishing the upload", {
     method: "POST",
     key: upload,
     headers: { "content-type": "application/xml" },
     body: new TextEncoder().encode(`<CompleteMultipartUpload>${parts.join("")}</CompleteMultipartUpload>`),
-    moreMillis: joinMillisMax
+    moreMillis: completeMillisMax
   }, "CompleteMultipartUploadResult"))
 }
 
 /**
- * The object appears at once, when all is there. After a failure the parts stay, and cost money, until
- * {@link abortUploads}. `tooLarge` is the error for more than `partsMax` parts.
+ * Uploads an object, which appears atomically. After a failure the parts stay, and cost money, until {@link
+ * abortUploads}. `tooLarge` is the error for more than `partsMax` parts.
  */
 export const write = Effect.fnUntraced(function*<E, R>(
-  ask: Ask,
+  s3: S3Client,
   key: string,
   bytes: Stream.Stream<Uint8Array, E, R>,
   { partBytes, tooLarge }: { readonly partBytes: number; readonly tooLarge: string }
 ) {
-  const uploading = yield* Effect.cached(begin(ask, key))
+  const uploading = yield* Effect.cached(begin(s3, key))
   const tags: Array<string> = []
   const pieces: Array<Uint8Array> = []
   let size = 0
   const room = (): number => (tags.length + 1) * partBytes - size
   const send = Effect.gen(function*() {
     if (tags.length === partsMax) return yield* failure("uploading", tooLarge)
-    tags.push(yield* put(ask, `${yield* uploading}&partNumber=${tags.length + 1}`, Buffer.concat(pieces.splice(0))))
+    tags.push(yield* put(s3, `${yield* uploading}&partNumber=${tags.length + 1}`, Buffer.concat(pieces.splice(0))))
   })
   yield* Stream.runForEach(
     bytes,
@@ -107,31 +120,31 @@ export const write = Effect.fnUntraced(function*<E, R>(
       }
     })
   )
-  if (tags.length === 0) return yield* Effect.asVoid(put(ask, key, Buffer.concat(pieces)))
+  if (tags.length === 0) return yield* Effect.asVoid(put(s3, key, Buffer.concat(pieces)))
   yield* send
-  // An attempt whose answer was lost may have finished the upload.
+  // An attempt whose response was lost may have finished the upload.
   yield* Effect.catchIf(
-    join(ask, yield* uploading, tags),
+    complete(s3, yield* uploading, tags),
     isUploadGone,
     (error) =>
-      Effect.matchEffect(readRange(ask, key, 0, 1), {
+      Effect.matchEffect(readRange(s3, key, 0, 1), {
         onSuccess: (found) => found.size === size ? Effect.void : error,
         onFailure: () => error
       })
   )
 })
 
-/** Aborts the unfinished uploads of this key, or of all below a key that ends with a slash, whoever began them. */
-export const abortUploads = Effect.fnUntraced(function*(ask: Ask, key: string) {
+/** Aborts the unfinished multipart uploads of a key, by any client. A key that ends with a slash is a prefix. */
+export const abortUploads = Effect.fnUntraced(function*(s3: S3Client, key: string) {
   const operation = "aborting an upload"
   const request = { method: "GET", key: `?uploads=&prefix=${encodeURIComponent(key)}` } as const
-  const xml = yield* askXml(ask, operation, request, "ListMultipartUploadsResult")
+  const xml = yield* requestXml(s3, operation, request, "ListMultipartUploadsResult")
   for (const upload of xml.split("<Upload>").slice(1)) {
     const found = textOf(upload, "Key") ?? ""
     if (key.endsWith("/") ? !found.startsWith(key) : found !== key) continue
-    yield* ask(operation, { method: "DELETE", key: uploadAt(found, textOf(upload, "UploadId") ?? "") }).pipe(
+    yield* s3(operation, { method: "DELETE", key: uploadAt(found, textOf(upload, "UploadId") ?? "") }).pipe(
       Effect.flatMap(discard),
       Effect.catchIf(isUploadGone, () => Effect.void)
     )
   }
-}, patiently)
+}, withRetries)

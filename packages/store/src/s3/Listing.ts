@@ -1,7 +1,7 @@
 /** Lists the objects of a bucket. */
 import { Effect, identity, Option, Stream } from "effect"
 import type { StoreError } from "../StoreError.ts"
-import { type Ask, askXml } from "./Requests.ts"
+import { requestXml, type S3Client } from "./Requests.ts"
 import { textOf } from "./Xml.ts"
 
 export interface Listed {
@@ -11,7 +11,7 @@ export interface Listed {
 
 type Page = readonly [ReadonlyArray<Listed>, Option.Option<string>]
 
-/** Reads an answer of ListObjectsV2: its objects, and the query for the next page. */
+/** Parses a response of ListObjectsV2: the objects, and the query for the next page. */
 const pageOf = (xml: string): Page => {
   const objects = xml.split("<Contents>").slice(1).map((one) => ({
     key: textOf(one, "Key") ?? "",
@@ -23,7 +23,7 @@ const pageOf = (xml: string): Page => {
 
 /** `filter` has more parameters of the query, each after a `&`. */
 export const list = (
-  ask: Ask,
+  s3: S3Client,
   operation: string,
   filter = "",
   retry: (page: Effect.Effect<string, StoreError>) => Effect.Effect<string, StoreError> = identity
@@ -31,7 +31,7 @@ export const list = (
   Stream.paginate(
     "",
     (next) =>
-      askXml(ask, operation, { method: "GET", key: `?list-type=2${filter}${next}` }, "ListBucketResult").pipe(
+      requestXml(s3, operation, { method: "GET", key: `?list-type=2${filter}${next}` }, "ListBucketResult").pipe(
         retry,
         Effect.map(pageOf)
       )

@@ -3,7 +3,7 @@ import * as Outages from "@rookery/observe/internal/Outages"
 import { Effect, Semaphore } from "effect"
 import { randomUUID } from "node:crypto"
 import type { StoreError } from "../StoreError.ts"
-import { type Ask, discard, refusalOf, remove } from "./Requests.ts"
+import { discard, refusalOf, remove, type S3Client } from "./Requests.ts"
 
 export interface Probes {
   /** Sends one read. Fails if the bucket is missing, the credentials are unknown, or the store does not answer. */
@@ -14,67 +14,70 @@ export interface Probes {
   readonly mayList: Effect.Effect<boolean, StoreError>
   /**
    * Whether `AccessDenied` for a read means that there is no such object. Amazon answers so if the credentials may read
-   * objects but not list them.
+   * objects but not list the bucket.
    */
   readonly hidesMissingKeys: Effect.Effect<boolean, StoreError>
-  /** For regular use. Writes cost money, so it writes only at first, and after a failure until it succeeds again. */
+  /**
+   * The periodic check. Writes cost money, so `health` writes only until the first success, and again after a failure.
+   */
   readonly health: Effect.Effect<void, StoreError>
   /** Tells `health` that a request failed. */
   readonly noteFailure: () => void
 }
 
-/** How long the answer of `hidesMissingKeys` holds, in milliseconds. */
-const answerMillis = 60_000
+/** How long the result of `hidesMissingKeys` is cached, in milliseconds. */
+const cacheMillis = 60_000
 
 const operation = "S3 check"
 
-/** Not the key of a picture, so lists leave it out. */
+/** The key of a test object. Listings of media ignore such keys. */
 const newKey = (): string => `rookery-check-${randomUUID()}`
 
 const isDenied = (error: StoreError): boolean => refusalOf(error).code === "AccessDenied"
 
-/** Turns a check into the answer whether it is allowed. */
+/** Maps success to true, and `AccessDenied` to false. */
 const isAllowed = (check: Effect.Effect<void, StoreError>): Effect.Effect<boolean, StoreError> =>
   Effect.catchIf(Effect.as(check, true), isDenied, () => Effect.succeed(false))
 
-/** Keeps the answer for a while. Callers that come at the same time share one check. Failures are not kept. */
-const remembered = (check: Effect.Effect<boolean, StoreError>): Effect.Effect<boolean, StoreError> => {
+/** Caches the result, but no failures. Concurrent callers share a check. */
+const cached = (check: Effect.Effect<boolean, StoreError>): Effect.Effect<boolean, StoreError> => {
   let last = { answer: false, until: 0 }
   return Semaphore.makeUnsafe(1).withPermit(Effect.gen(function*() {
-    if (performance.now() >= last.until) last = { answer: yield* check, until: performance.now() + answerMillis }
+    if (performance.now() >= last.until) last = { answer: yield* check, until: performance.now() + cacheMillis }
     return last.answer
   }))
 }
 
-export const make = (ask: Ask): Probes => {
-  const read = (key: string) => Effect.flatMap(ask(operation, { method: "GET", key }), discard)
+export const make = (s3: S3Client): Probes => {
+  const read = (key: string) => Effect.flatMap(s3(operation, { method: "GET", key }), discard)
   const bucketExists = Effect.suspend(() => read(newKey())).pipe(
     Effect.catchIf((error) => isDenied(error) || refusalOf(error).code === "NoSuchKey", () => Effect.void)
   )
   const takesWrites = Effect.gen(function*() {
     const key = newKey()
-    // Some stores would create a missing bucket. And nothing must stay behind if deleting is not allowed.
+    // Check before writing: some stores would create a missing bucket, and without the permission to delete, the test
+    // object would stay.
     yield* bucketExists
-    yield* remove(ask, operation, key)
-    yield* Effect.flatMap(ask(operation, { method: "PUT", key, body: new Uint8Array() }), discard)
+    yield* remove(s3, operation, key)
+    yield* Effect.flatMap(s3(operation, { method: "PUT", key, body: new Uint8Array() }), discard)
     const reading = yield* Effect.exit(read(key))
-    yield* remove(ask, operation, key)
+    yield* remove(s3, operation, key)
     yield* reading
   })
   const mayList = isAllowed(read("?list-type=2&max-keys=1"))
-  let isInDoubt = true
+  let needsWriteCheck = true
   return {
     bucketExists,
     takesWrites,
     mayList,
-    hidesMissingKeys: remembered(
+    hidesMissingKeys: cached(
       Effect.flatMap(mayList, (may) => may ? Effect.succeed(false) : isAllowed(takesWrites))
     ),
     health: Effect.suspend(() =>
-      isInDoubt ? Effect.andThen(takesWrites, Effect.sync(() => void (isInDoubt = false))) : bucketExists
+      needsWriteCheck ? Effect.andThen(takesWrites, Effect.sync(() => void (needsWriteCheck = false))) : bucketExists
     ),
     noteFailure: () => {
-      isInDoubt = true
+      needsWriteCheck = true
       Outages.requestCheck("S3")
     }
   }

@@ -14,7 +14,7 @@ interface Bucket {
   readonly endpoint: string
   readonly bucket: string
   readonly region: string
-  /** Whether the bucket is part of the path. Otherwise it is part of the host name, where that is possible. */
+  /** Whether the bucket is part of the path. If false, the bucket is part of the host name where possible. */
   readonly pathStyle: boolean
 }
 
@@ -23,7 +23,7 @@ export type Settings = Bucket & Credentials.Source
 /** Timeouts in milliseconds: until the response headers of one request arrive, and for the whole operation. */
 const attemptMillisMax = 10_000
 export const operationMillisMax = 30_000
-/** A request with a file gets more time: that of the file at this speed. */
+/** The timeout of an upload grows by the file's transfer time at this speed. */
 const slowestBytesPerMilli = 1_000
 const retriesMax = 2
 const backoff = Schedule.jittered(Schedule.exponential("100 millis"))
@@ -31,7 +31,7 @@ const backoff = Schedule.jittered(Schedule.exponential("100 millis"))
 /** Maximum number of characters to keep of the store's error message. */
 const reasonMax = 300
 
-/** The store's answer to a request that failed. Both are undefined if it did not answer. */
+/** The store's response to a failed request. Both fields are undefined if there was no response. */
 export interface Refusal {
   readonly status?: number
   /** Such as `NoSuchKey`. The status alone does not tell a missing key from a missing bucket or a wrong endpoint. */
@@ -51,7 +51,7 @@ class S3Failure extends Error {
 
 export const refusalOf = ({ cause }: StoreError): Refusal => cause instanceof S3Failure ? cause.refusal : {}
 
-/** Failures that may pass, whatever their status: the store is busy, or the request was damaged on its way. */
+/** Error codes that are retryable with any status: the store is busy, or the request was damaged in transit. */
 const transientCodes = new Set([
   "BadDigest",
   "ConditionalRequestConflict",
@@ -68,27 +68,27 @@ const transientCodes = new Set([
   "XAmzContentSHA256Mismatch"
 ])
 
-const mayPass = ({ code = "", status = 500 }: Refusal): boolean =>
+const isRetryable = ({ code = "", status = 500 }: Refusal): boolean =>
   (status >= 500 && status !== 501) || status === 408 || status === 429 || transientCodes.has(code)
 
-/** Whether a bucket gave no answer, or one after which the same request may succeed. */
+/** Whether a retry may succeed: the store gave no response, or a retryable error. */
 export const isTransient = (error: StoreError): boolean =>
-  error.cause instanceof Breaker.BreakerOpen || (error.cause instanceof S3Failure && mayPass(error.cause.refusal))
+  error.cause instanceof Breaker.BreakerOpen || (error.cause instanceof S3Failure && isRetryable(error.cause.refusal))
 
-/** Tries again for half a minute. An hour of work must not be lost because the store was away for some seconds. */
-export const patiently = <A, R>(request: Effect.Effect<A, StoreError, R>): Effect.Effect<A, StoreError, R> =>
+/** Retries transient errors for half a minute, so that a short outage does not fail a long backup. */
+export const withRetries = <A, R>(request: Effect.Effect<A, StoreError, R>): Effect.Effect<A, StoreError, R> =>
   Effect.retry(request, { while: isTransient, times: 5, schedule: Schedule.exponential("1 second") })
 
-/** For a body that broke off, or lacks its end. */
-export const brokenAnswer = (operation: string, cause?: unknown): StoreError =>
+/** The retryable error for a truncated response body. */
+export const truncatedResponse = (operation: string, cause?: unknown): StoreError =>
   new StoreError({ operation, cause: new S3Failure("the answer of the object store is incomplete", true, { cause }) })
 
-/** The rest of an error may repeat the request, with its session token. */
+/** Keeps only `Code` and `Message` of an XML error. Other elements may echo the request's session token. */
 const failureIn = (text: string, method: string, status: number, isRenewable = false): S3Failure => {
   const refusal = { status, code: textOf(text, "Code") }
-  const said = refusal.code === undefined ? text : `${refusal.code}: ${textOf(text, "Message") ?? ""}`
-  const reason = `${method} failed with status ${status}: ${said.slice(0, reasonMax)}`
-  return new S3Failure(reason, mayPass(refusal) || isRenewable, { refusal })
+  const message = refusal.code === undefined ? text : `${refusal.code}: ${textOf(text, "Message") ?? ""}`
+  const reason = `${method} failed with status ${status}: ${message.slice(0, reasonMax)}`
+  return new S3Failure(reason, isRetryable(refusal) || isRenewable, { refusal })
 }
 
 /** A file that is sent piece by piece. */
@@ -100,11 +100,12 @@ export interface FileBody {
   readonly md5?: string
 }
 
-/** Reads the file once, since the signature covers its hash. */
+/** Hashes a file before the upload, since the signature covers the hash. */
 export const fileBody = (operation: string, path: string): Effect.Effect<FileBody, StoreError> =>
   Effect.tryPromise({
     try: async (signal) => {
-      const [hash, md5] = [createHash("sha256"), createHash("md5")]
+      const hash = createHash("sha256")
+      const md5 = createHash("md5")
       const file = createReadStream(path, { signal })
       for await (const piece of file) {
         hash.update(piece)
@@ -125,8 +126,8 @@ interface S3Request {
   readonly moreMillis?: number
 }
 
-/** Fails unless the status means success. The caller must read or discard the body. */
-export type Ask = (operation: string, request: S3Request) => Effect.Effect<Response, StoreError>
+/** Sends a signed request, and fails unless the status means success. The caller must read or discard the body. */
+export type S3Client = (operation: string, request: S3Request) => Effect.Effect<Response, StoreError>
 
 /** Returns the URL of the bucket. */
 export const urlOf = ({ bucket, endpoint, pathStyle }: Bucket): string => {
@@ -139,14 +140,14 @@ export const urlOf = ({ bucket, endpoint, pathStyle }: Bucket): string => {
 
 const sha256 = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex")
 
-/** A bucket with Object Lock refuses data without a checksum. Of those that it takes, all stores know this one. */
+/** A bucket with Object Lock refuses data without a checksum. MD5 is the checksum that all stores support. */
 const checksumOf = (body: S3Request["body"]): Record<string, string> => {
   const md5 = body === undefined || "path" in body ? body?.md5 : createHash("md5").update(body).digest("base64")
   return md5 === undefined ? {} : { "content-md5": md5 }
 }
 
-/** Returns the options of `fetch` that send a body. `signal` closes its file. */
-const sending = ({ body, headers: given }: S3Request, signal: AbortSignal): RequestInit => {
+/** Returns the options of `fetch` that send a body. `signal` closes the body's file. */
+const fetchOptionsOf = ({ body, headers: given }: S3Request, signal: AbortSignal): RequestInit => {
   const headers = { ...given, ...checksumOf(body) }
   if (body === undefined || !("path" in body)) {
     const hash = { "x-amz-content-sha256": sha256(body ?? new Uint8Array()) }
@@ -165,33 +166,33 @@ const sending = ({ body, headers: given }: S3Request, signal: AbortSignal): Requ
 const extraMillis = ({ body, moreMillis = 0 }: S3Request): number =>
   moreMillis + (body !== undefined && "path" in body ? body.size / slowestBytesPerMilli : 0)
 
-/** Codes that say that temporary credentials have ended, possibly before their time. */
-const endedCredentials = new Set(["ExpiredToken", "InvalidToken", "TokenRefreshRequired", "InvalidAccessKeyId"])
+/** Error codes for temporary credentials that have expired or were revoked. */
+const expiredCredentialCodes = new Set(["ExpiredToken", "InvalidToken", "TokenRefreshRequired", "InvalidAccessKeyId"])
 
 const sender = (settings: Settings) => {
   const base = urlOf(settings)
   const credentials = Credentials.make(settings)
-  // A client keeps the signing keys that it derives.
-  const clients = new WeakMap<Credentials.Credentials, AwsClient>()
+  // An `AwsClient` caches derived signing keys, so reuse the signer while the credentials last.
+  const signers = new WeakMap<Credentials.Credentials, AwsClient>()
   return async (request: S3Request, signal: AbortSignal): Promise<Response> => {
     const { key, method } = request
     const current = await credentials.get()
-    const client = clients.get(current) ??
+    const signer = signers.get(current) ??
       new AwsClient({ ...current, region: settings.region, service: "s3", retries: 0 })
-    clients.set(current, client)
+    signers.set(current, signer)
     const ended = new AbortController()
-    const response = await client.fetch(`${base}/${key}`, { method, signal, ...sending(request, ended.signal) })
+    const response = await signer.fetch(`${base}/${key}`, { method, signal, ...fetchOptionsOf(request, ended.signal) })
       .finally(() => ended.abort())
     if (response.ok) return response
     const text = await response.text()
     const code = textOf(text, "Code")
-    const isRenewable = code !== undefined && endedCredentials.has(code) && credentials.discard(current)
+    const isRenewable = code !== undefined && expiredCredentialCodes.has(code) && credentials.discard(current)
     throw failureIn(text, method, response.status, isRenewable)
   }
 }
 
 /** `dependency` names the circuit breaker in the metrics. */
-export const asker = (settings: Settings, dependency = "media"): Ask => {
+export const makeClient = (settings: Settings, dependency = "media"): S3Client => {
   const send = sender(settings)
   const breaker = Breaker.make(dependency)
   return (operation, request) =>
@@ -204,7 +205,7 @@ export const asker = (settings: Settings, dependency = "media"): Ask => {
         duration: attemptMillisMax + extraMillis(request),
         orElse: () => Effect.fail(new S3Failure("the object store took too long", true))
       }),
-      // A refusal such as "no such key" shows that the store works, so it closes the breaker too.
+      // A refusal such as "no such key" shows that the store works, and so closes the breaker too.
       Effect.map(Effect.succeed),
       Effect.catchIf((failure) => !failure.isTemporary, (failure) => Effect.succeed(Effect.fail(failure))),
       (attempt) =>
@@ -222,37 +223,37 @@ export const asker = (settings: Settings, dependency = "media"): Ask => {
     )
 }
 
-/** Sends a request, and reads its whole answer. */
-export const askText = (ask: Ask, operation: string, request: S3Request): Effect.Effect<string, StoreError> =>
-  Effect.flatMap(ask(operation, request), (response) =>
+/** Sends a request, and reads the whole response. */
+export const requestText = (s3: S3Client, operation: string, request: S3Request): Effect.Effect<string, StoreError> =>
+  Effect.flatMap(s3(operation, request), (response) =>
     Effect.tryPromise(() => response.text()).pipe(
       Effect.timeout(operationMillisMax + extraMillis(request)),
-      Effect.mapError((cause) => brokenAnswer(operation, cause))
+      Effect.mapError((cause) => truncatedResponse(operation, cause))
     ))
 
 /**
- * Like {@link askText}, and fails unless the answer is a whole XML document with this root. A store may send the status
- * 200 before the work is done, and then an error.
+ * Like {@link requestText}, and fails unless the response is a complete XML document with this root. A store may send the
+ * status 200 before the work is done, and then an error.
  */
-export const askXml = (
-  ask: Ask,
+export const requestXml = (
+  s3: S3Client,
   operation: string,
   request: S3Request,
   root: string
 ): Effect.Effect<string, StoreError> =>
-  Effect.flatMap(askText(ask, operation, request), (text) => {
+  Effect.flatMap(requestText(s3, operation, request), (text) => {
     if (text.includes("<Error")) return new StoreError({ operation, cause: failureIn(text, request.method, 200) })
     const isWhole = text.includes(`</${root}>`) || (text.includes(`<${root}`) && text.trimEnd().endsWith("/>"))
-    return isWhole ? Effect.succeed(text) : brokenAnswer(operation)
+    return isWhole ? Effect.succeed(text) : truncatedResponse(operation)
   })
 
 /** Cancels an unused response body, so that the connection can be used again. */
 export const discard = (response: Response): Effect.Effect<void> =>
   Effect.promise(() => response.body?.cancel() ?? Promise.resolve())
 
-/** Deletes an object. A missing one is no error, but a missing bucket is. */
-export const remove = (ask: Ask, operation: string, key: string): Effect.Effect<void, StoreError> =>
-  ask(operation, { method: "DELETE", key }).pipe(
+/** Deletes an object. A missing object is no error, but a missing bucket is. */
+export const remove = (s3: S3Client, operation: string, key: string): Effect.Effect<void, StoreError> =>
+  s3(operation, { method: "DELETE", key }).pipe(
     Effect.flatMap(discard),
     Effect.catchIf((error) => refusalOf(error).code === "NoSuchKey", () => Effect.void)
   )

@@ -1,15 +1,15 @@
 /**
- * Asks a platform for the temporary credentials of a role. Amazon's SDK does this too, but it reads the environment
- * itself, asks the instance metadata unless that is turned off, and would be a large part of the bundle.
+ * Fetches the temporary credentials of a role from the platform. Amazon's SDK could do that, but reads the environment,
+ * queries the instance metadata by default, and would be a large part of the bundle.
  */
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Option, Redacted, Schema } from "effect"
 import { readFile } from "node:fs/promises"
 import { textOf } from "./Xml.ts"
 
-/** Platforms replace the token files while we run, so they are read for each request. */
+/** Platforms rotate the token files, so each request reads the file again. */
 export type Role =
-  /** Kubernetes with a service account: STS trades its token for credentials. */
+  /** Kubernetes with a service account: STS trades the account's token for credentials. */
   | {
     readonly kind: "web identity"
     readonly url: string
@@ -53,13 +53,13 @@ const Answer = Schema.Struct({
 })
 type Answer = typeof Answer.Type
 
-/** These give no reason, since it would show the secrets. */
+/** The decoders return an Option, since a parse error would quote the secrets. */
 const decode = Schema.decodeUnknownOption(Answer)
 const decodeJson = Schema.decodeUnknownOption(Schema.fromJsonString(Answer))
 
 const tokenIn = async (file: string): Promise<string> => (await readFile(file, "utf8")).trim()
 
-const ask = async (role: Role): Promise<Option.Option<Answer>> => {
+const fetchCredentials = async (role: Role): Promise<Option.Option<Answer>> => {
   switch (role.kind) {
     case "web identity": {
       const body = new URLSearchParams({
@@ -94,7 +94,7 @@ const ask = async (role: Role): Promise<Option.Option<Answer>> => {
 
 /** Fails with an error that names the kind of role, the host that was asked, and the reason. */
 export const assume = (role: Role): Promise<Temporary> =>
-  ask(role).then((found) => {
+  fetchCredentials(role).then((found) => {
     const answer = Option.getOrUndefined(found)
     const expiresAt = Date.parse(answer?.Expiration ?? "")
     if (answer === undefined || Number.isNaN(expiresAt)) throw new Error("the answer contains none")

@@ -1,4 +1,4 @@
-/** Reads single values from the XML answers of S3 and STS. */
+/** Reads single values from the XML responses of S3 and STS. */
 
 const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" }
 

@@ -31,15 +31,15 @@ const roundTrip = Effect.fnUntraced(function*(pattern: RegExp, fault, times: num
   const intercept = ({ method, url }, response) =>
     pattern.test(`${method} ${url}`) && ++matched <= times && fault(response)
   const { endpoint } = yield* TestObjectServer.make({ ...access, isLocked: true, intercept })
-  const ask = Requests.asker({ ...access, endpoint, secretAccessKey: Redacted.make("secret"), pathStyle: true })
+  const s3 = Requests.makeClient({ ...access, endpoint, secretAccessKey: Redacted.make("secret"), pathStyle: true })
   const trip = Effect.gen(function*() {
-    yield* LargeObjects.write(ask, "a", Stream.make(content.subarray(0, 700), content.subarray(700)), {
+    yield* LargeObjects.write(s3, "a", Stream.make(content.subarray(0, 700), content.subarray(700)), {
       partBytes,
       tooLarge: ""
     })
-    const listed = yield* Stream.runCollect(Listing.list(ask, "listing", "", Requests.patiently))
+    const listed = yield* Stream.runCollect(Listing.list(s3, "listing", "", Requests.withRetries))
     assert.deepStrictEqual(listed, [{ key: "a", size: content.length }])
-    const ranges = yield* Stream.runCollect(LargeObjects.read(ask, "a"))
+    const ranges = yield* Stream.runCollect(LargeObjects.read(s3, "a"))
     assert.isTrue(content.equals(Buffer.concat(ranges.map(({ bytes }) => bytes))))
   })
   return {

@@ -53,7 +53,7 @@ const decodeRemoval = Input.decoder(Schema.Struct({ delete_media: Schema.optiona
 
 const deletedBefore = new ApiError({ status: 410, error: "The post with this external_id was deleted" })
 
-/** Answers a repeated request with its post as it is now. */
+/** Responds to a repeated request with the current state of the first request's post. */
 const repeated = (deps: Needs, me: Account, id: PostId) =>
   deps.reader.one(me, id).pipe(
     Effect.mapError((error) => error._tag === "ApiError" && error.status === 404 ? deletedBefore : error),
@@ -65,7 +65,8 @@ const create = (deps: Needs) =>
     Effect.gen(function*() {
       const asked = yield* NewStatus.readRequest(deps, request, me)
       const { externalId, input, requestKey } = asked
-      // This comes first: by now its time may have passed, its parent may be deleted and its pictures are in use.
+      // Detect a repeat before validation, which could now fail: `scheduled_at` may have passed, the parent may be
+      // deleted, and the pictures are attached.
       const earlier = externalId === undefined ? undefined : yield* deps.posts.byRequestKey(me.id, requestKey)
       if (earlier !== undefined) return yield* repeated(deps, me, earlier)
 
@@ -94,7 +95,7 @@ const read = (deps: Needs) =>
       return yield* statusAnswer(deps, viewer, yield* withThread(deps.reader.threads, item))
     }))
 
-/** Answers with many statuses by id, in order. It leaves out those that the viewer may not see. */
+/** Answers with many statuses by id, in order. Leaves out statuses that the viewer may not see. */
 export const batch = (
   deps: Pick<Needs, "reader" | "settings" | "views">,
   request: Request,
@@ -127,8 +128,8 @@ const edit = (deps: Needs) =>
     }))
 
 /**
- * Deletes a status and answers with it and its original text, so that the client can draft it again. Its pictures stay
- * available for that, unless the client deletes them too.
+ * Deletes a status. The response has the status and the source text, for "delete and redraft". The attachments stay
+ * available for the new draft, unless `delete_media` is set.
  */
 const remove = (deps: Needs) =>
   personal("DELETE", "/api/v1/statuses/:id", "write:statuses", (request, me) =>
@@ -139,7 +140,7 @@ const remove = (deps: Needs) =>
       const media = input.delete_media === true ? yield* deps.attachments.ofPost(PostId.make(id)) : []
       const post = yield* deps.calls.remove(PostId.make(id), me.id)
       PostChanges.removed(deps, post)
-      // Otherwise the sweep deletes them after a day.
+      // Otherwise the sweep deletes the attachments after a day.
       if (media.length > 0) {
         yield* deps.attachments.discardUnused(me.id, media)
         yield* PostChanges.mediaRemoved(deps, post.id, media)
@@ -212,5 +213,5 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   })
 ]
 
-/** @public These were released in this module. */
+/** @public Both functions were released in this module. */
 export { published, removed } from "./PostChanges.ts"

@@ -1,4 +1,4 @@
-/** Finds out which of the accounts that somebody follows are online. Each is connected to its own datacenter. */
+/** Finds out which of the accounts that somebody follows are online. Only an account's own datacenter knows. */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as WordCodec from "@rookery/protocol/internal/WordCodec"
 import type { NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
@@ -13,7 +13,7 @@ export interface Needs extends Pick<Deps, "calls" | "overload"> {
   readonly notificationPolicies: NotificationPolicyStore["Service"]
 }
 
-/** Returns them with the latest followed first. */
+/** Returns the viewer's online followees, the latest followed first. */
 export type Online = (viewer: AccountId) => Effect.Effect<ReadonlyArray<AccountId>, ApiError | StoreError>
 
 /** Maximum number of followed accounts to check, latest followed first. */
@@ -27,7 +27,7 @@ type Person = { readonly id: AccountId; readonly no: number; readonly shard: num
 const followeesOf = (deps: Needs, viewer: AccountId): Effect.Effect<ReadonlyArray<Person>, StoreError> =>
   deps.overload.isSaving() ? Effect.succeed([]) : deps.notificationPolicies.followeesShowingPresence(viewer, peopleMax)
 
-/** Asks each shard once. If one does not answer, the whole request fails, because "offline" would be a guess. */
+/** Asks each shard once. If a shard does not answer, the whole request fails, because "offline" would be a guess. */
 const connected = (deps: Needs, people: ReadonlyArray<Person>): Effect.Effect<ReadonlyArray<AccountId>, ApiError> => {
   const shards = Map.groupBy(people, (person) => person.shard)
   const ask = ([shard, members]: readonly [number, ReadonlyArray<Person>]) => {
@@ -46,7 +46,7 @@ export const here = (deps: Needs): Online => (viewer) =>
 
 const question = { name: "presence", request: AccountId, answer: AccountIds }
 
-/** Owners decide themselves, since only they know who hides their presence or mutes the viewer. */
+/** Asks the followees' datacenters, which alone know who hides presence or mutes the viewer. */
 export const everywhere = Effect.fnUntraced(function*(deps: Needs) {
   const ask = yield* (yield* ScatterGather).share(question, here(deps))
   const online: Online = Effect.fnUntraced(function*(viewer) {

@@ -55,7 +55,7 @@ const begin = Effect.fnUntraced(function*(story: Story) {
 })
 
 /** Repeats a check while changes may be on their way. */
-const patiently = (check: Effect.Effect<unknown>) =>
+const withRetries = (check: Effect.Effect<unknown>) =>
   Effect.retry(Effect.sandbox(check), {
     while: (cause) => !(Cause.squash(cause) instanceof Leak),
     schedule: Schedule.upTo(Schedule.spaced("200 millis"), { duration: lagMillis })
@@ -76,7 +76,7 @@ const play = Effect.fnUntraced(function*(story: Story) {
     yield* SearchAndTrends.index
     const share = step === stepsEach ? 1 : placesShare
     const checks = [visitor, ...activePeople(story)].flatMap((viewer) => checksOf(story, viewer, share))
-    yield* Effect.forEach(checks, patiently, { concurrency: 4, discard: true })
+    yield* Effect.forEach(checks, withRetries, { concurrency: 4, discard: true })
   }
 })
 

@@ -1,4 +1,4 @@
-/** Goes through the media files of one backup, and keeps account of what is found. */
+/** Lists the media files of a backup, records checksums, and counts the good, deleted and damaged files. */
 import * as Media from "@rookery/domain/internal/media/Media"
 import * as dump from "@rookery/store/internal/backup/Dump"
 import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
@@ -11,32 +11,32 @@ import * as ChangedMedia from "./ChangedMedia.ts"
 import { FILES_AT_ONCE } from "./MediaEntries.ts"
 import type { Fault } from "./MediaFile.ts"
 
-/** Records are read and saved in batches of so many files. Those of so many bytes are saved too: a crash loses them. */
+/** Records are read and saved in batches. The limit in bytes of media bounds the work that a crash loses. */
 const BATCH_FILES = 200
 const BATCH_BYTES = 64 * 2 ** 20
 const EXAMPLES_MAX = 20
-/** So many files in a row that the store does not deliver mean that it is down. */
+/** After this many transient errors in a row, the media store counts as unavailable and the backup fails. */
 const UNAVAILABLE_MAX = 20
 
 export interface Findings {
-  /** Files in the backup. Most pictures have two. */
+  /** Media files in the backup. Most pictures have two files. */
   pictures: number
   /** Files that people deleted while the backup ran. */
   deleted: number
   /** Files that the backup should have and lacks. */
   missing: number
-  /** The key of the first. Only programs of earlier releases read it. */
+  /** The key of the first missing file, for programs of earlier releases. */
   missingKey?: string
   /** Files that are missing or damaged in the media store. */
   readonly damaged: Array<MediaRecords.Damaged & Pick<Fault, "kind">>
-  /** Lines about the first of them. */
+  /** Messages about the first `EXAMPLES_MAX` damaged files. */
   readonly examples: Array<string>
 }
 
 export const noFindings = (): Findings => ({ pictures: 0, deleted: 0, missing: 0, damaged: [], examples: [] })
 
-/** For findings with damaged files. `backup` is what the sentence calls it. */
-export const complaintOf = ({ damaged, examples, missing }: Findings, backup = "the backup"): AdminError => {
+/** The error for findings with damaged files. `backup` is the subject of the message. */
+export const damageError = ({ damaged, examples, missing }: Findings, backup = "the backup"): AdminError => {
   const areAllGone = damaged.every(({ kind }) => kind === "missing")
   const files = (number: number) =>
     `${count(number)} files of pictures that ${areAllGone ? "were not found" : "are damaged or were not found"}`
@@ -60,7 +60,7 @@ export const make = Effect.fnUntraced(function*(
 ) {
   const access = yield* MediaRecords.access
   let { mayWrite } = access
-  /** A database that cannot write, as on a full disk, needs its backup all the more. */
+  /** A failed write is only logged: the backup must also succeed on a read-only database or a full disk. */
   const tryWriting = (write: Effect.Effect<unknown, SqlError.SqlError, SqlClient.SqlClient>) =>
     Effect.catch(mayWrite ? write : Effect.void, (error) => {
       mayWrite = false
@@ -89,7 +89,7 @@ export const make = Effect.fnUntraced(function*(
   )
   return {
     files: accepted === "none" ? files : Stream.mapEffect(files, acceptIfChanged, { concurrency: FILES_AT_ONCE }),
-    /** Call it at the end. */
+    /** Saves the remaining records. Run after the last file. */
     save,
     record: (record: MediaRecords.Recorded) =>
       Effect.suspend(() => {
@@ -118,4 +118,4 @@ export const make = Effect.fnUntraced(function*(
   }
 })
 
-export type Survey = Effect.Success<ReturnType<typeof make>>
+export type MediaScan = Effect.Success<ReturnType<typeof make>>

@@ -8,18 +8,18 @@ import { open, readdir, rename, rm, rmdir, stat } from "node:fs/promises"
 import { dirname, join } from "node:path"
 import { AdminError } from "../../admin/AdminError.ts"
 import * as Source from "../Source.ts"
+import type { Destination } from "./Destination.ts"
 import type { File } from "./Names.ts"
-import type { Place } from "./Place.ts"
 
 const DRAFT = ".part"
 
-/** Another server may delete its own meanwhile. */
+/** Ignores a missing file: another server may be deleting old backups in the same folder. */
 const unlessGone = (cause: NodeJS.ErrnoException): undefined => {
   if (cause.code !== "ENOENT") throw cause
   return undefined
 }
 
-/** Why a folder stays: it has files, or an operator has put a link or another disk in its place. */
+/** Errors of `rmdir` for a folder that has files, or is a symbolic link or a mount point. */
 const IN_USE: ReadonlyArray<string | undefined> = ["ENOTEMPTY", "EEXIST", "ENOTDIR", "EBUSY"]
 
 const removeIfEmpty = (folder: string): Promise<void> =>
@@ -28,14 +28,14 @@ const removeIfEmpty = (folder: string): Promise<void> =>
 const filesIn = async (folder: string): Promise<ReadonlyArray<File>> => {
   const files: Array<File> = []
   for (const name of existsSync(folder) ? await readdir(folder) : []) {
-    // A link that leads nowhere, for example, is none of ours.
+    // Rookery has not written an entry that `stat` fails for, such as a dangling link.
     const found = await stat(join(folder, name)).catch(() => undefined)
     if (found?.isFile() === true) files.push({ name, size: found.size })
   }
   return files
 }
 
-/** The paths from `root`. */
+/** Lists the files in `folder` recursively, with paths relative to `root`. */
 async function* pathsBelow(root: string, folder: string): AsyncGenerator<string> {
   for (const entry of await readdir(join(root, folder), { withFileTypes: true }).catch(unlessGone) ?? []) {
     if (entry.isDirectory()) yield* pathsBelow(root, `${folder}/${entry.name}`)
@@ -43,15 +43,15 @@ async function* pathsBelow(root: string, folder: string): AsyncGenerator<string>
   }
 }
 
-/** Makes new names survive a loss of power. Some file systems cannot do that. */
+/** Syncs a folder, so that renames survive a power loss. Errors are ignored, since some file systems lack support. */
 const syncNames = async (folder: string): Promise<void> => {
   const handle = await open(folder, "r").catch(() => undefined)
   await handle?.sync().catch(() => {})
   await handle?.close()
 }
 
-/** Writes stop at the reserve of the disk, which may be that of the database. */
-export const make = (folder: string, settings: Disk.Settings = {}): Place => {
+/** Writes fail when free space falls to the reserve, since the database may be on the same disk. */
+export const make = (folder: string, settings: Disk.Settings = {}): Destination => {
   const cannotBe = (what: string) => (cause: unknown) =>
     new AdminError({ message: `${folder} cannot be ${what}: ${Paths.failureOf(folder, cause)}` })
   const attempt = <A>(run: () => Promise<A>, what = "written"): Effect.Effect<A, AdminError> =>
@@ -63,7 +63,7 @@ export const make = (folder: string, settings: Disk.Settings = {}): Place => {
   const remove = (name: string) =>
     attempt(async () => {
       await rm(join(folder, name), { force: true })
-      // As in a bucket, a folder goes with its last file.
+      // As in a bucket, no empty folders remain.
       for (let parent = dirname(name); parent !== "."; parent = dirname(parent)) {
         await removeIfEmpty(join(folder, parent))
       }
@@ -86,7 +86,7 @@ export const make = (folder: string, settings: Disk.Settings = {}): Place => {
       Effect.scoped(Effect.gen(function*() {
         const draft = join(folder, draftOf(name))
         yield* attempt(() => makeFolder(dirname(draft)))
-        // It has private posts and hashes of passwords.
+        // Mode 0600: a backup has private posts and password hashes.
         const file = yield* Effect.acquireRelease(
           attempt(() => open(draft, "ax", 0o600)),
           (file) => Effect.promise(() => file.close())
@@ -99,7 +99,7 @@ export const make = (folder: string, settings: Disk.Settings = {}): Place => {
         yield* attempt(() => rename(draft, join(folder, name)))
         yield* attempt(() => syncNames(dirname(draft)))
       })),
-    // Its folder stays, since other writes may be about to use it.
+    // The folder stays, for concurrent writes.
     abort: (name) => attempt(() => rm(join(folder, draftOf(name)), { force: true })),
     abortBelow: (name) => Stream.runForEach(Stream.filter(below(name), (path) => path.endsWith(DRAFT)), remove),
     source: ({ name }) => Source.ofFile(join(folder, name)),

@@ -1,11 +1,11 @@
 import { assert, it } from "@effect/vitest"
 import sharp from "sharp"
-import * as Shape from "../../src/backup/media/Shape.ts"
+import * as Truncation from "../../src/backup/media/Truncation.ts"
 
 const faultOf = (extension: string, bytes: Buffer, pieceBytes: number) => {
-  const watcher = Shape.watch(`a.${extension}`)
-  for (let at = 0; at < bytes.length; at += pieceBytes) watcher.add(bytes.subarray(at, at + pieceBytes))
-  return watcher.fault()
+  const detector = Truncation.makeDetector(`a.${extension}`)
+  for (let at = 0; at < bytes.length; at += pieceBytes) detector.add(bytes.subarray(at, at + pieceBytes))
+  return detector.fault()
 }
 
 const picture = () => sharp({ create: { width: 40, height: 30, channels: 3, background: "teal" } })

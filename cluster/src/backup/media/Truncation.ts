@@ -1,23 +1,25 @@
 /**
- * Finds damage in a file that has no checksum yet, by what its format says of its length. Our own encoders have written
- * these files, so nothing follows their ends. A file that does not begin like its format passes, unless with zeros.
+ * Detects truncation of a media file that has no checksum yet, from the length fields and end markers of MP4, RIFF and
+ * JPEG. Rookery's encoders write no trailing data. A file of another format passes, unless the header is all zeros.
  */
 import * as Media from "@rookery/domain/internal/media/Media"
 
 /** The longest header of a box of MP4. */
 const HEADER_BYTES = 16
-const [JPEG_START, JPEG_END] = [0xffd8, 0xffd9]
+const JPEG_START = 0xffd8
+const JPEG_END = 0xffd9
 
-export interface Watcher {
+export interface Detector {
   readonly add: (bytes: Buffer) => void
-  /** After the last bytes. */
+  /** Describes the damage, if any. Call after the last `add`. */
   readonly fault: () => string | undefined
 }
 
-export const watch = (key: string): Watcher => {
-  let [head, tail] = [Buffer.alloc(0), Buffer.alloc(0)]
+export const makeDetector = (key: string): Detector => {
+  let head = Buffer.alloc(0)
+  let tail = Buffer.alloc(0)
   let size = 0
-  /** Where the next box of an MP4 file begins. Undefined after one that reaches to the end, whatever that is. */
+  /** The offset of the next MP4 box. Undefined after a box that extends to the end of the file. */
   let nextBox: number | undefined = 0
   const hasBoxes = (): boolean => head.toString("latin1", 4, 8) === "ftyp"
 

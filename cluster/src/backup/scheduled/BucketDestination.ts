@@ -7,11 +7,11 @@ import { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import { CHUNK_BYTES, type Source } from "../Source.ts"
-import type { Place } from "./Place.ts"
+import type { Destination } from "./Destination.ts"
 
-/** `path` has no slashes at its ends. */
-export const make = (settings: Requests.Settings, path: string, partMegabytes: number): Place => {
-  const ask = Requests.asker(settings, "backups")
+/** `path` has no leading or trailing slash. */
+export const make = (settings: Requests.Settings, path: string, partMegabytes: number): Destination => {
+  const s3 = Requests.makeClient(settings, "backups")
   const prefix = path === "" ? "" : `${path}/`
   const address = `s3://${settings.bucket}${path === "" ? "" : `/${path}`}`
   const explain = (error: StoreError) =>
@@ -23,20 +23,20 @@ export const make = (settings: Requests.Settings, path: string, partMegabytes: n
     tooLarge: `the backup has more than ${LargeObjects.partsMax} parts: raise BACKUP_S3_PART_MEGABYTES`
   }
   const listing = (query: string) =>
-    Listing.list(ask, "listing", query, Requests.patiently).pipe(
+    Listing.list(s3, "listing", query, Requests.withRetries).pipe(
       Stream.map(({ key, size }) => ({ name: key.slice(prefix.length), size })),
       Stream.mapError(explain)
     )
-  const abort = (name: string) => Effect.mapError(LargeObjects.abortUploads(ask, prefix + name), explain)
+  const abort = (name: string) => Effect.mapError(LargeObjects.abortUploads(s3, prefix + name), explain)
   const sourceOf = (name: string): Source => ({
     name: `${address}/${name}`,
     beside: sourceOf,
     open: async function*(onProgress) {
       let read = 0
-      const ranges = Stream.mapError(LargeObjects.read(ask, prefix + name), explain)
+      const ranges = Stream.mapError(LargeObjects.read(s3, prefix + name), explain)
       for await (const { bytes, size } of Stream.toAsyncIterable(ranges)) {
         onProgress((read += bytes.length) / Math.max(1, size))
-        // Later steps buffer by the number of chunks.
+        // Later steps buffer a fixed number of chunks, so small chunks bound the memory.
         for (let at = 0; at < bytes.length; at += CHUNK_BYTES) yield bytes.subarray(at, at + CHUNK_BYTES)
       }
     }
@@ -47,12 +47,12 @@ export const make = (settings: Requests.Settings, path: string, partMegabytes: n
     listBelow: (folder) => listing(`&prefix=${encodeURIComponent(`${prefix}${folder}/`)}`),
     write: (name, bytes) =>
       Effect.mapError(
-        LargeObjects.write(ask, prefix + name, bytes, parts),
+        LargeObjects.write(s3, prefix + name, bytes, parts),
         (error) => error instanceof StoreError ? explain(error) : error
       ),
     abort,
     abortBelow: (folder) => abort(`${folder}/`),
     source: ({ name }) => sourceOf(name),
-    remove: (name) => Effect.mapError(Requests.patiently(Requests.remove(ask, "deleting", prefix + name)), explain)
+    remove: (name) => Effect.mapError(Requests.withRetries(Requests.remove(s3, "deleting", prefix + name)), explain)
   }
 }
