@@ -137,7 +137,8 @@ export const describeMixed = (releases: ReadonlyArray<Release>): void =>
         }
 
         const status = yield* Program.run("rookery", ["datacenters", "status"], datacenter("current").env())
-        const level = { "0.2": "unknown", "0.3": "0 (0.3 or earlier)" }[version as string] ?? `(${version})`
+        const level = { "0.2": "unknown", "0.3": "0 (0.3 or earlier)" }[version as string] ??
+          FeatureLevels.describe(release.level)
         if (release.level === FeatureLevels.current) {
           assert.include(status.output, `feature level: ${FeatureLevels.describe(release.level)}\n`)
         } else assert.include(/^ {2}datacenter released has .*/m.exec(status.output)?.[0], level)

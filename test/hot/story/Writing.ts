@@ -74,6 +74,8 @@ export const notificationRequests = async ({ otherFan, star }: Cast) => {
     await star(`POST ${path}/${verb}`, { id: [other.id] })
   }
   await star("PATCH v2/notifications/policy", { for_not_following: "accept", for_not_followers: "accept" })
+  await star("POST x/notifications/requests/block", { id: [d.id] })
+  await star(`POST v1/accounts/${d.account.id}/unblock`)
 }
 
 export const streams = async ({ fan, star }: Cast) => {

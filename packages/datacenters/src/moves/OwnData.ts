@@ -122,6 +122,7 @@ export const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
   for_you_less: plain("for_you_less", "id", ["post_id", "author", "tags"]),
   mail_choices: plain("mail_choices", "1", ["mentions", "messages", "follow_requests", "groups", "digest", "language"]),
   presence_hidden: plain("presence_hidden", "1", []),
+  safety_modes: plain("safety_modes", "1", ["ends_at"]),
   write_keys: externalIds,
   bookmarks,
   lists

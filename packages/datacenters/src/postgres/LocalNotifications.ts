@@ -14,7 +14,7 @@ import {
   notificationKind
 } from "@rookery/store/internal/notifications/NotificationWrites"
 import { announcedOf, type ManyPayload } from "@rookery/store/internal/outbox/OutboxTask"
-import { insertConversations } from "@rookery/store/internal/posts/PublishMentionsAndTags"
+import { insertConversations, storedAsAccepted } from "@rookery/store/internal/posts/PublishMentionsAndTags"
 import { notifyNamedPeople } from "@rookery/store/internal/posts/PublishSteps"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
@@ -27,14 +27,8 @@ const pairs = (list: ReadonlyArray<readonly [bigint, bigint]>) =>
   [int8s(list.map(([one]) => one)), int8s(list.map(([, other]) => other))] as const
 
 /** The CTEs of the publishing statement, for posts that exist already. */
-const acceptedOf = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>): Statement.Fragment => sql`
-    accepted AS MATERIALIZED (
-      SELECT p.id, p.author, p.visibility, p.mentions, p.parts, p.repost_of AS wrapped, p.reply_to AS answered,
-        p.reply_to_author AS answered_author, p.conversation AS thread
-      FROM posts p WHERE p.id = ANY(${int8s(posts)}) AND p.deleted_at IS NULL
-    ), named_people AS MATERIALIZED (
-      SELECT a.id AS post_id, (m->>'id')::bigint AS account FROM accepted a, jsonb_array_elements(a.mentions) m
-    ), ${insertConversations(sql)}`
+const acceptedOf = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>): Statement.Fragment =>
+  sql`${storedAsAccepted(sql, sql`${int8s(posts)}`)}, ${insertConversations(sql)}`
 
 /**
  * Notifies the people that the posts concern. With `fresh`, also notifies those who subscribed to the author or the group.
@@ -45,7 +39,9 @@ const ofPosts = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>, fresh: 
     : notifyNamedPeople(sql)
   return posts.length === 0
     ? Effect.void
-    : sql`WITH ${acceptedOf(sql, posts)}, ${insertNotifications(sql, unlessSilenced(sql, "accepted", notified))}
+    : sql`WITH ${acceptedOf(sql, posts)}, ${
+      insertNotifications(sql, unlessSilenced(sql, "accepted", notified), "accepted")
+    }
       ${sql.literal(fresh ? notifySubscribers : "SELECT")}`
 }
 

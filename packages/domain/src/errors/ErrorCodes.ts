@@ -53,6 +53,7 @@ export const codes = [
   "unclear_audience",
   "private_post",
   "cannot_quote",
+  "safety_mode",
   "mention_required",
   "attachment_gone",
   "unusable_file",

@@ -43,13 +43,15 @@ export const features = {
   /** Marks important posts of groups, mails them, and says who has not acknowledged them. */
   importantPosts: 3,
   /** Mails personal invitations, and keeps their links out of the lists of invitations. */
-  personalInvitations: 3
+  personalInvitations: 3,
+  /** Refuses the replies and quotes, and holds the messages, of those whom a safety mode keeps out. */
+  safetyMode: 4
 } as const
 
 export type Feature = keyof typeof features
 
 /** The first release with each level. */
-const releases: ReadonlyArray<string> = ["0.3 or earlier", "0.4", "0.5", "0.6"]
+const releases: ReadonlyArray<string> = ["0.3 or earlier", "0.4", "0.5", "0.6 or 0.7", "0.8"]
 
 /** The level of this program. */
 export const current: number = Math.max(...Object.values(features))

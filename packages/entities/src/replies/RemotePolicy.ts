@@ -36,7 +36,8 @@ export const make = Effect.fnUntraced(function*({ fetchPost, ownerOf }: Replicat
     const [parent] = yield* posts.byIds([draft.replyTo])
     if (parent !== undefined && ReplyRules.isExempt(Audience.of(parent), Audience.of(draft))) return false
     const [relation] = yield* follows.relations(account, [root.author])
-    if (yield* threads.isBlocked(account, root.author)) return true
+    const { isBlocked, isKeptOut } = yield* threads.barriers(account, root.author)
+    if (isBlocked || isKeptOut) return true
     const replier = { id: account, follows: () => relation?.following === true, moderates: () => false }
     return ReplyRules.refusalOf({ choices, lockedBy: undefined }, replier) !== undefined
   })

@@ -64,6 +64,10 @@ export const gates = {
   replyRules: {
     feature: "replyRules",
     refusal: invalid("Replies can be limited once all processes and datacenters run version 0.5 or later")
+  },
+  safetyMode: {
+    feature: "safetyMode",
+    refusal: invalid("Safety mode works once all processes and datacenters run version 0.8 or later")
   }
 } satisfies Record<string, Gate>
 

@@ -10,7 +10,7 @@ const replicated = {
     keyword_rules logo_files mail_server moderation_log post_removals report_assignments report_notes rules sanctions server_options
     personal_invitations server_secrets sign_up_decisions sso_provider trend_reviews webhook_shutoffs webhooks`,
   rarelyByMembers: `announcement_reactions appeals attributions invitation_uses invitations report_evidence report_files
-    reports sign_ups`,
+    reports safety_modes sign_ups`,
   ofGroups: `deleted_private_groups groups group_events group_invitations group_reports group_roles invitation_groups
     important_posts thread_locks`,
   ofApps: "app_accounts app_keys app_placements apps",

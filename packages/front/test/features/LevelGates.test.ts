@@ -23,6 +23,7 @@ const expected = {
   personalInvitations: [422, 422, 200],
   postCustomMerge: [503, 200, 200],
   reactions: [422, 422, 200],
+  safetyMode: [422, 422, 200],
   replyRules: [422, 422, 200]
 }
 
@@ -60,6 +61,7 @@ const prepare = Effect.fnUntraced(function*(client, sql) {
     personalInvitations: send(owner, "POST", "/api/x/admin/personal_invitations", { people: [] }),
     postCustomMerge: send(ann, "PATCH", `/api/x/statuses/${post.id}/custom`, { custom }),
     reactions: send(ann, "PUT", `/api/x/statuses/${post.id}/reaction`, { emoji: "🎉" }),
+    safetyMode: send(ann, "PUT", "/api/x/safety_mode", { duration: "day" }),
     replyRules: send(ann, "POST", "/api/v1/statuses", { status: "Stew", reply_policy: "mentioned" })
   }
 })

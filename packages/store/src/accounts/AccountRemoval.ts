@@ -224,6 +224,7 @@ const manyOf: ReadonlyArray<Rows> = [
   ["follows", "followee", "id", "active"],
   ["follows", "followee", undefined, "NOT active"],
   ["pins", "account"],
+  ["safety_modes", "account"],
   ["announcement_reactions", "account"],
   ["post_mentions", "account", "post_id"],
   ["private_mentions", "account", "author"],

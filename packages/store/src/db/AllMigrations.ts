@@ -112,6 +112,7 @@ import reactionsByAccount from "./migrations/0138_reactions_by_account.ts"
 import exclusiveInvitations from "./migrations/0139_exclusive_invitations.ts"
 import revokedWrites from "./migrations/0140_revoked_writes.ts"
 import newcomers from "./migrations/0141_newcomers.ts"
+import strangers from "./migrations/0142_strangers.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -226,5 +227,6 @@ export const migrations = {
   "0138_reactions_by_account": reactionsByAccount,
   "0139_exclusive_invitations": exclusiveInvitations,
   "0140_revoked_writes": revokedWrites,
-  "0141_newcomers": newcomers
+  "0141_newcomers": newcomers,
+  "0142_strangers": strangers
 }

@@ -1272,6 +1272,18 @@ CREATE INDEX mutes_expiring ON mutes USING btree (expires_at) WHERE expires_at I
 CREATE INDEX mutes_list ON mutes USING btree (account, id DESC);
 CREATE INDEX mutes_of_target ON mutes USING btree (target);
 
+CREATE TABLE newcomer_mentions (
+  sender bigint NOT NULL,
+  recipient bigint NOT NULL,
+  post_id bigint NOT NULL,
+  held boolean NOT NULL,
+  in_crowd boolean NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE newcomer_mentions ADD CONSTRAINT newcomer_mentions_pkey PRIMARY KEY (sender, recipient, post_id);
+CREATE INDEX newcomer_mentions_age ON newcomer_mentions USING btree (created_at);
+CREATE INDEX newcomer_mentions_shown ON newcomer_mentions USING btree (recipient, created_at) WHERE NOT held;
+
 CREATE TABLE notification_fanouts (
   post_id bigint NOT NULL,
   kind smallint NOT NULL,
@@ -1976,6 +1988,13 @@ CREATE TABLE rules (
 );
 ALTER TABLE rules ADD CONSTRAINT rules_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON rules DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+
+CREATE TABLE safety_modes (
+  account bigint NOT NULL,
+  ends_at timestamp with time zone NOT NULL
+);
+ALTER TABLE safety_modes ADD CONSTRAINT safety_modes_pkey PRIMARY KEY (account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON safety_modes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 
 CREATE TABLE sanctions (
   id bigint DEFAULT global_id() NOT NULL,

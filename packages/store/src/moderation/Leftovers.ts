@@ -24,6 +24,7 @@ const conditions = {
   invitations: `${accountIsDeleted} OR ${InvitationErasure.isLeftOver}`,
   invitation_uses: isDeleted("invitations", "invitation"),
   personal_invitations: isDeleted("invitations", "invitation"),
+  safety_modes: accountIsDeleted,
   sanctions: accountIsDeleted,
   appeals: isDeleted("sanctions", "sanction"),
   report_assignments: reportIsDeleted,

@@ -7,6 +7,8 @@ import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
+import { isPerson } from "../groups/GroupSql.ts"
+import { insertConversations, storedAsAccepted } from "../posts/PublishMentionsAndTags.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as Markers from "./Markers.ts"
 import {
@@ -17,7 +19,9 @@ import {
   visibleCondition
 } from "./NotificationRows.ts"
 import type { NotificationRow } from "./NotificationTypes.ts"
+import { notificationKind } from "./NotificationWrites.ts"
 import * as Presence from "./Presence.ts"
+import * as SafetyModes from "./SafetyModes.ts"
 
 /** What happens to notifications from strangers, by kind of stranger. */
 export interface NotificationPolicy {
@@ -140,6 +144,12 @@ const makePolicy = (sql: SqlClient.SqlClient) => {
   return { choices, choose, policy }
 }
 
+/** CTEs that add the messages of the notifications in `moved` to the account's conversations. */
+const releaseMessages = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment => {
+  const mentions = sql`ARRAY(SELECT object FROM moved WHERE kind = ${notificationKind.mention}::int AND NOT dismissed)`
+  return sql`, ${storedAsAccepted(sql, mentions)}, ${insertConversations(sql, sql`who.account = ${account}`)}`
+}
+
 const makeRequests = (sql: SqlClient.SqlClient) => {
   const select = (account: AccountId, where: Statement.Fragment) => sql<RequestRow>`
     SELECT r.id, r.from_account AS "from", r.created_at AS "createdAt", r.updated_at AS "updatedAt",
@@ -169,7 +179,8 @@ const makeRequests = (sql: SqlClient.SqlClient) => {
         ), moved AS (
           UPDATE notifications n SET ${shown} FROM settled
           WHERE n.account = ${account} AND n.from_account = settled.from_account AND n.filtered
-        )
+          RETURNING n.kind, n.object, n.dismissed
+        ) ${column === "accepted" ? releaseMessages(sql, account) : sql.literal("")}
         SELECT FROM settled`,
       (rows) => rows.length
     )
@@ -198,9 +209,18 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** Returns what these requests hold back, newest first, at most `limit` notifications of each. */
       held: (account: AccountId, ids: ReadonlyArray<bigint>, limit: number): Sql<ReadonlyArray<NotificationRow>> =>
         held(account, ids, limit),
+      /** The people behind those of the requests that are not accepted. */
+      senders: (account: AccountId, ids: ReadonlyArray<bigint>): Sql<ReadonlyArray<AccountId>> =>
+        Effect.map(
+          sql<{ id: AccountId }>`
+            SELECT a.id FROM notification_requests r JOIN accounts a ON a.id = r.from_account AND NOT a.gone
+            WHERE r.account = ${account} AND r.id = ANY(${int8s(ids)}) AND NOT r.accepted
+              AND ${sql.literal(isPerson("a.id"))}`,
+          (rows) => rows.map(({ id }) => id)
+        ),
       /**
-       * Accepts these senders from now on, and shows their notifications that were held back. Returns the number of
-       * senders.
+       * Accepts these senders from now on, and shows their notifications and messages that were held back. Returns the
+       * number of senders.
        */
       acceptRequests: (account: AccountId, ids: ReadonlyArray<bigint>): Sql<number> => settle(account, ids, "accepted"),
       /** Dismisses these requests with their notifications, until the senders act again. */
@@ -208,7 +228,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         settle(account, ids, "dismissed")
     }),
     ...Markers.make(sql),
-    ...Presence.make(sql)
+    ...Presence.make(sql),
+    ...SafetyModes.make(sql)
   }
 })
 

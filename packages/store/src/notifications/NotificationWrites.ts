@@ -8,6 +8,7 @@ import type { SqlClient, Statement } from "effect/sql"
 import { uniqueLookup } from "../db/Lookups.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
+import { isInPrivateGroup } from "../posts/AudienceSql.ts"
 
 /** Kind numbers for the column `kind` of the candidates. */
 export const notificationKind = {
@@ -36,6 +37,16 @@ const limitedVerdict = `CASE
   WHEN c.kind NOT IN (${notificationKind.update}, ${notificationKind.status}, ${notificationKind.poll})
     AND ${isLimited("c.from_account")} THEN limited_verdict(c.account, c.from_account) END`
 
+const policyVerdict = `greatest(${usualVerdict}, ${limitedVerdict})`
+
+/** Members of a private group are no strangers to its newcomers. */
+const verdictAbout = (posts: string): string => `CASE
+  WHEN c.kind = ${notificationKind.mention} THEN (
+    SELECT CASE WHEN ${isInPrivateGroup("a")} THEN ${policyVerdict}
+      ELSE mention_verdict(c.account, c.from_account, a.id, a.thread, c.private) END
+    FROM ${posts} a WHERE a.id = c.object LIMIT 1)
+  ELSE ${policyVerdict} END`
+
 /**
  * CTEs that create notifications. Put them after a comma into the `WITH` of the causing statement. `candidates` selects
  * rows `(account bigint, kind smallint, from_account bigint, object bigint, private boolean)`: the person to notify,
@@ -43,16 +54,19 @@ const limitedVerdict = `CASE
  * same are ignored, except for the end of a poll. An existing notification stays as it is. One that was withdrawn is
  * back in the list, but people are not notified of it again. Only a repeated edit notifies again. The
  * trigger `merge_notification` makes one of several kinds for the same post; filtered ones come last, and give way.
+ * Mentions need `posts`, the name of a CTE with the `id`, `visibility`, `parts` and `thread` of their posts.
  */
 export const createNotifications = (
   sql: SqlClient.SqlClient,
-  candidates: Statement.Fragment
+  candidates: Statement.Fragment,
+  posts?: string
 ): Statement.Fragment => sql`
     noticed AS (
       INSERT INTO notifications AS n (account, kind, object, from_account, group_key, filtered)
       SELECT c.account, c.kind, c.object, c.from_account, ${sql.literal(groupKey)}, v.verdict = 1
       FROM (SELECT DISTINCT * FROM (${candidates}) AS x (account, kind, from_account, object, private)) c
-      CROSS JOIN LATERAL (SELECT ${sql.literal(`greatest(${usualVerdict}, ${limitedVerdict})`)} OFFSET 0) AS v (verdict)
+      CROSS JOIN LATERAL (SELECT ${sql.literal(posts === undefined ? policyVerdict : verdictAbout(posts))} OFFSET 0)
+        AS v (verdict)
       WHERE (c.account <> c.from_account OR c.kind = ${sql.literal(String(notificationKind.poll))}) AND v.verdict < 2
       ORDER BY c.account, v.verdict, c.kind, c.object, c.from_account
       ON CONFLICT (account, kind, object, from_account) DO UPDATE
@@ -93,8 +107,11 @@ export const announceTogether = (sql: SqlClient.SqlClient): Statement.Fragment =
     )`
 
 /** `createNotifications` with `announceEach`. */
-export const insertNotifications = (sql: SqlClient.SqlClient, candidates: Statement.Fragment): Statement.Fragment =>
-  sql`${createNotifications(sql, candidates)}, ${announceEach(sql)}`
+export const insertNotifications = (
+  sql: SqlClient.SqlClient,
+  candidates: Statement.Fragment,
+  posts?: string
+): Statement.Fragment => sql`${createNotifications(sql, candidates, posts)}, ${announceEach(sql)}`
 
 /** Condition for `notifications n`: it belongs to the row `x`. */
 const matches = "n.account = x.account AND n.kind = x.kind AND n.object = x.object AND n.from_account = x.from_account"

@@ -14,7 +14,7 @@ BEGIN
       AND (m.expires_at IS NULL OR m.expires_at > now()));
 END $function$;
 
--- Applies the notification policy: 0 accepts, 1 filters, 2 drops.
+-- Applies the notification policy and safety mode: 0 accepts, 1 filters, 2 drops.
 CREATE FUNCTION notice_verdict(hearer bigint, other bigint, what smallint, private boolean)
  RETURNS smallint
  LANGUAGE plpgsql
@@ -28,8 +28,11 @@ BEGIN
   IF what = 7 AND hearer = other THEN RETURN 0; END IF;
   IF NOT hears(hearer, other) THEN RETURN 2; END IF;
   IF what IN (5, 6, 7) THEN RETURN 0; END IF;
+  IF NOT EXISTS (SELECT FROM notification_policies WHERE account = hearer)
+      AND NOT EXISTS (SELECT FROM safety_modes WHERE account = hearer AND ends_at > now()) THEN
+    RETURN 0;
+  END IF;
   SELECT * INTO policy FROM notification_policies WHERE account = hearer;
-  IF NOT FOUND THEN RETURN 0; END IF;
   IF EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted) THEN
     RETURN 0;
   END IF;
@@ -45,7 +48,7 @@ BEGIN
     NOT EXISTS (SELECT FROM follows WHERE follower = other AND followee = hearer AND active) THEN
     result := policy.not_followers;
   END IF;
-  RETURN result;
+  RETURN greatest(result, keeps_out(hearer, other)::int);
 END $function$;
 
 -- The same for a sender whom the staff has limited.
@@ -342,4 +345,99 @@ BEGIN
     END IF;
     room := room - coalesce(cardinality(part.places), 1);
   END LOOP;
+END $function$;
+
+-- Whether a person's safety mode applies to the other. The datacenters of both have the rows that it reads.
+CREATE FUNCTION keeps_out(person bigint, other bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  IF NOT EXISTS (SELECT FROM safety_modes WHERE account = person AND ends_at > now()) THEN RETURN false; END IF;
+  RETURN person <> other AND NOT EXISTS (SELECT FROM account_roles WHERE account = other)
+    AND NOT EXISTS (SELECT FROM follows WHERE follower = person AND followee = other AND active);
+END $function$;
+
+-- Counts a mention against the daily allowances of newcomers (docs/community/strangers.md). It is volatile, so that it sees
+-- what its own statement has counted: one batch can have hundreds of mentions. A repeated call gives the same result.
+CREATE FUNCTION newcomer_verdict(hearer bigint, other bigint, post bigint)
+ RETURNS smallint
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  allowance CONSTANT integer := 5;
+  since CONSTANT timestamptz := now() - interval '24 hours';
+  sent record;
+  is_in_crowd boolean;
+  is_held boolean;
+BEGIN
+  IF NOT spam_protection() OR NOT is_newcomer(other) THEN RETURN 0; END IF;
+  IF EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active)
+      OR EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted)
+      OR EXISTS (
+        SELECT FROM (
+          SELECT post_id FROM post_mentions WHERE account = ANY (ARRAY[other]) ORDER BY account DESC, post_id DESC LIMIT 20
+        ) m, post_by_id(m.post_id) p WHERE p.author = hearer AND p.deleted_at IS NULL) THEN
+    RETURN 0;
+  END IF;
+  SELECT bool_or(held) FILTER (WHERE recipient = hearer AND post_id = post) AS was_held, bool_or(in_crowd) AS in_crowd,
+    count(*) FILTER (WHERE created_at > since AND recipient = hearer) AS posts,
+    count(DISTINCT recipient) FILTER (WHERE created_at > since AND recipient <> hearer) AS other_people
+  INTO sent FROM newcomer_mentions WHERE sender = other;
+  IF sent.was_held IS NOT NULL THEN RETURN sent.was_held::int; END IF;
+  is_held := sent.posts >= allowance OR sent.other_people >= allowance;
+  IF is_held AND NOT is_newcomer(hearer) THEN RETURN 1; END IF;
+  is_in_crowd := sent.in_crowd IS TRUE OR joined_in_crowd(other);
+  IF NOT is_in_crowd AND is_newcomer(hearer) THEN RETURN 0; END IF;
+  IF is_held THEN RETURN 1; END IF;
+  is_held := is_in_crowd AND EXISTS (
+    SELECT FROM newcomer_mentions WHERE recipient = hearer AND NOT held AND created_at > since OFFSET allowance - 1);
+  INSERT INTO newcomer_mentions VALUES (other, hearer, post, is_held, is_in_crowd) ON CONFLICT DO NOTHING;
+  RETURN is_held::int;
+END $function$;
+
+-- Whether the writer has sent the reader a message in this thread.
+CREATE FUNCTION has_messaged(writer bigint, reader bigint, thread bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN thread IS NOT NULL AND EXISTS (
+    SELECT FROM (
+      SELECT visibility, mentions FROM post_by_id(thread) WHERE author = writer AND deleted_at IS NULL
+      UNION ALL
+      (SELECT visibility, mentions FROM posts WHERE conversation = ANY (ARRAY[thread]) AND author = writer AND deleted_at IS NULL
+       ORDER BY conversation DESC, author DESC, id DESC LIMIT 100)
+    ) own WHERE is_message_or_in_private_group(visibility)
+      AND mentions @> jsonb_build_array(jsonb_build_object('id', reader::text)));
+END $function$;
+
+-- The verdict about a mention, a quote or a message. A message enters its conversation only with 0, and keeps the verdict
+-- of its notification when replication applies it again.
+CREATE FUNCTION mention_verdict(hearer bigint, other bigint, post bigint, thread bigint, private boolean)
+ RETURNS smallint
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  result smallint := notice_verdict(hearer, other, 4::smallint, private);
+  was_held boolean;
+BEGIN
+  IF result = 2 AND NOT (private AND hears(hearer, other)) THEN RETURN 2; END IF;
+  IF EXISTS (SELECT FROM restrictions WHERE account = other AND limited) THEN
+    result := greatest(result, limited_verdict(hearer, other));
+  END IF;
+  IF private THEN
+    SELECT filtered INTO was_held FROM notifications WHERE account = hearer AND kind = 4 AND object = post
+      AND from_account BETWEEN other AND other ORDER BY from_account LIMIT 1;
+    IF FOUND THEN RETURN was_held::int; END IF;
+  END IF;
+  IF result = 0 THEN result := newcomer_verdict(hearer, other, post); END IF;
+  IF result = 0 OR NOT private THEN RETURN result; END IF;
+  IF EXISTS (SELECT FROM account_roles WHERE account = other) AND NOT EXISTS (SELECT FROM groups WHERE account = hearer)
+      OR has_messaged(hearer, other, thread) THEN
+    RETURN keeps_out(hearer, other)::int;
+  END IF;
+  RETURN result;
 END $function$;

@@ -137,7 +137,8 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
           mentions = (SELECT ${sql.literal(mentionsOf)} FROM named_people n),
           parts = CASE WHEN ${change.parts === undefined} THEN p.parts ELSE ${change.parts ?? null}::text::jsonb END,
           media = CASE WHEN ${change.media === undefined} THEN p.media ELSE (SELECT media FROM carried) END
-        FROM replaced r WHERE p.id = ${id} AND p.id = r.id RETURNING p.id, p.author, p.visibility, p.parts
+        FROM replaced r WHERE p.id = ${id} AND p.id = r.id
+        RETURNING p.id, p.author, p.visibility, p.parts, p.conversation AS thread
       ), kept AS (
         INSERT INTO post_edits (post_id, version, text, spoiler, sensitive, media, at, poll)
         SELECT id, version, text, spoiler, sensitive, media, at, ${sql.literal(pollOptionsOf("replaced"))} FROM replaced
@@ -148,7 +149,8 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
             sql,
             "changed",
             sql`${mentionedInEdit(sql)} UNION ALL ${mentionedMembers(sql, "changed")}`
-          )
+          ),
+          "changed"
         )
       }
       ${insertOutboxRow(sql, taskKinds.Edited, changeKinds.edit, editPayload)}, ${sql.literal(repostersNotified)}`

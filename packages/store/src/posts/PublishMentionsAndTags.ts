@@ -53,12 +53,28 @@ export const insertMentionsAndTags = (
     )`
 }
 
+/** The CTEs `accepted` and `named_people` for posts that exist already. `ids` is an array. */
+export const storedAsAccepted = (sql: SqlClient.SqlClient, ids: Statement.Fragment): Statement.Fragment => sql`
+    accepted AS MATERIALIZED (
+      SELECT p.id, p.author, p.visibility, p.mentions, p.parts, p.repost_of AS wrapped, p.reply_to AS answered,
+        p.reply_to_author AS answered_author, p.conversation AS thread
+      FROM posts p WHERE p.id = ANY(${ids}) AND p.deleted_at IS NULL
+    ), named_people AS MATERIALIZED (
+      SELECT a.id AS post_id, (m->>'id')::bigint AS account FROM accepted a, jsonb_array_elements(a.mentions) m
+    )`
+
+const isAuthorOrNotified = `CASE WHEN who.account = t.author THEN NOT is_remote(t.author)
+  ELSE mention_verdict(who.account, t.author, t.post_id, t.thread, true) = 0 END`
+
 /**
- * CTEs that add direct posts to the conversations of local participants: the author, and mentioned people who may get
- * notifications from the author. The thread and its participants identify a conversation. Each participant is checked
- * separately: one may have the post already, while another may become able to see it later.
+ * CTEs that add direct posts to the conversations of the participants `who.account` for whom `receives` holds. The
+ * thread and its participants identify a conversation. Each participant is checked separately: one may have the post
+ * already, while another may become able to see it later.
  */
-export const insertConversations = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
+export const insertConversations = (
+  sql: SqlClient.SqlClient,
+  receives: Statement.Fragment = sql.literal(isAuthorOrNotified)
+): Statement.Fragment => sql`
     talk AS MATERIALIZED (
       SELECT a.id AS post_id, a.author, coalesce(a.thread, a.id) AS thread, ARRAY(
         SELECT a.author UNION SELECT n.account FROM named_people n WHERE n.post_id = a.id ORDER BY 1
@@ -67,7 +83,7 @@ export const insertConversations = (sql: SqlClient.SqlClient): Statement.Fragmen
     ), entering AS MATERIALIZED (
       SELECT who.account, t.thread, array_remove(t.people, who.account) AS people, t.post_id, t.author
       FROM talk t CROSS JOIN LATERAL unnest(t.people) AS who (account)
-      WHERE CASE WHEN who.account = t.author THEN NOT is_remote(t.author) ELSE hears(who.account, t.author) END
+      WHERE ${receives}
         AND NOT EXISTS (
           SELECT FROM conversation_posts c
           WHERE c.post_id = t.post_id AND (SELECT account FROM conversations WHERE id = c.conversation) = who.account OFFSET 0)

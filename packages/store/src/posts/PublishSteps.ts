@@ -149,7 +149,7 @@ export const notifyNamed = (sql: SqlClient.SqlClient, hasOthers: boolean, hasGro
     ...hasOthers ? [notifyNamedPeople(sql)] : [],
     ...hasGroups ? [namedMembers(sql)] : []
   ])
-  return sql`${insertNotifications(sql, hasGroups ? unlessSilenced(sql, "accepted", named) : named)},`
+  return sql`${insertNotifications(sql, hasGroups ? unlessSilenced(sql, "accepted", named) : named, "accepted")},`
 }
 
 /** `rung`: whether subscribers were notified at once. */

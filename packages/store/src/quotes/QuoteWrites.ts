@@ -14,7 +14,7 @@ export const isQuote = ({ draft }: PublishRow): boolean => draft.repostOf === nu
  * Condition: `c.author` may quote the post `p` (domain/quotes/Quotes.ts). The policy of a remote post is unknown here;
  * the front has checked it. A post of a private group can be quoted in that group, `c.target`.
  */
-const mayQuote = `${mayReply} AND p.repost_of IS NULL AND CASE
+const mayQuote = `${mayReply} AND p.repost_of IS NULL AND NOT keeps_out(p.author, c.author) AND CASE
   WHEN ${isMessage("p")} THEN false
   WHEN ${isInPrivateGroup("p")} THEN coalesce(${groupOf("p")} = c.target, false)
   WHEN ${isOpen("p")} THEN policy_admits(coalesce(p.parts ->> 'quotePolicy', 'everybody'), c.author, p.author, false)

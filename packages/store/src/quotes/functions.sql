@@ -83,11 +83,8 @@ BEGIN
     INSERT INTO notifications AS n (account, kind, object, from_account, filtered)
     SELECT c.account, what, c.object, c.other, v.verdict = 1
     FROM unnest(hearers, objects, others, privates) AS c (account, object, other, private)
-    CROSS JOIN LATERAL notice_verdict(
-      c.account, c.other, CASE what WHEN 11 THEN 4 ELSE 5 END::smallint, c.private) AS usual (verdict)
-    CROSS JOIN LATERAL (SELECT greatest(usual.verdict, CASE
-      WHEN what = 11 AND EXISTS (SELECT FROM restrictions r WHERE r.account = c.other AND r.limited)
-      THEN limited_verdict(c.account, c.other) END)) AS v (verdict)
+    CROSS JOIN LATERAL (SELECT CASE what WHEN 11 THEN mention_verdict(c.account, c.other, c.object, NULL, c.private)
+      ELSE notice_verdict(c.account, c.other, 5::smallint, c.private) END OFFSET 0) AS v (verdict)
     WHERE v.verdict < 2 AND (what = 12
       OR silences_group(c.account, (SELECT (parts ->> 'group')::bigint FROM posts WHERE id = c.object LIMIT 1)) IS NOT TRUE)
     ORDER BY c.account, c.object

@@ -2,11 +2,11 @@
 import { isMessage, moderates } from "../posts/AudienceSql.ts"
 
 /**
- * The thread of the post `p` takes the reply `c`. A first post without parts has no policy and is in no group, so most
- * replies need no lookup.
+ * The post `p` and its thread take the reply `c`. A first post without parts has no policy and is in no group, so most
+ * replies need no lookup of the thread.
  */
-export const threadAdmits = `((p.conversation IS NULL AND p.parts IS NULL) OR (${isMessage("p")} AND ${isMessage("c")})
-  OR thread_admits(c.author, coalesce(p.conversation, p.id)))`
+export const threadAdmits = `((${isMessage("p")} AND ${isMessage("c")}) OR (NOT keeps_out(p.author, c.author)
+  AND ((p.conversation IS NULL AND p.parts IS NULL) OR thread_admits(c.author, coalesce(p.conversation, p.id)))))`
 
 /** The group lets the account start a thread, if it is a member. */
 export const mayStartThread = (

@@ -15,6 +15,11 @@ interface Lock {
   readonly group: AccountId
 }
 
+export interface Barriers {
+  readonly isBlocked: boolean
+  readonly isKeptOut: boolean
+}
+
 const locksOf = (rows: ReadonlyArray<Lock>): Locks => new Map(rows.map(({ group, thread }) => [thread, group]))
 
 const { mention, quote, status, update } = notificationKind
@@ -65,11 +70,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           ? sql`INSERT INTO thread_locks VALUES (${thread}, ${group}) ON CONFLICT DO NOTHING`
           : sql`DELETE FROM thread_locks WHERE thread = ${thread} AND group_id = ${group}`
       ),
-    /** Whether one of the two blocks the other. */
-    isBlocked: (one: AccountId, other: AccountId): Sql<boolean> =>
+    /** Whether one of the two blocks the other, and whether the author's safety mode applies to the replier. */
+    barriers: (replier: AccountId, author: AccountId): Sql<Barriers> =>
       Effect.map(
-        sql`SELECT FROM blocks WHERE (account, target) IN ((${one}, ${other}), (${other}, ${one}))`,
-        (rows) => rows.length > 0
+        sql<Barriers>`
+          SELECT keeps_out(${author}, ${replier}) AS "isKeptOut", EXISTS (
+            SELECT FROM blocks WHERE (account, target) IN ((${replier}, ${author}), (${author}, ${replier}))) AS "isBlocked"`,
+        ([row]) => row!
       ),
     isSuspended: (group: AccountId): Sql<boolean> =>
       Effect.map(sql`SELECT FROM authors WHERE account = ${group} AND disabled`, (rows) => rows.length > 0),

@@ -32,7 +32,7 @@ BEGIN
     IF FOUND OR locker IS NOT NULL THEN RETURN FOUND; END IF;
   END IF;
   PERFORM FROM blocks WHERE (account, target) IN ((who, root.author), (root.author, who));
-  IF FOUND THEN RETURN false; END IF;
+  IF FOUND OR keeps_out(root.author, who) THEN RETURN false; END IF;
   IF root.parts -> 'replyPolicy' IS NULL THEN RETURN true; END IF;
   RETURN policy_admits(root.parts ->> 'replyPolicy', who, root.author,
     EXISTS (SELECT FROM post_mentions WHERE account = who AND post_id = first_post)

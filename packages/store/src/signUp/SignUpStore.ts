@@ -51,6 +51,11 @@ export const sweepSignUps = (sql: SqlClient.SqlClient, rows: number): Effect.Eff
           SELECT ctid FROM email_domain_refusals WHERE day < current_date - ${EmailBlocks.historyDays}::int
           LIMIT ${rows} FOR UPDATE SKIP LOCKED
         )) RETURNING 1`,
+      sql`
+        DELETE FROM newcomer_mentions WHERE ctid = ANY(ARRAY(
+          SELECT ctid FROM newcomer_mentions WHERE created_at < now() - interval '24 hours'
+          ORDER BY created_at LIMIT ${rows} FOR UPDATE SKIP LOCKED
+        )) RETURNING 1`,
       PersonalInvitations.closeNeedless(sql, rows),
       PersonalInvitations.sweep(sql, rows),
       // A day later, so that a renewal in another datacenter has arrived.

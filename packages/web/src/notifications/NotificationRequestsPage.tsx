@@ -2,7 +2,7 @@
 import "../styles/notifications.css"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
-import type { ReactNode } from "react"
+import { type ReactNode, useState } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
 import { notificationRequestsQuery } from "../api/NotificationQueries.ts"
@@ -14,6 +14,8 @@ import { Empty } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { useWords } from "../words/Words.ts"
+import { BulkActions } from "./BulkActions.tsx"
+import { SafetyMode } from "./SafetyMode.tsx"
 import { notifiedOf } from "./Texts.ts"
 
 const excerptMax = 160
@@ -28,6 +30,7 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
     const sent = isAccepted ? target.accept() : target.dismiss()
     sent.then(() => {
       if (isAccepted) say(notifiedOf(words).accepted(nameOf(account)))
+      void queries.invalidateQueries({ queryKey: ["posts", "messages"] })
       return queries.invalidateQueries({ queryKey: ["notifications"] })
     }, (error: unknown) => say(explainFailure(error, words)))
   }
@@ -49,9 +52,14 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
 export default function NotificationRequestsPage(): ReactNode {
   const words = useWords()
   const query = useInfiniteQuery(notificationRequestsQuery(useApi()))
+  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set())
+  const toggle = (id: string): void =>
+    setSelected(new Set(selected.has(id) ? [...selected].filter((other) => other !== id) : [...selected, id]))
   return (
     <>
       <PageHeader title={notifiedOf(words).requestsTitle} hasBack />
+      <SafetyMode />
+      <BulkActions selected={selected} onSelect={setSelected} />
       <PagedList
         query={query}
         empty={
@@ -61,7 +69,19 @@ export default function NotificationRequestsPage(): ReactNode {
           </Empty>
         }
       >
-        {(request) => <Request key={request.id} request={request} />}
+        {(request) => (
+          <div key={request.id} className="request">
+            <label className="request-choice">
+              <input
+                type="checkbox"
+                aria-label={`@${request.account.acct}`}
+                checked={selected.has(request.id)}
+                onChange={() => toggle(request.id)}
+              />
+            </label>
+            <Request request={request} />
+          </div>
+        )}
       </PagedList>
     </>
   )

@@ -105,6 +105,11 @@ export const notifications = async ({ ann, bob, cat, dan, eve, fay, members }: C
   await fay("GET v1/notifications/requests/merged")
   await fay("GET v1/notifications")
   await fay("PATCH v2/notifications/policy", { for_not_following: "accept" })
+  await fay("POST x/notifications/requests/block", { id: [a] })
+  await fay("POST v1/notifications/clear")
+  await fay("PUT x/safety_mode", { duration: "day" }, { steady: Object.keys })
+  await fay("DELETE x/safety_mode")
+  await fay("GET x/safety_mode")
 }
 
 export const conversations = async ({ ann, bob, cat, members }: Cast) => {

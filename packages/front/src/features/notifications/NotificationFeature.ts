@@ -1,17 +1,22 @@
 /** Notifications, their groups, and the notification policy. */
 import { NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
 import { NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import * as NotificationGroupRoutes from "./NotificationGroupRoutes.ts"
 import * as NotificationPolicyRoutes from "./NotificationPolicyRoutes.ts"
 import * as NotificationRoutes from "./NotificationRoutes.ts"
+import * as SafetyRoutes from "./SafetyRoutes.ts"
 
-export const make = (deps: Deps): Effect.Effect<Feature, never, NotificationPolicyStore | NotificationStore> =>
+export const make = (
+  deps: Deps
+): Effect.Effect<Feature, never, FeatureLevelStore | NotificationPolicyStore | NotificationStore> =>
   Effect.gen(function*() {
     const needs = {
       ...deps,
+      levels: yield* FeatureLevelStore,
       notificationPolicies: yield* NotificationPolicyStore,
       notifications: yield* NotificationStore
     }
@@ -19,7 +24,8 @@ export const make = (deps: Deps): Effect.Effect<Feature, never, NotificationPoli
       routes: [
         ...NotificationRoutes.routes(needs),
         ...NotificationGroupRoutes.routes(needs),
-        ...NotificationPolicyRoutes.routes(needs)
+        ...NotificationPolicyRoutes.routes(needs),
+        ...SafetyRoutes.routes(needs)
       ]
     }
   })

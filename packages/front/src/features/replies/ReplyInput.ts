@@ -5,6 +5,7 @@ import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type * as Parts from "@rookery/domain/internal/posts/Parts"
 import { policies } from "@rookery/domain/internal/posts/Policies"
 import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
+import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
 import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -51,7 +52,7 @@ interface Needs extends Pick<Deps, "calls" | "reader"> {
  */
 export const publish = (deps: Needs, author: AccountId, requestKey: string, draft: PostDraft): Checked<Post> => {
   const send = () => deps.calls.publish(author, requestKey, draft)
-  if (draft.replyTo === null && Groups.of(draft) === null) return send()
+  if (draft.replyTo === null && Groups.of(draft) === null && Quotes.quotedBy(draft) === null) return send()
   const { check, checkRemote } = deps.reader.threads
   return checkRemote(author, draft).pipe(
     // A repeated request gets its first result.

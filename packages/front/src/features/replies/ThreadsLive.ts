@@ -4,6 +4,7 @@ import * as GroupRefusals from "@rookery/domain/internal/groups/Refusals"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
+import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
 import * as Refusals from "@rookery/domain/internal/replies/Refusals"
 import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
 import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
@@ -25,6 +26,8 @@ type Store = ThreadStore["Service"]
 const locksKept = 10_000
 
 const noLocks: Locks = new Map()
+
+const inSafetyMode = withCode(forbidden(Refusals.safetyMode), "safety_mode")
 
 const makeLocks = Effect.fnUntraced(function*({ tables }: Needs, store: Store) {
   const { current, reload } = yield* tables.watch(
@@ -78,9 +81,16 @@ const checksOf = ({ follows, hydration, remotePosts }: Needs, store: Store, firs
       { id: author, follows: () => relation?.following === true, moderates: () => false }
     )
     if (refusal !== undefined) return withCode(forbidden(Refusals.texts[refusal]), `thread_${refusal}`)
-    return root !== undefined && (yield* store.isBlocked(author, root.author.row.id))
-      ? withCode(forbidden(Refusals.blocked), "thread_blocked")
-      : undefined
+    if (root === undefined) return undefined
+    const { isBlocked, isKeptOut } = yield* store.barriers(author, root.author.row.id)
+    if (isBlocked) return withCode(forbidden(Refusals.blocked), "thread_blocked")
+    return isKeptOut ? inSafetyMode : undefined
+  })
+
+  const checkSafetyMode = Effect.fnUntraced(function*(author: AccountId, target: Hydrated | undefined) {
+    if (target === undefined) return
+    const { isKeptOut } = yield* store.barriers(author, target.author.row.id)
+    if (isKeptOut) return yield* Effect.fail(inSafetyMode)
   })
 
   /** The commit knows no policy of a remote post, and its author only if it has a row, as the parent does. */
@@ -94,9 +104,12 @@ const checksOf = ({ follows, hydration, remotePosts }: Needs, store: Store, firs
     if (isOnlyRemote && !hasRemoteRules(first, parent)) return
     const refusal = yield* refusalIn(first, author)
     if (refusal !== undefined) return yield* Effect.fail(refusal)
+    if (!isOnlyRemote) yield* checkSafetyMode(author, parent)
   })
 
   const check: Threads["check"] = Effect.fnUntraced(function*(author, draft) {
+    const quoted = Quotes.quotedBy(draft)
+    if (quoted !== null) yield* checkSafetyMode(author, (yield* hydration.posts([quoted]))[0])
     if (draft.replyTo !== null) return yield* checkReply(author, draft, false)
     const group = Groups.of(draft)
     if (group !== null && (yield* store.isSuspended(group))) return yield* Effect.fail(notFound())

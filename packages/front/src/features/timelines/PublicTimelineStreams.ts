@@ -154,6 +154,13 @@ const sendConversations = Effect.fnUntraced(function*(
   return outcomes.includes("unavailable") ? "unavailable" : "done"
 })
 
+/** Leaves out those whose conversations lack the message: an edit must not show what their policy has kept away. */
+const receiversOf = (deps: PublicTimelineDeps, post: bigint, clients: ReadonlyArray<Client.Client>) =>
+  Effect.map(
+    deps.conversations.ofPost(PostId.make(post), clients.map(({ account }) => account.id)),
+    (rows) => clients.filter((client) => rows.some((row) => row.account === client.account.id))
+  )
+
 const apply = (deps: PublicTimelineDeps, event: PublicTimelineEvent): Effect.Effect<void> => {
   const { kind, people } = event
   const id = BigInt(event.postId)
@@ -173,8 +180,13 @@ const apply = (deps: PublicTimelineDeps, event: PublicTimelineEvent): Effect.Eff
         if (people.length === 0 && !Rules.isPromoted(item)) return Effect.succeed("done")
         // A waiting event must not keep the listeners who have it in memory.
         const found = listeners(deps, event)
-        const lacking = new Map(attempt.clients.map((client) => [client, found.get(client) ?? []]))
-        return Effect.as(sendStatus(deps, wanting(item, lacking), kind, item, attempt), "done")
+        const clients: Effect.Effect<ReadonlyArray<Client.Client>, StoreError> = people.length === 0
+          ? Effect.succeed(attempt.clients)
+          : receiversOf(deps, id, attempt.clients)
+        return Effect.flatMap(clients, (receivers) => {
+          const lacking = new Map(receivers.map((client) => [client, found.get(client) ?? []]))
+          return Effect.as(sendStatus(deps, wanting(item, lacking), kind, item, attempt), "done" as const)
+        })
       })
   )
 }

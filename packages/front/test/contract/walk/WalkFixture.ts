@@ -127,6 +127,11 @@ export const group = (fixture: WalkFixture, me: Person) =>
 /** Returns a conversation of the caller with the fan. */
 export const conversation = (fixture: WalkFixture, me: Person) =>
   Effect.gen(function*() {
+    // An earlier operation may have left a policy that holds the message.
+    yield* fixture.client.ok("PATCH", "/api/v2/notifications/policy", {
+      token: me.token,
+      json: { for_not_following: "accept" }
+    })
     yield* namedBy(fixture, fixture.fan, me, "direct")
     return (yield* firstOf(fixture, me, "/api/v1/conversations")).id
   })

@@ -6,6 +6,7 @@ import type { ReactNode } from "react"
 import { useApi } from "../../api/ApiContext.ts"
 import { notificationPolicyQuery } from "../../api/NotificationQueries.ts"
 import { saveQuery } from "../../api/Saving.ts"
+import { SafetyMode } from "../../notifications/SafetyMode.tsx"
 import { notifiedOf } from "../../notifications/Texts.ts"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
@@ -46,6 +47,7 @@ export default function NotificationsSection(): ReactNode {
   const query = useQuery(notificationPolicyQuery(useApi()))
   return (
     <>
+      <SafetyMode />
       <Loaded query={query}>{(policy) => <Choices policy={policy} />}</Loaded>
       <PushSettings />
     </>

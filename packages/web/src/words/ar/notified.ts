@@ -40,6 +40,22 @@ export const notified: AreaTexts["notified"] = {
   firstPost: "كتابة منشور",
 
   // Requests
+  safety: {
+    title: "وضع الأمان",
+    until: (time: string) => `وضع الأمان مفعّل حتى ${time}`,
+    hint:
+      "يمكن لفريق الإشراف ومن تتابعهم فقط الرد عليك أو اقتباس منشوراتك أو مراسلتك أو إشعارك. تُؤجَّل إشعارات الآخرين الجديدة وغير المقروءة.",
+    day: "تفعيل ليوم",
+    week: "تفعيل لأسبوع",
+    off: "إيقاف"
+  },
+  bulk: {
+    selectAll: "تحديد الكل",
+    selectNone: "إلغاء التحديد",
+    dismiss: (count: number) => `تجاهل (${count})`,
+    block: (count: number) => `حظر (${count})`,
+    question: (count: number) => `هل تريد حظر الحسابات المحددة (${count})؟ لن تتمكن من متابعتك أو مراسلتك.`
+  },
   requestsTitle: "الإشعارات المؤجَّلة",
   requestsWaiting: counted("ar", {
     one: "من شخص قد لا يكون من معارفك",

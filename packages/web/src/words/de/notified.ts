@@ -33,6 +33,22 @@ export const notified = {
   firstPost: "Beitrag schreiben",
 
   // Requests
+  safety: {
+    title: "Schutzmodus",
+    until: (time: string) => `Der Schutzmodus ist an bis ${time}`,
+    hint:
+      "Nur das Team und Leute, denen du folgst, können dir antworten, dich zitieren, dir schreiben oder dich benachrichtigen. Ungelesene und neue Mitteilungen von anderen werden gefiltert.",
+    day: "Für einen Tag einschalten",
+    week: "Für eine Woche einschalten",
+    off: "Ausschalten"
+  },
+  bulk: {
+    selectAll: "Alle auswählen",
+    selectNone: "Auswahl aufheben",
+    dismiss: (count: number) => `Verwerfen (${count})`,
+    block: (count: number) => `Blockieren (${count})`,
+    question: (count: number) => `${people(count)} blockieren? Wer blockiert ist, kann dir weder folgen noch schreiben.`
+  },
   requestsTitle: "Gefilterte Mitteilungen",
   requestsWaiting: (count: number) => `Von ${people(count)}, die du vielleicht nicht kennst`,
   requestsEmpty: "Niemand wartet",

@@ -39,6 +39,22 @@ export const notified = {
   firstPost: "Write a post",
 
   // Requests
+  safety: {
+    title: "Safety mode",
+    until: (time: string) => `Safety mode is on until ${time}`,
+    hint:
+      "Only the staff and people you follow can reply to you, quote you, message you or notify you. Unread and new notifications from others are filtered.",
+    day: "Turn on for a day",
+    week: "Turn on for a week",
+    off: "Turn off"
+  },
+  bulk: {
+    selectAll: "Select all",
+    selectNone: "Select none",
+    dismiss: (count: number) => `Dismiss (${count})`,
+    block: (count: number) => `Block (${count})`,
+    question: (count: number) => `Block ${people(count)}? They can no longer follow you or write to you.`
+  },
   requestsTitle: "Filtered notifications",
   requestsWaiting: (count: number) => `From ${people(count)} you may not know`,
   requestsEmpty: "No filtered notifications",

@@ -33,6 +33,23 @@ export const notified = {
   firstPost: "Escribir una publicación",
 
   // Requests
+  safety: {
+    title: "Modo seguro",
+    until: (time: string) => `El modo seguro está activado hasta el ${time}`,
+    hint:
+      "Solo el equipo y las personas que sigues pueden responderte, citarte, enviarte mensajes o notificarte. Las notificaciones nuevas y sin leer de los demás se filtran.",
+    day: "Activar por un día",
+    week: "Activar por una semana",
+    off: "Desactivar"
+  },
+  bulk: {
+    selectAll: "Seleccionar todo",
+    selectNone: "Quitar la selección",
+    dismiss: (count: number) => `Descartar (${count})`,
+    block: (count: number) => `Bloquear (${count})`,
+    question: (count: number) =>
+      `¿Bloquear a ${people(count)}? Las cuentas bloqueadas no pueden seguirte ni escribirte.`
+  },
   requestsTitle: "Notificaciones filtradas",
   requestsWaiting: (count: number) => `De ${people(count)} que quizá no conozcas`,
   requestsEmpty: "No hay nadie esperando",

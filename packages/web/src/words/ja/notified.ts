@@ -34,6 +34,23 @@ export const notified: AreaTexts["notified"] = {
   firstPost: "投稿を書く",
 
   // Requests
+  safety: {
+    title: "セーフティモード",
+    until: (time: string) => `セーフティモードは${time}までオンです`,
+    hint:
+      "返信、引用、メッセージ、通知をスタッフとフォロー中の人に限定します。ほかの人からの未読の通知と新しい通知は保留されます。",
+    day: "1日オンにする",
+    week: "1週間オンにする",
+    off: "オフにする"
+  },
+  bulk: {
+    selectAll: "すべて選択",
+    selectNone: "選択を解除",
+    dismiss: (count: number) => `無視 (${count})`,
+    block: (count: number) => `ブロック (${count})`,
+    question: (count: number) =>
+      `${people(count)}をブロックしますか？相手はあなたをフォローしたり、連絡したりできなくなります。`
+  },
   requestsTitle: "保留中の通知",
   requestsWaiting: (count) => `知らないかもしれない${people(count)}から`,
   requestsEmpty: "保留中の通知はありません",

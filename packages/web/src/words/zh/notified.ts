@@ -33,6 +33,21 @@ export const notified: AreaTexts["notified"] = {
   firstPost: "发一条帖子",
 
   // Requests
+  safety: {
+    title: "安全模式",
+    until: (time: string) => `安全模式将持续到 ${time}`,
+    hint: "只有管理团队和你关注的人可以回复、引用、私信或通知你。其他人的未读通知和新通知会被过滤。",
+    day: "开启一天",
+    week: "开启一周",
+    off: "关闭"
+  },
+  bulk: {
+    selectAll: "全选",
+    selectNone: "取消全选",
+    dismiss: (count: number) => `忽略 (${count})`,
+    block: (count: number) => `屏蔽 (${count})`,
+    question: (count: number) => `屏蔽 ${people(count)}？对方将无法关注你或联系你。`
+  },
   requestsTitle: "已过滤的通知",
   requestsWaiting: (count) => `来自你可能不认识的 ${people(count)}`,
   requestsEmpty: "没有被过滤的通知",

@@ -49,6 +49,7 @@ export const refusals: Words["refusals"] = {
       "Es ist unklar, für wen das ist. Setz den @Namen ohne Formatierung an den Anfang oder lass das @ weg.",
     private_post: "Dieser Beitrag ist nicht öffentlich und kann dort nicht gezeigt werden.",
     cannot_quote: "Du darfst diesen Beitrag nicht zitieren.",
+    safety_mode: "Zurzeit können nur Leute antworten oder zitieren, denen diese Person folgt.",
     mention_required: "Eine Direktnachricht muss die zitierte Person erwähnen.",
     attachment_gone: "Ein Anhang ist abgelaufen. Füge ihn noch einmal hinzu.",
     unusable_file: "Die Datei ist beschädigt, zu groß oder hat ein nicht erlaubtes Format.",

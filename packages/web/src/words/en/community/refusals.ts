@@ -57,6 +57,7 @@ export const refusals = {
     unclear_audience: "It’s unclear who this is for. Put the @name first, without formatting, or leave out the @.",
     private_post: "This post isn’t public, so it can’t be shown there.",
     cannot_quote: "The author doesn’t allow you to quote this post.",
+    safety_mode: "For now, only people the author follows can reply or quote.",
     mention_required: "A direct post must mention the author whom it quotes.",
     attachment_gone: "An attachment has expired. Add it again.",
     unusable_file: "The file is damaged, too large, or in a format that isn’t accepted.",

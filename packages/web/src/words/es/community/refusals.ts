@@ -48,6 +48,7 @@ export const refusals: Words["refusals"] = {
     unclear_audience: "No está claro para quién es. Pon el @nombre al principio, sin formato, o quita la @.",
     private_post: "Esta publicación no es pública y no puede mostrarse ahí.",
     cannot_quote: "El autor no te permite citar esta publicación.",
+    safety_mode: "Por ahora, solo pueden responder o citar las personas a las que sigue el autor.",
     mention_required: "Un mensaje directo debe mencionar al autor que cita.",
     attachment_gone: "Un adjunto ha caducado. Añádelo de nuevo.",
     unusable_file: "El archivo está dañado, es demasiado grande o tiene un formato no admitido.",

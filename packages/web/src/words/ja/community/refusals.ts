@@ -48,6 +48,7 @@ export const refusals: Words["refusals"] = {
     unclear_audience: "宛先が不明確です。@名前を書式なしで先頭に置くか、@を外してください。",
     private_post: "この投稿は公開されていないため、そこには表示できません。",
     cannot_quote: "この投稿の引用は許可されていません。",
+    safety_mode: "現在、返信や引用ができるのは投稿者がフォローしている人だけです。",
     mention_required: "ダイレクト投稿では引用元の投稿者をメンションしてください。",
     attachment_gone: "添付ファイルの期限が切れました。もう一度追加してください。",
     unusable_file: "ファイルが壊れているか、大きすぎるか、未対応の形式です。",

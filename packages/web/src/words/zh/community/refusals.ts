@@ -48,6 +48,7 @@ export const refusals: Words["refusals"] = {
     unclear_audience: "无法确定发给谁。请把 @名称 不带格式地放在开头，或去掉 @。",
     private_post: "该帖子不是公开的，无法在那里显示。",
     cannot_quote: "作者不允许你引用该帖子。",
+    safety_mode: "目前只有作者关注的人可以回复或引用。",
     mention_required: "私信必须提及被引用的作者。",
     attachment_gone: "附件已过期，请重新添加。",
     unusable_file: "文件已损坏、过大或格式不受支持。",
