@@ -5,13 +5,14 @@
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { removeVotes } from "@rookery/store/internal/accounts/AccountRemoval"
 import { int8s, operation, operations, type Sql, storable, texts } from "@rookery/store/internal/db/Statement"
+import type { Vote } from "@rookery/store/internal/polls/PollStore"
 import { removeReposts } from "@rookery/store/internal/posts/PostChanges"
 import { Context, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Datacenters } from "../Datacenters.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import { apply } from "../postgres/Apply.ts"
-import { renewPolls, saveVotes } from "../postgres/ApplyPolls.ts"
+import { ballotsOf, renewPolls, saveVotes } from "../postgres/ApplyPolls.ts"
 import * as MachineNumbers from "../postgres/MachineNumbers.ts"
 import * as Outgoing from "../postgres/Outgoing.ts"
 import * as Repair from "../postgres/Repair.ts"
@@ -179,6 +180,8 @@ const make = (settings: Settings) =>
         /** Returns polls of this datacenter with their current totals, and sends them to all others. At most 1,000. */
         renewPolls: (ids: ReadonlyArray<PostId>): Sql<ReadonlyArray<ReplicatedChange>> =>
           Effect.map(renewPolls(sql, ids), (rows) => rows.map(({ payload }) => changeOf({ kind: pollKind, payload }))),
+        /** Returns the ballot of each vote's poll as it is known here, or 0. Fails if a vote's ticket is revoked. */
+        ballotsOf: (votes: ReadonlyArray<Vote>) => ballotsOf(sql, votes),
         /**
          * Stores votes of this datacenter's people in polls of other datacenters. Returns for each vote whether it is new
          * here. At most 1,000.

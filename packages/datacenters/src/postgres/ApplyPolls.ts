@@ -1,6 +1,8 @@
 /** Polls of other datacenters, which count the votes. Votes of this datacenter's people are stored here too. */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import { notRevoked } from "@rookery/store/internal/cluster/WriteFence"
 import { int4s, int8s, storable } from "@rookery/store/internal/db/Statement"
+import type { Vote } from "@rookery/store/internal/polls/PollStore"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { CountedVote } from "../gossip/GossipTypes.ts"
@@ -46,6 +48,15 @@ export const renewPolls = (
       int8s(ids)
     }) AND NOT is_remote(post_id) ORDER BY post_id FOR UPDATE)
     UPDATE polls q SET version = nextval('gossip_versions') FROM locked WHERE q.post_id = locked.post_id RETURNING gossip_poll(q) AS payload`
+
+export const ballotsOf = (sql: SqlClient.SqlClient, votes: ReadonlyArray<Vote>): Sql<ReadonlyArray<number>> =>
+  Effect.map(
+    sql<{ ballot: number }>`
+      SELECT coalesce((SELECT ballot FROM polls WHERE post_id = i.id), 0) AS ballot
+      FROM unnest(${int8s(votes.map((vote) => vote.postId))}) WITH ORDINALITY AS i (id, ord)
+      WHERE ${notRevoked(sql, votes)} ORDER BY i.ord`,
+    (rows) => rows.map(({ ballot }) => ballot)
+  )
 
 /** Returns for each vote whether it is new here. */
 export const saveVotes = (sql: SqlClient.SqlClient, votes: ReadonlyArray<CountedVote>): Sql<ReadonlyArray<boolean>> =>

@@ -1,6 +1,9 @@
 /**
  * Votes across datacenters. The owner of a poll counts the votes of all people, so the totals are exact and the same
  * everywhere. The datacenter of the voter remembers what they chose, and notifies them of the end.
+ *
+ * A frozen runner of either datacenter may pass a vote on after an edit has reset the poll (I11). The owner cannot check
+ * the vote's ticket. So the vote names a ballot that was known while the ticket was valid, and counts in no later one.
  */
 import type { Bus } from "@rookery/bus/internal/Bus"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
@@ -20,17 +23,29 @@ class WrongVotes extends Data.TaggedError("WrongVotes")<{ readonly message: stri
 
 const keyOf = ({ account, postId }: Pick<Vote, "account" | "postId">): string => `${postId} ${account}`
 
-const ask = (context: GossipContext, owner: number, votes: ReadonlyArray<Vote>) =>
-  Effect.gen(function*() {
-    const question = {
-      votes: votes.map(({ account, choices, postId }) => ({ post: String(postId), account: String(account), choices }))
-    }
-    const { polls, votes: answers } = yield* DatacenterCalls.ask(context, owner, VoteRequests.votes, question)
-    const decoded = ReplicationRequests.decodeChanges(context.datacenters, owner, polls)
-    return decoded._tag === "Refused" || answers.length !== votes.length
-      ? yield* Effect.fail(new WrongVotes({ message: `${nameOf(context, owner)} gave a wrong answer to votes` }))
-      : { answers, changes: decoded.changes }
-  })
+/** Sends votes, and stores the new totals. Returns the answer to each vote. */
+const ask = Effect.fnUntraced(function*(context: GossipContext, owner: number, votes: ReadonlyArray<Vote>) {
+  const ballots = yield* context.gossip.ballotsOf(votes)
+  const sent = votes.map(({ account, ballot, choices, postId }, i) => (
+    { post: String(postId), account: String(account), choices, ballot: ballot ?? ballots[i]! }
+  ))
+  const { polls, votes: answers } = yield* DatacenterCalls.ask(context, owner, VoteRequests.votes, { votes: sent })
+  const decoded = ReplicationRequests.decodeChanges(context.datacenters, owner, polls)
+  if (decoded._tag === "Refused" || answers.length !== votes.length) {
+    return yield* Effect.fail(new WrongVotes({ message: `${nameOf(context, owner)} gave a wrong answer to votes` }))
+  }
+  yield* context.gossip.apply(owner, decoded.changes, true)
+  return answers.map((one, i) => ({ ...one, isOutdated: one.result === "NoChoice" && one.ballot > sent[i]!.ballot }))
+})
+
+/** The copy of a poll may be missing, or older than what the voter saw. Such votes go again with the owner's ballot. */
+const askWithRetry = Effect.fnUntraced(function*(context: GossipContext, owner: number, votes: ReadonlyArray<Vote>) {
+  const answers = yield* ask(context, owner, votes)
+  const outdated = answers.flatMap(({ ballot, isOutdated }, i) => isOutdated ? [{ ...votes[i]!, ballot }] : [])
+  if (outdated.length === 0) return answers
+  const repeated = yield* ask(context, owner, outdated)
+  return answers.map((one) => one.isOutdated ? repeated.shift()! : one)
+})
 
 /**
  * Sends votes to the owner of their polls, which counts them. Stores the new totals here, and returns the results in
@@ -42,8 +57,7 @@ export const send = (
   votes: ReadonlyArray<Vote>
 ): Effect.Effect<ReadonlyArray<VoteResult>, DatacenterUnreachable | WrongVotes | StoreError> =>
   Effect.gen(function*() {
-    const { answers, changes } = yield* ask(context, owner, votes)
-    yield* context.gossip.apply(owner, changes, true)
+    const answers = yield* askWithRetry(context, owner, votes)
     const known = new Map(votes.flatMap(({ account, postId }, i) => {
       const { ballot, choices } = answers[i]!
       return choices === 0 ? [] : [[keyOf({ account, postId }), { account, postId, ballot, choices }] as const]
@@ -64,10 +78,11 @@ export const send = (
 export const answer = (context: GossipContext, polls: PollStore["Service"], bus: Bus["Service"]) =>
   DatacenterCalls.answer(context, VoteRequests.votes, ({ votes }, from) =>
     Effect.gen(function*() {
-      const given = votes.map(({ account, choices, post }): Vote => ({
+      const given = votes.map(({ account, ballot, choices, post }): Vote => ({
         account: BigInt(account) as AccountId,
         postId: BigInt(post) as PostId,
-        choices
+        choices,
+        ballot
       }))
       if (given.some(({ account }) => Datacenters.ownerOf(context.datacenters, account) !== from)) {
         return yield* Effect.fail("a vote is by an account of another datacenter")

@@ -5,6 +5,7 @@ import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import { kinds } from "@rookery/domain/internal/notifications/Notification"
 import type { PollDraft } from "@rookery/domain/internal/polls/Poll"
 import { type AccountRow, AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import * as WriteFence from "@rookery/store/internal/cluster/WriteFence"
 import { NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
 import { PollStore } from "@rookery/store/internal/polls/PollStore"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
@@ -132,6 +133,34 @@ describe("a poll of another datacenter", () => {
         Effect.flatMap(SqlClient.SqlClient, (sql) => sql<{ n: bigint }>`SELECT count(*) AS n FROM notifications`)
       )
       assert.strictEqual(row!.n, 0n)
+    })))
+
+  it.live("counts no vote that a woken runner of either datacenter passes on after a reset (I11)", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const [north, south] = yield* makeDatacenters(2)
+      const ann = yield* account(north, "ann")
+      const bob = yield* account(south, "bob")
+      const { id, version } = yield* post(north, ann, { poll: draft })
+      yield* replicateAll([north, south])
+      const { context } = yield* linked([north, south])
+      const requests = []
+      const ask = (...request) => {
+        requests.push(request)
+        return context.links.ask(...request)
+      }
+      const recording = { ...context, links: { ...context.links, ask } }
+      const vote = (ticket) => Votes.send(recording, north.number, [{ account: bob.id, postId: id, choices: 1, ticket }])
+      yield* south.run(SqlClient.SqlClient.use((sql) => WriteFence.revoke(sql, [1n])))
+      assert.deepStrictEqual(yield* vote(2n), ["Counted"])
+      const poll = { ...draft, options: ["yes", "no"] }
+      const reset = { text: "new", spoiler: "", sensitive: false, language: null, poll }
+      yield* north.run(PostStore.use((posts) => posts.edit(id, version, reset)))
+
+      yield* context.links.ask(...requests[0])
+      assert.isUndefined(yield* choicesAt(north, bob, id), "the owner's runner wakes")
+      assert.isTrue(yield* Effect.isFailure(vote(1n)))
+      assert.isUndefined(yield* choicesAt(north, bob, id), "the voter's runner wakes")
+      assert.deepStrictEqual(yield* vote(3n), ["Counted"], "a new vote does not wait for the reset's replication")
     })))
 
   it.live("changes with the edits of its author, and loses the votes of people whom another datacenter deletes", () =>

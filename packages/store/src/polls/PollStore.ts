@@ -18,6 +18,8 @@ export interface Vote extends Ticketed {
   readonly account: AccountId
   /** From Poll.choicesSum. Not 0. */
   readonly choices: number
+  /** The ballot that another datacenter knew. After an edit has begun a later one, the vote gets `NoChoice`. */
+  readonly ballot?: number | undefined
 }
 
 /**
@@ -34,6 +36,8 @@ export type VoteResult = "Counted" | "Voted" | "Expired" | "NoChoice" | "Own" | 
 const pollsAtOnce = 20
 const peopleAtOnce = 500
 
+const anyBallot = 2 ** 31 - 1
+
 const keyOf = ({ account, postId }: Vote): string => `${postId} ${account}`
 
 /**
@@ -44,6 +48,7 @@ const refusal = `
   CASE WHEN q.post_id IS NULL OR cardinality(q.options) = 0 OR ${blockedText("i.account", "q.author")} THEN 'NotFound'
     WHEN i.account = q.author THEN 'Own'
     WHEN q.expires_at <= clock_timestamp() THEN 'Expired'
+    WHEN i.ballot < q.ballot THEN 'NoChoice'
     WHEN i.choices <= 0 OR i.choices >= 1 << cardinality(q.options) OR (NOT q.multiple AND i.choices & (i.choices - 1) <> 0) THEN 'NoChoice' END`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
@@ -56,9 +61,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             int8s(votes.map((vote) => vote.postId))
           }) ORDER BY post_id FOR UPDATE
         ), input AS MATERIALIZED (
-          SELECT i.*, q.ballot, q.multiple, ${sql.literal(refusal)} AS refusal
+          SELECT i.post_id, i.account, i.choices, i.ord, q.ballot, q.multiple, ${sql.literal(refusal)} AS refusal
           FROM unnest(${int8s(votes.map((vote) => vote.postId))}, ${int8s(votes.map((vote) => vote.account))},
-            ${int4s(votes.map((vote) => vote.choices))}) WITH ORDINALITY AS i (post_id, account, choices, ord)
+            ${int4s(votes.map((vote) => vote.choices))}, ${int4s(votes.map((vote) => vote.ballot ?? anyBallot))})
+            WITH ORDINALITY AS i (post_id, account, choices, ballot, ord)
           LEFT JOIN poll q ON q.post_id = i.post_id WHERE ${notRevoked(sql, votes)}
         ), counted AS (
           INSERT INTO poll_votes AS v (post_id, account, ballot, choices)
