@@ -3,15 +3,20 @@ import { assert, describe, it } from "@effect/vitest"
 import { Bus } from "@rookery/bus/internal/Bus"
 import * as BusOutages from "@rookery/cluster/internal/dependencies/BusOutages"
 import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import { FilterStore } from "@rookery/store/internal/filters/FilterStore"
+import { ListStore } from "@rookery/store/internal/lists/ListStore"
+import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect, Exit } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Invalidations from "../../src/cache/Invalidations.ts"
+import * as Apps from "../fixtures/Apps.ts"
 import * as Buses from "../fixtures/Buses.ts"
 import { counterOf } from "../fixtures/CounterOf.ts"
 import { type Client, eventually, type Reply, withFronts } from "../fixtures/FrontFixture.ts"
 import * as Groups from "../fixtures/Groups.ts"
 import * as Moderators from "../fixtures/Moderators.ts"
+import * as Staff from "../fixtures/Staff.ts"
 import * as Streams from "../fixtures/Streams.ts"
 
 /** Each write has its own person and post, so that no other write invalidates them. */
@@ -229,12 +234,41 @@ it.live("a repeated write sends the invalidation that its first attempt did not"
         write: send("POST", `${status}/unreblog`),
         isShown: shows(status, ({ body }) => body.reblogs_count === 0)
       })
+      const saved = yield* SavedPostStore
+      yield* check("bookmark", saved.setBookmark(author, id, true), yield* writes.bookmark(scene))
+
+      const refused = (code, method, path, json?, { token } = me) =>
+        Effect.map(writer!.call(method, path, { token, json }), (reply) => assert.strictEqual(reply.status, code))
+      const filters = yield* FilterStore
+      const filtering = yield* writes.filter(scene)
+      const filter = yield* filtering.write
+      yield* check("deleted filter", filters.replace(author, (yield* filters.read([author]))[0].version, []), {
+        write: refused(404, "DELETE", `/api/v2/filters/${filter.id}`),
+        isShown: Effect.map(filtering.isShown, (isFiltered) => !isFiltered)
+      })
+
+      const lists = yield* ListStore
+      const bob = yield* writer!.signUp("bob")
+      yield* Effect.andThen(writer!.post(bob, "listed"), send("POST", `/api/v1/accounts/${bob.id}/follow`))
+      const list = BigInt((yield* send("POST", "/api/v1/lists", { title: "friends" })).id)
+      yield* check("member", lists.addMembers(author, list, [BigInt(bob.id)]), {
+        write: refused(422, "POST", `/api/v1/lists/${list}/accounts`, { account_ids: [bob.id] }),
+        isShown: shows(`/api/v1/timelines/list/${list}`, ({ body }) => body.length === 1)
+      })
+      yield* check("deleted list", lists.remove(author, list), {
+        write: refused(404, "DELETE", `/api/v1/lists/${list}`),
+        isShown: shows(`/api/v1/timelines/list/${list}`, (reply) => reply.status === 404)
+      })
+
+      const owner = yield* Staff.member(writer!, sql, "olga", "owner")
+      const app = yield* Apps.add(writer!, owner, "Recipes")
+      yield* check("revoked key", sql`DELETE FROM app_keys`, {
+        write: refused(404, "DELETE", `${app.path}/keys/${app.server.id}`, undefined, owner),
+        isShown: shows(status, (reply) => reply.status === 401, (yield* app.person("cook")).token)
+      })
       yield* check("deletion", posts.remove(id), {
         ...yield* writes.deletion(scene),
-        write: Effect.map(
-          writer!.call("DELETE", status, { token: me.token }),
-          (reply) => assert.strictEqual(reply.status, 404)
-        )
+        write: refused(404, "DELETE", status)
       })
       assert.strictEqual(stale.join(), "")
     })))

@@ -12,6 +12,7 @@ import * as AuthChanges from "../auth/AuthChanges.ts"
 import { actOf, decodeReason, forRole } from "../moderation/AdminAccess.ts"
 import { found, idIn } from "../RouteSteps.ts"
 import * as AppJson from "./AppJson.ts"
+import * as KeyFormat from "./KeyFormat.ts"
 import * as Management from "./Management.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "bus" | "tokens"> {
@@ -136,9 +137,11 @@ const keyRoutes = (deps: Needs): ReadonlyArray<Route> => [
     { summary: "Revoke a key. Its signed tokens and open streams end too", input: decodeReason, answer: Output.empty },
     Effect.fnUntraced(function*(request, me) {
       const app = yield* idIn(request)
-      const { id } = yield* found(
-        (yield* deps.apps.keys).find((key) => key.app === app && key.id === request.params[1])
-      )
+      const named = request.params[1]
+      const key = (yield* deps.apps.keys).find((one) => one.id === named)
+      // An earlier request may have deleted the key, and failed before its invalidation.
+      if (key === undefined && KeyFormat.isKeyId(named)) yield* AuthChanges.keyRevoked(deps, named)
+      const { id } = yield* found(key?.app === app ? key : undefined)
       yield* deps.apps.revokeKey(id, yield* actOf(request, me))
       yield* AuthChanges.keyRevoked(deps, id)
       return Answer.json({})

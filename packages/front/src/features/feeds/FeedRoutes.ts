@@ -47,7 +47,7 @@ const setFollowed = (deps: Needs, following: boolean) =>
             Limits.followedTagsMax
           )
         }
-        if (result._tag === "Changed") yield* HashtagChanges.followed(deps, me, result.outboxId)
+        yield* HashtagChanges.followed(deps, me, result._tag === "Changed" ? result.outboxId : undefined)
         return Answer.json(entity(tag, following))
       })
   )

@@ -41,7 +41,11 @@ const change = (
   Effect.gen(function*() {
     const [list] = yield* deps.filters.read([me.id])
     const { filters, version } = list!
-    const changed = yield* edit(filters)
+    // The first attempt of a repeated deletion may have committed, and failed before its invalidation.
+    const changed = yield* Effect.tapError(
+      edit(filters),
+      (error) => error._tag === "ApiError" && error.status === 404 ? FilterChanges.replaced(deps, me) : Effect.void
+    )
     yield* FilterInput.checkLimits(filters, changed)
     if (yield* deps.filters.replace(me.id, version, changed)) return yield* FilterChanges.replaced(deps, me)
     return yield* attempt < attemptsMax ? change(deps, me, edit, attempt + 1) : Effect.fail(unavailable())

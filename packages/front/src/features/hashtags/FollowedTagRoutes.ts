@@ -46,7 +46,7 @@ const setFollowed = (deps: Needs, following: boolean) =>
             )
           )
         }
-        if (result._tag === "Changed") yield* HashtagChanges.followed(deps, me, result.outboxId)
+        yield* HashtagChanges.followed(deps, me, result._tag === "Changed" ? result.outboxId : undefined)
         return Answer.json((yield* tagList(deps, [tag], me))[0])
       })
   )

@@ -9,7 +9,10 @@ interface Needs extends Pick<Deps, "blocksAndMutes" | "bus"> {
   readonly listCache: ListCache
 }
 
-/** A list's settings or members changed, or it was deleted. The viewer context knows who is in an exclusive list. */
+/**
+ * A list's settings or members changed, or it was deleted. The viewer context knows who is in an exclusive list. Call it
+ * for a repeated request too, whose first attempt may have failed between its commit and its invalidation.
+ */
 export const changed = (deps: Needs, me: Account, list: bigint): Effect.Effect<void> =>
   Effect.suspend(() => {
     deps.listCache.drop(me.id, list)

@@ -137,7 +137,9 @@ const remove = (deps: Needs) =>
   personal("DELETE", "/api/v1/lists/:id", "write:lists", (request, me) =>
     Effect.gen(function*() {
       const id = yield* listId(request)
-      yield* afterChange(deps, me, id, yield* found(yield* deps.lists.remove(me.id, id)))
+      const removed = yield* deps.lists.remove(me.id, id)
+      if (removed === undefined) yield* ListChanges.changed(deps, me, id)
+      yield* afterChange(deps, me, id, yield* found(removed))
       return Answer.json({})
     }))
 
@@ -152,6 +154,7 @@ const addMembers = (deps: Needs) =>
     Effect.gen(function*() {
       const id = yield* listId(request)
       const added = yield* found(yield* deps.lists.addMembers(me.id, id, yield* membersIn(request)))
+      if (added === "Present") yield* ListChanges.changed(deps, me, id)
       if (typeof added === "string") return yield* Effect.fail(refusals[added])
       yield* afterChange(deps, me, id, added)
       return Answer.json({})

@@ -34,7 +34,8 @@ const bookmark = (deps: Needs) =>
     Effect.gen(function*() {
       const target = yield* targetOf(deps, request)
       const { id } = target.rendered
-      if (yield* deps.savedPosts.setBookmark(me.id, id, true)) yield* PostChanges.saved(deps, me, id)
+      yield* deps.savedPosts.setBookmark(me.id, id, true)
+      yield* PostChanges.saved(deps, me, id)
       return yield* changedAnswer(deps, me, target)
     }))
 
@@ -42,7 +43,8 @@ const unbookmark = (deps: Needs) =>
   personal("POST", "/api/v1/statuses/:id/unbookmark", "write:bookmarks", (request, me) =>
     Effect.gen(function*() {
       const target = yield* undoTargetOf(deps, request, me, "bookmarked")
-      if (yield* deps.savedPosts.setBookmark(me.id, target.id, false)) yield* PostChanges.saved(deps, me, target.id)
+      yield* deps.savedPosts.setBookmark(me.id, target.id, false)
+      yield* PostChanges.saved(deps, me, target.id)
       return yield* undoneAnswer(deps, me, target)
     }))
 
