@@ -41,7 +41,7 @@ export type Needs =
 type DriveError = StoreError | NotFound | CallError | Busy | Fanout.FanoutIncomplete
 
 /** `progress` is updated while the row is processed. */
-type Task = Pick<OutboxRow, "id" | "task" | "progress">
+type Task = Pick<OutboxRow, "id" | "task" | "progress"> & Partial<Pick<OutboxRow, "attempts">>
 
 /** The `progress` of a new row. */
 export const noProgress = new Uint8Array(0)
@@ -221,6 +221,17 @@ const deliverRemoval = (
     : Effect.andThen(runner.postsChanged([postId, ...parentsOf(task)]), own)
 }
 
+/**
+ * A post's actor sends the live event of a change before it hands the row over. If a sweeper has claimed the row, the
+ * actor may have ended first, or missed the response to its commit (I9). Remote edits have no visibility.
+ */
+const repeatLiveEvent = (runner: Needs, author: AccountId, { attempts = 0, task }: Task) => {
+  if (attempts === 0 || runner.streamChange === undefined) return Effect.void
+  if (task._tag === "Edited" && task.visibility !== null) return runner.streamChange("edit", author, task.postId)
+  if (task._tag === "Removed" && task.repostOf === null) return runner.streamChange("delete", author, task.postId)
+  return Effect.void
+}
+
 const perform = (
   runner: Needs,
   state: AuthorState.AuthorState,
@@ -272,7 +283,8 @@ export const drive = (
     const startedAt = runner.now()
     const progress = ShardBitmap.make(runner.directory.shardCount, row.progress)
     runner.driving.set(row.id, progress)
-    return perform(runner, state, authors, { ...row, progress }).pipe(
+    return repeatLiveEvent(runner, state.account, row).pipe(
+      Effect.andThen(perform(runner, state, authors, { ...row, progress })),
       Effect.tap(() =>
         Effect.sync(() => {
           if (row.task._tag === "Fanout") fanoutSeconds.observe((runner.now() - startedAt) / 1_000)

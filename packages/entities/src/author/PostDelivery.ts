@@ -1,6 +1,6 @@
 /** What the authors of one runner share to deliver posts: their followers, and the ways to the timelines. */
 import { Bus } from "@rookery/bus/internal/Bus"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as DeliveryQueues from "@rookery/fanout/internal/DeliveryQueues"
 import * as Batcher from "@rookery/protocol/internal/Batcher"
@@ -25,6 +25,11 @@ export interface PostDelivery {
   readonly publicTimelines: PublicTimelineDelivery.PublicTimelineDelivery
   /** Loads the current version of a post. Calls are batched. Undefined if the post was deleted. */
   readonly readPost: (id: PostId) => Effect.Effect<Post | undefined, StoreError>
+  /**
+   * Sends a change of a local author's post to the streams of public timelines, hashtags and conversations. A runner
+   * that a program of an earlier release has put together may lack it.
+   */
+  readonly streamChange?: (kind: "edit" | "delete", author: AccountId, id: PostId) => Effect.Effect<void, StoreError>
 }
 
 const readPosts = (posts: PostStore["Service"]) => (ids: ReadonlyArray<PostId>) =>
@@ -62,6 +67,11 @@ export const make = (
         (shard) => guard.trusted() ? shards.get(shard)?.publicTimelines : undefined,
         (post) => PostEvents.send(bus, posts, "update", post)
       ),
-      readPost: reads.request
+      readPost: reads.request,
+      streamChange: (kind, author, id) =>
+        Effect.flatMap(
+          posts.ofLocalAuthor(author, id),
+          (post) => post === undefined ? Effect.void : PostEvents.send(bus, posts, kind, post)
+        )
     } satisfies PostDelivery
   })

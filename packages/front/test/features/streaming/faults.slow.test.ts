@@ -4,6 +4,7 @@ import { Bus } from "@rookery/bus/internal/Bus"
 import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import { TimelineShard } from "@rookery/protocol/internal/TimelineShard"
 import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
+import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Latch, Stream } from "effect"
 import { SqlClient, Statement } from "effect/sql"
@@ -144,6 +145,23 @@ describe("an open stream", () => {
       yield* sql`UPDATE outbox SET claimed_until = now()`
       yield* delivered
       yield* gets(socket, [`notification ${post.id}`])
+    }, Effect.scoped)))
+
+  it.live("of a hashtag or of conversations gets the edits and deletions whose writer ended after its commit", () =>
+    withFront(Effect.fnUntraced(function*(client) {
+      const { ann, bob } = yield* setUp(client)
+      const posts = yield* PostStore
+      const sweep = SqlClient.SqlClient.use((sql) => sql`UPDATE outbox SET claimed_until = now()`)
+      for (const [stream, visibility, first] of [["hashtag&tag=rooks", "public", "update"], ["direct", "direct", "conversation"]]) {
+        const socket = yield* open(client.base, bob, stream)
+        const id = BigInt((yield* client.post(ann, "@bob #rooks", { visibility })).id)
+        const [{ version }] = yield* Effect.andThen(delivered, posts.byIds([id]))
+        const change = { text: "@bob #rooks fly", spoiler: "", sensitive: false, language: null, mentions: ["bob"] }
+        yield* Effect.all([posts.edit(id, version, change), sweep, delivered])
+        yield* gets(socket, [`${first} ${id}`, `status.update ${id}`])
+        yield* Effect.all([posts.remove(id), sweep, delivered])
+        yield* gets(socket, [`${first} ${id}`, `status.update ${id}`, `delete ${id}`])
+      }
     }, Effect.scoped)))
 
   it.live("is closed if its events come over a bus that has lost messages", () =>
