@@ -25,6 +25,10 @@ export interface Pauses {
 const LOCK_FIBER = "Shard acquisition loop"
 const LOCK_PAUSE_MS = 1000
 
+/** Releases inherit the annotation of the fiber that locks shards, and their time limit may be a second too. */
+export const withFullSleeps = <A, E>(release: Effect.Effect<A, E>): Effect.Effect<A, E> =>
+  Effect.annotateLogs(release, "fiber", "Shard release")
+
 export const make = (
   clock: Clock.Clock,
   { lockRetryMillis, membersChanged, membersInterval }: Pauses

@@ -98,6 +98,21 @@ describe("a runner", () => {
       assert.isAtMost(Math.max(...counts.map((count, n) => Math.abs(count - (counts[n - 1] ?? 0)))), 12)
     }).pipe(Effect.scoped, Effect.provide([storage, BusMemory.layer])))
 
+  it.effect("gives a slow release its whole time limit, also if that equals the pause between attempts to lock", () =>
+    Effect.gen(function*() {
+      const fast = yield* RunnerStorage.RunnerStorage
+      let isSlow = true
+      const release = (address, shard) =>
+        Effect.timeout(Effect.andThen(Effect.suspend(() => isSlow ? Effect.sleep(300) : Effect.void), fast.release(address, shard)), 1_000)
+      const { second } = yield* Effect.provideService(setUp(1), RunnerStorage.RunnerStorage, { ...fast, release })
+      yield* Effect.andThen(second.join, pass(600))
+      const count = second.count()
+      // The clock stands still while the runners stop.
+      isSlow = false
+      yield* pass(300)
+      assert.closeTo(count, shards.length / 2, 1)
+    }).pipe(Effect.scoped, Effect.provide([storage, BusMemory.layer])))
+
   it.effect("takes them all at once beside a member that cannot follow steps", () =>
     Effect.gen(function*() {
       const { countsDuring, second } = yield* setUp(1)
