@@ -2,6 +2,7 @@
 import { type LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Import from "@rookery/store/internal/graph/BulkImport"
+import { countActivity } from "@rookery/store/internal/instance/Activity"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Array as Arrays, Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -97,6 +98,8 @@ export const load = Effect.fnUntraced(function*(cells: ReadonlyArray<Cell>, data
   const copies = followers.reduce((sum, own, author) => sum + new Set([author, ...own].map(cellOf)).size, 0)
   yield* awaitSum(cells, "rows of posts", postsEach * copies, "SELECT count(*) AS n FROM posts")
   yield* awaitQuiet(cells)
+  // Housekeeping would count all loaded posts at a random moment, and so within only some measurements.
+  yield* Effect.forEach(cells, ({ sql }) => Effect.repeat(countActivity(sql), { until: (read) => read === 0 }))
   yield* Effect.forEach(cells, ({ sql }) => sql`VACUUM (ANALYZE)`)
   return people.slice(0, data.followees.length)
 })

@@ -77,7 +77,8 @@ const atMost = (what: string, measured: number, limit: number): Goal => ({
   what,
   goal: `≤ ${format(limit)}`,
   measured: format(measured),
-  isMet: measured <= limit
+  // A cost is negative if a rare job fell into the measurement at rest.
+  isMet: measured > 0 && measured <= limit
 })
 
 const stepGoals = (before: Run, run: Run): Array<Goal> =>
