@@ -1,0 +1,57 @@
+/** What an owner sends when a limit is reached, or when it may have missed a change. */
+import { assert, it } from "@effect/vitest"
+import * as BusMemory from "@rookery/bus/internal/memory/BusMemory"
+import { Effect, Queue, Stream } from "effect"
+import { Sharding } from "effect/cluster"
+import * as FeedMessage from "../../src/changeFeed/FeedMessage.ts"
+import * as FeedSender from "../../src/changeFeed/FeedSender.ts"
+import { EndedProcesses } from "../../src/gossip/GossipContext.ts"
+import { answer } from "../../src/links/DatacenterCalls.ts"
+import * as LinksMemory from "../../src/memory/LinksMemory.ts"
+import * as OwnChanges from "../../src/owner/OwnChanges.ts"
+import * as StateAnswers from "../../src/owner/StateAnswers.ts"
+import * as StateRequests from "../../src/rows/StateRequests.ts"
+import * as Fixture from "../gossip/GossipFixture.ts"
+
+const start = Effect.suspend(() => {
+  const network = LinksMemory.make(Fixture.names)
+  return Effect.all({ owner: Fixture.make(network, 0), reader: Fixture.make(network, 1) })
+})
+
+const accounts = () => Effect.succeed([])
+
+it.live("the feed begins a new epoch after too many changes, and after a process has ended", () =>
+  Effect.gen(function*() {
+    const { owner, reader } = yield* start
+    const received = yield* Queue.unbounded()
+    const ended = yield* Queue.unbounded()
+    yield* answer(reader, FeedMessage.changes, (message) => Effect.as(Queue.offer(received, message), {}))
+    const sender = yield* FeedSender.start(owner, { accounts })
+    yield* Effect.provideService(OwnChanges.listen(owner, [sender]), EndedProcesses, Stream.fromQueue(ended))
+    const next = (until) => Effect.repeat(Queue.take(received), { until, times: 5 })
+
+    const first = yield* next(({ sequence }) => sequence > 1)
+    for (let id = 0n; id <= 150_000n; id++) sender.onPost(id)
+    const second = yield* next(({ epoch }) => epoch !== first.epoch)
+    assert.deepStrictEqual([second.sequence, second.posts.length], [1, 0])
+    yield* Queue.offer(ended, "a runner")
+    assert.strictEqual((yield* next(({ epoch }) => epoch !== second.epoch)).sequence, 1)
+  }).pipe(
+    Effect.provide(BusMemory.layer),
+    Effect.provideService(Sharding.Sharding, { registerSingleton: (_, job) => Effect.forkScoped(job) })
+  ))
+
+it.live("an answer has all states, and only the contents that fit", () =>
+  Effect.gen(function*() {
+    const { owner, reader } = yield* start
+    const posts = Array.from({ length: 40 }, () => Fixture.post(0)).map((announced) => {
+      const { id } = announced
+      const content = { id, version: 1, text: "x".repeat(20_000), spoiler: "", language: null, mentions: [], media: [] }
+      const totals = { id, likes: 0, reposts: 0, replies: 0, quotes: 0, isQuoteRevoked: false }
+      return { announced, content, totals, contentBytes: 20_100 }
+    })
+    yield* StateAnswers.start(owner, { accounts, posts: () => Effect.succeed(posts) })
+    const ids = posts.map(({ announced }) => announced.id)
+    const { changes, contents } = yield* StateRequests.ask(reader, 0, { ids, copyVersions: ids.map(() => 0) })
+    assert.deepStrictEqual([changes.length, contents.length], [40, 13])
+  }))
