@@ -36,6 +36,11 @@ it("the estimates follow from the figures", () => {
   assert.include(pages["docs/operations/install.md"], "| 1,000,000 | 11 fronts and runners | 11, and 11 for Postgres |")
   // They write 67 posts a second on average, of 1,000 bytes and as much in indexes.
   assert.include(pages["docs/operations/capacity.md"], "| growth of the databases in a year | 42 GB | 4.2 TB |")
+
+  const costlyCells = Object.fromEntries(all)
+  costlyCells.growthLarge.figures.withWrites8.baseline = 3_000
+  const capacity = pagesOf({ origin: "A machine", runs: costlyCells }, read)["docs/operations/capacity.md"]
+  assert.include(capacity, "| cores for Postgres | 0.11 | 11 | 5,000 |")
 })
 
 it("a figure that a result lacks is named, and the others are published", () => {

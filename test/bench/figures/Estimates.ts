@@ -28,12 +28,16 @@ const inBytes = (bytes: number, per = ""): string => {
 
 const plain = (value: number, symbol = ""): string => rounded(value, { symbol, digits: 2 })
 
-const loadOf = ({ value }: Lookup, users: number) => {
+/** The buffers of a request in all of eight cells, relative to one process. No run has more cells. */
+const cellsFactor = ({ baseline }: Lookup): number =>
+  baseline("growthLarge", "withWrites8") / baseline("growthLarge", "withWrites1")
+
+const loadOf = ({ value }: Lookup, users: number, costFactor = 1) => {
   const [reads, posts] = [users * peak.reads, users * peak.posts]
   const requests = reads + posts * (1 + post.likes)
   const cores = {
-    server: reserve * requests * value("million", "serverCpu") / 1e3,
-    postgres: reserve * requests * value("million", "postgresCpu") / 1e3,
+    server: reserve * costFactor * requests * value("million", "serverCpu") / 1e3,
+    postgres: reserve * costFactor * requests * value("million", "postgresCpu") / 1e3,
     fanout: reserve * posts * post.followers * value("fanout", "cpu") / 1e6
   }
   return { cores, posts, reads, requests }
@@ -41,7 +45,7 @@ const loadOf = ({ value }: Lookup, users: number) => {
 
 const columnOf = (lookup: Lookup, { cells, users }: (typeof sizes)[number]): Record<string, string> => {
   const { baseline, value } = lookup
-  const { cores, posts, reads, requests } = loadOf(lookup, users)
+  const { cores, posts, reads, requests } = loadOf(lookup, users, cells === 1 ? 1 : cellsFactor(lookup))
   const memory = 1e3 * users * (value("memory", "timeline") + peak.streams * value("memory", "stream"))
   const keptBytes = cells === 1 ? baseline("cells", "kept") : measuredCells * value("cells", "kept")
   const growth = withIndexes * keptBytes * posts / peakFactor * secondsOfYear
@@ -71,11 +75,13 @@ const columnOf = (lookup: Lookup, { cells, users }: (typeof sizes)[number]): Rec
 
 export const estimates = (lookup: Lookup): string => {
   const columns = sizes.map((size) => columnOf(lookup, size))
+  const factor = plain(cellsFactor(lookup), "times")
   return [
     `- At the peak, 1,000 daily users cause ${1e3 * peak.reads} reads and ${
       1e3 * peak.posts
     } posts a second, and keep ${1e3 * peak.streams} streams open. The peak is ${peakFactor} times the mean.`,
     `- A post goes to ${post.followers} timelines and gets ${post.likes} likes. A request costs what it does [with a million people](benchmarks.md#a-million-people).`,
+    `- With cells, a request costs ${factor} as much, in Postgres and in Rookery. That is the [measured ratio](benchmarks.md#growth) of buffers for 8 cells and the large data set.`,
     "- Cores are as fast as the measured ones, and half busy at the peak. Indexes take as much space as rows. Nothing is archived.",
     `- Among 60 cells, each needs rows for ${100 * followedShare} % of the others' posts, as with random follows.`,
     `- A month costs $${prices.core} for a core, $${prices.storedTerabyte} for a TB in three copies, and $${prices.sentTerabyte} for a sent TB.`,

@@ -1,6 +1,8 @@
 /** Writes the published figures into the manual: all of benchmarks.md, and parts of capacity.md, install.md and the README. */
+import { Record } from "effect"
 import { estimates, sizing } from "./Estimates.ts"
 import { lookupIn, markdownTable, rounded } from "./Format.ts"
+import { plot } from "./Growth.ts"
 import { headlines } from "./Headlines.ts"
 import type { Published } from "./Results.ts"
 import type { Runs } from "./Run.ts"
@@ -61,6 +63,13 @@ ${
 }
 `
 
+/** Gives the page the origin of these runs, if they have one in common. */
+const narrowedTo = (published: Published, names: ReadonlyArray<string>): Published => {
+  const [origin, ...further] = new Set(names.map((run) => published.runs[run]?.origin))
+  if (origin === undefined || further.length > 0) return published
+  return { origin, runs: Record.map(published.runs, (run) => ({ ...run, origin: undefined })) }
+}
+
 const readme = (published: Published): string =>
   [
     `${
@@ -82,8 +91,9 @@ export const pagesOf = (published: Published, read: (path: string) => string): R
   }
   return {
     "docs/operations/benchmarks.md": benchmarks(published),
+    "docs/operations/growth.svg": plot((figure) => lookupIn(published).value("growth", figure)),
     ...within("docs/operations/capacity.md", estimates(lookupIn(published))),
     ...within("docs/operations/install.md", sizing(lookupIn(published))),
-    ...within("README.md", readme(published))
+    ...within("README.md", readme(narrowedTo(published, headlines.map(({ run }) => run))))
   }
 }

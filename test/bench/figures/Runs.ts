@@ -1,5 +1,5 @@
 /**
- * All published figures, and the runs that measure them. Together they must end within 30 minutes on two slow cores, so
+ * All published figures, and the runs that measure them. Together they take over an hour on two slow cores, so
  * a figure belongs here only if it helps somebody to choose or to size a server.
  */
 import * as Cells from "../cells/Report.ts"
@@ -10,6 +10,7 @@ import type { ForYouData } from "../forYou/ForYou.ts"
 import type { GossipData } from "../gossip/Gossip.ts"
 import { judged, type MemoryData } from "../memory/Report.ts"
 import type { StreamResult } from "../stream/Stream.ts"
+import { growth, growthLarge } from "./Growth.ts"
 import { clients, million, web } from "./OneProcess.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
 import { stars } from "./Stars.ts"
@@ -193,6 +194,8 @@ export const runs = {
   memory,
   stream,
   failover,
+  growth,
+  growthLarge,
   cells,
   gossip,
   twitter: replayOf(
