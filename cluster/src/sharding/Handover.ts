@@ -68,7 +68,8 @@ const trackLocks = (storage: Storage) => {
         return locked
       })
     },
-    release: (address, shard) => Effect.map(ShardingClock.withFullSleeps(storage.release(address, shard)), () => void held.delete(shard)),
+    release: (address, shard) =>
+      Effect.map(ShardingClock.withFullSleeps(storage.release(address, shard)), () => void held.delete(shard)),
     releaseAll: (address) => Effect.map(ShardingClock.withFullSleeps(storage.releaseAll(address)), () => held.clear())
   }
   const lockRetryMillis = () => isLocking ? undefined : Math.min(LOCK_RETRY_MS.max, LOCK_RETRY_MS.step * (1 + failures))

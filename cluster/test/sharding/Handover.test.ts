@@ -103,7 +103,10 @@ describe("a runner", () => {
       const fast = yield* RunnerStorage.RunnerStorage
       let isSlow = true
       const release = (address, shard) =>
-        Effect.timeout(Effect.andThen(Effect.suspend(() => isSlow ? Effect.sleep(300) : Effect.void), fast.release(address, shard)), 1_000)
+        Effect.timeout(
+          Effect.andThen(Effect.suspend(() => isSlow ? Effect.sleep(300) : Effect.void), fast.release(address, shard)),
+          1_000
+        )
       const { second } = yield* Effect.provideService(setUp(1), RunnerStorage.RunnerStorage, { ...fast, release })
       yield* Effect.andThen(second.join, pass(600))
       const count = second.count()

@@ -149,7 +149,8 @@ describe("a poll of another datacenter", () => {
         return context.links.ask(...request)
       }
       const recording = { ...context, links: { ...context.links, ask } }
-      const vote = (ticket) => Votes.send(recording, north.number, [{ account: bob.id, postId: id, choices: 1, ticket }])
+      const vote = (ticket) =>
+        Votes.send(recording, north.number, [{ account: bob.id, postId: id, choices: 1, ticket }])
       yield* south.run(SqlClient.SqlClient.use((sql) => WriteFence.revoke(sql, [1n])))
       assert.deepStrictEqual(yield* vote(2n), ["Counted"])
       const poll = { ...draft, options: ["yes", "no"] }

@@ -200,7 +200,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         Effect.map(postsOf(sql, [id], sql`AND p.deleted_at IS NOT NULL`), ([post]) => post),
       /** Returns a post of a local author, even if it is deleted. Undefined for the posts of anybody else. */
       ofLocalAuthor: (author: AccountId, id: PostId): Sql<Post | undefined> =>
-        Effect.map(postsOf(sql, [id], sql`AND NOT is_remote(p.id)`), ([post]) => post?.author === author ? post : undefined),
+        Effect.map(
+          postsOf(sql, [id], sql`AND NOT is_remote(p.id)`),
+          ([post]) => post?.author === author ? post : undefined
+        ),
       /**
        * Sets and clears likes and updates the counters in one transaction. Returns the new counts, without deleted
        * posts. At most 1,000.

@@ -13,4 +13,7 @@ export const followed = (
   me: Account,
   outboxId: bigint | undefined
 ): Effect.Effect<void> =>
-  Effect.andThen(RelationChanges.viewerContext(deps, me), outboxId === undefined ? Effect.void : Effect.ignore(deps.calls.resumeRelation(me.id, outboxId)))
+  Effect.andThen(
+    RelationChanges.viewerContext(deps, me),
+    outboxId === undefined ? Effect.void : Effect.ignore(deps.calls.resumeRelation(me.id, outboxId))
+  )

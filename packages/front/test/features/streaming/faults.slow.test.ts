@@ -152,7 +152,10 @@ describe("an open stream", () => {
       const { ann, bob } = yield* setUp(client)
       const posts = yield* PostStore
       const sweep = SqlClient.SqlClient.use((sql) => sql`UPDATE outbox SET claimed_until = now()`)
-      for (const [stream, visibility, first] of [["hashtag&tag=rooks", "public", "update"], ["direct", "direct", "conversation"]]) {
+      for (const [stream, visibility, first] of [
+        ["hashtag&tag=rooks", "public", "update"],
+        ["direct", "direct", "conversation"]
+      ]) {
         const socket = yield* open(client.base, bob, stream)
         const id = BigInt((yield* client.post(ann, "@bob #rooks", { visibility })).id)
         const [{ version }] = yield* Effect.andThen(delivered, posts.byIds([id]))
