@@ -138,8 +138,15 @@ const beforeMove = Effect.gen(function*() {
     for_you_less: ", 1, 2, '{birds}'",
     mail_choices: ", false, true, false, 'off', 'de'",
     notification_policies: "",
+    markers: ", 0, 5",
+    group_markers: ", 1, 5",
+    safety_modes: ", now()",
     presence_hidden: ""
   }
+  yield* query(
+    east,
+    `INSERT INTO notification_requests (account, from_account, accepted) VALUES (${former.id}, ${friend.id}, true)`
+  )
   for (const [table, values] of Object.entries(rows)) {
     yield* query(east, `INSERT INTO ${table} SELECT ${former.id} ${values}`)
   }

@@ -68,13 +68,6 @@ it("pages and decisions that the code names exist", () => {
   assert.deepStrictEqual(broken([...sources, ...pages], numbersOf, isRecord), [])
 })
 
-it("the data model names every table", () => {
-  const tablesOf = (file) => matches(read(file), /^CREATE TABLE (\w+)/gm)
-  const page = read("docs/development/data-model.md")
-  const isNamed = (table) => page.includes(`\`${table}\``)
-  assert.deepStrictEqual(broken(["packages/store/src/db/schema.sql"], tablesOf, isNamed), [])
-})
-
 /** Every route, command and flag. test/releases keeps the list current. */
 const names = read("test/releases/names.txt").split("\n")
 const manual = pages.filter((page) => page !== "CHANGELOG.md")

@@ -15,10 +15,13 @@ import * as Stage from "../datacenters/everyRoute/Stage.ts"
 import * as Cast from "../datacenters/everyRoute/story/Cast.ts"
 import { setup } from "../datacenters/everyRoute/story/SignUp.ts"
 import * as Surroundings from "../datacenters/everyRoute/Surroundings.ts"
-import * as Tables from "./Tables.ts"
 import * as TextFields from "./TextFields.ts"
 import * as Traces from "./Traces.ts"
 import * as Writing from "./Writing.ts"
+
+/** The story must put a marker into each of these tables, and find the marker gone. */
+const markedTables = `accounts app_accounts appeals attributions groups invitations media personal_invitations polls
+  post_changes post_edits post_search post_tags posts sanctions sign_ups tags write_keys`.split(/\s+/)
 
 const logs: Array<string> = []
 const logger = Logger.map(Logger.formatJson, (line) => void logs.push(line))
@@ -127,7 +130,7 @@ const play = async (site: Effect.Success<typeof start>) => {
   const usualPlaces = ["Redis", "media", "media store", "polls", "post_edits", "post_search", "posts", "tags"]
   assert.includeMembers(Traces.placesOf(await contents(), "zqpost"), usualPlaces)
   const marked = Traces.placesOf(await contents(), "zq")
-  assert.deepStrictEqual(Tables.erased.filter((table) => !marked.includes(table)), [], "these tables got no marker")
+  assert.deepStrictEqual(markedTables.filter((table) => !marked.includes(table)), [], "these tables got no marker")
   const before = await servers.inAll(keptPosts)
 
   // The third cell is cut off for a day, during which the posts and an account are deleted.

@@ -1,36 +1,120 @@
-/** A new table that can hold text fails here until erasure clears it, or Tables.ts says why not (I22). */
-import { assert, inject, it } from "@effect/vitest"
-import { allTables } from "@rookery/store/internal/backup/Layout"
+/** A new table or column fails here until the catalogue has it, and erasure and moves do what that says (I22). */
+import { assert, inject, it, vi } from "@effect/vitest"
+import * as OwnData from "@rookery/datacenters/internal/moves/OwnData"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { removeAccount } from "@rookery/store/internal/accounts/AccountRemoval"
+import { sweepLeftovers } from "@rookery/store/internal/moderation/Leftovers"
+import * as FeatureLevelStore from "@rookery/store/internal/releases/FeatureLevelStore"
+import * as Catalog from "@rookery/testkit/internal/tables/Catalog"
 import * as TestCluster from "@rookery/testkit/internal/TestCluster"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import { readFileSync } from "node:fs"
-import * as Tables from "./Tables.ts"
+import * as SampleRows from "./SampleRows.ts"
 
 const database = Layer.unwrap(
   Effect.map(TestCluster.database(inject("postgresUrl")), (url) => TestCluster.stores(url, "erasure test"))
 )
 
-const withoutText = ["bigint", "integer", "smallint", "boolean", "real", "float8", "date", "timestamptz", "xid8"]
+const withoutText = ["bigint", "integer", "smallint", "boolean", "real", "date", "timestamp with time zone", "xid8"]
+const namesOfPeople = ["account", "accounts", "actor", "author", "email", "follower", "ip", "owner", "username"]
 
-it.live("every table with text or addresses is erased, or is a listed exception", () =>
+const nameOf = ({ name, table }) => `${table}.${name}`
+const erasureOf = (table) => Catalog.tables[table].erasure
+const ownerOf = (table) => erasureOf(table)?.deletedBy
+const tableNames = Object.keys(Catalog.tables)
+
+const person = 1
+const successor = 2
+
+/** Values that constraints or the selections of a move need. */
+const special = {
+  accounts: { no: 9000, role: "'moderator'", remote: "false", gone: "false" },
+  account_roles: { role: "'moderator'" },
+  markers: { timeline: 0 },
+  write_keys: { key: "'x:1:sample'" }
+}
+
+/** Gives the person a row in each of these tables. */
+const fill = Effect.fnUntraced(function*(tables) {
+  const sql = yield* SqlClient.SqlClient
+  const columns = yield* SampleRows.readColumns
+  yield* sql.unsafe(`
+    INSERT INTO accounts (id, shard, username, username_key)
+    VALUES (${successor}, 1, 'successor', 'successor'), (${SampleRows.sampleId}, 1, 'other', 'other')`)
+  for (const table of tables) yield* SampleRows.insert(columns, table, { ...special[table], [ownerOf(table)]: person })
+  return sql
+})
+
+it.live("the catalogue has every column once, and says how each table about people is erased", () =>
   Effect.gen(function*() {
-    const sql = yield* SqlClient.SqlClient
-    const types = `{${withoutText.flatMap((type) => [type, `${type}[]`]).join()}}`
-    const found = yield* sql<{ name: string }>`
-      WITH RECURSIVE cascading (id) AS (
-        SELECT conrelid FROM pg_constraint WHERE confrelid IN ('accounts'::regclass, 'likes'::regclass) AND confdeltype = 'c'
-        UNION SELECT conrelid FROM pg_constraint JOIN cascading ON confrelid = id AND confdeltype = 'c'
-      )
-      SELECT relname::text AS name FROM (${sql.literal(allTables)}) t WHERE t.oid NOT IN (TABLE cascading) AND EXISTS (
-        SELECT FROM pg_attribute WHERE attrelid = t.oid AND attnum > 0 AND NOT attisdropped
-          AND atttypid <> ALL(${types}::text::regtype[]))`
-    const { erased, erasedUnmarked, impersonal, kept, queues } = Tables
-    const listed = [erased, erasedUnmarked, impersonal, queues, ...Object.values(kept)].flat()
-    assert.deepStrictEqual(found.map(({ name }) => name).sort(), listed.sort())
+    const columns = yield* SampleRows.readColumns
+    assert.deepStrictEqual(Catalog.allColumns.toSorted(), columns.map(nameOf).sort(), "see packages/testkit/src/tables")
+    const aboutPeople = columns.filter(({ name, refersToAccounts, table }) =>
+      refersToAccounts || namesOfPeople.includes(name) || Catalog.tables[table].personal !== undefined
+    )
+    const unerased = aboutPeople.filter(({ table }) => erasureOf(table) === undefined)
+    assert.deepStrictEqual(unerased.map(nameOf).sort(), ["graph_runs.accounts", "mail_server.username"])
+    const texts = columns.filter(({ type }) => !withoutText.includes(type.replace("[]", "")))
+    assert.deepStrictEqual(texts.filter(({ table }) => erasureOf(table) === "onlyIds").map(nameOf), [])
+    assert.includeMembers(tableNames, tableNames.flatMap((table) => erasureOf(table)?.erasedWith ?? []))
   }).pipe(Effect.provide(database)))
 
-it("the manual names each exception", () => {
+it("the manual names each exception to erasure", () => {
   const manual = readFileSync(new URL("../../docs/community/deletion.md", import.meta.url), "utf8")
-  assert.deepStrictEqual(Object.keys(Tables.kept).filter((words) => !manual.includes(words)), [])
+  const exceptions = tableNames.flatMap((table) => erasureOf(table)?.keptAs ?? [])
+  assert.deepStrictEqual(exceptions.filter((words) => !manual.includes(words)), [])
 })
+
+it.live("deleting an account deletes the rows that the catalogue says", () =>
+  Effect.gen(function*() {
+    const tables = tableNames.filter(ownerOf)
+    const sql = yield* fill(tables)
+    const withRows = Effect.filter(
+      tables,
+      (table) =>
+        Effect.map(sql.unsafe(`SELECT FROM ${table} WHERE ${ownerOf(table)} = ${person}`), (rows) => rows.length > 0)
+    )
+    assert.deepStrictEqual(yield* withRows, tables)
+    yield* removeAccount(sql, AccountId.make(BigInt(person)))
+    yield* sweepLeftovers(sql, 100)
+    assert.deepStrictEqual(yield* withRows, [])
+  }).pipe(Effect.provide(database)))
+
+it.live("a move sends a datacenter of 0.7 only the tables that it can store", () =>
+  Effect.gen(function*() {
+    const sql = yield* fill(["markers", "group_markers", "notification_requests", "bookmarks"])
+    const tablesSentAt = Effect.fnUntraced(function*(level) {
+      yield* (yield* FeatureLevelStore.make).saveOther(1, level)
+      const sent = []
+      using _ = vi.spyOn(OwnData.receive, "at").mockImplementation((_context, _to, { table }) =>
+        Effect.sync(() => sent.push(table))
+      )
+      yield* OwnData.copy({ sql }, { former: BigInt(person), successor: BigInt(successor) }, 1)
+      return sent
+    })
+    assert.sameMembers(yield* tablesSentAt(3), ["bookmarks", "lists"])
+    assert.includeMembers(yield* tablesSentAt(4), ["markers", "group_markers", "notification_requests"])
+  }).pipe(Effect.provide(database)))
+
+it.live("a move copies exactly the personal columns that the catalogue says", () =>
+  Effect.gen(function*() {
+    const sql = yield* fill(OwnData.tables.keys())
+    const copied = []
+    for (const [table, { read, write }] of OwnData.tables) {
+      const owner = ownerOf(table)
+      const [page] = yield* sql.unsafe(`SELECT jsonb_agg(r)::text AS json FROM (${read}) r`, [BigInt(person)])
+      // Both accounts are in one database here, so unique values must leave first.
+      const [before] = yield* SampleRows.withoutTriggers(
+        sql.unsafe(`DELETE FROM ${table} t WHERE ${owner} = ${person} RETURNING to_jsonb(t) AS row`)
+      )
+      yield* Effect.replicateEffect(sql.unsafe(write, [BigInt(successor), page.json]), 2)
+      const after = yield* sql.unsafe(`SELECT to_jsonb(t) AS row FROM ${table} t WHERE ${owner} = ${successor}`)
+      assert.lengthOf(after, 1, table)
+      const isCopied = (column) =>
+        column === owner || JSON.stringify(before.row[column]) === JSON.stringify(after[0].row[column])
+      copied.push(...Catalog.personalColumns.filter((one) => one.table === table && isCopied(one.column)))
+    }
+    const namesOf = (columns) => columns.map(({ column, table }) => `${table}.${column}`).sort()
+    assert.deepStrictEqual(namesOf(copied), namesOf(Catalog.personalColumns.filter(({ move }) => move === "copied")))
+  }).pipe(Effect.provide(database)))

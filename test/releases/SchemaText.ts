@@ -4,6 +4,7 @@
  */
 import { allTables, isOurs } from "@rookery/store/internal/backup/Layout"
 import * as Client from "@rookery/store/internal/db/Client"
+import * as Catalog from "@rookery/testkit/internal/tables/Catalog"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { globSync, readFileSync } from "node:fs"
@@ -15,6 +16,7 @@ const functionFiles = globSync(`${packages}/*/src/**/functions.sql`)
 
 const heading = `-- Generated from the migrations by "npm test -- test/releases/migrations -u". Do not edit.
 -- The tables, for reading and searching. Functions are in the functions.sql of each feature.
+-- The comments come from packages/testkit/src/tables, which also says what happens to personal data.
 -- It leaves out the monthly partitions of posts, the tables of Effect's cluster, and the triggers that gossip_enable adds.`
 
 const functionsHeading =
@@ -35,7 +37,7 @@ const columns = `
 
 /** Each table with its constraints, indexes and triggers; then sequences that no column owns. */
 const statements = `
-  SELECT text FROM (
+  SELECT text, CASE WHEN (part, step) = (1, 1) THEN name::text END AS "createdTable" FROM (
     SELECT 1 AS part, t.relname AS name, 1 AS step, concat_ws(' ',
       format(E'\\nCREATE %sTABLE %I (\\n%s\\n)', CASE relpersistence WHEN 'u' THEN 'UNLOGGED ' END, t.relname, (${columns})),
       'PARTITION BY ' || pg_get_partkeydef(t.oid), 'WITH (' || array_to_string(reloptions, ', ') || ')') AS text
@@ -77,11 +79,21 @@ const commentsIn = (file: string): Map<string, string> => {
   return comments
 }
 
+interface Statement {
+  readonly text: string
+  readonly createdTable: string | null
+}
+
+const withPurpose = ({ createdTable, text }: Statement): string =>
+  createdTable === null
+    ? `${text};`
+    : `\n-- ${Catalog.tables[createdTable]?.purpose ?? "Not in the catalogue."}${text};`
+
 /** The text of each file by its path, and the functions that no file names under a comment. */
 export const schemaText = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  const rows = yield* sql.unsafe<{ text: string }>(statements)
-  const files = { [schemaFile]: `${[heading, ...rows.map(({ text }) => `${text};`)].join("\n")}\n` }
+  const rows = yield* sql.unsafe<Statement>(statements)
+  const files = { [schemaFile]: `${[heading, ...rows.map(withPurpose)].join("\n")}\n` }
   const unplaced = Map.groupBy(yield* sql.unsafe<{ name: string; text: string }>(functions), ({ name }) => name)
   for (const file of functionFiles) {
     const blocks = [functionsHeading]

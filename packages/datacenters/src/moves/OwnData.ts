@@ -3,6 +3,8 @@
  * reads.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { markerTimelines } from "@rookery/domain/internal/notifications/Notification"
+import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
 import * as Secrets from "@rookery/store/internal/secrets/Secrets"
 import { Effect } from "effect"
 import * as MoveRequests from "../messages/requests/MoveRequests.ts"
@@ -17,6 +19,8 @@ interface Table {
   readonly read: string
   /** Writes the rows in the JSON text `$2` for the account `$1`. Must be safe to repeat. */
   readonly write: string
+  /** A datacenter without this feature would refuse the table and stop the move, so the table is skipped there. */
+  readonly needs?: FeatureLevels.Feature
 }
 
 const rowsOf = (table: string): string => `jsonb_populate_recordset(NULL::${table}, $2::text::jsonb) WITH ORDINALITY i`
@@ -50,7 +54,7 @@ const aboutOthers = (
 
 const profileColumns =
   `password_hash, display_name, note, locked, bot, discoverable, fields, default_privacy, default_sensitive, default_language,
-  default_quote_policy,
+  default_quote_policy, custom,
   avatar, header, indexable, hide_collections, show_media, show_media_replies, show_featured, avatar_description, header_description, attribution_domains`
 
 const profile: Table = {
@@ -71,6 +75,16 @@ const bookmarks: Table = {
 const requestKeys = plain("write_keys", "post_id", ["key", "post_id"])
 const externalIds: Table = { ...requestKeys, read: `${requestKeys.read} AND key LIKE 'x:%'` }
 
+/** Notifications stay with the former account, so their marker would mean nothing to the successor. */
+const allMarkers = plain("markers", "1", ["timeline", "last_read_id", "version", "updated_at"])
+const homeMarker: Table = {
+  ...allMarkers,
+  read: `${allMarkers.read} AND timeline = ${markerTimelines.indexOf("home")}`
+}
+
+const senders = plain("notification_requests", "id", ["from_account", "accepted"])
+const acceptedSenders: Table = { ...senders, read: `${senders.read} AND accepted` }
+
 /** All lists are one row, since they get new ids and replace those of an earlier run. */
 const lists: Table = {
   read: `
@@ -89,7 +103,7 @@ const lists: Table = {
 }
 
 /** What moves, by the name of its table. */
-export const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
+export const tables: ReadonlyMap<string, Table> = new Map(Object.entries<Table>({
   accounts: profile,
   login_methods: plain("login_methods", "id", [
     "kind",
@@ -98,7 +112,8 @@ export const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
     "public_key",
     "handle",
     "counter",
-    "created_at"
+    "created_at",
+    "used_at"
   ]),
   blocks: aboutOthers("blocks", "id", [], bothNumbers),
   mutes: aboutOthers("mutes", "id", ["notifications", "expires_at"], bothNumbers),
@@ -122,7 +137,10 @@ export const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
   for_you_less: plain("for_you_less", "id", ["post_id", "author", "tags"]),
   mail_choices: plain("mail_choices", "1", ["mentions", "messages", "follow_requests", "groups", "digest", "language"]),
   presence_hidden: plain("presence_hidden", "1", []),
-  safety_modes: plain("safety_modes", "1", ["ends_at"]),
+  safety_modes: { ...plain("safety_modes", "1", ["ends_at"]), needs: "safetyMode" },
+  markers: { ...homeMarker, needs: "movesReadingState" },
+  group_markers: { ...plain("group_markers", "group_id", ["group_id", "last_read_id"]), needs: "movesReadingState" },
+  notification_requests: { ...acceptedSenders, needs: "movesReadingState" },
   write_keys: externalIds,
   bookmarks,
   lists
@@ -168,7 +186,11 @@ export const receive = Step.make(
 
 /** Sends all tables to the datacenter `to`. */
 export const copy = Effect.fnUntraced(function*(context: Step.MoveContext, move: Step.Move, to: number) {
-  for (const [table, { read }] of tables) {
+  const [receiver] = yield* context.sql<
+    { level: number }
+  >`SELECT level FROM datacenter_levels WHERE number = ${to}::int`
+  for (const [table, { needs, read }] of tables) {
+    if (needs !== undefined && !FeatureLevels.has(receiver?.level ?? 0, needs)) continue
     for (let after = 0n;;) {
       const [page] = yield* context.sql.unsafe<{ json: string; last: bigint }>(
         `

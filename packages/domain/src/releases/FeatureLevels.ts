@@ -45,7 +45,9 @@ export const features = {
   /** Mails personal invitations, and keeps their links out of the lists of invitations. */
   personalInvitations: 3,
   /** Refuses the replies and quotes, and holds the messages, of those whom a safety mode keeps out. */
-  safetyMode: 4
+  safetyMode: 4,
+  /** Stores the reading positions and the accepted senders of an account that moves here. */
+  movesReadingState: 4
 } as const
 
 export type Feature = keyof typeof features

@@ -1,7 +1,9 @@
 -- Generated from the migrations by "npm test -- test/releases/migrations -u". Do not edit.
 -- The tables, for reading and searching. Functions are in the functions.sql of each feature.
+-- The comments come from packages/testkit/src/tables, which also says what happens to personal data.
 -- It leaves out the monthly partitions of posts, the tables of Effect's cluster, and the triggers that gossip_enable adds.
 
+-- The counters of accounts, as exchanged between datacenters.
 CREATE TABLE account_counts (
   account bigint NOT NULL,
   version bigint NOT NULL,
@@ -12,6 +14,7 @@ CREATE TABLE account_counts (
 ) WITH (fillfactor=80);
 ALTER TABLE account_counts ADD CONSTRAINT account_counts_pkey PRIMARY KEY (account);
 
+-- Links for password recovery, email confirmation and downloads.
 CREATE TABLE account_keys (
   key_hash text NOT NULL,
   account bigint NOT NULL,
@@ -24,6 +27,7 @@ ALTER TABLE account_keys ADD CONSTRAINT account_keys_pkey PRIMARY KEY (key_hash)
 CREATE INDEX account_keys_account ON account_keys USING btree (account);
 CREATE INDEX account_keys_expiry ON account_keys USING btree (expires_at);
 
+-- Moves of accounts between datacenters.
 CREATE TABLE account_moves (
   former bigint NOT NULL,
   successor bigint NOT NULL,
@@ -34,6 +38,7 @@ CREATE TABLE account_moves (
 ALTER TABLE account_moves ADD CONSTRAINT account_moves_pkey PRIMARY KEY (former);
 ALTER TABLE account_moves ADD CONSTRAINT account_moves_successor_key UNIQUE (successor);
 
+-- Private notes about other accounts.
 CREATE TABLE account_notes (
   account bigint NOT NULL,
   target bigint NOT NULL,
@@ -44,6 +49,7 @@ ALTER TABLE account_notes ADD CONSTRAINT account_notes_pkey PRIMARY KEY (account
 ALTER TABLE account_notes ADD CONSTRAINT account_notes_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
 CREATE INDEX account_notes_of_target ON account_notes USING btree (target);
 
+-- Deletions of accounts that are in progress.
 CREATE TABLE account_removals (
   account bigint NOT NULL,
   tried_at timestamp with time zone DEFAULT now() NOT NULL
@@ -51,6 +57,7 @@ CREATE TABLE account_removals (
 ALTER TABLE account_removals ADD CONSTRAINT account_removals_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE account_removals ADD CONSTRAINT account_removals_pkey PRIMARY KEY (account);
 
+-- The staff's roles, for all datacenters.
 CREATE TABLE account_roles (
   account bigint NOT NULL,
   role text NOT NULL
@@ -59,6 +66,7 @@ ALTER TABLE account_roles ADD CONSTRAINT account_roles_pkey PRIMARY KEY (account
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON account_roles DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER role_changed AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION role_changed();
 
+-- The profile and credentials of a person or group, or the copy of a remote profile.
 CREATE TABLE accounts (
   id bigint NOT NULL,
   no integer GENERATED ALWAYS AS IDENTITY NOT NULL,
@@ -129,12 +137,14 @@ CREATE TRIGGER webhook_account_updated AFTER UPDATE OF username, email, display_
 CREATE TRIGGER withdrawn AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION sign_up_withdrawn();
 CREATE TRIGGER withdrawn_from_app AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION app_account_erased();
 
+-- Tombstones of deleted accounts.
 CREATE TABLE accounts_gone (
   id bigint NOT NULL,
   version bigint NOT NULL
 );
 ALTER TABLE accounts_gone ADD CONSTRAINT accounts_gone_pkey PRIMARY KEY (id);
 
+-- Who has acknowledged an important post. Stored in the member's datacenter.
 CREATE TABLE acknowledgements (
   account bigint NOT NULL,
   marking bigint NOT NULL,
@@ -144,6 +154,7 @@ ALTER TABLE acknowledgements ADD CONSTRAINT acknowledgements_account_fkey FOREIG
 ALTER TABLE acknowledgements ADD CONSTRAINT acknowledgements_pkey PRIMARY KEY (account, marking);
 CREATE INDEX acknowledgements_of_marking ON acknowledgements USING btree (marking);
 
+-- A bit for each day on which a person has used a login.
 CREATE TABLE active_days (
   account bigint NOT NULL,
   month date NOT NULL,
@@ -153,16 +164,19 @@ ALTER TABLE active_days ADD CONSTRAINT active_days_account_fkey FOREIGN KEY (acc
 ALTER TABLE active_days ADD CONSTRAINT active_days_pkey PRIMARY KEY (account, month);
 CREATE INDEX active_days_month ON active_days USING btree (month);
 
+-- How far activity_weeks is counted.
 CREATE TABLE activity_progress (
   counted_to bigint NOT NULL
 );
 
+-- The number of posts in each week.
 CREATE TABLE activity_weeks (
   week bigint NOT NULL,
   posts bigint NOT NULL
 );
 ALTER TABLE activity_weeks ADD CONSTRAINT activity_weeks_pkey PRIMARY KEY (week);
 
+-- Reservations of email addresses, by 32 bits of the address's hash.
 CREATE TABLE address_claims (
   key integer NOT NULL,
   cell smallint NOT NULL,
@@ -171,6 +185,7 @@ CREATE TABLE address_claims (
 );
 ALTER TABLE address_claims ADD CONSTRAINT address_claims_pkey PRIMARY KEY (key, cell);
 
+-- The announcements that a person has read.
 CREATE TABLE announcement_dismissals (
   account bigint NOT NULL,
   announcement bigint NOT NULL
@@ -178,6 +193,7 @@ CREATE TABLE announcement_dismissals (
 ALTER TABLE announcement_dismissals ADD CONSTRAINT announcement_dismissals_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE announcement_dismissals ADD CONSTRAINT announcement_dismissals_pkey PRIMARY KEY (account, announcement);
 
+-- Reactions to announcements.
 CREATE TABLE announcement_reactions (
   announcement bigint NOT NULL,
   account bigint NOT NULL,
@@ -188,6 +204,7 @@ ALTER TABLE announcement_reactions ADD CONSTRAINT announcement_reactions_pkey PR
 CREATE INDEX announcement_reactions_account ON announcement_reactions USING btree (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON announcement_reactions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('announcement', 'account', 'name');
 
+-- The staff's announcements.
 CREATE TABLE announcements (
   id bigint DEFAULT global_id() NOT NULL,
   text text NOT NULL,
@@ -198,6 +215,7 @@ CREATE TABLE announcements (
 ALTER TABLE announcements ADD CONSTRAINT announcements_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON announcements DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+-- The cell of each account of an app that spreads its accounts.
 CREATE TABLE app_account_cells (
   app bigint NOT NULL,
   id_hash text NOT NULL,
@@ -205,6 +223,7 @@ CREATE TABLE app_account_cells (
 );
 ALTER TABLE app_account_cells ADD CONSTRAINT app_account_cells_pkey PRIMARY KEY (app, id_hash);
 
+-- Links an app's id for a person to the account. Of a deleted account, only the hash stays.
 CREATE TABLE app_accounts (
   app bigint NOT NULL,
   id_hash text NOT NULL,
@@ -215,6 +234,7 @@ ALTER TABLE app_accounts ADD CONSTRAINT app_accounts_pkey PRIMARY KEY (app, id_h
 CREATE INDEX app_accounts_of_account ON app_accounts USING btree (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_accounts DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app', 'id_hash');
 
+-- A bit for each day on which a person has used an app's key or signed token.
 CREATE TABLE app_active_days (
   account bigint NOT NULL,
   month date NOT NULL,
@@ -224,6 +244,7 @@ ALTER TABLE app_active_days ADD CONSTRAINT app_active_days_account_fkey FOREIGN 
 ALTER TABLE app_active_days ADD CONSTRAINT app_active_days_pkey PRIMARY KEY (account, month);
 CREATE INDEX app_active_days_month ON app_active_days USING btree (month);
 
+-- The server keys and signing keys of apps.
 CREATE TABLE app_keys (
   id text NOT NULL,
   app bigint NOT NULL,
@@ -237,6 +258,7 @@ CREATE TABLE app_keys (
 ALTER TABLE app_keys ADD CONSTRAINT app_keys_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_keys DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+-- An app's own notifications.
 CREATE TABLE app_messages (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   account bigint NOT NULL,
@@ -253,6 +275,7 @@ ALTER TABLE app_messages ADD CONSTRAINT app_messages_pkey PRIMARY KEY (id);
 CREATE INDEX app_messages_age ON app_messages USING btree (created_at);
 CREATE INDEX app_messages_of_account ON app_messages USING btree (account, id);
 
+-- Whether an app spreads its accounts over cells.
 CREATE TABLE app_placements (
   app bigint NOT NULL,
   spreads boolean NOT NULL
@@ -260,6 +283,7 @@ CREATE TABLE app_placements (
 ALTER TABLE app_placements ADD CONSTRAINT app_placements_pkey PRIMARY KEY (app);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_placements DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app');
 
+-- Appeals against sanctions.
 CREATE TABLE appeals (
   sanction bigint NOT NULL,
   text text NOT NULL,
@@ -272,6 +296,7 @@ CREATE INDEX appeals_by_state ON appeals USING btree (state, sanction);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON appeals DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('sanction');
 CREATE TRIGGER appeal_decided AFTER UPDATE ON appeals FOR EACH ROW WHEN (old.state <> new.state AND new.state <> 'pending'::text) EXECUTE FUNCTION appeal_decided();
 
+-- Apps with their own accounts.
 CREATE TABLE apps (
   id bigint DEFAULT global_id() NOT NULL,
   name text NOT NULL,
@@ -282,6 +307,7 @@ ALTER TABLE apps ADD CONSTRAINT apps_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON apps DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 CREATE TRIGGER added_or_removed AFTER INSERT OR DELETE ON apps FOR EACH ROW EXECUTE FUNCTION app_added_or_removed();
 
+-- The domains that may name an account as an author, copied from the profile.
 CREATE TABLE attributions (
   account bigint NOT NULL,
   domains jsonb NOT NULL
@@ -289,6 +315,7 @@ CREATE TABLE attributions (
 ALTER TABLE attributions ADD CONSTRAINT attributions_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON attributions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 
+-- The state of an account's Author actor: the fan-out mode and the counters.
 CREATE TABLE authors (
   account bigint NOT NULL,
   no integer NOT NULL,
@@ -312,6 +339,7 @@ CREATE INDEX authors_unpushed ON authors USING btree (account) WHERE mode <> 0;
 CREATE TRIGGER backfill_author AFTER UPDATE OF followers ON authors FOR EACH ROW WHEN (old.followers = 0 AND new.followers > 0) EXECUTE FUNCTION backfill_author();
 CREATE TRIGGER review_reactions AFTER UPDATE OF disabled ON authors FOR EACH ROW WHEN (old.disabled <> new.disabled) EXECUTE FUNCTION review_reactions('account');
 
+-- New follows of remote authors and hashtags, whose recent posts must be fetched.
 CREATE TABLE backfills (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   datacenter smallint NOT NULL,
@@ -324,6 +352,7 @@ ALTER TABLE backfills ADD CONSTRAINT backfills_pkey PRIMARY KEY (id);
 CREATE INDEX backfills_of_author ON backfills USING btree (author);
 CREATE INDEX backfills_of_datacenter ON backfills USING btree (datacenter, id);
 
+-- Damaged media files, and the backups that are held for them.
 CREATE TABLE backup_damage (
   key text NOT NULL,
   held_backup text,
@@ -331,6 +360,7 @@ CREATE TABLE backup_damage (
 );
 ALTER TABLE backup_damage ADD CONSTRAINT backup_damage_pkey PRIMARY KEY (key);
 
+-- The checksum of each media file, and its copy in the pool.
 CREATE TABLE backup_media (
   key text NOT NULL,
   size bigint NOT NULL,
@@ -343,6 +373,7 @@ CREATE TABLE backup_media (
 );
 ALTER TABLE backup_media ADD CONSTRAINT backup_media_pkey PRIMARY KEY (key);
 
+-- The last scheduled backup, and the last failure.
 CREATE TABLE backup_schedule (
   single boolean DEFAULT true NOT NULL,
   began_at timestamp with time zone,
@@ -353,6 +384,7 @@ CREATE TABLE backup_schedule (
 ALTER TABLE backup_schedule ADD CONSTRAINT backup_schedule_pkey PRIMARY KEY (single);
 ALTER TABLE backup_schedule ADD CONSTRAINT backup_schedule_single_check CHECK (single);
 
+-- Blocks, and the bans of groups.
 CREATE TABLE blocks (
   account bigint NOT NULL,
   target bigint NOT NULL,
@@ -369,6 +401,7 @@ CREATE INDEX blocks_of_target ON blocks USING btree (target, account) INCLUDE (a
 CREATE TRIGGER group_blocked AFTER INSERT ON blocks FOR EACH ROW EXECUTE FUNCTION group_blocked();
 CREATE TRIGGER review_reactions AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION review_reactions('target');
 
+-- The posts that a person has bookmarked.
 CREATE TABLE bookmarks (
   account bigint NOT NULL,
   post_id bigint NOT NULL,
@@ -377,6 +410,7 @@ CREATE TABLE bookmarks (
 ALTER TABLE bookmarks ADD CONSTRAINT bookmarks_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX bookmarks_list ON bookmarks USING btree (account, id DESC) INCLUDE (post_id);
 
+-- Hashes of blocked email addresses.
 CREATE TABLE canonical_email_blocks (
   id bigint DEFAULT global_id() NOT NULL,
   hash text NOT NULL
@@ -385,12 +419,14 @@ ALTER TABLE canonical_email_blocks ADD CONSTRAINT canonical_email_blocks_pkey PR
 CREATE INDEX canonical_email_blocks_hash ON canonical_email_blocks USING btree (hash);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON canonical_email_blocks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+-- The posts that use each picture of a link preview.
 CREATE TABLE card_pictures (
   picture bigint NOT NULL,
   post_id bigint NOT NULL
 );
 ALTER TABLE card_pictures ADD CONSTRAINT card_pictures_pkey PRIMARY KEY (picture, post_id);
 
+-- Jumps of the clock, and the lead of ids.
 CREATE TABLE clock_state (
   single boolean DEFAULT true NOT NULL,
   seen_at bigint NOT NULL,
@@ -404,12 +440,14 @@ CREATE TABLE clock_state (
 ALTER TABLE clock_state ADD CONSTRAINT clock_state_pkey PRIMARY KEY (single);
 ALTER TABLE clock_state ADD CONSTRAINT clock_state_single_check CHECK (single);
 
+-- Values that all processes must agree on, such as the number of shards.
 CREATE TABLE cluster_settings (
   name text NOT NULL,
   value text NOT NULL
 );
 ALTER TABLE cluster_settings ADD CONSTRAINT cluster_settings_pkey PRIMARY KEY (name);
 
+-- The trending posts of each community of the follow graph.
 CREATE TABLE community_trends (
   run bigint NOT NULL,
   community integer NOT NULL,
@@ -418,6 +456,7 @@ CREATE TABLE community_trends (
 );
 ALTER TABLE community_trends ADD CONSTRAINT community_trends_pkey PRIMARY KEY (run, community, post_id);
 
+-- The threads that a person has muted.
 CREATE TABLE conversation_mutes (
   account bigint NOT NULL,
   thread bigint NOT NULL,
@@ -426,6 +465,7 @@ CREATE TABLE conversation_mutes (
 ALTER TABLE conversation_mutes ADD CONSTRAINT conversation_mutes_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE conversation_mutes ADD CONSTRAINT conversation_mutes_pkey PRIMARY KEY (account, thread);
 
+-- The messages of each conversation.
 CREATE TABLE conversation_posts (
   conversation bigint NOT NULL,
   post_id bigint NOT NULL
@@ -433,6 +473,7 @@ CREATE TABLE conversation_posts (
 ALTER TABLE conversation_posts ADD CONSTRAINT conversation_posts_pkey PRIMARY KEY (conversation, post_id);
 CREATE INDEX conversation_posts_of_post ON conversation_posts USING btree (post_id);
 
+-- A person's inbox of direct messages.
 CREATE TABLE conversations (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   account bigint NOT NULL,
@@ -445,6 +486,7 @@ ALTER TABLE conversations ADD CONSTRAINT conversations_account_thread_people_key
 ALTER TABLE conversations ADD CONSTRAINT conversations_pkey PRIMARY KEY (id);
 CREATE INDEX conversations_list ON conversations USING btree (account, last_post DESC) WHERE last_post IS NOT NULL;
 
+-- Custom emoji with their pictures.
 CREATE TABLE custom_emoji (
   shortcode text NOT NULL,
   key text NOT NULL,
@@ -457,12 +499,14 @@ ALTER TABLE custom_emoji ADD CONSTRAINT custom_emoji_pkey PRIMARY KEY (shortcode
 CREATE INDEX custom_emoji_key ON custom_emoji USING btree (key);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON custom_emoji DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('shortcode');
 
+-- The feature level of each other datacenter.
 CREATE TABLE datacenter_levels (
   number smallint NOT NULL,
   level smallint NOT NULL
 );
 ALTER TABLE datacenter_levels ADD CONSTRAINT datacenter_levels_pkey PRIMARY KEY (number);
 
+-- The names of deleted private groups, which a post must not begin with.
 CREATE TABLE deleted_private_groups (
   username_key text NOT NULL,
   account bigint NOT NULL
@@ -471,12 +515,14 @@ ALTER TABLE deleted_private_groups ADD CONSTRAINT deleted_private_groups_pkey PR
 CREATE INDEX deleted_private_groups_by_id ON deleted_private_groups USING btree (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON deleted_private_groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('username_key');
 
+-- The quorum peers, which copy this cell's reservations.
 CREATE TABLE deputies (
   cell smallint NOT NULL,
   since timestamp with time zone DEFAULT now() NOT NULL
 );
 ALTER TABLE deputies ADD CONSTRAINT deputies_pkey PRIMARY KEY (cell);
 
+-- How far this cell has copied the reservations of other cells.
 CREATE TABLE deputy_copies (
   cell smallint NOT NULL,
   epoch text NOT NULL,
@@ -487,6 +533,7 @@ CREATE TABLE deputy_copies (
 );
 ALTER TABLE deputy_copies ADD CONSTRAINT deputy_copies_pkey PRIMARY KEY (cell);
 
+-- Suggested accounts that a person has dismissed.
 CREATE TABLE dismissed_suggestions (
   account bigint NOT NULL,
   target bigint NOT NULL,
@@ -498,6 +545,7 @@ ALTER TABLE dismissed_suggestions ADD CONSTRAINT dismissed_suggestions_pkey PRIM
 ALTER TABLE dismissed_suggestions ADD CONSTRAINT dismissed_suggestions_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
 CREATE INDEX dismissed_suggestions_of_target ON dismissed_suggestions USING btree (target);
 
+-- The server's documents, such as the privacy policy.
 CREATE TABLE documents (
   kind text NOT NULL,
   day text NOT NULL,
@@ -508,12 +556,14 @@ CREATE TABLE documents (
 ALTER TABLE documents ADD CONSTRAINT documents_pkey PRIMARY KEY (kind, day);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON documents DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('kind', 'day');
 
+-- Periods with replies that are older than their parent, so that other threads can skip old partitions.
 CREATE TABLE early_replies (
   parent_period integer NOT NULL,
   period integer NOT NULL
 );
 ALTER TABLE early_replies ADD CONSTRAINT early_replies_pkey PRIMARY KEY (parent_period, period);
 
+-- Mail domains that cannot sign up, or need approval.
 CREATE TABLE email_domain_blocks (
   id bigint DEFAULT global_id() NOT NULL,
   domain text NOT NULL,
@@ -524,6 +574,7 @@ ALTER TABLE email_domain_blocks ADD CONSTRAINT email_domain_blocks_pkey PRIMARY 
 CREATE INDEX email_domain_blocks_domain ON email_domain_blocks USING btree (domain);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON email_domain_blocks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+-- Counts the sign-ups that a domain's block has refused, by day and network.
 CREATE TABLE email_domain_refusals (
   block bigint NOT NULL,
   day date NOT NULL,
@@ -532,12 +583,14 @@ CREATE TABLE email_domain_refusals (
 );
 ALTER TABLE email_domain_refusals ADD CONSTRAINT email_domain_refusals_pkey PRIMARY KEY (block, day, network);
 
+-- Groups that were deleted in the last hour, for the sweep.
 CREATE TABLE ended_groups (
   account bigint NOT NULL,
   ended_at timestamp with time zone DEFAULT now() NOT NULL
 );
 ALTER TABLE ended_groups ADD CONSTRAINT ended_groups_pkey PRIMARY KEY (account);
 
+-- The accounts that a profile features.
 CREATE TABLE endorsements (
   account bigint NOT NULL,
   target bigint NOT NULL,
@@ -552,6 +605,7 @@ ALTER TABLE endorsements ADD CONSTRAINT endorsements_target_fkey FOREIGN KEY (ta
 CREATE INDEX endorsements_list ON endorsements USING btree (account, id DESC);
 CREATE INDEX endorsements_of_target ON endorsements USING btree (target);
 
+-- A log of recent likes, reposts and replies, for the ranked timeline.
 CREATE TABLE engagements (
   at bigint DEFAULT ((date_part('epoch'::text, clock_timestamp()) * ('1000000'::numeric)::double precision))::bigint NOT NULL,
   arrived xid8 DEFAULT pg_current_xact_id() NOT NULL,
@@ -563,23 +617,27 @@ CREATE TABLE engagements (
 );
 CREATE INDEX engagements_time ON engagements USING btree (at);
 
+-- Hashes of the posts of apps' deleted accounts, which an import must not bring back.
 CREATE TABLE erased_imports (
   hash text NOT NULL
 );
 ALTER TABLE erased_imports ADD CONSTRAINT erased_imports_pkey PRIMARY KEY (hash);
 
+-- The cursor of erasure over the posts that earlier releases have deleted.
 CREATE TABLE erasure_backlog (
   begins_at timestamp with time zone NOT NULL,
   last_author bigint NOT NULL,
   last_post bigint NOT NULL
 );
 
+-- Remote posts of the last six days whose rows have expired, so that none is delivered twice.
 CREATE TABLE expired_posts (
   highest bigint NOT NULL,
   ids bigint[] NOT NULL
 );
 ALTER TABLE expired_posts ADD CONSTRAINT expired_posts_pkey PRIMARY KEY (highest);
 
+-- The hashtags that a profile features.
 CREATE TABLE featured_tags (
   account bigint NOT NULL,
   tag text NOT NULL,
@@ -588,6 +646,7 @@ CREATE TABLE featured_tags (
 ALTER TABLE featured_tags ADD CONSTRAINT featured_tags_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE featured_tags ADD CONSTRAINT featured_tags_pkey PRIMARY KEY (account, tag);
 
+-- All filters of a person, in one row.
 CREATE TABLE filters (
   account bigint NOT NULL,
   version integer NOT NULL,
@@ -596,6 +655,7 @@ CREATE TABLE filters (
 ALTER TABLE filters ADD CONSTRAINT filters_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE filters ADD CONSTRAINT filters_pkey PRIMARY KEY (account);
 
+-- Requests to follow a locked account or to join a group.
 CREATE TABLE follow_requests (
   account bigint NOT NULL,
   target bigint NOT NULL,
@@ -614,6 +674,7 @@ CREATE INDEX follow_requests_list ON follow_requests USING btree (target, id DES
 CREATE CONSTRAINT TRIGGER group_request_ended AFTER DELETE ON follow_requests DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION group_request_changed();
 CREATE TRIGGER group_requested AFTER INSERT ON follow_requests FOR EACH ROW EXECUTE FUNCTION group_request_changed();
 
+-- The hashtags and feeds that a person follows.
 CREATE TABLE followed_tags (
   account bigint NOT NULL,
   tag text NOT NULL,
@@ -626,6 +687,7 @@ CREATE INDEX followed_tags_of_tag ON followed_tags USING btree (tag);
 CREATE INDEX followed_tags_outdated ON followed_tags USING btree (tag, id) WHERE is_outdated;
 CREATE TRIGGER backfill_tag AFTER INSERT ON followed_tags FOR EACH ROW EXECUTE FUNCTION backfill_tag();
 
+-- Follows and group memberships. An ended follow stays as an inactive row, with its version.
 CREATE TABLE follows (
   follower bigint NOT NULL,
   followee bigint NOT NULL,
@@ -653,6 +715,7 @@ CREATE TRIGGER private_members_changed AFTER UPDATE ON follows REFERENCING NEW T
 CREATE TRIGGER private_members_deleted AFTER DELETE ON follows REFERENCING OLD TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
 CREATE TRIGGER webhook_follow AFTER INSERT OR UPDATE OF active ON follows FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_follow();
 
+-- A person's settings for the ranked timeline.
 CREATE TABLE for_you_controls (
   account bigint NOT NULL,
   strangers smallint NOT NULL,
@@ -661,6 +724,7 @@ CREATE TABLE for_you_controls (
 ALTER TABLE for_you_controls ADD CONSTRAINT for_you_controls_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE for_you_controls ADD CONSTRAINT for_you_controls_pkey PRIMARY KEY (account);
 
+-- The posts of which a person wants to see less.
 CREATE TABLE for_you_less (
   account bigint NOT NULL,
   post_id bigint NOT NULL,
@@ -672,6 +736,7 @@ ALTER TABLE for_you_less ADD CONSTRAINT for_you_less_account_fkey FOREIGN KEY (a
 ALTER TABLE for_you_less ADD CONSTRAINT for_you_less_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX for_you_less_of_post ON for_you_less USING btree (post_id);
 
+-- A person's latest ranked lists.
 CREATE TABLE for_you_lists (
   account bigint NOT NULL,
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
@@ -683,6 +748,7 @@ ALTER TABLE for_you_lists ADD CONSTRAINT for_you_lists_account_fkey FOREIGN KEY 
 ALTER TABLE for_you_lists ADD CONSTRAINT for_you_lists_pkey PRIMARY KEY (account, id);
 CREATE INDEX for_you_lists_age ON for_you_lists USING btree (created_at);
 
+-- The entries of ranked lists. Unlogged, and in no backup.
 CREATE UNLOGGED TABLE for_you_rankings (
   account bigint NOT NULL,
   id bigint NOT NULL,
@@ -691,6 +757,7 @@ CREATE UNLOGGED TABLE for_you_rankings (
 ALTER TABLE for_you_rankings ADD CONSTRAINT for_you_rankings_account_id_fkey FOREIGN KEY (account, id) REFERENCES for_you_lists(account, id) ON DELETE CASCADE;
 ALTER TABLE for_you_rankings ADD CONSTRAINT for_you_rankings_pkey PRIMARY KEY (account, id);
 
+-- The posts that a person has seen in the ranked timeline, as releases up to 0.4 stored them.
 CREATE TABLE for_you_seen (
   account bigint NOT NULL,
   post_ids bigint[] NOT NULL
@@ -698,6 +765,7 @@ CREATE TABLE for_you_seen (
 ALTER TABLE for_you_seen ADD CONSTRAINT for_you_seen_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE for_you_seen ADD CONSTRAINT for_you_seen_pkey PRIMARY KEY (account);
 
+-- The latest posts that the ranked timeline has shown to a person, so that none repeats.
 CREATE TABLE for_you_seen_parts (
   account bigint NOT NULL,
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
@@ -706,6 +774,7 @@ CREATE TABLE for_you_seen_parts (
 ALTER TABLE for_you_seen_parts ADD CONSTRAINT for_you_seen_parts_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE for_you_seen_parts ADD CONSTRAINT for_you_seen_parts_pkey PRIMARY KEY (account, id);
 
+-- The weights and time scales that the server has learned.
 CREATE TABLE for_you_tuning (
   one boolean DEFAULT true NOT NULL,
   tuning jsonb NOT NULL
@@ -713,6 +782,7 @@ CREATE TABLE for_you_tuning (
 ALTER TABLE for_you_tuning ADD CONSTRAINT for_you_tuning_one_check CHECK (one);
 ALTER TABLE for_you_tuning ADD CONSTRAINT for_you_tuning_pkey PRIMARY KEY (one);
 
+-- Machine numbers that a datacenter has given up, with the time.
 CREATE TABLE former_machines (
   datacenter smallint NOT NULL,
   first smallint NOT NULL,
@@ -721,6 +791,7 @@ CREATE TABLE former_machines (
 );
 ALTER TABLE former_machines ADD CONSTRAINT former_machines_pkey PRIMARY KEY (datacenter);
 
+-- Used only by earlier releases.
 CREATE TABLE gossip_batches (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   destination smallint NOT NULL,
@@ -728,6 +799,7 @@ CREATE TABLE gossip_batches (
 );
 ALTER TABLE gossip_batches ADD CONSTRAINT gossip_batches_pkey PRIMARY KEY (id);
 
+-- The topology, and what each datacenter stores and answers.
 CREATE TABLE gossip_datacenters (
   number smallint NOT NULL,
   name text NOT NULL,
@@ -744,12 +816,14 @@ CREATE TABLE gossip_datacenters (
 ALTER TABLE gossip_datacenters ADD CONSTRAINT gossip_datacenters_name_key UNIQUE (name);
 ALTER TABLE gossip_datacenters ADD CONSTRAINT gossip_datacenters_pkey PRIMARY KEY (number);
 
+-- Changed counters to send to other datacenters.
 CREATE TABLE gossip_marks (
   kind smallint NOT NULL,
   key bigint NOT NULL
 );
 ALTER TABLE gossip_marks ADD CONSTRAINT gossip_marks_pkey PRIMARY KEY (kind, key);
 
+-- Changes to send to other datacenters.
 CREATE TABLE gossip_outbox (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   destination smallint NOT NULL,
@@ -762,6 +836,7 @@ CREATE TABLE gossip_outbox (
 ALTER TABLE gossip_outbox ADD CONSTRAINT gossip_outbox_pkey PRIMARY KEY (id);
 CREATE INDEX gossip_outbox_batch ON gossip_outbox USING btree (batch) WHERE batch IS NOT NULL;
 
+-- Messages of other datacenters that could not be applied.
 CREATE TABLE gossip_refused (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   origin text NOT NULL,
@@ -771,6 +846,7 @@ CREATE TABLE gossip_refused (
 );
 ALTER TABLE gossip_refused ADD CONSTRAINT gossip_refused_pkey PRIMARY KEY (id);
 
+-- Runs of the job that computes influence and communities.
 CREATE TABLE graph_runs (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   started_at timestamp with time zone,
@@ -793,6 +869,7 @@ ALTER TABLE graph_runs ADD CONSTRAINT graph_runs_pkey PRIMARY KEY (id);
 CREATE UNIQUE INDEX graph_runs_open ON graph_runs USING btree ((true)) WHERE published_at IS NULL;
 CREATE UNIQUE INDEX graph_runs_published ON graph_runs USING btree ((true)) WHERE published_at IS NOT NULL;
 
+-- The influence and community of each account, by run.
 CREATE TABLE graph_scores (
   run bigint NOT NULL,
   account_no integer NOT NULL,
@@ -801,6 +878,7 @@ CREATE TABLE graph_scores (
 );
 ALTER TABLE graph_scores ADD CONSTRAINT graph_scores_pkey PRIMARY KEY (run, account_no);
 
+-- The number of a group's posts, as several rows to sum, so that writers never wait.
 CREATE TABLE group_counts (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   group_id bigint NOT NULL,
@@ -809,6 +887,7 @@ CREATE TABLE group_counts (
 );
 ALTER TABLE group_counts ADD CONSTRAINT group_counts_pkey PRIMARY KEY (group_id, id);
 
+-- Invitations, approvals and removals, of which each datacenter notifies its own people.
 CREATE TABLE group_events (
   id bigint DEFAULT global_id() NOT NULL,
   group_id bigint NOT NULL,
@@ -824,6 +903,7 @@ CREATE INDEX group_events_of_person ON group_events USING btree (group_id, accou
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_events DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW WHEN (NOT new.withdrawn AND new.kind >= 13 AND new.kind <= 17 AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_group_event();
 
+-- Open invitations into groups.
 CREATE TABLE group_invitations (
   group_id bigint NOT NULL,
   account bigint NOT NULL,
@@ -836,6 +916,7 @@ CREATE CONSTRAINT TRIGGER group_invitation_ended AFTER DELETE ON group_invitatio
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'account');
 CREATE TRIGGER group_invited AFTER INSERT ON group_invitations FOR EACH ROW WHEN (new.inviter <> new.account) EXECUTE FUNCTION group_invitation_changed();
 
+-- The queue of new accounts that will join their invitation's groups.
 CREATE TABLE group_joins (
   account bigint NOT NULL,
   invitation bigint NOT NULL,
@@ -844,6 +925,7 @@ CREATE TABLE group_joins (
 ALTER TABLE group_joins ADD CONSTRAINT group_joins_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE group_joins ADD CONSTRAINT group_joins_pkey PRIMARY KEY (account);
 
+-- A member's reading position in a group.
 CREATE TABLE group_markers (
   account bigint NOT NULL,
   group_id bigint NOT NULL,
@@ -852,6 +934,7 @@ CREATE TABLE group_markers (
 ALTER TABLE group_markers ADD CONSTRAINT group_markers_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE group_markers ADD CONSTRAINT group_markers_pkey PRIMARY KEY (account, group_id);
 
+-- The reports that a group's moderators handle.
 CREATE TABLE group_reports (
   group_id bigint NOT NULL,
   report bigint NOT NULL,
@@ -863,6 +946,7 @@ CREATE INDEX group_reports_of_report ON group_reports USING btree (report);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_reports DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'report');
 CREATE TRIGGER notify_of_decision AFTER UPDATE OF resolved ON group_reports FOR EACH ROW WHEN (new.resolved AND NOT old.resolved) EXECUTE FUNCTION notify_of_decision('report');
 
+-- The owners and moderators of groups.
 CREATE TABLE group_roles (
   group_id bigint NOT NULL,
   account bigint NOT NULL,
@@ -872,6 +956,7 @@ ALTER TABLE group_roles ADD CONSTRAINT group_roles_pkey PRIMARY KEY (group_id, a
 CREATE INDEX group_roles_of_account ON group_roles USING btree (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_roles DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'account');
 
+-- The settings of a group. A group is an account, with members in follows and bans in blocks.
 CREATE TABLE groups (
   account bigint NOT NULL,
   private boolean NOT NULL,
@@ -887,6 +972,7 @@ CREATE TRIGGER group_unpinned AFTER UPDATE OF pins ON groups FOR EACH ROW WHEN (
 CREATE TRIGGER private_group_arrived AFTER INSERT ON groups FOR EACH ROW WHEN (new.private) EXECUTE FUNCTION private_group_arrived();
 CREATE TRIGGER webhook_group_changed AFTER UPDATE ON groups FOR EACH ROW WHEN (old.joining IS DISTINCT FROM new.joining OR old.rules IS DISTINCT FROM new.rules OR old.posting <> new.posting) EXECUTE FUNCTION webhook_group_changed();
 
+-- Each marking of a group's post as important.
 CREATE TABLE important_posts (
   id bigint DEFAULT global_id() NOT NULL,
   group_id bigint NOT NULL,
@@ -905,6 +991,7 @@ CREATE TRIGGER marking_deleted AFTER DELETE ON important_posts FOR EACH ROW EXEC
 CREATE TRIGGER marking_ended AFTER UPDATE OF ended ON important_posts FOR EACH ROW WHEN (new.ended) EXECUTE FUNCTION marking_ended();
 CREATE TRIGGER notify_of_important_post AFTER INSERT ON important_posts FOR EACH ROW WHEN (NOT new.ended AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_important_post();
 
+-- The progress of imports.
 CREATE TABLE imports (
   file_hash text NOT NULL,
   next_line bigint NOT NULL,
@@ -913,6 +1000,7 @@ CREATE TABLE imports (
 );
 ALTER TABLE imports ADD CONSTRAINT imports_pkey PRIMARY KEY (file_hash);
 
+-- The server's name, description and contact.
 CREATE TABLE instance_settings (
   single boolean DEFAULT true NOT NULL,
   title text,
@@ -923,6 +1011,7 @@ CREATE TABLE instance_settings (
 ALTER TABLE instance_settings ADD CONSTRAINT instance_settings_pkey PRIMARY KEY (single);
 ALTER TABLE instance_settings ADD CONSTRAINT instance_settings_single_check CHECK (single);
 
+-- The groups that an invitation leads into.
 CREATE TABLE invitation_groups (
   invitation bigint NOT NULL,
   group_id bigint NOT NULL
@@ -930,6 +1019,7 @@ CREATE TABLE invitation_groups (
 ALTER TABLE invitation_groups ADD CONSTRAINT invitation_groups_pkey PRIMARY KEY (invitation, group_id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON invitation_groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('invitation', 'group_id');
 
+-- The accounts that have used each invitation.
 CREATE TABLE invitation_uses (
   invitation bigint NOT NULL,
   account bigint NOT NULL
@@ -937,6 +1027,7 @@ CREATE TABLE invitation_uses (
 ALTER TABLE invitation_uses ADD CONSTRAINT invitation_uses_pkey PRIMARY KEY (invitation, account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON invitation_uses DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('invitation', 'account');
 
+-- Invitation links, and the join links of groups.
 CREATE TABLE invitations (
   id bigint DEFAULT global_id() NOT NULL,
   code text NOT NULL,
@@ -955,6 +1046,7 @@ CREATE INDEX invitations_code ON invitations USING btree (code);
 CREATE INDEX invitations_of_group ON invitations USING btree (group_id) WHERE group_id IS NOT NULL AND NOT revoked;
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+-- The queue of new accounts that will follow their inviter.
 CREATE TABLE inviter_follows (
   account bigint NOT NULL,
   inviter bigint NOT NULL,
@@ -963,6 +1055,7 @@ CREATE TABLE inviter_follows (
 ALTER TABLE inviter_follows ADD CONSTRAINT inviter_follows_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE inviter_follows ADD CONSTRAINT inviter_follows_pkey PRIMARY KEY (account);
 
+-- Blocked networks.
 CREATE TABLE ip_blocks (
   id bigint DEFAULT global_id() NOT NULL,
   ip cidr NOT NULL,
@@ -974,6 +1067,7 @@ CREATE TABLE ip_blocks (
 ALTER TABLE ip_blocks ADD CONSTRAINT ip_blocks_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON ip_blocks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+-- This datacenter's copies of reported media files.
 CREATE TABLE kept_files (
   key text NOT NULL,
   copy text NOT NULL
@@ -981,6 +1075,7 @@ CREATE TABLE kept_files (
 ALTER TABLE kept_files ADD CONSTRAINT kept_files_copy_key UNIQUE (copy);
 ALTER TABLE kept_files ADD CONSTRAINT kept_files_pkey PRIMARY KEY (key);
 
+-- The cursor of the job that applies keyword rules.
 CREATE TABLE keyword_progress (
   arrived xid8 NOT NULL,
   post_id bigint NOT NULL,
@@ -988,6 +1083,7 @@ CREATE TABLE keyword_progress (
   at timestamp with time zone NOT NULL
 );
 
+-- Words that cause an automatic report.
 CREATE TABLE keyword_rules (
   id bigint DEFAULT global_id() NOT NULL,
   keyword text NOT NULL,
@@ -997,6 +1093,7 @@ ALTER TABLE keyword_rules ADD CONSTRAINT keyword_rules_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON keyword_rules DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 CREATE TRIGGER keyword_added BEFORE INSERT ON keyword_rules FOR EACH ROW EXECUTE FUNCTION keyword_added();
 
+-- Hashes of the devices and networks that a person has logged in from.
 CREATE TABLE known_places (
   account bigint NOT NULL,
   place_hash text NOT NULL,
@@ -1006,6 +1103,7 @@ ALTER TABLE known_places ADD CONSTRAINT known_places_account_fkey FOREIGN KEY (a
 ALTER TABLE known_places ADD CONSTRAINT known_places_pkey PRIMARY KEY (account, place_hash);
 CREATE INDEX known_places_time ON known_places USING btree (seen_at);
 
+-- The time of the last complete backup.
 CREATE TABLE last_backup (
   single boolean DEFAULT true NOT NULL,
   written_at timestamp with time zone NOT NULL
@@ -1013,12 +1111,14 @@ CREATE TABLE last_backup (
 ALTER TABLE last_backup ADD CONSTRAINT last_backup_pkey PRIMARY KEY (single);
 ALTER TABLE last_backup ADD CONSTRAINT last_backup_single_check CHECK (single);
 
+-- The lowest id of the remote posts that arrived late in each hour, for timeline snapshots.
 CREATE TABLE late_posts (
   until bigint NOT NULL,
   lowest bigint NOT NULL
 );
 ALTER TABLE late_posts ADD CONSTRAINT late_posts_pkey PRIMARY KEY (until, lowest);
 
+-- The feature level of each process.
 CREATE TABLE lease_levels (
   machine integer NOT NULL,
   holder text NOT NULL,
@@ -1026,6 +1126,7 @@ CREATE TABLE lease_levels (
 );
 ALTER TABLE lease_levels ADD CONSTRAINT lease_levels_pkey PRIMARY KEY (machine);
 
+-- Replies with 4 likes or more, by parent. Triggers update a row when the count passes a power of two.
 CREATE TABLE liked_replies (
   post_id bigint NOT NULL,
   parent bigint NOT NULL,
@@ -1034,6 +1135,7 @@ CREATE TABLE liked_replies (
 ALTER TABLE liked_replies ADD CONSTRAINT liked_replies_pkey PRIMARY KEY (post_id);
 CREATE INDEX liked_replies_of_parent ON liked_replies USING btree (parent, likes);
 
+-- Likes, with the emoji of reactions.
 CREATE TABLE likes (
   account bigint NOT NULL,
   post_id bigint NOT NULL,
@@ -1051,6 +1153,7 @@ CREATE TRIGGER reaction_added AFTER INSERT ON likes FOR EACH ROW WHEN (new.emoji
 CREATE TRIGGER reaction_changed AFTER UPDATE ON likes FOR EACH ROW WHEN (old.emoji IS DISTINCT FROM new.emoji) EXECUTE FUNCTION count_reaction();
 CREATE TRIGGER reaction_removed AFTER DELETE ON likes FOR EACH ROW WHEN (old.emoji IS NOT NULL) EXECUTE FUNCTION count_reaction();
 
+-- The queue of posts that need a link preview.
 CREATE TABLE link_jobs (
   post_id bigint NOT NULL,
   author bigint NOT NULL,
@@ -1062,6 +1165,7 @@ CREATE TABLE link_jobs (
 ALTER TABLE link_jobs ADD CONSTRAINT link_jobs_pkey PRIMARY KEY (post_id);
 CREATE INDEX link_jobs_due ON link_jobs USING btree (due_at);
 
+-- The cache of link previews.
 CREATE TABLE link_pages (
   link bigint NOT NULL,
   preview jsonb,
@@ -1071,6 +1175,7 @@ CREATE TABLE link_pages (
 ALTER TABLE link_pages ADD CONSTRAINT link_pages_pkey PRIMARY KEY (link);
 CREATE INDEX link_pages_expiring ON link_pages USING btree (expires_at);
 
+-- The members of lists.
 CREATE TABLE list_members (
   list bigint NOT NULL,
   account bigint NOT NULL,
@@ -1086,6 +1191,7 @@ CREATE INDEX list_members_exclusive ON list_members USING btree (owner, account)
 CREATE INDEX list_members_of_account ON list_members USING btree (account, owner);
 CREATE TRIGGER backfill_listed AFTER INSERT ON list_members FOR EACH ROW EXECUTE FUNCTION backfill_listed();
 
+-- A person's lists.
 CREATE TABLE lists (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   owner bigint NOT NULL,
@@ -1097,6 +1203,7 @@ ALTER TABLE lists ADD CONSTRAINT lists_owner_fkey FOREIGN KEY (owner) REFERENCES
 ALTER TABLE lists ADD CONSTRAINT lists_pkey PRIMARY KEY (id);
 CREATE INDEX lists_of_owner ON lists USING btree (owner, id);
 
+-- Second factors, recovery codes, passkeys and identities for single sign-on.
 CREATE TABLE login_methods (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   account bigint NOT NULL,
@@ -1117,6 +1224,7 @@ ALTER TABLE login_methods ADD CONSTRAINT login_methods_handle_key UNIQUE (handle
 ALTER TABLE login_methods ADD CONSTRAINT login_methods_pkey PRIMARY KEY (id);
 CREATE UNIQUE INDEX login_methods_single ON login_methods USING btree (account, kind) WHERE kind = ANY (ARRAY['totp'::text, 'sso'::text]);
 
+-- The server's logo and icons.
 CREATE TABLE logo_files (
   name text NOT NULL,
   key text NOT NULL,
@@ -1125,6 +1233,7 @@ CREATE TABLE logo_files (
 ALTER TABLE logo_files ADD CONSTRAINT logo_files_pkey PRIMARY KEY (name);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON logo_files DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('name');
 
+-- The machine number that each process holds for ids.
 CREATE TABLE machine_leases (
   machine smallint NOT NULL,
   holder text,
@@ -1136,6 +1245,7 @@ CREATE TABLE machine_leases (
 ALTER TABLE machine_leases ADD CONSTRAINT machine_leases_pkey PRIMARY KEY (machine);
 CREATE TRIGGER earlier_process_started AFTER UPDATE OF holder ON machine_leases FOR EACH ROW WHEN (new.holder <> COALESCE(new.marked_holder, ''::text)) EXECUTE FUNCTION earlier_process_started();
 
+-- Which mails about activity a person wants.
 CREATE TABLE mail_choices (
   account bigint NOT NULL,
   mentions boolean,
@@ -1148,6 +1258,7 @@ CREATE TABLE mail_choices (
 ALTER TABLE mail_choices ADD CONSTRAINT mail_choices_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE mail_choices ADD CONSTRAINT mail_choices_pkey PRIMARY KEY (account);
 
+-- How far a person has been mailed about activity.
 CREATE TABLE mail_progress (
   account bigint NOT NULL,
   due_at timestamp with time zone,
@@ -1162,6 +1273,7 @@ ALTER TABLE mail_progress ADD CONSTRAINT mail_progress_pkey PRIMARY KEY (account
 CREATE INDEX mail_progress_due ON mail_progress USING btree (due_at) WHERE due_at IS NOT NULL;
 CREATE INDEX mail_progress_notified ON mail_progress USING btree (notified_at) WHERE notified_at IS NOT NULL;
 
+-- The cursor of the search for people who are due a mail.
 CREATE TABLE mail_search (
   single boolean DEFAULT true NOT NULL,
   after bigint DEFAULT 0 NOT NULL,
@@ -1171,6 +1283,7 @@ CREATE TABLE mail_search (
 ALTER TABLE mail_search ADD CONSTRAINT mail_search_pkey PRIMARY KEY (single);
 ALTER TABLE mail_search ADD CONSTRAINT mail_search_single_check CHECK (single);
 
+-- The mail server that the owner has set up.
 CREATE TABLE mail_server (
   single boolean DEFAULT true NOT NULL,
   host text NOT NULL,
@@ -1183,6 +1296,7 @@ ALTER TABLE mail_server ADD CONSTRAINT mail_server_pkey PRIMARY KEY (single);
 ALTER TABLE mail_server ADD CONSTRAINT mail_server_single_check CHECK (single);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON mail_server DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('single');
 
+-- The queue of mails about accounts.
 CREATE TABLE mails (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   kind text NOT NULL,
@@ -1196,6 +1310,7 @@ CREATE TABLE mails (
 ALTER TABLE mails ADD CONSTRAINT mails_pkey PRIMARY KEY (id);
 CREATE INDEX mails_due ON mails USING btree (attempt_at);
 
+-- Reading positions. A move copies only that of home, since notifications stay behind.
 CREATE TABLE markers (
   account bigint NOT NULL,
   timeline smallint NOT NULL,
@@ -1206,6 +1321,7 @@ CREATE TABLE markers (
 ALTER TABLE markers ADD CONSTRAINT markers_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE markers ADD CONSTRAINT markers_pkey PRIMARY KEY (account, timeline);
 
+-- Uploads. A row exists before the first object and after the last, so that clean-up survives a crash.
 CREATE TABLE media (
   id bigint NOT NULL,
   account bigint NOT NULL,
@@ -1225,6 +1341,7 @@ CREATE INDEX media_of_account ON media USING btree (account, expires_at);
 CREATE INDEX media_of_post ON media USING btree (post_id) WHERE post_id IS NOT NULL;
 CREATE INDEX media_unmeasured ON media USING btree (id) WHERE bytes IS NULL;
 
+-- The queue of video and audio to convert.
 CREATE TABLE media_conversions (
   id bigint NOT NULL,
   account bigint NOT NULL,
@@ -1239,6 +1356,7 @@ CREATE TABLE media_conversions (
 ALTER TABLE media_conversions ADD CONSTRAINT media_conversions_pkey PRIMARY KEY (id);
 CREATE INDEX media_conversions_of_account ON media_conversions USING btree (account, id);
 
+-- What the staff has done.
 CREATE TABLE moderation_log (
   id bigint DEFAULT global_id() NOT NULL,
   at timestamp with time zone DEFAULT now() NOT NULL,
@@ -1255,6 +1373,7 @@ CREATE INDEX moderation_log_of_account ON moderation_log USING btree (account, i
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON moderation_log DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 CREATE TRIGGER group_post_removed AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'delete_post'::text AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION group_post_removed();
 
+-- The accounts that a person has muted.
 CREATE TABLE mutes (
   account bigint NOT NULL,
   target bigint NOT NULL,
@@ -1272,6 +1391,7 @@ CREATE INDEX mutes_expiring ON mutes USING btree (expires_at) WHERE expires_at I
 CREATE INDEX mutes_list ON mutes USING btree (account, id DESC);
 CREATE INDEX mutes_of_target ON mutes USING btree (target);
 
+-- Recent mentions of strangers by new accounts, and whether each was held.
 CREATE TABLE newcomer_mentions (
   sender bigint NOT NULL,
   recipient bigint NOT NULL,
@@ -1284,6 +1404,7 @@ ALTER TABLE newcomer_mentions ADD CONSTRAINT newcomer_mentions_pkey PRIMARY KEY 
 CREATE INDEX newcomer_mentions_age ON newcomer_mentions USING btree (created_at);
 CREATE INDEX newcomer_mentions_shown ON newcomer_mentions USING btree (recipient, created_at) WHERE NOT held;
 
+-- Large audiences that are still being notified.
 CREATE TABLE notification_fanouts (
   post_id bigint NOT NULL,
   kind smallint NOT NULL,
@@ -1296,6 +1417,7 @@ CREATE TABLE notification_fanouts (
 ALTER TABLE notification_fanouts ADD CONSTRAINT notification_fanouts_pkey PRIMARY KEY (post_id, kind);
 CREATE INDEX notification_fanouts_turn ON notification_fanouts USING btree (turn);
 
+-- Whose notifications a person accepts.
 CREATE TABLE notification_policies (
   account bigint NOT NULL,
   not_following smallint DEFAULT 0 NOT NULL,
@@ -1307,6 +1429,7 @@ CREATE TABLE notification_policies (
 ALTER TABLE notification_policies ADD CONSTRAINT notification_policies_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE notification_policies ADD CONSTRAINT notification_policies_pkey PRIMARY KEY (account);
 
+-- The senders of filtered notifications. A move copies the accepted senders.
 CREATE TABLE notification_requests (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   account bigint NOT NULL,
@@ -1320,6 +1443,7 @@ ALTER TABLE notification_requests ADD CONSTRAINT notification_requests_account_f
 ALTER TABLE notification_requests ADD CONSTRAINT notification_requests_pkey PRIMARY KEY (account, from_account);
 CREATE UNIQUE INDEX notification_requests_id ON notification_requests USING btree (account, id);
 
+-- Notifications. A trigger merges those of one new post or edit, and the column merged has the other kinds.
 CREATE TABLE notifications (
   id bigint GENERATED BY DEFAULT AS IDENTITY NOT NULL,
   account bigint NOT NULL,
@@ -1344,6 +1468,7 @@ CREATE INDEX notifications_single ON notifications USING btree (account, kind, (
 CREATE TRIGGER keep_merged_notification BEFORE UPDATE OF withdrawn ON notifications FOR EACH ROW WHEN (new.withdrawn AND NOT old.withdrawn AND old.merged IS NOT NULL) EXECUTE FUNCTION keep_merged_notification();
 CREATE TRIGGER merge_notification BEFORE INSERT ON notifications FOR EACH ROW WHEN (new.kind = ANY (ARRAY[4, 5, 6, 11, 12])) EXECUTE FUNCTION merge_notification();
 
+-- Registered OAuth clients.
 CREATE TABLE oauth_apps (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   client_id text NOT NULL,
@@ -1357,6 +1482,7 @@ CREATE TABLE oauth_apps (
 ALTER TABLE oauth_apps ADD CONSTRAINT oauth_apps_client_id_key UNIQUE (client_id);
 ALTER TABLE oauth_apps ADD CONSTRAINT oauth_apps_pkey PRIMARY KEY (id);
 
+-- OAuth authorization codes.
 CREATE TABLE oauth_codes (
   code_hash text NOT NULL,
   app_id bigint NOT NULL,
@@ -1373,6 +1499,7 @@ ALTER TABLE oauth_codes ADD CONSTRAINT oauth_codes_pkey PRIMARY KEY (code_hash);
 CREATE INDEX oauth_codes_account ON oauth_codes USING btree (account);
 CREATE INDEX oauth_codes_expiry ON oauth_codes USING btree (expires_at);
 
+-- The cookies of the login page.
 CREATE TABLE oauth_logins (
   login_hash text NOT NULL,
   account bigint NOT NULL,
@@ -1383,6 +1510,7 @@ ALTER TABLE oauth_logins ADD CONSTRAINT oauth_logins_pkey PRIMARY KEY (login_has
 CREATE INDEX oauth_logins_account ON oauth_logins USING btree (account);
 CREATE INDEX oauth_logins_expiry ON oauth_logins USING btree (expires_at);
 
+-- OAuth access tokens.
 CREATE TABLE oauth_tokens (
   token_hash text NOT NULL,
   app_id bigint NOT NULL,
@@ -1403,6 +1531,7 @@ CREATE INDEX oauth_tokens_created ON oauth_tokens USING brin (created_at);
 CREATE TRIGGER end_push_subscription AFTER UPDATE OF revoked_at ON oauth_tokens FOR EACH ROW WHEN (new.revoked_at IS NOT NULL) EXECUTE FUNCTION end_push_subscription();
 CREATE TRIGGER token_deleted AFTER DELETE ON oauth_tokens FOR EACH ROW EXECUTE FUNCTION end_push_subscription();
 
+-- Work that must follow a commit, such as fan-out.
 CREATE TABLE outbox (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   owner bigint NOT NULL,
@@ -1420,10 +1549,12 @@ CREATE TRIGGER queue_push_messages AFTER INSERT ON outbox FOR EACH ROW WHEN (new
 CREATE TRIGGER queue_push_of_many AFTER INSERT ON outbox FOR EACH ROW WHEN (new.kind = 9) EXECUTE FUNCTION queue_push_of_many();
 CREATE TRIGGER split_fanouts BEFORE UPDATE OF claimed_until ON outbox FOR EACH ROW WHEN (old.kind = 0 AND (old.payload -> 'more'::text) IS NOT NULL AND (new.attempts <> old.attempts OR new.claimed_until <= clock_timestamp())) EXECUTE FUNCTION split_fanouts();
 
+-- Posts that have changed while their month is being archived.
 CREATE TABLE past_changes (
   id bigint NOT NULL
 );
 
+-- The compressed texts of archived posts.
 CREATE TABLE past_chunks (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   part integer NOT NULL,
@@ -1436,10 +1567,12 @@ CREATE TABLE past_chunks (
 ALTER TABLE past_chunks ADD CONSTRAINT past_chunks_pkey PRIMARY KEY (id);
 CREATE UNIQUE INDEX past_chunks_place ON past_chunks USING btree (part, first_id);
 
+-- Posts whose text must be removed from a chunk.
 CREATE TABLE past_loose (
   id bigint NOT NULL
 );
 
+-- The progress of archiving each month.
 CREATE TABLE past_parts (
   id integer GENERATED ALWAYS AS IDENTITY NOT NULL,
   name text NOT NULL,
@@ -1461,6 +1594,7 @@ ALTER TABLE past_parts ADD CONSTRAINT past_parts_pkey PRIMARY KEY (id);
 CREATE UNIQUE INDEX past_parts_filled ON past_parts USING btree ((true)) WHERE NOT live;
 CREATE UNIQUE INDEX past_parts_live ON past_parts USING btree (from_id) WHERE live;
 
+-- Logins that wait for a further step.
 CREATE TABLE pending_logins (
   key_hash text NOT NULL,
   step text NOT NULL,
@@ -1474,6 +1608,7 @@ ALTER TABLE pending_logins ADD CONSTRAINT pending_logins_pkey PRIMARY KEY (key_h
 CREATE INDEX pending_logins_account ON pending_logins USING btree (account);
 CREATE INDEX pending_logins_expiry ON pending_logins USING btree (expires_at);
 
+-- The recipient of an invitation that the staff has sent from a list.
 CREATE TABLE personal_invitations (
   invitation bigint NOT NULL,
   email text NOT NULL,
@@ -1487,6 +1622,7 @@ ALTER TABLE personal_invitations ADD CONSTRAINT personal_invitations_pkey PRIMAR
 CREATE INDEX personal_invitations_email ON personal_invitations USING btree (email_key);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON personal_invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('invitation');
 
+-- The posts that a person has pinned.
 CREATE TABLE pins (
   account bigint NOT NULL,
   post_id bigint NOT NULL,
@@ -1495,6 +1631,7 @@ CREATE TABLE pins (
 ALTER TABLE pins ADD CONSTRAINT pins_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX pins_list ON pins USING btree (account, id DESC) INCLUDE (post_id);
 
+-- Votes. Only those of the poll's current ballot count.
 CREATE TABLE poll_votes (
   post_id bigint NOT NULL,
   account bigint NOT NULL,
@@ -1504,6 +1641,7 @@ CREATE TABLE poll_votes (
 ALTER TABLE poll_votes ADD CONSTRAINT poll_votes_pkey PRIMARY KEY (post_id, account);
 CREATE INDEX poll_votes_of_account ON poll_votes USING btree (account);
 
+-- The options and totals of a poll. The ballot rises when an edit resets the votes.
 CREATE TABLE polls (
   post_id bigint NOT NULL,
   author bigint NOT NULL,
@@ -1522,6 +1660,7 @@ CREATE INDEX polls_ending ON polls USING btree (expires_at) WHERE notified_to IS
 CREATE TRIGGER gossip_poll_version BEFORE INSERT OR UPDATE ON polls FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION gossip_poll_version();
 CREATE TRIGGER gossip_polled AFTER INSERT OR UPDATE ON polls FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION gossip_polled();
 
+-- Recent edits and deletions, for resumable streams.
 CREATE TABLE post_changes (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   post_id bigint NOT NULL,
@@ -1535,6 +1674,7 @@ ALTER TABLE post_changes ADD CONSTRAINT post_changes_pkey PRIMARY KEY (id);
 CREATE INDEX post_changes_age ON post_changes USING btree (created_at);
 CREATE INDEX post_changes_arrived ON post_changes USING btree (arrived);
 
+-- The counters of a post, from the first interaction on.
 CREATE TABLE post_counts (
   post_id bigint NOT NULL,
   likes integer DEFAULT 0 NOT NULL,
@@ -1550,6 +1690,7 @@ ALTER TABLE post_counts ADD CONSTRAINT post_counts_pkey PRIMARY KEY (post_id);
 CREATE TRIGGER likes_began AFTER INSERT ON post_counts FOR EACH ROW WHEN (new.likes >= 4) EXECUTE FUNCTION note_liked_reply();
 CREATE TRIGGER likes_doubled AFTER UPDATE OF likes ON post_counts FOR EACH ROW WHEN ((new.likes # old.likes) > ((new.likes & old.likes) | 3)) EXECUTE FUNCTION note_liked_reply();
 
+-- Each datacenter's share of a post's counters.
 CREATE TABLE post_counts_elsewhere (
   post_id bigint NOT NULL,
   datacenter smallint NOT NULL,
@@ -1561,6 +1702,7 @@ CREATE TABLE post_counts_elsewhere (
 ) WITH (fillfactor=80);
 ALTER TABLE post_counts_elsewhere ADD CONSTRAINT post_counts_elsewhere_pkey PRIMARY KEY (post_id, datacenter);
 
+-- Earlier versions of edited posts.
 CREATE TABLE post_edits (
   post_id bigint NOT NULL,
   version integer NOT NULL,
@@ -1574,6 +1716,7 @@ CREATE TABLE post_edits (
 );
 ALTER TABLE post_edits ADD CONSTRAINT post_edits_pkey PRIMARY KEY (post_id, version);
 
+-- The queue of deleted posts whose content must be erased.
 CREATE TABLE post_erasures (
   post_id bigint NOT NULL,
   deleted_at timestamp with time zone DEFAULT now() NOT NULL,
@@ -1582,6 +1725,7 @@ CREATE TABLE post_erasures (
 ALTER TABLE post_erasures ADD CONSTRAINT post_erasures_pkey PRIMARY KEY (post_id);
 CREATE INDEX post_erasures_age ON post_erasures USING btree (deleted_at);
 
+-- Posts by link, for trends and link timelines.
 CREATE TABLE post_links (
   post_id bigint NOT NULL,
   author bigint NOT NULL,
@@ -1593,6 +1737,7 @@ CREATE INDEX post_links_of_link ON post_links USING btree (link, post_id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR UPDATE ON post_links DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('post_links'::text, new.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
 CREATE CONSTRAINT TRIGGER replicated_deletion AFTER DELETE ON post_links DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('post_links'::text, old.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
 
+-- Posts by mentioned person.
 CREATE TABLE post_mentions (
   account bigint NOT NULL,
   post_id bigint NOT NULL
@@ -1600,6 +1745,7 @@ CREATE TABLE post_mentions (
 ALTER TABLE post_mentions ADD CONSTRAINT post_mentions_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX post_mentions_of_post ON post_mentions USING btree (post_id) INCLUDE (account);
 
+-- The queue of posts that moderators have deleted, for the datacenters that own the posts.
 CREATE TABLE post_removals (
   post bigint NOT NULL,
   actor bigint NOT NULL,
@@ -1608,6 +1754,7 @@ CREATE TABLE post_removals (
 ALTER TABLE post_removals ADD CONSTRAINT post_removals_pkey PRIMARY KEY (post);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON post_removals DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('post');
 
+-- The full-text index of posts.
 CREATE TABLE post_search (
   post_id bigint NOT NULL,
   author bigint NOT NULL,
@@ -1622,6 +1769,7 @@ CREATE INDEX post_search_words ON post_search USING gin (words);
 CREATE TRIGGER outdated_words_written AFTER INSERT ON post_search REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT EXECUTE FUNCTION outdated_words_written();
 CREATE TRIGGER post_words_written BEFORE INSERT ON post_search FOR EACH ROW WHEN (new.words::text ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text) EXECUTE FUNCTION post_words_written();
 
+-- Posts by hashtag or feed.
 CREATE TABLE post_tags (
   post_id bigint NOT NULL,
   tag text NOT NULL,
@@ -1633,12 +1781,14 @@ CREATE INDEX post_tags_of_author ON post_tags USING btree (author, tag, post_id 
 CREATE INDEX post_tags_public ON post_tags USING btree (tag, post_id DESC) INCLUDE (author) WHERE visibility = 0;
 CREATE TRIGGER post_tag_written AFTER INSERT ON post_tags FOR EACH ROW WHEN (new.tag ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text AND new.tag <> tag_key(new.tag)) EXECUTE FUNCTION post_tag_written();
 
+-- The view count of a post.
 CREATE TABLE post_views (
   post_id bigint NOT NULL,
   views bigint NOT NULL
 ) WITH (fillfactor=70);
 ALTER TABLE post_views ADD CONSTRAINT post_views_pkey PRIMARY KEY (post_id);
 
+-- Posts and reposts, partitioned by month. A deletion sets deleted_at, and erasure leaves a tombstone.
 CREATE TABLE posts (
   id bigint NOT NULL,
   author bigint NOT NULL,
@@ -1701,12 +1851,14 @@ CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHE
 CREATE TRIGGER webhook_post_changed AFTER UPDATE OF edited_at, deleted_at ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND (old.edited_at IS DISTINCT FROM new.edited_at OR old.deleted_at IS DISTINCT FROM new.deleted_at)) EXECUTE FUNCTION webhook_post_changed();
 CREATE TRIGGER webhook_reply_policy AFTER UPDATE OF parts ON posts FOR EACH ROW WHEN ((old.parts -> 'replyPolicy'::text) IS DISTINCT FROM (new.parts -> 'replyPolicy'::text) AND new.deleted_at IS NULL AND NOT old.edited_at IS DISTINCT FROM new.edited_at) EXECUTE FUNCTION webhook_post_changed();
 
+-- People who hide whether they are online.
 CREATE TABLE presence_hidden (
   account bigint NOT NULL
 );
 ALTER TABLE presence_hidden ADD CONSTRAINT presence_hidden_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE presence_hidden ADD CONSTRAINT presence_hidden_pkey PRIMARY KEY (account);
 
+-- Followers-only posts by mentioned person.
 CREATE TABLE private_mentions (
   account bigint NOT NULL,
   author bigint NOT NULL,
@@ -1714,11 +1866,13 @@ CREATE TABLE private_mentions (
 );
 ALTER TABLE private_mentions ADD CONSTRAINT private_mentions_pkey PRIMARY KEY (account, author, post_id);
 
+-- The progress of taking private posts out of counters after an upgrade.
 CREATE TABLE private_recount (
   done_to bigint NOT NULL,
   end_id bigint NOT NULL
 );
 
+-- The findings of the processes' checks.
 CREATE TABLE problems (
   check_name text NOT NULL,
   subject text NOT NULL,
@@ -1731,6 +1885,7 @@ CREATE TABLE problems (
 );
 ALTER TABLE problems ADD CONSTRAINT problems_pkey PRIMARY KEY (check_name, subject);
 
+-- The queue of Web Push, filled by triggers.
 CREATE TABLE push_messages (
   subscription bigint NOT NULL,
   kind smallint NOT NULL,
@@ -1743,6 +1898,7 @@ CREATE TABLE push_messages (
 ALTER TABLE push_messages ADD CONSTRAINT push_messages_pkey PRIMARY KEY (subscription, kind, notification);
 CREATE INDEX push_messages_due ON push_messages USING btree (due_at);
 
+-- Web Push subscriptions, each of which ends with its token or its app's key.
 CREATE TABLE push_subscriptions (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   token_hash text NOT NULL,
@@ -1766,12 +1922,14 @@ ALTER TABLE push_subscriptions ADD CONSTRAINT push_subscriptions_token_hash_key 
 CREATE INDEX push_subscriptions_of_account ON push_subscriptions USING btree (account);
 CREATE INDEX push_subscriptions_of_key ON push_subscriptions USING btree (app_key) WHERE app_key IS NOT NULL;
 
+-- The number of quotes of a post.
 CREATE TABLE quote_counts (
   post_id bigint NOT NULL,
   quotes integer DEFAULT 0 NOT NULL
 ) WITH (fillfactor=70);
 ALTER TABLE quote_counts ADD CONSTRAINT quote_counts_pkey PRIMARY KEY (post_id);
 
+-- The post that each quote refers to, and whether the quote is revoked.
 CREATE TABLE quotes (
   post_id bigint NOT NULL,
   quoted bigint NOT NULL,
@@ -1786,6 +1944,7 @@ CREATE TRIGGER quote_arrived_revoked AFTER INSERT ON quotes FOR EACH ROW WHEN (n
 CREATE TRIGGER quote_changed AFTER DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed();
 CREATE TRIGGER quotes_added AFTER INSERT ON quotes REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION quotes_added();
 
+-- The queue of people whose reactions may have to be hidden or shown again.
 CREATE TABLE reaction_reviews (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   account bigint,
@@ -1794,6 +1953,7 @@ CREATE TABLE reaction_reviews (
 ALTER TABLE reaction_reviews ADD CONSTRAINT reaction_reviews_pkey PRIMARY KEY (id);
 CREATE INDEX reaction_reviews_of_account ON reaction_reviews USING btree (account);
 
+-- The state of a person's UserTimeline actor: the version and the number of follows.
 CREATE TABLE readers (
   account bigint NOT NULL,
   follow_version bigint DEFAULT 1 NOT NULL,
@@ -1803,6 +1963,7 @@ CREATE TABLE readers (
 ALTER TABLE readers ADD CONSTRAINT readers_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE readers ADD CONSTRAINT readers_pkey PRIMARY KEY (account);
 
+-- The versions of blocks between datacenters.
 CREATE TABLE remote_blocks (
   account bigint NOT NULL,
   target bigint NOT NULL,
@@ -1813,6 +1974,7 @@ CREATE TABLE remote_blocks (
 ALTER TABLE remote_blocks ADD CONSTRAINT remote_blocks_pkey PRIMARY KEY (account, target);
 CREATE INDEX remote_blocks_bucket ON remote_blocks USING btree (bucket);
 
+-- The versions of follows between datacenters.
 CREATE TABLE remote_follows (
   follower bigint NOT NULL,
   followee bigint NOT NULL,
@@ -1827,6 +1989,7 @@ ALTER TABLE remote_follows ADD CONSTRAINT remote_follows_pkey PRIMARY KEY (follo
 CREATE INDEX remote_follows_bucket ON remote_follows USING btree (bucket);
 CREATE INDEX remote_follows_of_followee ON remote_follows USING btree (followee);
 
+-- The versions of likes between datacenters.
 CREATE TABLE remote_likes (
   account bigint NOT NULL,
   post_id bigint NOT NULL,
@@ -1846,6 +2009,7 @@ CREATE CONSTRAINT TRIGGER remote_reaction_changed AFTER UPDATE ON remote_likes D
 CREATE CONSTRAINT TRIGGER remote_reaction_removed AFTER DELETE ON remote_likes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.emoji IS NOT NULL) EXECUTE FUNCTION count_remote_reaction();
 CREATE TRIGGER engagement_liked_elsewhere AFTER INSERT OR UPDATE OF active ON remote_likes FOR EACH ROW EXECUTE FUNCTION engagement_liked_elsewhere();
 
+-- How far each replicated table is copied from each datacenter.
 CREATE TABLE replicated_cursors (
   datacenter smallint NOT NULL,
   table_name text NOT NULL,
@@ -1853,6 +2017,7 @@ CREATE TABLE replicated_cursors (
 );
 ALTER TABLE replicated_cursors ADD CONSTRAINT replicated_cursors_pkey PRIMARY KEY (datacenter, table_name);
 
+-- The key and version of each replicated row, also after its deletion.
 CREATE TABLE replicated_rows (
   table_name text NOT NULL,
   key jsonb NOT NULL,
@@ -1863,6 +2028,7 @@ CREATE TABLE replicated_rows (
 ALTER TABLE replicated_rows ADD CONSTRAINT replicated_rows_pkey PRIMARY KEY (table_name, key);
 CREATE INDEX replicated_rows_position ON replicated_rows USING btree (table_name, "position");
 
+-- The tables that are replicated row by row.
 CREATE TABLE replicated_tables (
   name text NOT NULL,
   key_columns text[] NOT NULL,
@@ -1870,6 +2036,7 @@ CREATE TABLE replicated_tables (
 );
 ALTER TABLE replicated_tables ADD CONSTRAINT replicated_tables_pkey PRIMARY KEY (name);
 
+-- The moderator who handles a report.
 CREATE TABLE report_assignments (
   report bigint NOT NULL,
   account bigint,
@@ -1879,6 +2046,7 @@ ALTER TABLE report_assignments ADD CONSTRAINT report_assignments_pkey PRIMARY KE
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_assignments DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report');
 CREATE TRIGGER webhook_report_assigned AFTER INSERT OR UPDATE ON report_assignments FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_report('report.updated', 'report');
 
+-- Reported posts and profiles, as they were at the report.
 CREATE TABLE report_evidence (
   report bigint NOT NULL,
   item bigint NOT NULL,
@@ -1889,6 +2057,7 @@ CREATE TABLE report_evidence (
 ALTER TABLE report_evidence ADD CONSTRAINT report_evidence_pkey PRIMARY KEY (report, item, part);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_evidence DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report', 'item', 'part');
 
+-- The media files in a report's evidence.
 CREATE TABLE report_files (
   report bigint NOT NULL,
   key text NOT NULL,
@@ -1898,6 +2067,7 @@ ALTER TABLE report_files ADD CONSTRAINT report_files_pkey PRIMARY KEY (report, k
 CREATE INDEX report_files_by_key ON report_files USING btree (key);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_files DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report', 'key');
 
+-- Moderators' notes on reports.
 CREATE TABLE report_notes (
   id bigint DEFAULT global_id() NOT NULL,
   report bigint NOT NULL,
@@ -1909,6 +2079,7 @@ ALTER TABLE report_notes ADD CONSTRAINT report_notes_pkey PRIMARY KEY (id);
 CREATE INDEX report_notes_of_report ON report_notes USING btree (report, id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_notes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+-- Reports to the moderators.
 CREATE TABLE reports (
   id bigint DEFAULT global_id() NOT NULL,
   reporter bigint,
@@ -1935,6 +2106,7 @@ CREATE TRIGGER notify_of_report AFTER INSERT ON reports FOR EACH ROW WHEN (new.r
 CREATE TRIGGER webhook_report_created AFTER INSERT ON reports FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_report('report.created', 'id');
 CREATE TRIGGER webhook_report_updated AFTER UPDATE OF category, rules, resolved_at ON reports FOR EACH ROW WHEN (old.category IS DISTINCT FROM new.category OR old.rules IS DISTINCT FROM new.rules OR old.resolved_at IS DISTINCT FROM new.resolved_at) EXECUTE FUNCTION webhook_report('report.updated', 'id');
 
+-- Finds a person's repost of a post.
 CREATE TABLE reposts (
   account bigint NOT NULL,
   post_id bigint NOT NULL,
@@ -1944,6 +2116,7 @@ CREATE TABLE reposts (
 ALTER TABLE reposts ADD CONSTRAINT reposts_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX reposts_of_post ON reposts USING btree (post_id, wrapper DESC) INCLUDE (account);
 
+-- The sanctions in force for each account, derived by triggers.
 CREATE TABLE restrictions (
   account bigint NOT NULL,
   sensitized boolean DEFAULT false NOT NULL,
@@ -1956,6 +2129,7 @@ ALTER TABLE restrictions ADD CONSTRAINT restrictions_pkey PRIMARY KEY (account);
 CREATE INDEX restrictions_due ON restrictions USING btree (review_at) WHERE review_at IS NOT NULL;
 CREATE TRIGGER group_owner_away AFTER UPDATE OF frozen, suspended_at ON restrictions FOR EACH ROW WHEN (new.frozen OR new.suspended_at IS NOT NULL) EXECUTE FUNCTION group_owner_away('account');
 
+-- The names of deleted accounts, which stay taken.
 CREATE TABLE retired_usernames (
   key text NOT NULL,
   username text NOT NULL,
@@ -1965,6 +2139,7 @@ CREATE TABLE retired_usernames (
 ALTER TABLE retired_usernames ADD CONSTRAINT retired_usernames_pkey PRIMARY KEY (key);
 CREATE INDEX retired_usernames_of_account ON retired_usernames USING btree (account);
 
+-- The tickets of writes that their senders have given up, and that must not commit.
 CREATE TABLE revoked_writes (
   ticket bigint NOT NULL,
   place bigint DEFAULT nextval('revoked_writes_place_seq'::regclass) NOT NULL
@@ -1972,6 +2147,7 @@ CREATE TABLE revoked_writes (
 ALTER TABLE revoked_writes ADD CONSTRAINT revoked_writes_pkey PRIMARY KEY (ticket);
 ALTER TABLE revoked_writes ADD CONSTRAINT revoked_writes_place_key UNIQUE (place);
 
+-- The migrations that have run.
 CREATE TABLE rookery_migrations (
   migration_id integer NOT NULL,
   created_at timestamp with time zone DEFAULT now() NOT NULL,
@@ -1979,6 +2155,7 @@ CREATE TABLE rookery_migrations (
 );
 ALTER TABLE rookery_migrations ADD CONSTRAINT rookery_migrations_pkey PRIMARY KEY (migration_id);
 
+-- The server's rules.
 CREATE TABLE rules (
   id bigint DEFAULT global_id() NOT NULL,
   text text NOT NULL,
@@ -1989,6 +2166,7 @@ CREATE TABLE rules (
 ALTER TABLE rules ADD CONSTRAINT rules_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON rules DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+-- Until when a person keeps strangers out of replies, quotes and messages.
 CREATE TABLE safety_modes (
   account bigint NOT NULL,
   ends_at timestamp with time zone NOT NULL
@@ -1996,6 +2174,7 @@ CREATE TABLE safety_modes (
 ALTER TABLE safety_modes ADD CONSTRAINT safety_modes_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON safety_modes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 
+-- Warnings and sanctions. A move copies those in force.
 CREATE TABLE sanctions (
   id bigint DEFAULT global_id() NOT NULL,
   account bigint NOT NULL,
@@ -2017,12 +2196,14 @@ CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sanctio
 CREATE TRIGGER sanction_changed AFTER INSERT OR DELETE OR UPDATE ON sanctions FOR EACH ROW EXECUTE FUNCTION sanction_changed();
 CREATE TRIGGER sanction_imposed AFTER INSERT ON sanctions FOR EACH ROW WHEN (new.notify AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION sanction_imposed();
 
+-- The scheduled backups that this server has begun.
 CREATE TABLE scheduled_backups (
   name text NOT NULL,
   is_stored boolean DEFAULT false NOT NULL
 );
 ALTER TABLE scheduled_backups ADD CONSTRAINT scheduled_backups_pkey PRIMARY KEY (name);
 
+-- Posts that wait for their time.
 CREATE TABLE scheduled_posts (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   account bigint NOT NULL,
@@ -2040,15 +2221,18 @@ CREATE INDEX scheduled_posts_due ON scheduled_posts USING btree (attempt_at) WHE
 CREATE INDEX scheduled_posts_of_account ON scheduled_posts USING btree (account, id);
 CREATE INDEX scheduled_posts_refused ON scheduled_posts USING btree (scheduled_at) WHERE attempt_at IS NULL;
 
+-- The progress of converting accents in the search index after an upgrade.
 CREATE TABLE search_letters (
   done_to bigint NOT NULL
 );
 
+-- The cursors of the search indexer.
 CREATE TABLE search_progress (
   posts_to bigint NOT NULL,
   changes_from xid8 NOT NULL
 );
 
+-- Ranges of ids that must be indexed again after an upgrade.
 CREATE TABLE search_reindex (
   subject text NOT NULL,
   above bigint NOT NULL,
@@ -2056,6 +2240,7 @@ CREATE TABLE search_reindex (
 );
 ALTER TABLE search_reindex ADD CONSTRAINT search_reindex_pkey PRIMARY KEY (subject);
 
+-- The range of posts whose index entries still lack word stems.
 CREATE TABLE search_unstemmed (
   above bigint NOT NULL,
   below bigint NOT NULL,
@@ -2064,6 +2249,7 @@ CREATE TABLE search_unstemmed (
 ALTER TABLE search_unstemmed ADD CONSTRAINT search_unstemmed_pkey PRIMARY KEY (single);
 ALTER TABLE search_unstemmed ADD CONSTRAINT search_unstemmed_single_check CHECK (single);
 
+-- Options that the owner changes at run time.
 CREATE TABLE server_options (
   name text NOT NULL,
   value jsonb NOT NULL
@@ -2071,6 +2257,7 @@ CREATE TABLE server_options (
 ALTER TABLE server_options ADD CONSTRAINT server_options_pkey PRIMARY KEY (name);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON server_options DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('name');
 
+-- The server's own keys.
 CREATE TABLE server_secrets (
   id bigint DEFAULT global_id() NOT NULL,
   name text NOT NULL,
@@ -2079,6 +2266,7 @@ CREATE TABLE server_secrets (
 ALTER TABLE server_secrets ADD CONSTRAINT server_secrets_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON server_secrets DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+-- Links that make somebody the owner.
 CREATE TABLE setup_links (
   key_hash text NOT NULL,
   expires_at timestamp with time zone NOT NULL,
@@ -2086,6 +2274,7 @@ CREATE TABLE setup_links (
 );
 ALTER TABLE setup_links ADD CONSTRAINT setup_links_pkey PRIMARY KEY (key_hash);
 
+-- Approvals and rejections of sign-ups by the staff.
 CREATE TABLE sign_up_decisions (
   account bigint NOT NULL,
   approved boolean NOT NULL
@@ -2094,6 +2283,7 @@ ALTER TABLE sign_up_decisions ADD CONSTRAINT sign_up_decisions_pkey PRIMARY KEY 
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sign_up_decisions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER decided AFTER INSERT OR UPDATE ON sign_up_decisions FOR EACH ROW EXECUTE FUNCTION sign_up_decided();
 
+-- A person's application and its state. A pending account has disabled_at set without being suspended.
 CREATE TABLE sign_ups (
   account bigint NOT NULL,
   approved boolean NOT NULL,
@@ -2119,6 +2309,7 @@ CREATE TRIGGER notify_of_late_sign_up AFTER UPDATE ON sign_ups FOR EACH ROW WHEN
 CREATE TRIGGER notify_of_sign_up AFTER INSERT ON sign_ups FOR EACH ROW WHEN (NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
 CREATE TRIGGER webhook_approved AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION webhook_approved();
 
+-- Hashtags that an upgrade has split by spelling, and whose follows must be copied.
 CREATE TABLE split_tags (
   tag text NOT NULL,
   former text NOT NULL,
@@ -2128,6 +2319,7 @@ ALTER TABLE split_tags ADD CONSTRAINT split_tags_pkey PRIMARY KEY (tag);
 CREATE INDEX split_tags_of_former ON split_tags USING btree (former);
 CREATE INDEX split_tags_unfinished ON split_tags USING btree (tag) WHERE done_to IS NOT NULL;
 
+-- The OpenID Connect provider.
 CREATE TABLE sso_provider (
   single boolean DEFAULT true NOT NULL,
   name text NOT NULL,
@@ -2140,12 +2332,14 @@ ALTER TABLE sso_provider ADD CONSTRAINT sso_provider_pkey PRIMARY KEY (single);
 ALTER TABLE sso_provider ADD CONSTRAINT sso_provider_single_check CHECK (single);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sso_provider DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('single');
 
+-- The page at which a sweep continues in a large table.
 CREATE TABLE sweep_positions (
   name text NOT NULL,
   page integer NOT NULL
 );
 ALTER TABLE sweep_positions ADD CONSTRAINT sweep_positions_pkey PRIMARY KEY (name);
 
+-- The progress of filling new tables after an upgrade.
 CREATE TABLE table_fills (
   name text NOT NULL,
   first_id bigint NOT NULL,
@@ -2154,6 +2348,7 @@ CREATE TABLE table_fills (
 );
 ALTER TABLE table_fills ADD CONSTRAINT table_fills_pkey PRIMARY KEY (name);
 
+-- Hashtags with their spelling and number of posts, for search.
 CREATE TABLE tags (
   tag text COLLATE "C" NOT NULL,
   posts bigint NOT NULL,
@@ -2164,6 +2359,7 @@ ALTER TABLE tags ADD CONSTRAINT tags_pkey PRIMARY KEY (tag);
 CREATE INDEX tags_posts ON tags USING btree (posts DESC);
 CREATE TRIGGER tag_counted AFTER INSERT ON tags FOR EACH ROW WHEN (new.tag ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text AND new.tag <> tag_key(new.tag)) EXECUTE FUNCTION tag_counted();
 
+-- Threads that a group's moderators have locked.
 CREATE TABLE thread_locks (
   thread bigint NOT NULL,
   group_id bigint NOT NULL
@@ -2173,6 +2369,7 @@ CREATE INDEX thread_locks_of_group ON thread_locks USING btree (group_id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON thread_locks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('thread');
 CREATE TRIGGER webhook_thread_locked AFTER INSERT OR DELETE ON thread_locks FOR EACH ROW EXECUTE FUNCTION webhook_thread_locked();
 
+-- How many datacenters each process knows.
 CREATE TABLE topology_readers (
   process text NOT NULL,
   datacenters smallint NOT NULL,
@@ -2180,11 +2377,13 @@ CREATE TABLE topology_readers (
 );
 ALTER TABLE topology_readers ADD CONSTRAINT topology_readers_pkey PRIMARY KEY (process);
 
+-- When trends were last computed.
 CREATE TABLE trend_progress (
   computed_at timestamp with time zone NOT NULL,
   is_partial boolean DEFAULT false NOT NULL
 );
 
+-- Moderators' decisions about trends.
 CREATE TABLE trend_reviews (
   kind text NOT NULL,
   key text NOT NULL,
@@ -2193,6 +2392,7 @@ CREATE TABLE trend_reviews (
 ALTER TABLE trend_reviews ADD CONSTRAINT trend_reviews_pkey PRIMARY KEY (kind, key);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON trend_reviews DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('kind', 'key');
 
+-- The links that trend now.
 CREATE TABLE trending_links (
   link bigint NOT NULL,
   host text NOT NULL,
@@ -2200,6 +2400,7 @@ CREATE TABLE trending_links (
 );
 ALTER TABLE trending_links ADD CONSTRAINT trending_links_pkey PRIMARY KEY (link);
 
+-- The posts that trend now.
 CREATE TABLE trending_posts (
   post_id bigint NOT NULL,
   author bigint NOT NULL,
@@ -2207,6 +2408,7 @@ CREATE TABLE trending_posts (
 );
 ALTER TABLE trending_posts ADD CONSTRAINT trending_posts_pkey PRIMARY KEY (post_id);
 
+-- The hashtags that trend now.
 CREATE TABLE trending_tags (
   tag text NOT NULL,
   score double precision NOT NULL,
@@ -2214,6 +2416,7 @@ CREATE TABLE trending_tags (
 );
 ALTER TABLE trending_tags ADD CONSTRAINT trending_tags_pkey PRIMARY KEY (tag);
 
+-- New accounts whose username reservation is not settled yet.
 CREATE TABLE username_attempts (
   account bigint NOT NULL,
   started_at timestamp with time zone DEFAULT now() NOT NULL
@@ -2221,6 +2424,7 @@ CREATE TABLE username_attempts (
 ALTER TABLE username_attempts ADD CONSTRAINT username_attempts_pkey PRIMARY KEY (account);
 CREATE INDEX username_attempts_age ON username_attempts USING btree (started_at);
 
+-- Reservations of usernames.
 CREATE TABLE username_claims (
   key text NOT NULL,
   home smallint NOT NULL,
@@ -2230,6 +2434,7 @@ CREATE TABLE username_claims (
 );
 ALTER TABLE username_claims ADD CONSTRAINT username_claims_pkey PRIMARY KEY (key);
 
+-- The queue and history of webhooks, filled by triggers.
 CREATE TABLE webhook_deliveries (
   id bigint DEFAULT global_id() NOT NULL,
   hook bigint NOT NULL,
@@ -2252,12 +2457,14 @@ CREATE INDEX webhook_deliveries_due ON webhook_deliveries USING btree (hook, due
 CREATE INDEX webhook_deliveries_of_hook ON webhook_deliveries USING btree (hook, state, id);
 CREATE TRIGGER keep_app_ids BEFORE INSERT ON webhook_deliveries FOR EACH ROW WHEN (new.event = 'status.deleted'::text OR new.event = 'account.deleted'::text) EXECUTE FUNCTION webhook_keep_app_ids();
 
+-- Webhooks that are paused after a 429.
 CREATE TABLE webhook_pauses (
   hook bigint NOT NULL,
   ends_at timestamp with time zone NOT NULL
 );
 ALTER TABLE webhook_pauses ADD CONSTRAINT webhook_pauses_pkey PRIMARY KEY (hook);
 
+-- Webhooks that were turned off by a 410.
 CREATE TABLE webhook_shutoffs (
   hook bigint NOT NULL,
   created_at timestamp with time zone DEFAULT now() NOT NULL
@@ -2266,6 +2473,7 @@ ALTER TABLE webhook_shutoffs ADD CONSTRAINT webhook_shutoffs_pkey PRIMARY KEY (h
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON webhook_shutoffs DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('hook');
 CREATE TRIGGER webhook_shut_off AFTER INSERT ON webhook_shutoffs FOR EACH ROW WHEN (new.created_at > (now() - '1 day'::interval)) EXECUTE FUNCTION webhook_shut_off();
 
+-- The receivers of webhooks.
 CREATE TABLE webhooks (
   id bigint DEFAULT global_id() NOT NULL,
   url text NOT NULL,
@@ -2281,6 +2489,7 @@ ALTER TABLE webhooks ADD CONSTRAINT webhooks_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON webhooks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 CREATE TRIGGER webhook_saved AFTER INSERT OR UPDATE OF events, enabled ON webhooks FOR EACH ROW WHEN (new.enabled) EXECUTE FUNCTION webhook_saved();
 
+-- The hidden emoji of suspended, blocked and banned people.
 CREATE TABLE withheld_reactions (
   account bigint NOT NULL,
   post_id bigint NOT NULL,
@@ -2289,6 +2498,7 @@ CREATE TABLE withheld_reactions (
 ALTER TABLE withheld_reactions ADD CONSTRAINT withheld_reactions_account_post_id_fkey FOREIGN KEY (account, post_id) REFERENCES likes(account, post_id) ON DELETE CASCADE;
 ALTER TABLE withheld_reactions ADD CONSTRAINT withheld_reactions_pkey PRIMARY KEY (account, post_id);
 
+-- Idempotency keys, kept for a day, and apps' own ids for posts, which stay.
 CREATE TABLE write_keys (
   account bigint NOT NULL,
   key text NOT NULL,

@@ -13,6 +13,11 @@ export type RecordKind =
   | "dismissed_suggestions"
   | "notification_senders"
   | "unposted_pictures"
+  | "read_announcements"
+  | "safety_mode"
+  | "sign_up"
+  | "login_methods"
+  | "active_days"
 
 export interface OwnRecord {
   /** The next page continues above this. */

@@ -31,7 +31,7 @@ const selections: Readonly<Record<RecordKind, string>> = {
     SELECT announcement AS cursor, announcement::text AS announcement_id, array_agg(name ORDER BY name) AS emoji
     FROM announcement_reactions WHERE account = $1 GROUP BY announcement`,
   reports: `
-    SELECT r.id AS cursor, a.username AS account, r.comment, r.posts::text[] AS post_ids,
+    SELECT r.id AS cursor, a.username AS account, r.comment, r.posts::text[] AS post_ids, r.rules::text[] AS rule_ids,
       ('{${categories.join(",")}}'::text[])[r.category + 1] AS category, ${iso("r.created_at")} AS created_at
     FROM reports r JOIN accounts a ON a.id = r.target WHERE r.reporter = $1`,
   follow_requests: `
@@ -64,7 +64,25 @@ const selections: Readonly<Record<RecordKind, string>> = {
         (shown->>'stem') || '-original.' || (shown->>'extension')) AS file,
       shown->>'description' AS description, shown->'file'->>'name' AS name, shown->'file'->>'format' AS format
     FROM media WHERE account = $1 AND purpose = ${purposes.post} AND state = ${states.stored}
-      AND post_id IS NULL AND expires_at > now()`
+      AND post_id IS NULL AND expires_at > now()`,
+  read_announcements: `
+    SELECT announcement AS cursor, announcement::text AS announcement_id FROM announcement_dismissals WHERE account = $1`,
+  safety_mode: `SELECT account AS cursor, ${iso("ends_at")} AS ends_at FROM safety_modes WHERE account = $1`,
+  sign_up: `
+    SELECT account AS cursor, reason, host(ip) AS ip, locale, ${iso("created_at")} AS created_at
+    FROM sign_ups WHERE account = $1`,
+  login_methods: `
+    SELECT id AS cursor, kind, name, ${iso("created_at")} AS created_at, ${iso("used_at")} AS used_at
+    FROM login_methods WHERE account = $1`,
+  active_days: `
+    SELECT to_char(m.month, 'YYYYMM')::bigint AS cursor, to_char(m.month, 'YYYY-MM') AS month,
+      ARRAY(SELECT n FROM generate_series(1, 31) n WHERE (m.bits >> (n - 1)) & 1 = 1) AS days
+    FROM (
+      SELECT month, bit_or(days) AS bits FROM (
+        SELECT month, days FROM active_days WHERE account = $1
+        UNION ALL SELECT month, days FROM app_active_days WHERE account = $1
+      ) d GROUP BY month
+    ) m`
 }
 
 export const ownRecords = (

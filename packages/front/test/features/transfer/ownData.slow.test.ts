@@ -3,9 +3,12 @@ import { assert, describe, it } from "@effect/vitest"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
+import * as Catalog from "@rookery/testkit/internal/tables/Catalog"
 import { parse } from "csv-parse/sync"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import { type Client, eventually, type Someone, withFront, withFronts } from "../../fixtures/FrontFixture.ts"
+import * as Groups from "../../fixtures/Groups.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 import { added } from "../../fixtures/Pictures.ts"
 import { unzip } from "../../fixtures/Unzip.ts"
@@ -14,6 +17,45 @@ const as = (client: Client, { token }: Someone) => (method: string, path: string
   client.ok(method, `/api/${path}`, { token, json })
 
 const poll = { options: ["yes", "no"], expires_in: 3_600 }
+
+/** Gives the person a value for each personal column that the story below leaves empty. */
+const fillTheRest = Effect.fnUntraced(function*(client: Client, person: Someone, other: Someone, post: string) {
+  const sql = yield* SqlClient.SqlClient
+  const call = as(client, person)
+  yield* client.post(person, "coffee?", { poll })
+  yield* call("POST", `v1/statuses/${post}/bookmark`)
+  yield* call("POST", `v1/accounts/${(yield* client.signUp("blocked")).id}/block`)
+  yield* call("POST", "v1/markers", { home: { last_read_id: post } })
+  yield* call("POST", "v2/filters", { title: "Sport", context: ["home"], keywords_attributes: [{ keyword: "golf" }] })
+  yield* as(client, other)("POST", `v1/accounts/${person.id}/follow`)
+  const group = yield* Groups.make(client, other, "club", { visibility: "public" })
+  yield* group.add(person)
+  const important = yield* client.post(other, "@club read this")
+  yield* group.ok(other, "PUT", `/important/${important.id}`)
+  yield* group.ok(person, "POST", `/important/${important.id}/acknowledge`)
+  for (const statement of [
+    `UPDATE accounts SET custom = '{"level":3}' WHERE id = $1`,
+    "INSERT INTO invitations (code, account) VALUES ('welcome', $1)",
+    "INSERT INTO sanctions (account, kind) VALUES ($1, 'none')",
+    "INSERT INTO login_methods (account, kind, secret, name) VALUES ($1, 'passkey', 'hidden', 'Phone')",
+    "INSERT INTO safety_modes VALUES ($1, now())",
+    "INSERT INTO active_days VALUES ($1, '2026-01-01', 1)",
+    "INSERT INTO app_active_days VALUES ($1, '2026-01-01', 1 << 30)"
+  ]) yield* sql.unsafe(statement, [BigInt(person.id)])
+})
+
+const download = Effect.fnUntraced(function*(client: Client, person: Someone) {
+  const { url } = yield* as(client, person)("POST", "x/account/archive")
+  const response = yield* Effect.promise(() => fetch(client.base + new URL(url).pathname))
+  return unzip(Buffer.from(yield* Effect.promise(() => response.arrayBuffer())))
+})
+
+/** The columns that the catalogue promises and the files lack. Most CSV files have no header, so only rows count. */
+const missingIn = (files: ReadonlyMap<string, Buffer>) =>
+  Catalog.personalColumns.filter(({ download: file, key }) => {
+    const text = files.get(file)?.toString("utf8") ?? ""
+    return file.endsWith(".json") ? !text.includes(`"${key}":`) : file.endsWith(".csv") && text === ""
+  }).map(({ column, table }) => `${table}.${column}`)
 
 describe("the download of a person's data", () => {
   it.live("has everything that they made, in files that parse", () =>
@@ -57,6 +99,7 @@ describe("the download of a person's data", () => {
           text: "news"
         })
         yield* call("PUT", `v1/announcements/${news.id}/reactions/🎉`)
+        yield* call("POST", `v1/announcements/${news.id}/dismiss`)
         yield* call("DELETE", `v1/suggestions/${cat.id}`)
         yield* call("PUT", "v2/notifications/policy", { for_not_following: "filter" })
         yield* call("POST", "v1/lists", { title: "Empty" })
@@ -70,12 +113,7 @@ describe("the download of a person's data", () => {
         const [request] = yield* eventually(call("GET", "v1/notifications/requests"), (found) => found.length > 0)
         yield* call("POST", `v1/notifications/requests/${request.id}/accept`)
 
-        const { url } = yield* call("POST", "x/account/archive")
-        const files = unzip(
-          Buffer.from(
-            yield* Effect.promise(async () => (await fetch(client.base + new URL(url).pathname)).arrayBuffer())
-          )
-        )
+        const files = yield* download(client, ann)
         const text = (name: string) => files.get(name)!.toString("utf8")
         const read = (name: string) => name.endsWith(".csv") ? parse(text(name)) : JSON.parse(text(name))
         for (const name of [...files.keys()].filter((one) => one !== "README.txt")) {
@@ -102,6 +140,8 @@ describe("the download of a person's data", () => {
           dismissed_suggestions: cats,
           reactions: { post_id: theirs.id, emoji: "🎉" },
           announcement_reactions: { announcement_id: news.id, emoji: ["🎉"] },
+          read_announcements: { announcement_id: news.id },
+          sign_up: { ip: "127.0.0.1", reason: "" },
           logins: { app: { name: "test", website: null } }
         }
         for (const [name, expected] of Object.entries(only)) {
@@ -120,6 +160,12 @@ describe("the download of a person's data", () => {
         assert.lengthOf(read("lists.json"), 2)
         assert.deepStrictEqual(read("lists.csv"), [["'=cmd|' /C calc'!A0", "bob@rookery.example"]])
         assert.lengthOf(read("following_accounts.csv"), 1 + 42)
+
+        yield* fillTheRest(client, ann, bob, theirs.id)
+        const full = yield* download(client, ann)
+        assert.deepStrictEqual(missingIn(full), [])
+        assert.notInclude(String(full.get("login_methods.json")), "hidden")
+        assert.deepInclude(JSON.parse(String(full.get("active_days.json"))), { month: "2026-01", days: [1, 31] })
       })
     ))
 })

@@ -1,0 +1,52 @@
+/** An entry of the table catalogue (Catalog.ts). Lists of columns are separated by whitespace. */
+
+/** What happens to a table's rows when their account is deleted. */
+type Erasure =
+  /** No row remains that has the account's id in this column. */
+  | { readonly deletedBy: string }
+  /** The content is erased along with the row of that table. test/erasure/markers.release.test.ts looks for remains. */
+  | { readonly erasedWith: string }
+  /** An exception, which docs/community/deletion.md lists with these words. */
+  | { readonly keptAs: string }
+  /** A queue, a cache or a computed result, whose rows expire. */
+  | "temporary"
+  /** Rows may stay, but have no text. */
+  | "onlyIds"
+
+/** What a move to another datacenter does with a column (packages/datacenters/src/moves/). */
+type Move =
+  /** OwnData.ts copies the value. */
+  | "copied"
+  /** The successor gets the value in another way, such as Follows.ts. */
+  | "otherStep"
+  /** Posts, likes, votes and notifications stay with the former account. */
+  | "staysWithPosts"
+  /** A record of what happened to the former account. */
+  | "staysAsRecord"
+  /** Roles must be given again. */
+  | "staysAsRole"
+  /** The person logs in again. */
+  | "endsWithLogin"
+  /** The command refuses an account that has such data. */
+  | "preventsMove"
+
+/** The file of the person's download that has a column, or the reason why no file does. */
+type Download = `${string}.${"json" | "csv"}` | "secret" | "staffOnly" | "aboutOthers" | "belongsToApp"
+
+export interface PersonalColumns {
+  /** Write `column:key` if the JSON file has the column under another key. */
+  readonly columns: string
+  readonly move: Move
+  readonly download: Download
+}
+
+export interface Table {
+  /** Becomes the table's comment in schema.sql. */
+  readonly purpose: string
+  /** Applies to all columns. Required if the table names an account, or can hold a person's text. */
+  readonly erasure?: Erasure
+  /** What a person has written or chosen, and what the server records about the person. */
+  readonly personal?: ReadonlyArray<PersonalColumns>
+  /** All other columns: keys, bookkeeping, derived values, and the server's own content. */
+  readonly technical: string
+}
