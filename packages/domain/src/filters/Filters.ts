@@ -5,6 +5,7 @@
  * must be a whole word does not match if a letter or digit precedes or follows it. This does not apply to scripts
  * without spaces, such as Chinese, Japanese and Thai, nor to Korean, which adds endings to words.
  */
+import * as Invisible from "../text/Invisible.ts"
 import * as SearchText from "../search/SearchText.ts"
 import * as Letters from "../text/Letters.ts"
 import * as Scripts from "../text/Scripts.ts"
@@ -61,7 +62,8 @@ const separator = "\u0001"
 
 const letter = /[\p{L}\p{N}\p{M}_]/u
 const hangul = /\p{Script=Hangul}/u
-const space = /\s/
+/** With Hangul fillers and the empty Braille pattern, which look like spaces. */
+const space = /[\s\u115f\u1160\u2800]/
 /** The border, soft hyphens, zero-width spaces, and selectors for the colour of emoji. */
 const invisible = /[\0\u00ad\u200b\u2060]|\ufe0e|\ufe0f/
 const apostrophes = /[\u2018\u2019\u02bc]/g
@@ -104,12 +106,12 @@ const withoutOuterBorders = (marked: string): string =>
   marked.slice(marked.startsWith(border) ? 1 : 0, marked.endsWith(border) ? -1 : undefined)
 
 const patternOf = ({ keyword, wholeWord }: FilterKeyword): string => {
-  const marked = Scripts.withLetterEnds(searchable(keyword))
+  const marked = Scripts.withLetterEnds(searchable(Invisible.strip(keyword)))
   return wholeWord ? marked : withoutOuterBorders(marked)
 }
 
 /** Whether a keyword has no visible character. It would match nothing, or everything. */
-export const isBlank = (keyword: string): boolean => searchable(keyword).trim() === ""
+export const isBlank = (keyword: string): boolean => Invisible.isBlank(searchable(keyword))
 
 /**
  * The length of a keyword, before or after folding, whichever is more. Folding drops invisible characters, and makes
@@ -157,9 +159,14 @@ export const compile = (filters: ReadonlyArray<Filter>): FilterMatcher => {
   }
 }
 
-/** The texts of a post as `matchesOf` needs them. One result serves any number of viewers. */
-export const textOf = (texts: ReadonlyArray<string>): string =>
-  Scripts.withLetterEnds(searchable(texts.join(separator)))
+/**
+ * The texts of a post as `matchesOf` needs them. One result serves any number of viewers. An invisible character may
+ * disguise a word, or end one as the non-joiner does before a Persian suffix, so such a text is read in both ways.
+ */
+export const textOf = (texts: ReadonlyArray<string>): string => {
+  const readings = texts.flatMap((text) => [...new Set([text, Invisible.strip(text)])])
+  return Scripts.withLetterEnds([...new Set(readings.map(searchable))].join(separator))
+}
 
 /** A filter that matches a post, and why. */
 export interface FilterMatch {

@@ -2,6 +2,7 @@
  * Parses search queries with Mastodon's syntax: words, "exact phrases", -excluded, #tag, @name, and the operators
  * `from:`, `has:`, `is:`, `language:`, `before:`, `after:` and `during:`. Everything else counts as words.
  */
+import * as Punctuation from "./Punctuation.ts"
 import * as PastIds from "../ids/PastIds.ts"
 import * as HashtagScanner from "../text/HashtagScanner.ts"
 import * as Letters from "../text/Letters.ts"
@@ -142,7 +143,8 @@ const plain = (text: string, isNot: boolean): Term | undefined =>
     ? { kind: "term", term: IndexTerms.mention(nameOf(text)), isNot }
     : wordsTerm(text, isNot)
 
-const read = (text: string, anyForm: boolean): SearchQuery => {
+const read = (typed: string, anyForm: boolean): SearchQuery => {
+  const text = Punctuation.toAscii(typed)
   const terms: Array<Term> = []
   const bounds: Bounds = { above: 0n, below: undefined }
   piece.lastIndex = 0

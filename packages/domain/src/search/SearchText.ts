@@ -4,6 +4,8 @@
  * Korean and scripts without spaces are split into pairs of characters, as in Lucene's CJKBigramFilter. Dictionaries
  * would be an alternative, but they differ between versions of ICU.
  */
+import * as Punctuation from "./Punctuation.ts"
+import * as Invisible from "../text/Invisible.ts"
 import * as Letters from "../text/Letters.ts"
 import * as Scripts from "../text/Scripts.ts"
 
@@ -44,8 +46,14 @@ const spacedRun = `(?:(?![${Scripts.continuous}])[\\p{L}\\p{N}\\p{M}])+`
  */
 const run = new RegExp(`(${pairedRun})|(${emoji})|${spacedRun}`, "gu")
 
-/** Skin tones, joiners inside words, and the invisible spaces that Thai and Khmer texts have for line breaks. */
-const skipped = new RegExp(`\\p{Emoji_Modifier}|(?<=[\\p{L}\\p{M}])\u200d|(?<=[${Scripts.stacking}])\u200b`, "gu")
+/** No invisible character ends a word of these scripts, as the non-joiner does in Persian. */
+const unjoined = `0-9\\p{Script=Latin}\\p{Script=Greek}\\p{Script=Cyrillic}${Scripts.continuous}`
+
+/** Skin tones, and invisible characters inside words. */
+const skipped = new RegExp(
+  `\\p{Emoji_Modifier}|(?<=[\\p{L}\\p{M}])[\\ufeff\\u200d]|(?<=[${unjoined}])[${Invisible.characters}]+`,
+  "gu"
+)
 
 const letters = /.\p{M}*/gu
 const unspacedCharacter = new RegExp(`[${Scripts.unspaced}]`, "u")
@@ -102,11 +110,12 @@ export const namesOf = (text: string): ReadonlyArray<string> =>
   (Letters.searchForm(text).match(nameWord) ?? []).slice(0, 8).map((word) => word.slice(0, lengthMax))
 
 /**
- * Makes a test for whether a text contains each word of a query, also as part of a word. For lists without an index.
+ * Makes a test for whether a text contains each word and phrase of a query, also as part of a word. For lists without
+ * an index.
  */
 export const makeMatcher = (query: string): (text: string) => boolean => {
-  const folded = (text: string): string => Letters.letterForm(text).replaceAll(skipped, "")
-  const wanted = Scripts.withLetterEnds(folded(query)).split(/\s+/)
+  const folded = (text: string): string => Punctuation.toAscii(Letters.letterForm(text)).replaceAll(skipped, "").replaceAll(/[‘’]/g, "'").replaceAll(/\s+/g, " ")
+  const wanted = Punctuation.piecesOf(Scripts.withLetterEnds(folded(query))).map((piece) => piece.replaceAll(/^" ?| ?"$/g, ""))
   return (text) => {
     const own = folded(text)
     const searched = Scripts.withLetterEnds(`${own} ${Letters.searchForm(own)}`)

@@ -2,6 +2,7 @@
  * Other forms of a word, such as "magpies" for "magpie". The stemmers are those of Postgres. A post is stemmed in its own
  * language and a query in all, so that the German stem of "corner" does not find English posts about corn.
  */
+import * as SpanishVerbs from "./SpanishVerbs.ts"
 import * as Letters from "../text/Letters.ts"
 import * as IndexTerms from "./IndexTerms.ts"
 import type { Condition } from "./SearchQuery.ts"
@@ -76,6 +77,15 @@ export const alternativesOf = (word: string, stemOf: StemOf): ReadonlyArray<Read
     return [[IndexTerms.stem(language, stem)], ...isWordToo ? [[stem, IndexTerms.stemmedIn(language)]] : []]
   })
 
+/** A post that is stemmed as Spanish also matches if it has one of these terms. */
+export const spanishTermsOf = (condition: Condition, stemOf: StemOf): ReadonlyArray<string> => {
+  const word = wordOf(condition)
+  const known = word && stemOf(word, "es")
+  if (!word || !known || condition.kind !== "words") return []
+  const { stem, words } = SpanishVerbs.formsOf(word, known, (condition.words[0]!.marked ?? word) !== word)
+  return stem === undefined ? words : [IndexTerms.stem("es", stem), ...words]
+}
+
 /** Only Arabic words lose prefixes. German ones lose their umlauts. */
 const initialOf = (word: string): string => word[0]! >= "\u0621" ? "" : Letters.searchForm(word[0]!)
 
@@ -89,7 +99,10 @@ export const candidatesIn = (text: string, searched: ReadonlyArray<string>): Rea
 export const formsIn = ({ language, words }: Words, searched: string, stemOf: StemOf): ReadonlyArray<string> => {
   const forms = (one: Language): ReadonlyArray<string> => {
     const stem = stemOf(searched, one)
-    return words.filter((word) => stem ? stemOf(word, one) === stem : stem === "" && word === searched)
+    if (!stem) return words.filter((word) => stem === "" && word === searched)
+    const verb = one === "es" ? SpanishVerbs.formsOf(searched, stem, true) : undefined
+    const stems = [stem, verb?.stem ?? stem]
+    return words.filter((word) => stems.includes(stemOf(word, one) ?? "") || verb?.words.includes(word) === true)
   }
   const own = forms(declared(language) ?? latin[0])
   return own.length > 0 ? own : languagesOf(searched).flatMap(forms)

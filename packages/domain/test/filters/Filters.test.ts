@@ -29,6 +29,18 @@ describe("a filter", () => {
       ["cat", true, "concatenate", false],
       ["cat", false, "concatenate", true],
       ["cat", true, "cat_food", false],
+      ...Array.from("\u200c\u200d\ufeff\u200e\u202c\u2063\u180e\u3164\u0001\u{e0041}").flatMap((unseen) => [
+        ["casino", true, `a ca${unseen}sino`, true],
+        [`ca${unseen}sino`, true, "casino", true],
+        ["casino", true, `best${unseen}casino`, true]
+      ]),
+      ["bad word", true, "bad\u2800word", true],
+      ["año", true, "an\u200d\u0303o", true],
+      ["کتاب", true, "کتاب\u200cها", true],
+      ["می\u200cخواهم", true, "میخواهم", true],
+      ["👩‍🚀", false, "👩‍🚀", true],
+      ["👩‍🚀", false, "👩🚀", false],
+      ["🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}", false, "🏴", false],
       ["café", true, "CAFE\u0301", true],
       ["caf", true, "café", false],
       ["été", true, "l’été indien", true],
@@ -74,7 +86,7 @@ describe("a filter", () => {
     assert.deepStrictEqual(found(999), [["2", true, []], ["1", false, ["ONE", "one", "two"]]])
     assert.deepStrictEqual(found(1_000), [["1", false, ["ONE", "one", "two"]]])
     assert.isFalse(isMatch("one two", false, "one\u0001two"), "a phrase does not match across two texts")
-    assert.deepStrictEqual(["", " ", "\u200b", "."].map(Filters.isBlank), [true, true, true, false])
+    assert.deepStrictEqual(["", " ", "\u200b\u200c\u200d\u3164", "."].map(Filters.isBlank), [true, true, true, false])
   })
 
   const seed = inject("oracleSeed")

@@ -1,4 +1,5 @@
 /** Columns of accounts, and their conversion. */
+import * as Invisible from "@rookery/domain/internal/text/Invisible"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { SqlClient } from "effect/sql"
@@ -81,7 +82,7 @@ const usualOf = (row: Row): AccountRow => ({
   no: row.no,
   shard: row.shard,
   username: row.username,
-  displayName: row.displayName,
+  displayName: Invisible.emptyIfBlank(row.displayName),
   note: row.note,
   locked: row.locked,
   bot: row.bot,

@@ -135,10 +135,16 @@ const matching = (one: Condition): string => {
   return orUnless(present, one.outdated && phrase(one.outdated), [IndexTerms.current])
 }
 
-const condition = (one: Condition, stemOf: Stems.StemOf): string => {
+/** Each costs up to 46 lookups in the index, so only the first conditions get the forms of Spanish verbs. */
+const conjugatedMax = 4
+
+const condition = (one: Condition, stemOf: Stems.StemOf, isConjugated: boolean): string => {
   const word = Stems.wordOf(one)
   const others = word === undefined ? [] : Stems.alternativesOf(word, stemOf)
-  return `${one.isNot ? "!" : ""}(${[matching(one), ...others.map((all) => all.map(quoted).join(" & "))].join(" | ")})`
+  const choices = [matching(one), ...others.map((all) => all.map(quoted).join(" & "))]
+  const spanish = isConjugated ? Stems.spanishTermsOf(one, stemOf) : []
+  if (spanish.length > 0) choices.push(`${quoted(IndexTerms.stemmedIn("es"))} & (${spanish.map(quoted).join(" | ")})`)
+  return `${one.isNot ? "!" : ""}(${choices.join(" | ")})`
 }
 
 /** All conditions must match, and one of the time terms. Without `stemOf`, all words are exact. */
@@ -146,7 +152,7 @@ export const queryOf = (
   conditions: ReadonlyArray<Condition>,
   times: ReadonlyArray<string>,
   stemOf: Stems.StemOf = () => undefined
-): string => [...conditions.map((one) => condition(one, stemOf)), `(${times.map(quoted).join(" | ")})`].join(" & ")
+): string => [...conditions.map((one, i) => condition(one, stemOf, i < conjugatedMax)), `(${times.map(quoted).join(" | ")})`].join(" & ")
 
 /**
  * In `accounts.name_words`, it begins the words that are not ASCII, and alone marks a name that has such words

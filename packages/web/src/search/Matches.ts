@@ -1,4 +1,5 @@
 /** Finds the words of a search in the text of a result. */
+import * as Punctuation from "@rookery/domain/internal/search/Punctuation"
 import * as Letters from "@rookery/domain/internal/text/Letters"
 import * as Scripts from "@rookery/domain/internal/text/Scripts"
 
@@ -19,7 +20,7 @@ export type Finder = (text: string) => ReadonlyArray<readonly [start: number, en
 
 /** `forms` are the other forms of the query's words, from the server. The ranges are in order, and do not overlap. */
 export const makeFinder = (query: string, forms: ReadonlyArray<string>): Finder => {
-  const phrases = [...query.match(/-?"[^"]*"?|\S+/g) ?? [], ...forms].filter((piece) => !piece.startsWith("-"))
+  const phrases = [...Punctuation.piecesOf(query), ...forms].filter((piece) => !piece.startsWith("-"))
     .map(unitsOf).filter(({ length }) => length > 0).toSorted((a, b) => b.length - a.length)
   return (text) => {
     const units = unitsOf(text)

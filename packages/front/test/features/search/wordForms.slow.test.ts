@@ -12,6 +12,11 @@ const pairs = [
   ["Prüfung", "Prüfungen", "de"],
   ["canción", "canciones", "es"],
   ["información", "informaciones", "es"],
+  ...["comió", "comio", "comí", "comía", "comíamos", "comerá", "comerían", "coméis"].map((form) => ["comer", form, "es"]),
+  ["hablamos", "hablaré", "es"],
+  ["hablo", "hablábamos", "es"],
+  ["vivió", "vivirán", "es"],
+  ["cambiar", "cambió", "es"],
   ["niño", "niñas", "es"],
   ["كتاب", "الكتاب", "ar"],
   ["معلم", "المعلمون", "en"]
@@ -24,6 +29,18 @@ const cases = [
   ["update", "新しいupdatesです", "ja", true],
   ["the", "the end", "en", true],
   ['"magpie"', "magpies", "en", false],
+  ...["“red kite”", "„red kite“", "« red kite »", "「red kite」"].flatMap((query) => [
+    [query, "a red kite", "en", true],
+    [query, "the kite is red", "en", false]
+  ]),
+  ["nest －egg", "nest egg", "en", false],
+  ["from：ann wren", "wren", "en", true],
+  ["casino", "ca\u200csi\ufeff\u200bno", "en", true],
+  ["دفتر", "دفتر\u200cها", "fa", true],
+  ["pato", "patio", "es", false],
+  ["patio", "pato", "es", false],
+  ["carta", "cartera", "es", false],
+  ["pan -comer", "comió pan", "es", false],
   ["#heron", "#herons", "en", false],
   ["nest -egg", "nests with eggs", "en", false],
   ['nest -"egg"', "nests with eggs", "en", true],
@@ -50,12 +67,13 @@ it.live("finds other forms of a word on request, also in rows that 0.6 has index
         cases.filter((one, i) => found[i].statuses.some(({ id }) => id === posts[i].id) !== one[3]),
         []
       )
-      const forms = yield* Effect.forEach(["cancel", "haus", "corn", "kind", "كتاب"], (query) => search(query))
+      const forms = yield* Effect.forEach(["cancel", "haus", "corn", "kind", "hablar", "كتاب"], (query) => search(query))
       assert.deepStrictEqual(forms.map((one) => one.word_forms), [
         ["cancelled"],
         ["häuser"],
         ["corns"],
         ["kinder"],
+        ["hablo", "hablabamos", "hablamos", "hablare"],
         ["الكتاب"]
       ])
       const exact = yield* search("cancel", "")
