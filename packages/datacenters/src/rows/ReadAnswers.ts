@@ -83,7 +83,8 @@ export const start = Effect.fnUntraced(function*(context: GossipContext) {
           Effect.map(posts.isAmong(which, post, awaits.account, query.emoji), (is) => is === awaits.isListed)
         )
       }
-      return { people: yield* posts[which](post, { ...query, before: before ?? undefined, after: after ?? undefined }) }
+      const bounds = { before: before ?? undefined, after: after ?? undefined }
+      return { people: yield* posts[which](post, { ...query, ...bounds, withoutSuspended: true }) }
     })
   )
 })

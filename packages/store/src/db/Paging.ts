@@ -1,4 +1,5 @@
 /** The SQL for one page of a list. All lists with cursors of their own use it, so they all page by the same rule. */
+import { hasRow } from "./Lookups.ts"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import type { SqlClient, Statement } from "effect/sql"
 
@@ -9,6 +10,8 @@ export interface CursorQuery {
   readonly limit: number
   /** Whether the page has the oldest rows above `after`, instead of the newest ones. */
   readonly upwards?: boolean
+  /** For lists of people. */
+  readonly withoutSuspended?: boolean
 }
 
 export const idMax = 9_223_372_036_854_775_807n
@@ -30,6 +33,12 @@ export const pageBy = (
   return sql`${cursor} > ${after ?? 0n} AND ${cursor} < ${before ?? idMax}
     ORDER BY ${cursor} ${sql.literal(upwards === true ? "ASC" : "DESC")} LIMIT ${limit}`
 }
+
+/** `pageBy` for a list of people. `account` is the column with their ids, and names its table. */
+export const peopleBy = (sql: SqlClient.SqlClient, column: string, account: string, query: CursorQuery): Statement.Fragment =>
+  query.withoutSuspended === true
+    ? sql`NOT ${sql.literal(hasRow("authors", `account = ${account} AND disabled`))} AND ${pageBy(sql, column, query)}`
+    : pageBy(sql, column, query)
 
 /** Returns the rows of a page with the newest first. */
 export const newestFirst = <A>({ upwards }: CursorQuery, rows: ReadonlyArray<A>): ReadonlyArray<A> =>

@@ -12,7 +12,7 @@ import { Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"
 import { allFollowers } from "../accounts/FollowerSql.ts"
-import { newestFirst, pageBy } from "../db/Paging.ts"
+import { newestFirst, peopleBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { groupOf, isMember } from "../posts/AudienceSql.ts"
@@ -273,7 +273,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       Effect.map(
         sql<People[number]>`
           SELECT account AS id, i.id AS cursor FROM group_invitations i
-          WHERE group_id = ${group} AND ${pageBy(sql, "i.id", query)}`,
+          WHERE group_id = ${group} AND ${peopleBy(sql, "i.id", "i.account", query)}`,
         (rows) => newestFirst(query, rows)
       ),
     /** Returns false if the group has `Limits.pinsMax` other pins. */

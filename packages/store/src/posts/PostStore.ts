@@ -12,7 +12,7 @@ import { SqlClient, type Statement } from "effect/sql"
 import { editAnywhere } from "../archive/EditArchived.ts"
 import { history } from "../archive/History.ts"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
-import { newestFirst, pageBy } from "../db/Paging.ts"
+import { newestFirst, peopleBy } from "../db/Paging.ts"
 import { int8s, operation, operations, type Sql } from "../db/Statement.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import * as ReactionSql from "../reactions/ReactionSql.ts"
@@ -124,7 +124,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     Effect.map(
       sql<InteractingAccount>`
         SELECT m.id, m.cursor FROM (${sql.literal(`${from} WHERE post_id = `)}${id} ${which}) m WHERE ${
-          pageBy(sql, "m.cursor", query)
+          peopleBy(sql, "m.cursor", "m.id", query)
         }`,
       (rows) => newestFirst(query, rows)
     )

@@ -7,7 +7,7 @@ import * as Limits from "@rookery/domain/internal/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { notRevoked } from "../cluster/WriteFence.ts"
-import { type CursorQuery, newestFirst, pageBy } from "../db/Paging.ts"
+import { type CursorQuery, newestFirst, peopleBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { isPrivateGroup } from "../groups/GroupSql.ts"
 import { insertNotifications, notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"
@@ -204,7 +204,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       Effect.map(
         sql<{ id: AccountId; cursor: bigint }>`
         SELECT ${sql(other)} AS id, id AS cursor FROM follows WHERE ${sql(own)} = ${account} AND active
-          AND ${sql.literal(condition)} AND ${pageBy(sql, "follows.id", query)}`,
+          AND ${sql.literal(condition)} AND ${peopleBy(sql, "follows.id", `follows.${other}`, query)}`,
         (rows) => ({ accounts: newestFirst(query, rows) })
       )
   const followers = page("followee", "follower")

@@ -6,7 +6,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { hasRow } from "../db/Lookups.ts"
-import { newestFirst, pageBy } from "../db/Paging.ts"
+import { newestFirst, peopleBy } from "../db/Paging.ts"
 import { int4s, int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import { isPrivateGroup } from "../groups/GroupSql.ts"
 import type { AccountPage, PeopleQuery } from "./FollowStore.ts"
@@ -131,7 +131,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     const shown = query.withoutPrivateGroups === true ? ` AND NOT ${isPrivateGroup("m.target")}` : ""
     const rows = sql<{ id: AccountId; cursor: bigint }>`
       SELECT ${sql(other)} AS id, m.id AS cursor FROM ${sql(table)} m
-      WHERE ${sql(own)} = ${account} AND ${sql.literal(standing[table] + shown)} AND ${pageBy(sql, "m.id", query)}`
+      WHERE ${sql(own)} = ${account} AND ${sql.literal(standing[table] + shown)} AND ${peopleBy(sql, "m.id", `m.${other}`, query)}`
     return Effect.map(rows, (found) => ({ accounts: newestFirst(query, found) }))
   }
 

@@ -3,6 +3,7 @@
  * index can be rebuilt from the other tables at any time. The word index has no order, so the search goes through
  * slices of time, the nearest first.
  */
+import { suspendedAccounts } from "../moderation/sanctions/Restrictions.ts"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
 import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
@@ -131,6 +132,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     )
     SELECT h.post_id AS id, h.version FROM h
     WHERE h.post_id > ${above} AND h.post_id < ${below} AND ${findable(search, above, below)}
+      AND h.author NOT IN (${sql.literal(suspendedAccounts)})
     ORDER BY h.post_id ${sql.literal(search.upwards ? "ASC" : "DESC")} LIMIT ${limit}`
 
   /** Searches slice after slice and adds the results to `found`. Ends when the page is full or no slice is left. */

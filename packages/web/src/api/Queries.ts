@@ -188,6 +188,16 @@ export const relationshipQuery = (api: Api, id: string) =>
 export const searchQuery = (api: Api, text: string) =>
   queryOptions({
     queryKey: ["posts", "search", text],
-    queryFn: () => readObject(api.v2.search.list.$raw({ q: text, limit: pageSizeOf({ kind: "search" }), ...anyForm })),
+    queryFn: async () => {
+      const limit = pageSizeOf({ kind: "search" })
+      const answer = await api.v2.search.list.$raw({ q: text, limit, ...anyForm })
+      const found = await readObject(Promise.resolve(answer))
+      const last = found.statuses.at(-1)?.id
+      const reached = nextOf(answer.headers.get("link"))?.["max_id"] ?? last
+      // A search that ran out of time has a short or empty page, and a link that leads past its last post.
+      const rest: { readonly moreBelow?: string } =
+        reached !== undefined && (reached !== last || found.statuses.length === limit) ? { moreBelow: reached } : {}
+      return { ...found, ...rest }
+    },
     enabled: text !== ""
   })

@@ -3,7 +3,7 @@ import { useQuery } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useEffect, useRef } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
-import { pageSizeOf, searchQuery } from "../api/Queries.ts"
+import { searchQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { WhoToFollow } from "../graph/Suggestions.tsx"
 import { navigate } from "../navigation/History.ts"
@@ -23,17 +23,12 @@ const Results = ({ text }: { readonly text: string }): ReactNode => {
   const words = useWords()
   const { data, isError, refetch } = useQuery(searchQuery(useApi(), text))
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
-  const { accounts, hashtags, statuses } = data
-  if (accounts.length + hashtags.length + statuses.length === 0) {
-    return (
-      <>
-        <PartialNote of={[data]} />
-        <Empty title={words.nothingFound(text)}>
-          <NextStep to="explore" />
-        </Empty>
-      </>
-    )
-  }
+  const { accounts, hashtags, moreBelow, statuses } = data
+  const empty = accounts.length + hashtags.length + statuses.length === 0 && (
+    <Empty title={words.nothingFound(text)}>
+      <NextStep to="explore" />
+    </Empty>
+  )
   return (
     <>
       <PartialNote of={[data]} />
@@ -63,11 +58,11 @@ const Results = ({ text }: { readonly text: string }): ReactNode => {
           </Marked>
         </section>
       )}
-      {statuses.length === pageSizeOf({ kind: "search" }) && (
+      {moreBelow === undefined ? empty : (
         <SearchTimeline
-          name={{ kind: "search", text, below: statuses.at(-1)!.id }}
+          name={{ kind: "search", text, below: moreBelow }}
           hasPartialNote={!data.isPartial}
-          empty={null}
+          empty={empty}
         />
       )}
     </>

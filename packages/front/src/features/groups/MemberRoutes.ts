@@ -10,12 +10,12 @@ import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, withCode } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
-import * as LinkHeader from "../../http/LinkHeader.ts"
+import * as PeoplePages from "../accounts/PeoplePages.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
-import { accountList, addressOf, anyAccount, viewerOf } from "../RouteSteps.ts"
+import { anyAccount, viewerOf } from "../RouteSteps.ts"
 import * as GroupAccess from "./GroupAccess.ts"
 import * as GroupJson from "./GroupJson.ts"
 import { path } from "./GroupRoutes.ts"
@@ -82,31 +82,24 @@ const markRead = (deps: Needs): OwnChange => Effect.fnUntraced(function*(me, gro
   }
 })
 
-const pageOf = Effect.fnUntraced(
-  function*(deps: Needs, request: Request, group: AccountId, list: (typeof peopleLists)[number]) {
-    const { after = null, before = null, limit, upwards = false } = Input.cursorQuery(
-      yield* decodePage(request.fields),
-      40,
-      80
-    )
-    const people = yield* deps.groups.run(group, { _tag: "List", list, after, before, limit, upwards })
-    return {
-      ids: people.map(({ id }) => id),
-      link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(people))
-    }
-  }
-)
+const pageOf = (deps: Needs, request: Request, group: AccountId, list: (typeof peopleLists)[number], viewer?: Account) =>
+  Effect.flatMap(decodePage(request.fields), (paging) =>
+    PeoplePages.page(deps, request, {
+      viewer,
+      query: Input.cursorQuery(paging, 40, 80),
+      read: ({ after = null, before = null, limit, upwards = false }) =>
+        deps.groups.run(group, { _tag: "List", list, after, before, limit, upwards })
+    }))
 
 const members = (deps: Needs) =>
   route("GET", `${path}/:id/members`, optional("read:accounts"), (request) =>
     Effect.gen(function*() {
       const group = yield* GroupAccess.inPath(deps, request)
       if (group.visibility === "private") yield* GroupAccess.require(deps, request, group, "member")
-      const { ids, link } = yield* pageOf(deps, request, group.id, "members")
       const roles = new Map((yield* deps.groups.store.roles(group.id)).map(({ id, role }) => [String(id), role]))
       const viewer = viewerOf(request)
       // Nobody hides from a moderator by a block.
-      const accounts = yield* accountList(deps, ids, roles.has(String(viewer?.id)) ? undefined : viewer)
+      const { accounts, link } = yield* pageOf(deps, request, group.id, "members", roles.has(String(viewer?.id)) ? undefined : viewer)
       return { ...Answer.json(accounts.map((one) => ({ ...one, group_role: roles.get(one.id) ?? "member" }))), link }
     }))
 
@@ -115,8 +108,8 @@ const moderated = (deps: Needs, list: "requests" | "invitations" | "bans", summa
     personal("GET", `${path}/:id/${list}`, "read:follows", (request) =>
       Effect.gen(function*() {
         const { group } = yield* GroupAccess.actorIn(deps, request, "moderator")
-        const { ids, link } = yield* pageOf(deps, request, group.id, list)
-        return { ...Answer.json(yield* accountList(deps, ids)), link }
+        const { accounts, link } = yield* pageOf(deps, request, group.id, list)
+        return { ...Answer.json(accounts), link }
       })),
     { summary: `${summary}. For its moderators`, input: decodePage, answer: Output.paged(AccountSchemas.Account) }
   )

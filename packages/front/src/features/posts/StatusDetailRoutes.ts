@@ -8,7 +8,7 @@ import type { Addresses } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import * as LinkHeader from "../../http/LinkHeader.ts"
+import * as PeoplePages from "../accounts/PeoplePages.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Route, route } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
@@ -20,7 +20,7 @@ import * as GroupMedia from "../groups/GroupMedia.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import { within } from "../replies/Threads.ts"
-import { accountList, addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
+import { addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
 import * as PartsJson from "./PartsJson.ts"
 import * as PostSchemas from "./PostSchemas.ts"
 import * as ReactionInput from "./reactions/ReactionInput.ts"
@@ -150,21 +150,22 @@ const people = (deps: Needs, path: string, which: "likedBy" | "repostedBy", hasE
       const item = yield* targetOf(deps, request)
       const { post } = item.rendered
       const viewer = viewerOf(request)
-      const query = {
-        ...Input.cursorQuery(yield* decodePage(request.fields), peopleDefault, peopleMax),
-        ...hasEmoji && { emoji: yield* ReactionInput.nameIn(request.fields, deps.settings) }
-      }
-      const local = yield* deps.posts[which](post.id, query)
-      const { isPartial, value: markers } = yield* deps.reader.owners.people(which, post.id, query, local, viewer?.id)
-      const list = yield* accountList(
-        deps,
-        markers.map((marker) => marker.id),
-        (yield* deps.reader.moderates(viewer, item)) ? undefined : viewer
-      )
-      return {
-        ...Answer.partial(Answer.json(list), isPartial),
-        link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(markers))
-      }
+      const query = Input.cursorQuery(yield* decodePage(request.fields), peopleDefault, peopleMax)
+      const filter = hasEmoji ? { emoji: yield* ReactionInput.nameIn(request.fields, deps.settings) } : {}
+      let isPartial = false
+      const { accounts, link } = yield* PeoplePages.page(deps, request, {
+        viewer: (yield* deps.reader.moderates(viewer, item)) ? undefined : viewer,
+        query,
+        read: (bounds) =>
+          Effect.gen(function*() {
+            const wanted = { ...bounds, ...filter }
+            const local = yield* deps.posts[which](post.id, wanted)
+            const completed = yield* deps.reader.owners.people(which, post.id, wanted, local, viewer?.id)
+            isPartial ||= completed.isPartial
+            return completed.value
+          })
+      })
+      return { ...Answer.partial(Answer.json(accounts), isPartial), link }
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

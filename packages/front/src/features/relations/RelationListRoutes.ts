@@ -10,14 +10,14 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import * as LinkHeader from "../../http/LinkHeader.ts"
+import * as PeoplePages from "../accounts/PeoplePages.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
 import * as Rules from "../../read/Rules.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { Account } from "../auth/Identity.ts"
-import { accountList, addressOf, anyAccount, viewerOf } from "../RouteSteps.ts"
+import { anyAccount, viewerOf } from "../RouteSteps.ts"
 import * as RelationSchemas from "./RelationSchemas.ts"
 import { relationAnswer } from "./RelationshipRoutes.ts"
 
@@ -34,18 +34,13 @@ const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 
 type Read = (account: AccountId, query: PeopleQuery) => Effect.Effect<AccountPage, ApiError | StoreError>
 
-/** Reads one page of a list. Its cursors include people who are hidden later. */
-const pageOf = (deps: Needs, request: Request, account: AccountId, read: Read) =>
-  Effect.gen(function*() {
-    const { accounts } = yield* read(
-      account,
-      Input.cursorQuery(yield* decodePage(request.fields), pageDefault, pageMost)
-    )
-    const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(accounts))
-    return { ids: accounts.map((row) => row.id), link }
-  })
-
-const noPage = { ids: [], link: undefined }
+const pageOf = (deps: Needs, request: Request, account: AccountId, read: Read, viewer?: Account) =>
+  Effect.flatMap(decodePage(request.fields), (paging) =>
+    PeoplePages.page(deps, request, {
+      viewer,
+      query: Input.cursorQuery(paging, pageDefault, pageMost),
+      read: (query) => Effect.map(read(account, query), ({ accounts }) => accounts)
+    }))
 
 /**
  * Makes a route for a list of any account. The list is empty if the owner is suspended or hides it, or if the viewer or
@@ -59,11 +54,15 @@ const listOf = (deps: Needs, name: "endorsements" | "followers" | "following", r
       const isHidden = Rules.isSuspendedFor(viewer, owner) ||
         (owner.hideCollections && name !== "endorsements" && viewer?.id !== owner.id)
       const withoutPrivateGroups = viewer?.id !== owner.id
-      const { ids, link } = isHidden || (yield* isBlocked(deps, viewer, owner.id))
-        ? noPage
-        : yield* pageOf(deps, request, owner.id, (account, query) => read(account, { ...query, withoutPrivateGroups }))
-      const list = yield* accountList(deps, ids, (yield* seesAll(deps, viewer, owner)) ? undefined : viewer)
-      return { ...Answer.json(list), link }
+      if (isHidden || (yield* isBlocked(deps, viewer, owner.id))) return Answer.json([])
+      const { accounts, link } = yield* pageOf(
+        deps,
+        request,
+        owner.id,
+        (account, query) => read(account, { ...query, withoutPrivateGroups }),
+        (yield* seesAll(deps, viewer, owner)) ? undefined : viewer
+      )
+      return { ...Answer.json(accounts), link }
     }))
 
 /**
@@ -100,13 +99,12 @@ const isBlocked = (deps: Needs, viewer: Account | undefined, owner: AccountId) =
 const ownList = (deps: Needs, list: RelationList, scope: string) =>
   personal("GET", `/api/v1/${list}`, scope, (request, me) =>
     Effect.gen(function*() {
-      const { ids, link } = yield* pageOf(
+      const { accounts, link } = yield* pageOf(
         deps,
         request,
         me.id,
         (account, query) => deps.relations.list(list, account, query)
       )
-      const accounts = yield* accountList(deps, ids)
       return { ...Answer.json(list === "mutes" ? yield* withExpiry(deps, me, accounts) : accounts), link }
     }))
 

@@ -20,7 +20,7 @@ export const widen = Effect.fnUntraced(function*({ accounts, follows }: Pick<Dep
   const shown = Effect.fnUntraced(function*({ account, list, query }: Asked) {
     const [row] = yield* accounts.byIds([account])
     if (row === undefined || row.hideCollections || row.disabledAt !== null) return { accounts: [] }
-    return yield* follows[list](account, { ...query, withoutPrivateGroups: true })
+    return yield* follows[list](account, { ...query, withoutPrivateGroups: true, withoutSuspended: true })
   })
   const ask = yield* (yield* ScatterGather).share(question, shown)
   const page = (list: Asked["list"]): FollowStore["Service"]["following"] => (account, query) =>

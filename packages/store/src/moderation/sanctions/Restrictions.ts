@@ -5,6 +5,9 @@ const has = (column: string) => (account: string): string =>
 
 export const isLimited = has("limited")
 
+/** For `NOT IN`, which reads them once for a statement. */
+export const suspendedAccounts = "SELECT account FROM authors WHERE disabled"
+
 export const isFrozen = has("frozen")
 
 /** Suspended or frozen, and not being deleted. */

@@ -1,0 +1,50 @@
+/** Pages of people with cursors, such as followers. Hidden people take no place in them (I7). */
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as LinkHeader from "../../http/LinkHeader.ts"
+import type { Request } from "../../http/Route.ts"
+import type { Account } from "../auth/Identity.ts"
+import { accountList, addressOf } from "../RouteSteps.ts"
+
+/** Reads after the first, and the rows of each. The database skips suspended people, so these are for blocks and mutes. */
+const refillsMax = 16
+const refillLimit = 100
+
+interface List<E> {
+  /** Whose blocks and mutes apply. */
+  readonly viewer: Account | undefined
+  readonly query: CursorQuery
+  /** Newest first. Returns fewer than `limit` only at the end of the list. */
+  readonly read: (query: CursorQuery) => Effect.Effect<ReadonlyArray<{ readonly id: AccountId; readonly cursor: bigint }>, E>
+}
+
+type Entity = Effect.Success<ReturnType<typeof accountList>>[number]
+
+/** Returns the accounts and the `Link` header. If the refills run out, the link leads on from the last row read. */
+export const page = Effect.fnUntraced(function*<E>(
+  deps: Pick<Deps, "accounts" | "blocksAndMutes" | "settings">,
+  request: Request,
+  { query, read, viewer }: List<E>
+) {
+  /** Converts between newest first and the order of reading. */
+  const turned = <A>(items: ReadonlyArray<A>) => query.upwards === true ? items.toReversed() : items
+  const found: Array<{ readonly cursor: bigint; readonly account?: Entity }> = []
+  let bounds: CursorQuery = { ...query, withoutSuspended: true }
+  for (let refills = 0; refills <= refillsMax; refills++) {
+    const rows = turned(yield* read(bounds))
+    const cursors = new Map(rows.map(({ cursor, id }) => [String(id), cursor]))
+    const accounts = yield* accountList(deps, rows.map(({ id }) => id), viewer)
+    for (const account of accounts) found.push({ account, cursor: cursors.get(account.id)! })
+    if (rows.length < bounds.limit || found.length >= query.limit) break
+    const { cursor } = rows.at(-1)!
+    if (refills === refillsMax) found.push({ cursor })
+    bounds = { ...bounds, limit: refillLimit, ...query.upwards === true ? { after: cursor } : { before: cursor } }
+  }
+  const entries = turned(found.slice(0, query.limit))
+  return {
+    accounts: entries.flatMap(({ account }) => account ?? []),
+    link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(entries))
+  }
+})
