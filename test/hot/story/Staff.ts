@@ -32,5 +32,6 @@ export const sanctions = async ({ fan, moderator, names, otherFan, runJobs, star
     await moderator(`POST x/admin/accounts/${otherFan(9).id}/${verb}`)
     await runJobs("sanctions")
   }
+  await moderator.reads(`x/admin/accounts/${star.id}/posts`, `x/admin/posts/${viral}`)
   await moderator.reads(`x/admin/accounts/${star.id}/sanctions`, "x/admin/log", "v2/admin/accounts")
 }

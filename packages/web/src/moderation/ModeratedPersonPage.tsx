@@ -16,6 +16,7 @@ import { MemberHelp } from "../signUp/MemberHelp.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import { LogTable } from "./LogTable.tsx"
+import { PostsOfAccount } from "./ModeratedPosts.tsx"
 import { ReportRow } from "./reports/ReportRow.tsx"
 import { AccountActions, AccountSanctions } from "./sanctions/AccountSanctions.tsx"
 import { SanctionButton } from "./sanctions/SanctionButton.tsx"
@@ -87,6 +88,7 @@ const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => 
         <AccountSanctions id={id} />
         <History id={id} />
       </Split>
+      <PostsOfAccount id={id} />
     </>
   )
 }

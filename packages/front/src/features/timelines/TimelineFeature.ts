@@ -1,4 +1,5 @@
 /** The home timeline, public and hashtag timelines, the posts of one account, and markers. */
+import * as AdminPostRoutes from "../moderation/AdminPostRoutes.ts"
 import { FeaturedTagStore } from "@rookery/store/internal/hashtags/FeaturedTagStore"
 import { NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
 import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
@@ -46,6 +47,7 @@ export const make = (
         ...HomeRoutes.routes(needs),
         ...PublicTimelineRoutes.routes(needs),
         ...AccountTimelineRoutes.routes(needs),
+        ...AdminPostRoutes.routes({ ...deps, timelines }),
         ...MarkerRoutes.routes(needs)
       ],
       listener: TimelineChanges.listener(needs),

@@ -63,6 +63,7 @@ moderator admin:read:accounts                GET    v2/accounts
 moderator admin:read:accounts                GET    x/accounts
 moderator admin:read:accounts                GET    x/accounts/:id
 admin     admin:write:accounts               POST   x/accounts/:id/confirm
+moderator admin:read                         GET    x/accounts/:id/posts
 admin     admin:write:accounts               POST   x/accounts/:id/reset_second_factors
 admin     admin:write:accounts               PUT    x/accounts/:id/role
 moderator admin:read:accounts                GET    x/accounts/:id/sanctions
@@ -114,6 +115,7 @@ admin     admin:read:accounts                GET    x/personal_invitations
 admin     admin:write:accounts               POST   x/personal_invitations
 admin     admin:write:accounts               POST   x/personal_invitations/preview
 moderator admin:write                        DELETE x/posts/:id
+moderator admin:read                         GET    x/posts/:id
 moderator admin:read                         GET    x/overview
 admin     admin:read                         POST   x/preview
 moderator admin:read:reports                 GET    x/reports

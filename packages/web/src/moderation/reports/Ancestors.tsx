@@ -1,7 +1,9 @@
 /**
  * The posts that a reported post answers. A report reveals only the posts that it names, so the moderator reads these
- * like everybody else.
+ * like everybody else, but no block or suspension hides the public ones.
  */
+import { useAdmin } from "../../api/Admin.ts"
+import { ModeratedPost } from "../ModeratedPosts.tsx"
 import { useQuery } from "@tanstack/react-query"
 import { Fragment, type ReactNode } from "react"
 import type { Post } from "../../api/Api.ts"
@@ -14,9 +16,38 @@ import { useWords } from "../../words/Words.ts"
 
 const Gap = (): ReactNode => <p className="thread-gap">{useWords().earlierMissing}</p>
 
+/** Each takes a request. */
+const withheldMax = 10
+
+interface WithheldProps {
+  readonly id: string
+  /** The nearest earlier post that is shown already. */
+  readonly above?: string | undefined
+  readonly depth?: number
+}
+
+const Withheld = ({ above, depth = 1, id }: WithheldProps): ReactNode => {
+  const call = useAdmin()
+  const query = useQuery({
+    queryKey: ["admin", "post", id],
+    queryFn: async () => (await call("GET", `posts/${id}`)).data as Post
+  })
+  return isMissing(query.error) ? <Gap /> : (
+    <Loaded query={query}>
+      {(post) => (
+        <>
+          {post.inReplyToId && post.inReplyToId !== above &&
+            (depth < withheldMax ? <Withheld id={post.inReplyToId} above={above} depth={depth + 1} /> : <Gap />)}
+          <ModeratedPost post={post} />
+        </>
+      )}
+    </Loaded>
+  )
+}
+
 const Parent = ({ id }: { readonly id: string }): ReactNode => {
   const query = useQuery(postQuery(useApi(), id))
-  return isMissing(query.error) ? <Gap /> : (
+  return isMissing(query.error) ? <Withheld id={id} /> : (
     <Loaded query={query}>
       {(post) => (
         <>
@@ -37,7 +68,7 @@ export const Ancestors = ({ post }: { readonly post: Post }): ReactNode => {
     <Loaded query={query}>
       {({ ancestors }) => [...ancestors, post].map((one, i) => (
         <Fragment key={one.id}>
-          {one.inReplyToId && one.inReplyToId !== ancestors[i - 1]?.id && <Gap />}
+          {one.inReplyToId && one.inReplyToId !== ancestors[i - 1]?.id && <Withheld id={one.inReplyToId} above={ancestors[i - 1]?.id} />}
           {one !== post && <PostView post={one} />}
         </Fragment>
       ))}

@@ -9,8 +9,8 @@ import { Content } from "../../posts/PostView.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { reports } from "../../words/en/reports.ts"
 import * as Times from "../../words/Times.ts"
-import { useLocale, useWords } from "../../words/Words.ts"
-import { ActionButton } from "../Actions.tsx"
+import { useLocale } from "../../words/Words.ts"
+import { DeletePost } from "../ModeratedPosts.tsx"
 import { moderationOf } from "../Texts.ts"
 import { Ancestors } from "./Ancestors.tsx"
 
@@ -27,7 +27,6 @@ const Version = ({ post }: { readonly post: Post }): ReactNode => (
 )
 
 const KeptPost = ({ mayAct, post }: { readonly post: ReportedPost; readonly mayAct: boolean }): ReactNode => {
-  const moderation = moderationOf(useWords())
   const texts = useTexts("reports", reports)
   const { earlierVersions = [], sinceReport } = post
   const shown = post.reblog ?? post
@@ -56,17 +55,7 @@ const KeptPost = ({ mayAct, post }: { readonly post: ReportedPost; readonly mayA
         {sinceReport !== "deleted" && (
           <p className="form-actions">
             <a className="button" href={pathOfPost(post)}>{texts.openPost}</a>
-            {mayAct && (
-              <ActionButton
-                action={{
-                  title: moderation.deletePost,
-                  hint: moderation.deletePostHint,
-                  method: "DELETE",
-                  path: `posts/${post.id}`,
-                  isDangerous: true
-                }}
-              />
-            )}
+            {mayAct && <DeletePost id={post.id} />}
           </p>
         )}
       </article>
