@@ -115,6 +115,8 @@ export interface GraphViewer {
   readonly id: AccountId
   readonly no: LocalNo
   readonly hidden: Uint8Array
+  /** For suggestions: whether the option `spam_protection` is on. */
+  readonly isProtected?: boolean
 }
 
 export interface GraphCalls {
@@ -271,8 +273,8 @@ export const make = (
           ifActorIsUnknown(read(graphOf(id).Common({ viewer: no, hidden, one, other, limit })), later),
         path: ({ hidden, id, no }, from, to) =>
           ifActorIsUnknown(read(graphOf(id).Path({ viewer: no, hidden, from, to })), later),
-        suggest: ({ hidden, id, no }, tags, limit) =>
-          ifActorIsUnknown(read(graphOf(id).Suggest({ viewer: no, hidden, tags, limit })), Effect.succeed([])),
+        suggest: ({ hidden, id, isProtected = false, no }, tags, limit) =>
+          ifActorIsUnknown(read(graphOf(id).Suggest({ viewer: no, hidden, tags, limit, isProtected })), Effect.succeed([])),
         dismiss: ({ id, no }, target) =>
           ifActorIsUnknown(write(graphOf(id).Dismiss({ viewer: no, account: id, target })), later)
       },

@@ -16,6 +16,8 @@ import * as Viewer from "./Viewer.ts"
 export interface Asker {
   readonly no: number
   readonly hidden: ReadonlySet<number>
+  /** Whether the option `spam_protection` is on. */
+  readonly isProtected?: boolean
 }
 
 export interface FollowGraph {
@@ -91,7 +93,8 @@ export const make = (bytesMax: number, actors = ActorLists.none, elsewhere?: Rem
           return yield* Suggestions.find(lists, scores, viewer, {
             popular: yield* popular,
             tagAuthors,
-            dismissed: dismissed!
+            dismissed: dismissed!,
+            ...asker.isProtected === true && { discountedAmong: store.discountedAmong }
           }, limit)
         }),
       dismiss: (no, account, target) =>

@@ -48,6 +48,8 @@ const popularityAlone = 1e-9
 
 /** More people than asked for are ranked, since some may not be suggested. */
 const sparePeople = 20
+/** So many are ranked if the spare ones are not enough. */
+const rankedMax = 1_000
 
 /**
  * People in the viewer's community get this many times as many points, if the whole-graph job has found communities.
@@ -71,6 +73,8 @@ export interface Sources {
   /** Authors of posts with hashtags that the viewer follows. */
   readonly tagAuthors: ReadonlyArray<number>
   readonly dismissed: Uint32Array
+  /** Finds the people whose taste does not count. Missing without spam protection. */
+  readonly discountedAmong?: (nos: ReadonlyArray<number>) => Effect.Effect<ReadonlySet<number>, StoreError>
 }
 
 /** Returns those accounts whose follows the viewer may learn about. */
@@ -105,13 +109,15 @@ const addFriend = (scores: ScoreTable, followed: Uint32Array): void =>
   )
 
 /** Reads the lists that give points. */
-const readNeighbours = (lists: FollowLists, viewer: Viewer.Viewer) =>
+const readNeighbours = (lists: FollowLists, viewer: Viewer.Viewer, { discountedAmong }: Sources) =>
   Effect.gen(function*() {
     const friends = yield* open(lists, viewer, sample(viewer.followees, bounds.followees))
     const byFriends = yield* lists.read("followees", friends)
     const followers = yield* lists.read("followers", friends)
     const chances = similarPeople(viewer, followers)
-    const similar = yield* open(lists, viewer, new Uint32Array([...chances.keys()]))
+    const visited = [...chances.keys()]
+    const discounted = discountedAmong && visited.length > 0 ? yield* discountedAmong(visited) : undefined
+    const similar = yield* open(lists, viewer, new Uint32Array(visited.filter((no) => discounted?.has(no) !== true)))
     return { byFriends, followers, chances, similar, bySimilar: yield* lists.read("followees", similar) }
   })
 
@@ -164,13 +170,20 @@ export const find = (
   limit: number
 ): Effect.Effect<ReadonlyArray<Suggestion>, StoreError> =>
   Effect.gen(function*() {
-    const { best, known } = rank(scores, viewer, yield* readNeighbours(lists, viewer), sources, 2 * limit + sparePeople)
-    const candidates = yield* byCommunity(lists, viewer.no, best)
+    const neighbours = yield* readNeighbours(lists, viewer, sources)
     const tagAuthors = new Set(sources.tagAuthors)
-    const found = yield* Viewer.factsOf(lists, viewer, candidates)
-    const chosen = candidates.filter((no, i) =>
-      mayBeSuggested(found[i]!, isAmong(sources.popular, no) || tagAuthors.has(no))
-    ).slice(0, limit)
+    const amongBest = (count: number) =>
+      Effect.gen(function*() {
+        const ranked = rank(scores, viewer, neighbours, sources, count)
+        const candidates = yield* byCommunity(lists, viewer.no, ranked.best)
+        const found = yield* Viewer.factsOf(lists, viewer, candidates)
+        const allowed = candidates.filter((no, i) =>
+          mayBeSuggested(found[i]!, isAmong(sources.popular, no) || tagAuthors.has(no))
+        )
+        return { known: ranked.known, chosen: allowed.slice(0, limit), hasMore: candidates.length === count }
+      })
+    const first = yield* amongBest(2 * limit + sparePeople)
+    const { chosen, known } = first.chosen.length < limit && first.hasMore ? yield* amongBest(rankedMax) : first
     const reasonOf = (no: number, followedBy: Uint32Array): Reason => {
       if (followedBy.length > 0) return "friends"
       if (tagAuthors.has(no)) return "tags"

@@ -13,6 +13,7 @@ export const insights = async ({ moderator, names }: Cast) => {
 }
 
 export const reports = async ({ fan, moderator, names, star }: Cast) => {
+  await moderator.reads(`x/admin/accounts/${star.id}/posts`, `x/admin/posts/${names.viral}`)
   const { id } = await fan("POST v1/reports", { account_id: star.id, status_ids: [names.viral] })
   for (const version of ["v1", "x"]) {
     await moderator.reads(...below(`${version}/admin/`, "reports", `reports/${id}`, "accounts", `accounts/${star.id}`))
@@ -32,6 +33,5 @@ export const sanctions = async ({ fan, moderator, names, otherFan, runJobs, star
     await moderator(`POST x/admin/accounts/${otherFan(9).id}/${verb}`)
     await runJobs("sanctions")
   }
-  await moderator.reads(`x/admin/accounts/${star.id}/posts`, `x/admin/posts/${viral}`)
   await moderator.reads(`x/admin/accounts/${star.id}/sanctions`, "x/admin/log", "v2/admin/accounts")
 }

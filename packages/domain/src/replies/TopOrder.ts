@@ -26,12 +26,16 @@ export const candidatesMax: Readonly<Record<Reason, number>> = { own: 10, answer
 /** Replies that each reason may add. Some are always left for the last. */
 const shares: Readonly<Record<Reason, number>> = { own: 10, answer: 30, followed: 8, liked: repliesMax }
 
-/** Joins the candidates of several datacenters. */
-export const best = (candidates: ReadonlyArray<Candidate>): ReadonlyArray<Candidate> =>
-  reasons.flatMap((reason) =>
-    [...new Map(candidates.filter((one) => one.reason === reason).map((one) => [one.id, one])).values()]
-      .sort((a, b) => b.likes - a.likes).slice(0, candidatesMax[reason])
-  )
+/** Liked candidates of a second read, if the viewer sees too few of the first. */
+export const likedMax = 400
+
+/** Joins the candidates of several datacenters. The highest count of a reply wins, since only its owner has all likes. */
+export const best = (candidates: ReadonlyArray<Candidate>, liked: number): ReadonlyArray<Candidate> =>
+  reasons.flatMap((reason) => {
+    const sorted = candidates.filter((one) => one.reason === reason).sort((a, b) => b.likes - a.likes)
+    return Array.from(Map.groupBy(sorted, ({ id }) => id).values(), ([first]) => first!)
+      .slice(0, reason === "liked" ? liked : candidatesMax[reason])
+  })
 
 export interface Visible {
   readonly id: PostId
@@ -61,6 +65,13 @@ const pathTo = (id: PostId, post: PostId, visible: ReadonlyMap<PostId | null, Vi
   return []
 }
 
+/** The viewer's own branches, then one for each other reason in turn. */
+const alternated = (branches: ReadonlyMap<Visible, Reason>): ReadonlyArray<Visible> => {
+  const { answer = [], followed = [], liked = [], own = [] } = Object.groupBy(branches.keys(), (one) => branches.get(one)!)
+  const turns = Array.from({ length: branches.size }, (_, i) => [answer[i], liked[i], followed[i]])
+  return [...own, ...turns.flat().filter((one) => one !== undefined)]
+}
+
 /**
  * Returns the leading replies, depth first. A candidate counts only if it and all replies above it are `visible`, so
  * the order tells nothing about the others.
@@ -68,20 +79,23 @@ const pathTo = (id: PostId, post: PostId, visible: ReadonlyMap<PostId | null, Vi
 export const choose = (
   post: PostId,
   candidates: ReadonlyArray<Candidate>,
-  visible: ReadonlyMap<PostId, Visible>
+  visible: ReadonlyMap<PostId, Visible>,
+  alternates: boolean
 ): ReadonlyArray<PostId> => {
-  const [branches, chosen] = [new Set<Visible>(), new Set<Visible>()]
+  const branches = new Map<Visible, Reason>()
+  const chosen = new Set<Visible>()
   for (const reason of reasons) {
     const sizeMax = Math.min(chosen.size + shares[reason], repliesMax)
     const paths = candidates.filter((one) => one.reason === reason).map(({ id }) => pathTo(id, post, visible))
     for (const path of paths.filter(({ length }) => length > 0).sort(orders[reason])) {
       const added = path.filter((reply) => !chosen.has(reply))
       if (chosen.size + added.length > sizeMax || (branches.size === branchesMax && !branches.has(path[0]!))) continue
-      branches.add(path[0]!)
+      if (!branches.has(path[0]!)) branches.set(path[0]!, reason)
       for (const reply of added) chosen.add(reply)
     }
   }
   const children = Map.groupBy(chosen, ({ replyTo }) => replyTo)
+  if (alternates) children.set(post, [...alternated(branches)])
   const below = (parent: PostId): ReadonlyArray<PostId> =>
     (children.get(parent) ?? []).flatMap(({ id }) => [id, ...below(id)])
   return below(post)

@@ -2,8 +2,8 @@ import { assert, it } from "@effect/vitest"
 import * as TopOrder from "../../src/replies/TopOrder.ts"
 
 /** The post is 1. */
-const choose = (replies) =>
-  TopOrder.choose(1n, replies.filter(({ reason }) => reason), new Map(replies.map((reply) => [reply.id, reply])))
+const choose = (replies, alternates = false) =>
+  TopOrder.choose(1n, replies.filter(({ reason }) => reason), new Map(replies.map((reply) => [reply.id, reply])), alternates)
 
 const many = (count, from, fieldsOf) =>
   Array.from({ length: count }, (_, i) => ({ id: BigInt(from + i), replyTo: 1n, likes: 0, ...fieldsOf(i) }))
@@ -31,4 +31,15 @@ it("leaves room for every reason, and prefers many answers to one long exchange"
 
 it("leaves out a reply below one that is not visible", () => {
   assert.isEmpty(choose([{ id: 3n, replyTo: 2n, likes: 0, reason: "answer" }]))
+})
+
+it("alternates the reasons on request, after the viewer's own replies", () => {
+  const replies = [
+    ...many(3, 200, () => ({})),
+    ...many(3, 300, (i) => ({ reason: "answer", replyTo: BigInt(200 + i) })),
+    ...many(2, 400, () => ({ reason: "own" })),
+    ...many(1, 500, () => ({ reason: "followed" })),
+    ...liked.slice(0, 4)
+  ]
+  assert.strictEqual(choose(replies, true).join(" "), "401 400 200 300 903 500 201 301 902 202 302 901 900")
 })

@@ -220,7 +220,9 @@ describe("search", () => {
       ["ปู", "ปู่", false],
       ["ปู", "กินปูนะ", true],
       ["👍🏽", "ok 👍", true],
-      ["🍜", "🥗", false]
+      ["🍜", "🥗", false],
+      ["“red kite” don’t", "Red  kite, don't", true],
+      ["“red kite”", "kite red", false]
     ] as const
     assert.deepStrictEqual(
       cases.filter(([query, text, isFound]) => SearchText.makeMatcher(query)(text) !== isFound),

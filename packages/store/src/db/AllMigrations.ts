@@ -113,6 +113,7 @@ import exclusiveInvitations from "./migrations/0139_exclusive_invitations.ts"
 import revokedWrites from "./migrations/0140_revoked_writes.ts"
 import newcomers from "./migrations/0141_newcomers.ts"
 import strangers from "./migrations/0142_strangers.ts"
+import discountedAccounts from "./migrations/0143_discounted_accounts.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -228,5 +229,6 @@ export const migrations = {
   "0139_exclusive_invitations": exclusiveInvitations,
   "0140_revoked_writes": revokedWrites,
   "0141_newcomers": newcomers,
-  "0142_strangers": strangers
+  "0142_strangers": strangers,
+  "0143_discounted_accounts": discountedAccounts
 }

@@ -1,4 +1,6 @@
 /** The follow graph as lists of local numbers, and what suggestions need besides. */
+import { byDiscounted } from "../trends/Exclusions.ts"
+import { isLimited, suspendedAccounts } from "../moderation/sanctions/Restrictions.ts"
 import { facts } from "@rookery/domain/internal/graph/FollowVisibility"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
@@ -80,7 +82,7 @@ const columns: Readonly<Record<GraphListKind, string>> = {
   community: `(SELECT int4send(s.community + 1) FROM graph_scores s
     WHERE s.run = (SELECT id FROM graph_runs WHERE published_at IS NOT NULL) AND s.account_no = a.no)`,
   facts: `int4send(a.hide_collections::int * ${facts.hidesFollows} + a.locked::int * ${facts.locked}
-    + (a.disabled_at IS NOT NULL)::int * ${facts.suspended} + (a.discoverable AND ${
+    + (a.disabled_at IS NOT NULL)::int * ${facts.suspended} + (a.discoverable AND NOT ${isLimited("a.id")} AND ${
       isPerson("a.id")
     })::int * ${facts.discoverable}
     + a.remote::int * ${facts.remote}) || coalesce((
@@ -96,8 +98,9 @@ const numbersIn = (kind: GraphListKind, packed: Uint8Array): Uint32Array => {
 
 const nothing = new Uint32Array(0)
 
-/** Latest posts of each hashtag that `authorsOf` reads. */
+/** Latest posts of each hashtag that `authorsOf` counts, and that it reads to find them. */
 const postsPerTag = 50
+const scannedPerTag = 500
 
 /**
  * The CTEs `top (account, followers)` and `total (follows)`, about the people among the authors that match `condition`.
@@ -108,9 +111,16 @@ const mostFollowed = (sql: SqlClient.SqlClient, condition: string, limit: number
     WITH counts AS NOT MATERIALIZED (
       SELECT account, followers + followers_elsewhere AS followers FROM authors
       WHERE followers + followers_elsewhere > 0 AND ${sql.literal(condition)}
+    ), discounted AS MATERIALIZED (
+      SELECT followee, count(*) AS followers
+      FROM ${sql.literal(byDiscounted("SELECT followee FROM follows WHERE follower = newcomer AND active"))} f GROUP BY 1
     ), top AS MATERIALIZED (
       SELECT account, followers::float8 FROM (
-        SELECT * FROM counts ORDER BY followers DESC LIMIT ${2 * limit}::int + (SELECT count(*) FROM groups)
+        SELECT account, counts.followers - coalesce(d.followers, 0) AS followers
+        FROM counts LEFT JOIN discounted d ON d.followee = account
+        WHERE counts.followers > coalesce(d.followers, 0) AND account NOT IN (${sql.literal(suspendedAccounts)})
+          AND account NOT IN (SELECT account FROM restrictions WHERE limited)
+        ORDER BY 2 DESC LIMIT ${2 * limit}::int + (SELECT count(*) FROM groups)
       ) c WHERE ${sql.literal(isPerson("c.account"))} ORDER BY c.followers DESC LIMIT ${2 * limit}
     ), total AS MATERIALIZED (
       SELECT ((SELECT sum(followers) FROM counts) - (
@@ -198,8 +208,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       sql<{ no: number }>`
         SELECT a.no FROM unnest(${texts(tags)}) AS i (tag)
         CROSS JOIN LATERAL (
-          SELECT author FROM post_tags t
-            WHERE t.tag = i.tag AND ${sql.literal(isPublic("t"))} ORDER BY post_id DESC LIMIT ${postsPerTag}
+          SELECT author FROM (
+            SELECT author FROM post_tags t
+            WHERE t.tag = i.tag AND ${sql.literal(isPublic("t"))} ORDER BY post_id DESC LIMIT ${scannedPerTag}
+          ) latest
+          WHERE author NOT IN (${sql.literal(suspendedAccounts)}) AND NOT ((SELECT discounts_newcomers()) AND is_newcomer(author))
+          LIMIT ${postsPerTag}
         ) p JOIN accounts a ON a.id = p.author
         GROUP BY a.no ORDER BY count(*) DESC, a.no LIMIT ${limit}`,
       (rows) => rows.map(({ no }) => no)
@@ -224,6 +238,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       latestFollowees,
       publishedRun,
       authorsOf,
+      /** Returns the newcomers whose follows do not count. */
+      discountedAmong: (nos: ReadonlyArray<number>): Sql<ReadonlySet<number>> =>
+        Effect.map(
+          sql<{ no: number }>`
+            SELECT no FROM accounts WHERE no = ANY(${int4s(nos)}) AND (SELECT discounts_newcomers()) AND is_newcomer(id)`,
+          (rows) => new Set(rows.map(({ no }) => no))
+        ),
       /** Does nothing if `target` does not exist. */
       dismiss: (account: AccountId, target: AccountId) => Effect.asVoid(dismiss(account, target))
     }),

@@ -229,7 +229,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** Returns ids of replies with their parents, also of deleted and hidden ones. */
       branches: (id: PostId, query: BranchQuery): Sql<Branches> => ReplyBranches.read(sql, id, query),
       latestRepliesBy: (post: ReplyBranches.Opened, account: AccountId) => ReplyBranches.latestBy(sql, post, account),
-      topReplies: (id: PostId, author: AccountId) => TopReplies.forAll(sql, id, author),
+      /** `screened` is the number of liked replies wanted from `TopReplies.screened`, or 0 for the cheap read. */
+      topReplies: (id: PostId, author: AccountId, screened: number = 0) =>
+        screened === 0 ? TopReplies.forAll(sql, id, author) : TopReplies.screened(sql, id, author, screened),
       topRepliesFor: (id: PostId, author: AccountId, viewer: AccountId) =>
         TopReplies.forViewer(sql, id, author, viewer),
       /** Whether the account is in one of the next two lists. */

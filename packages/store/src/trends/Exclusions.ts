@@ -16,10 +16,19 @@ export const sanctionedAmong = (accounts: string, restricted: string): string =>
   SELECT account FROM authors WHERE disabled AND account = ANY(${accounts})
   UNION SELECT account FROM restrictions WHERE (${restricted}) AND account = ANY(${accounts})`
 
+export const discountedAccounts = "SELECT discounted_accounts()"
+
+const discountedRowsMax = 1_000_000
+
+/** A subquery with what discounted accounts did. `select` reads the rows of the account `newcomer`. */
+export const byDiscounted = (select: string): string => `(
+  SELECT own.* FROM discounted_accounts() newcomer CROSS JOIN LATERAL (${select} OFFSET 0) own LIMIT ${discountedRowsMax})`
+
 const authors = "ARRAY(SELECT author FROM recent)"
 
 /** Conditions on a row of the CTE `recent (post_id, author)`, which has uses of hashtags or links. */
 export const isCountedUse = `author NOT IN (${sanctionedAmong(authors, "limited OR sensitized")})
+  AND author NOT IN (${discountedAccounts})
   AND post_id NOT IN (SELECT id FROM posts WHERE ${isExcludedPost} AND id = ANY(ARRAY(SELECT post_id FROM recent)))`
 
 export const isByDiscoverable =

@@ -15,7 +15,7 @@ import { isKeptOutOfTrends } from "../moderation/sanctions/Restrictions.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
 import { hasReplicas, heavyRead, preferReplica } from "../replicas/Routing.ts"
-import { isCountedUse, sanctionedAmong } from "./Exclusions.ts"
+import { byDiscounted, discountedAccounts, isCountedUse, sanctionedAmong } from "./Exclusions.ts"
 import type { TrendRules } from "./TrendCandidates.ts"
 import * as TrendCandidates from "./TrendCandidates.ts"
 import { mayTrend } from "./TrendReviewStore.ts"
@@ -123,9 +123,15 @@ const withCommunity = `LEFT JOIN LATERAL (
   WHERE run = ${publishedRun} AND account_no = a.no AND NOT a.hide_collections AND NOT a.locked LIMIT 1
 ) s ON true`
 
+const discountedInteractions = byDiscounted(`
+  SELECT post_id, -1, 0, 0 FROM likes WHERE account = newcomer
+  UNION ALL SELECT post_id, -1, 0, 0 FROM remote_likes WHERE account = newcomer AND active AND place IS NOT NULL
+  UNION ALL SELECT post_id, 0, -1, 0 FROM reposts WHERE account = newcomer`)
+
 /**
  * Returns candidates with the number of accounts that liked or reposted them. Only public posts that reply to nobody
- * else, by discoverable authors. It looks up posts in the order of their counters, until it has `eligibleMax`.
+ * else, by discoverable authors. It looks up posts in the order of their counters, less the part of discounted
+ * accounts, until it has `eligibleMax`.
  */
 const postsWithInteractions = (
   sql: SqlClient.SqlClient,
@@ -139,11 +145,16 @@ const postsWithInteractions = (
     WHERE post_id >= ${Snowflake.floorAt(now - postWindow * halfLifeMillis)} AND post_id < ${Snowflake.floorAt(now + 1)}
       AND ${sql.literal(Share.isIn(share, "post_id"))}
     ORDER BY post_id DESC LIMIT ${countsMax}
+  ), counted AS MATERIALIZED (
+    SELECT post_id, sum(likes)::int AS likes, sum(reposts)::int AS reposts, sum(interactions) AS interactions FROM (
+      SELECT *, likes + reposts AS interactions FROM recent WHERE likes + reposts >= ${accountsMin}
+      UNION ALL ${sql.literal(discountedInteractions)}
+    ) parts GROUP BY post_id
   ), ranked AS MATERIALIZED (
-    SELECT * FROM recent WHERE likes + reposts >= ${accountsMin}
+    SELECT * FROM counted WHERE likes + reposts >= ${accountsMin}
     ORDER BY ln(likes + reposts) * 2 + ln(2::float8) * (post_id >> 22)::float8 / ${halfLifeMillis}::float8 DESC
   ), eligible AS MATERIALIZED (
-    SELECT one.*, r.likes, r.reposts, row_number() OVER (ROWS UNBOUNDED PRECEDING) AS rank FROM ranked r CROSS JOIN LATERAL (
+    SELECT one.*, r.likes, r.reposts, r.interactions, row_number() OVER (ROWS UNBOUNDED PRECEDING) AS rank FROM ranked r CROSS JOIN LATERAL (
       SELECT p.id, p.author, s.run, s.community FROM posts p JOIN accounts a ON a.id = p.author ${
         sql.literal(withCommunity)
       }
@@ -157,12 +168,12 @@ const postsWithInteractions = (
     SELECT * FROM (SELECT *, row_number() OVER (PARTITION BY community ORDER BY rank) AS rank_in_community FROM eligible) e
     WHERE rank <= ${postCandidatesMax} OR rank_in_community <= ${communityPostsMax} ORDER BY rank LIMIT ${allCandidatesMax}
   )
-  SELECT c.id, c.author, c.run, c.community, CASE WHEN c.likes + c.reposts > ${interactionsMax} THEN greatest(c.likes, c.reposts) ELSE (
+  SELECT c.id, c.author, c.run, c.community, CASE WHEN c.interactions > ${interactionsMax} THEN greatest(c.likes, c.reposts) ELSE (
     SELECT cardinality(people) - (SELECT count(*)::int FROM (${sql.literal(sanctionedAmong("people", "limited"))}) s)
-    FROM (SELECT ARRAY(
+    FROM (SELECT ARRAY(SELECT account FROM (
       SELECT account FROM likes WHERE post_id = c.id UNION SELECT account FROM reposts WHERE post_id = c.id
       UNION ${sql.literal(Share.remoteLikers(share, "c.id"))} EXCEPT SELECT c.author
-    ) AS people OFFSET 0) m
+    ) everyone WHERE account NOT IN (${sql.literal(discountedAccounts)})) AS people OFFSET 0) m
   ) END AS accounts
   FROM candidate c`
 

@@ -133,7 +133,7 @@ export const threadQuery = (api: Api, id: string, withHidden = false, order?: Or
     queryFn: () =>
       readThread(api, id, isShort ? repliesPageSizes.short : repliesPageSizes.usual, {
         ...withHidden && { with_hidden: "true" },
-        ...order === "top" && { order }
+        ...order === "top" && { order, alternate: "true" }
       }),
     // Back must not change the order under the reader.
     ...order === "top" && { staleTime: Infinity }

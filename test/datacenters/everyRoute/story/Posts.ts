@@ -73,6 +73,7 @@ export const threads = async ({ ann, bob, cat, dan, eve, fay, members, visitors 
   await visitors(`GET v1/statuses/${second.id}/context`)
   await bob.twoPages(`${path}/context?page_size=2&with_hidden=true`)
   await bob(`GET ${path}/context?order=top`)
+  await bob(`GET ${path}/context?order=top&alternate=true`)
   await ann(`POST v1/statuses/${first.id}/mute`)
   await ann(`GET ${path}/context`)
   await ann(`POST v1/statuses/${first.id}/unmute`)

@@ -12,7 +12,7 @@ type Needs = Omit<Parameters<typeof Live.routes>[0], "sharedReads">
 const unshared = ({ posts }: Needs): SharedReads => ({
   ...noCrowds,
   branches: ({ id }, query) => posts.branches(id, query),
-  candidates: ({ author, id }) => Effect.flatMap(posts.topReplies(id, author), whole)
+  candidates: ({ author, id }, _isInCrowd, screened) => Effect.flatMap(posts.topReplies(id, author, screened), whole)
 })
 
 /** @public */

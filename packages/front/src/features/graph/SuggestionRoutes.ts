@@ -76,13 +76,15 @@ const popular = (deps: Needs, me: Account, limit: number) =>
   Effect.gen(function*() {
     const ids = yield* deps.searchAndTrends.directory("active", true)
     const found: ReadonlyArray<Suggestion> = yield* inOrder(deps, me, ids.slice(0, limit + sparePeople), "popular")
-    return found
+    if (!optionsOf(deps.settings).spam_protection) return found
+    const discounted = yield* deps.graph.discountedAmong(found.map(({ no }) => no))
+    return found.filter(({ no }) => !discounted.has(no))
   })
 
 const forPerson = (deps: Needs, me: Account, limit: number) =>
   Effect.flatMap(
     FollowGraph.viewerOf(deps, me),
-    (viewer) => deps.calls.relationships.suggest(viewer, viewer.tags, limit)
+    (viewer) => deps.calls.relationships.suggest({ ...viewer, isProtected: optionsOf(deps.settings).spam_protection }, viewer.tags, limit)
   )
 
 const find = (deps: Needs, me: Account, limit: number) =>

@@ -39,6 +39,7 @@ const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 const decodeReacted = Input.decoder(Schema.Struct({ ...Input.Paging, ...ReactionInput.fields }))
 
 const decodeThread = Input.decoder(Schema.Struct({
+  alternate: Input.maybe(Input.Flag),
   cursor: Input.maybe(Input.shortText(ThreadCursors.lengthMax)),
   order: Input.maybe(Schema.Literals(["oldest", "top"])),
   page_size: Input.maybe(Input.WholeNumber),
@@ -66,6 +67,7 @@ const context = (deps: Needs) =>
         cursor,
         limit,
         isTop: input.order === "top",
+        alternates: input.alternate === true,
         hidden
       })
       const [ancestors, descendants] = yield* Effect.all(
@@ -173,6 +175,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     summary: "The thread of a post: its author's own replies, then the others depth first",
     input: decodeThread,
     fields: {
+      alternate: "With `order=top`, answered replies, liked ones and those of followed people take turns",
       cursor: "From the `Link` header, which names the next page of a long thread. Later pages have no ancestors",
       order: "With `top`, these replies come first: the reader's, those that the author answered, those of followed " +
         "people, and the most liked. Default: `oldest`. A cursor keeps the order of its first page",

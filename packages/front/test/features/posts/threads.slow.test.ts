@@ -145,6 +145,10 @@ it.live(
           (yield* replies(undefined, "order=top")).flat(),
           [...idsOf([own, asked, answer, liked]), ...rest, friend.id, ...aside, mine.id]
         )
+        assert.deepStrictEqual(
+          (yield* replies(cat, "order=top&alternate=true&page_size=60")).flat(),
+          [...idsOf([own, mine, asked, answer, liked, friend]), ...rest, ...aside]
+        )
         assert.deepStrictEqual((yield* replies(cat))[0].slice(0, 3), [own.id, early[0], early[1]])
 
         const changed = yield* pages(

@@ -24,8 +24,8 @@ export interface SharedReads {
   readonly found: (post: Post, replies: number) => void
   /** For a crowd. Up to `sharedMillis` old. */
   readonly branches: (post: Post, query: Replies.BranchQuery) => Read<Replies.Branches>
-  /** The candidates that are the same for every viewer, from all datacenters. */
-  readonly candidates: (post: Post, isInCrowd: boolean) => Read<Candidates>
+  /** The candidates that are the same for every viewer, from all datacenters. See `PostStore.topReplies`. */
+  readonly candidates: (post: Post, isInCrowd: boolean, screened: number) => Read<Candidates>
 }
 
 const sharedMillis = 2_000
@@ -37,7 +37,12 @@ export const loneReadersMax = 4
 /** The likes of a reply are known where its author is, and the answers where the post's author is. */
 const question = {
   name: "top-replies",
-  request: Schema.toCodecJson(Schema.Struct({ post: PostId, author: AccountId })),
+  request: Schema.toCodecJson(Schema.Struct({
+    post: PostId,
+    author: AccountId,
+    /** Release 0.7 ignores it. */
+    screened: Schema.optionalKey(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: TopOrder.likedMax })))
+  })),
   answer: Schema.toCodecJson(Schema.Struct({
     candidates: Schema.Array(
       Schema.Struct({ id: PostId, reason: Schema.Literals(TopOrder.reasons), likes: Schema.Int })
@@ -95,14 +100,14 @@ export const make = Effect.fnUntraced(
   function*(posts: PostStore["Service"], isCaching: boolean): Effect.fn.Return<SharedReads, never, Scope.Scope> {
     const ask = yield* (yield* ScatterGather).share(
       question,
-      ({ author, post }) => Effect.all({ candidates: posts.topReplies(post, author) })
+      ({ author, post, screened }) => Effect.all({ candidates: posts.topReplies(post, author, screened) })
     )
-    const gather = (post: PostId, author: AccountId): Read<Candidates> =>
-      Effect.zipWith(posts.topReplies(post, author), ask.all({ post, author }), (own, { answers, missing }) => ({
-        value: TopOrder.best([...own, ...answers.flatMap(({ answer }) => answer.candidates)]),
+    const gather = (post: PostId, author: AccountId, screened: number): Read<Candidates> =>
+      Effect.zipWith(posts.topReplies(post, author, screened), ask.all({ post, author, screened }), (own, { answers, missing }) => ({
+        value: TopOrder.best([...own, ...answers.flatMap(({ answer }) => answer.candidates)], screened || TopOrder.candidatesMax.liked),
         isPartial: missing.length > 0
       }), { concurrent: true })
-    const candidates = yield* shared(gather, ({ value }) => value.length)
+    const candidates = yield* shared((post, author, [screened]) => gather(post, author, Number(screened)), ({ value }) => value.length)
     const branches = yield* shared(
       (post, author, [from, size]) => posts.branches(post, { author, from: from!, size: Number(size) }),
       ({ replies }) => replies.length
@@ -110,7 +115,7 @@ export const make = Effect.fnUntraced(
     return {
       ...isCaching ? makeAdmission() : noCrowds,
       branches: (post, { from, size }) => branches(post, from, size),
-      candidates: (post, isInCrowd) => isInCrowd ? candidates(post) : gather(post.id, post.author)
+      candidates: (post, isInCrowd, screened) => isInCrowd ? candidates(post, screened) : gather(post.id, post.author, screened)
     }
   }
 )

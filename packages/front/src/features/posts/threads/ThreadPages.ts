@@ -1,34 +1,23 @@
 /** One page of the thread of a post, as a viewer sees it. domain/posts/Replies.ts has the order of the replies. */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as Replies from "@rookery/domain/internal/posts/Replies"
-import * as TopOrder from "@rookery/domain/internal/replies/TopOrder"
-import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Array as Arrays, Effect } from "effect"
-import type { Deps } from "../../../Deps.ts"
 import type { Hydrated } from "../../../read/Hydration.ts"
 import type { Thread } from "../../../read/Owners.ts"
 import * as Presentation from "../../../read/Presentation.ts"
 import type { Account } from "../../auth/Identity.ts"
-import type { SharedReads } from "./SharedReads.ts"
+import * as LeadingReplies from "./LeadingReplies.ts"
 import type { Cursor } from "./ThreadCursors.ts"
 
-export interface Needs extends Pick<Deps, "reader"> {
-  readonly posts: PostStore["Service"]
-  readonly sharedReads: SharedReads
-}
+export type Needs = LeadingReplies.Needs
 
-export interface ThreadQuery {
-  readonly viewer: Account | undefined
-  readonly post: Post
+export interface ThreadQuery extends LeadingReplies.Query {
   /** Undefined for the first page. Only that one has ancestors. */
   readonly cursor: Cursor | undefined
   readonly limit: number
   /** Whether a first page chooses leading replies. */
   readonly isTop: boolean
-  /** Replies that the author of the thread has hidden. They are left out with all below them, except the viewer's. */
-  readonly hidden?: ReadonlyArray<PostId> | undefined
 }
 
 export interface ThreadPage {
@@ -88,25 +77,6 @@ const branchesOf = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, 
     isByAuthor: author === query.post.author
   }))
   return Replies.merge(branches, { replies, next: null, isCut: descendants.length >= ownerLimits.descendantsMax })
-})
-
-/** Loads the candidates and the replies above them, level by level, and chooses among those that the viewer sees. */
-const chooseLeading = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, isInCrowd: boolean) {
-  const { hidden = [], post, viewer } = query
-  const [common, personal] = yield* Effect.all([
-    deps.sharedReads.candidates(post, isInCrowd),
-    viewer === undefined ? Effect.succeed([]) : deps.posts.topRepliesFor(post.id, post.author, viewer.id)
-  ], { concurrency: 2 })
-  const candidates = [...personal, ...common.value]
-  const shown = new Map<PostId, Post>()
-  let ids = candidates.map(({ id }) => id)
-  for (let depth = 0; depth < TopOrder.depthMax && ids.length > 0; depth++) {
-    const replies = (yield* visible(deps, query, [...new Set(ids)])).map(({ rendered }) => rendered.post)
-      .filter(({ author, id }) => author === viewer?.id || !hidden.includes(id))
-    for (const reply of replies) shown.set(reply.id, reply)
-    ids = replies.flatMap(({ replyTo }) => replyTo === null || replyTo === post.id || shown.has(replyTo) ? [] : replyTo)
-  }
-  return { leading: TopOrder.choose(post.id, candidates, shown), isPartial: common.isPartial }
 })
 
 /**
@@ -201,7 +171,7 @@ export const read = Effect.fnUntraced(
   function*(deps: Needs, query: ThreadQuery): Effect.fn.Return<ThreadPage, StoreError> {
     const { cursor, limit, viewer } = query
     const isInCrowd = deps.sharedReads.admit(query.post)
-    const top = cursor === undefined && query.isTop ? yield* chooseLeading(deps, query, isInCrowd) : undefined
+    const top = cursor === undefined && query.isTop ? yield* LeadingReplies.choose(deps, query, isInCrowd) : undefined
     const leading = (cursor ?? top)?.leading ?? []
     const reads: Array<Ids> = []
     const found: Array<Hydrated> = []
