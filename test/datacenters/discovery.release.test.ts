@@ -311,20 +311,29 @@ const earlierRelease = Effect.fnUntraced(function*({ ann, dan, east, south, watc
 const spamWave = Effect.fnUntraced(function*({ all, ann, bob, cat, dan, east, people, west }: World) {
   const established = "SELECT count(*)::int FROM accounts WHERE discounts_newcomers() AND NOT is_newcomer(id)"
   yield* rows(east, "INSERT INTO server_options VALUES ('spam_protection', 'true')")
-  for (const at of all) yield* rows(at, "UPDATE sign_ups SET created_at = now() - interval '7 days' WHERE NOT is_remote(account)")
+  for (const at of all) {
+    yield* rows(at, "UPDATE sign_ups SET created_at = now() - interval '7 days' WHERE NOT is_remote(account)")
+  }
   for (const at of all) yield* becomes(at.name, rows(at, established), [{ count: 4 }])
-  const wave = yield* Effect.forEach(people, ({ frontsUrl }, i) => Effect.map(People.soon("a sign-up", People.signUp(frontsUrl, `spam${i}`)), clientOf))
+  const wave = yield* Effect.forEach(
+    people,
+    ({ frontsUrl }, i) => Effect.map(People.soon("a sign-up", People.signUp(frontsUrl, `spam${i}`)), clientOf)
+  )
   const act = (who: ReadonlyArray<Client>, path: string) =>
     Effect.forEach(who, (one) => People.soon(path, one.api(path, { method: "POST" })))
   const [root] = yield* Effect.forEach(people, (one) => one.post("#birds"))
   const [, advert] = yield* Effect.forEach(wave, (one) => one.post("#spam"))
-  const [plain, spam, liked] = yield* Effect.forEach([dan, wave[1], bob], (one) => People.soon("a reply", one.post("hi", { in_reply_to_id: root.id })))
+  const [plain, spam, liked] = yield* Effect.forEach(
+    [dan, wave[1], bob],
+    (one) => People.soon("a reply", one.post("hi", { in_reply_to_id: root.id }))
+  )
   for (const { id } of [advert, spam]) yield* act(wave, `/statuses/${id}/favourite`)
   yield* act([wave[0], wave[2]], `/accounts/${wave[1].id}/follow`)
   yield* act([dan], `/accounts/${bob.id}/follow`)
   yield* act([bob, cat, dan], `/statuses/${root.id}/favourite`)
   yield* act([cat], `/statuses/${liked.id}/favourite`)
-  const arrived = "SELECT (SELECT count(*)::int FROM remote_likes) AS likes, count(*)::int AS follows FROM follows WHERE active"
+  const arrived =
+    "SELECT (SELECT count(*)::int FROM remote_likes) AS likes, count(*)::int AS follows FROM follows WHERE active"
   yield* becomes("west", rows(west, arrived), [{ likes: 7, follows: 3 }])
   for (const [i, reader] of [ann, bob, cat].entries()) {
     const rankings = Effect.gen(function*() {
@@ -336,13 +345,22 @@ const spamWave = Effect.fnUntraced(function*({ all, ann, bob, cat, dan, east, pe
         idsOf(yield* reader.json("/v1/suggestions"))
       ]
     })
-    yield* becomes(reader.name, rankings, [["birds"], [root.id], idsOf([liked, plain, spam]), reader === bob ? [] : [bob.id]])
+    yield* becomes(reader.name, rankings, [
+      ["birds"],
+      [root.id],
+      idsOf([liked, plain, spam]),
+      reader === bob ? [] : [bob.id]
+    ])
   }
 })
 
 describe("sparse datacenters", () => {
-  it.live("leave the newcomers of all out of trends, suggestions and Top replies", () =>
-    Effect.flatMap(setUp, spamWave).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 240_000)
+  it.live(
+    "leave the newcomers of all out of trends, suggestions and Top replies",
+    () =>
+      Effect.flatMap(setUp, spamWave).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
+    240_000
+  )
 
   it.live(`find the posts of all, as one database would (seed ${seed})`, () =>
     Effect.gen(function*() {

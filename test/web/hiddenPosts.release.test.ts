@@ -17,11 +17,11 @@ it("a moderator reads and deletes the posts of somebody who blocks them", async 
 
   const { close, page } = await visitAs(site(), "lena", `/admin/reports/${report["id"]}`)
   await soon(async () =>
-    assert.deepStrictEqual(await page.locator(".ancestors .post-text").allInnerTexts(), ["Fine watches", "Very cheap"]))
+    assert.deepStrictEqual(await page.locator(".ancestors .post-text").allInnerTexts(), ["Fine watches", "Very cheap"])
+  )
   await page.goto(`/admin/people/${person("omar").id}`)
   await postWith(page, "Very cheap").waitFor()
   await isAccessible(page)
-  await page.screenshot({ path: "/tmp/w/fa.png", fullPage: true })
   await postWith(page, "Very cheap").getByRole("button", { name: "Delete" }).click()
   await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click()
   await postWith(page, "Very cheap").waitFor({ state: "detached" })
@@ -31,13 +31,20 @@ it("a moderator reads and deletes the posts of somebody who blocks them", async 
 it("the search page follows the link of an empty page", async () => {
   const id = await write("ada", "A purple heron")
   await soon(async () =>
-    assert.lengthOf((await makeCall(site().url)("GET", "/api/v2/search?q=purple+heron", person("sam").token))["statuses"], 1))
+    assert.lengthOf(
+      (await makeCall(site().url)("GET", "/api/v2/search?q=purple+heron", person("sam").token))["statuses"],
+      1
+    )
+  )
   const { close, page } = await visitAs(site(), "sam", "/search")
-  await page.route(({ pathname, searchParams }) => pathname === "/api/v2/search" && !searchParams.has("max_id"), (route) =>
-    route.fulfill({
-      json: { accounts: [], hashtags: [], statuses: [] },
-      headers: { link: `<${site().url}/api/v2/search?max_id=${BigInt(id) + 1n}>; rel="next"` }
-    }))
+  await page.route(
+    ({ pathname, searchParams }) => pathname === "/api/v2/search" && !searchParams.has("max_id"),
+    (route) =>
+      route.fulfill({
+        json: { accounts: [], hashtags: [], statuses: [] },
+        headers: { link: `<${site().url}/api/v2/search?max_id=${BigInt(id) + 1n}>; rel="next"` }
+      })
+  )
   await page.goto("/search?q=“purple heron”")
   await page.locator("mark", { hasText: "purple heron" }).waitFor()
   await page.goto("/search?q=“heron purple”")

@@ -274,7 +274,10 @@ export const make = (
         path: ({ hidden, id, no }, from, to) =>
           ifActorIsUnknown(read(graphOf(id).Path({ viewer: no, hidden, from, to })), later),
         suggest: ({ hidden, id, isProtected = false, no }, tags, limit) =>
-          ifActorIsUnknown(read(graphOf(id).Suggest({ viewer: no, hidden, tags, limit, isProtected })), Effect.succeed([])),
+          ifActorIsUnknown(
+            read(graphOf(id).Suggest({ viewer: no, hidden, tags, limit, isProtected })),
+            Effect.succeed([])
+          ),
         dismiss: ({ id, no }, target) =>
           ifActorIsUnknown(write(graphOf(id).Dismiss({ viewer: no, account: id, target })), later)
       },

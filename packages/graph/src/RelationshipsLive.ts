@@ -49,7 +49,11 @@ export const RelationshipsLive = (graph: FollowGraph) =>
       Suggest: ({ payload }) =>
         orUnavailable(
           Effect.map(
-            graph.suggest({ ...askerOf(payload), isProtected: payload.isProtected === true }, payload.tags, payload.limit),
+            graph.suggest(
+              { ...askerOf(payload), isProtected: payload.isProtected === true },
+              payload.tags,
+              payload.limit
+            ),
             (found) =>
               found.map(({ followedBy, no, reason }) => ({
                 no: LocalNo.make(no),

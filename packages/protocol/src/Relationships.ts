@@ -55,7 +55,12 @@ export type Suggestion = typeof Suggestion.Type
 
 /** Returns people whom the viewer may want to follow, best first. `tags` are hashtags that the viewer follows. */
 export const Suggest = Rpc.make("Suggest", {
-  payload: { ...viewer, tags: Schema.Array(Schema.String), limit: Schema.Int, isProtected: Schema.optionalKey(Schema.Boolean) },
+  payload: {
+    ...viewer,
+    tags: Schema.Array(Schema.String),
+    limit: Schema.Int,
+    isProtected: Schema.optionalKey(Schema.Boolean)
+  },
   success: Schema.Array(Suggestion),
   error: Unavailable
 })

@@ -5,8 +5,8 @@
  * must be a whole word does not match if a letter or digit precedes or follows it. This does not apply to scripts
  * without spaces, such as Chinese, Japanese and Thai, nor to Korean, which adds endings to words.
  */
-import * as Invisible from "../text/Invisible.ts"
 import * as SearchText from "../search/SearchText.ts"
+import * as Invisible from "../text/Invisible.ts"
 import * as Letters from "../text/Letters.ts"
 import * as Scripts from "../text/Scripts.ts"
 import * as WordFinder from "../text/WordFinder.ts"

@@ -67,7 +67,10 @@ const pathTo = (id: PostId, post: PostId, visible: ReadonlyMap<PostId | null, Vi
 
 /** The viewer's own branches, then one for each other reason in turn. */
 const alternated = (branches: ReadonlyMap<Visible, Reason>): ReadonlyArray<Visible> => {
-  const { answer = [], followed = [], liked = [], own = [] } = Object.groupBy(branches.keys(), (one) => branches.get(one)!)
+  const { answer = [], followed = [], liked = [], own = [] } = Object.groupBy(
+    branches.keys(),
+    (one) => branches.get(one)!
+  )
   const turns = Array.from({ length: branches.size }, (_, i) => [answer[i], liked[i], followed[i]])
   return [...own, ...turns.flat().filter((one) => one !== undefined)]
 }

@@ -2,12 +2,12 @@
  * Parses search queries with Mastodon's syntax: words, "exact phrases", -excluded, #tag, @name, and the operators
  * `from:`, `has:`, `is:`, `language:`, `before:`, `after:` and `during:`. Everything else counts as words.
  */
-import * as Punctuation from "./Punctuation.ts"
 import * as PastIds from "../ids/PastIds.ts"
 import * as HashtagScanner from "../text/HashtagScanner.ts"
 import * as Letters from "../text/Letters.ts"
 import * as IndexTerms from "./IndexTerms.ts"
 import * as OutdatedText from "./OutdatedText.ts"
+import * as Punctuation from "./Punctuation.ts"
 import * as SearchText from "./SearchText.ts"
 
 /**

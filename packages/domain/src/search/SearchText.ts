@@ -4,10 +4,10 @@
  * Korean and scripts without spaces are split into pairs of characters, as in Lucene's CJKBigramFilter. Dictionaries
  * would be an alternative, but they differ between versions of ICU.
  */
-import * as Punctuation from "./Punctuation.ts"
 import * as Invisible from "../text/Invisible.ts"
 import * as Letters from "../text/Letters.ts"
 import * as Scripts from "../text/Scripts.ts"
+import * as Punctuation from "./Punctuation.ts"
 
 export interface Word {
   /** Contains only letters, digits and combining marks, or one emoji. */
@@ -51,7 +51,7 @@ const unjoined = `0-9\\p{Script=Latin}\\p{Script=Greek}\\p{Script=Cyrillic}${Scr
 
 /** Skin tones, and invisible characters inside words. */
 const skipped = new RegExp(
-  `\\p{Emoji_Modifier}|(?<=[\\p{L}\\p{M}])[\\ufeff\\u200d]|(?<=[${unjoined}])[${Invisible.characters}]+`,
+  `\\p{Emoji_Modifier}|(?<=[${unjoined}])[${Invisible.characters}]+|(?<=[\\p{L}\\p{M}])[\\ufeff\\u200d]`,
   "gu"
 )
 
@@ -114,11 +114,17 @@ export const namesOf = (text: string): ReadonlyArray<string> =>
  * an index.
  */
 export const makeMatcher = (query: string): (text: string) => boolean => {
-  const folded = (text: string): string => Punctuation.toAscii(Letters.letterForm(text)).replaceAll(skipped, "").replaceAll(/[‘’]/g, "'").replaceAll(/\s+/g, " ")
-  const wanted = Punctuation.piecesOf(Scripts.withLetterEnds(folded(query))).map((piece) => piece.replaceAll(/^" ?| ?"$/g, ""))
+  const folded = (text: string): string =>
+    Punctuation.toAscii(Letters.letterForm(text)).replaceAll(skipped, "").replaceAll(/[‘’]/g, "'").replaceAll(
+      /\s+/g,
+      " "
+    )
+  const wanted = Punctuation.piecesOf(Scripts.withLetterEnds(folded(query))).map((piece) =>
+    piece.replaceAll(/^" ?| ?"$/g, "")
+  )
   return (text) => {
     const own = folded(text)
-    const searched = Scripts.withLetterEnds(`${own} ${Letters.searchForm(own)}`)
+    const searched = Scripts.withLetterEnds(`${own}\n${Letters.searchForm(own)}`)
     return wanted.every((word) => searched.includes(word))
   }
 }

@@ -2,11 +2,11 @@
  * Other forms of a word, such as "magpies" for "magpie". The stemmers are those of Postgres. A post is stemmed in its own
  * language and a query in all, so that the German stem of "corner" does not find English posts about corn.
  */
-import * as SpanishVerbs from "./SpanishVerbs.ts"
 import * as Letters from "../text/Letters.ts"
 import * as IndexTerms from "./IndexTerms.ts"
 import type { Condition } from "./SearchQuery.ts"
 import * as SearchText from "./SearchText.ts"
+import * as SpanishVerbs from "./SpanishVerbs.ts"
 
 /** The first is for posts without a language. */
 const latin = ["en", "de", "es"] as const

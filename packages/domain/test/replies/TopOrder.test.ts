@@ -3,7 +3,12 @@ import * as TopOrder from "../../src/replies/TopOrder.ts"
 
 /** The post is 1. */
 const choose = (replies, alternates = false) =>
-  TopOrder.choose(1n, replies.filter(({ reason }) => reason), new Map(replies.map((reply) => [reply.id, reply])), alternates)
+  TopOrder.choose(
+    1n,
+    replies.filter(({ reason }) => reason),
+    new Map(replies.map((reply) => [reply.id, reply])),
+    alternates
+  )
 
 const many = (count, from, fieldsOf) =>
   Array.from({ length: count }, (_, i) => ({ id: BigInt(from + i), replyTo: 1n, likes: 0, ...fieldsOf(i) }))

@@ -1,7 +1,7 @@
 /** The SQL for one page of a list. All lists with cursors of their own use it, so they all page by the same rule. */
-import { hasRow } from "./Lookups.ts"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import type { SqlClient, Statement } from "effect/sql"
+import { hasRow } from "./Lookups.ts"
 
 /** One page of a list that has cursors of its own. The bounds are exclusive. Rows come newest first. */
 export interface CursorQuery {
@@ -35,7 +35,12 @@ export const pageBy = (
 }
 
 /** `pageBy` for a list of people. `account` is the column with their ids, and names its table. */
-export const peopleBy = (sql: SqlClient.SqlClient, column: string, account: string, query: CursorQuery): Statement.Fragment =>
+export const peopleBy = (
+  sql: SqlClient.SqlClient,
+  column: string,
+  account: string,
+  query: CursorQuery
+): Statement.Fragment =>
   query.withoutSuspended === true
     ? sql`NOT ${sql.literal(hasRow("authors", `account = ${account} AND disabled`))} AND ${pageBy(sql, column, query)}`
     : pageBy(sql, column, query)

@@ -1,14 +1,14 @@
 /** The follow graph as lists of local numbers, and what suggestions need besides. */
-import { byDiscounted } from "../trends/Exclusions.ts"
-import { isLimited, suspendedAccounts } from "../moderation/sanctions/Restrictions.ts"
 import { facts } from "@rookery/domain/internal/graph/FollowVisibility"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { isPerson } from "../groups/GroupSql.ts"
+import { isLimited, suspendedAccounts } from "../moderation/sanctions/Restrictions.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
+import { byDiscounted } from "../trends/Exclusions.ts"
 
 /**
  * What the graph knows about an account:
@@ -113,7 +113,9 @@ const mostFollowed = (sql: SqlClient.SqlClient, condition: string, limit: number
       WHERE followers + followers_elsewhere > 0 AND ${sql.literal(condition)}
     ), discounted AS MATERIALIZED (
       SELECT followee, count(*) AS followers
-      FROM ${sql.literal(byDiscounted("SELECT followee FROM follows WHERE follower = newcomer AND active"))} f GROUP BY 1
+      FROM ${
+        sql.literal(byDiscounted("SELECT followee FROM follows WHERE follower = newcomer AND active"))
+      } f GROUP BY 1
     ), top AS MATERIALIZED (
       SELECT account, followers::float8 FROM (
         SELECT account, counts.followers - coalesce(d.followers, 0) AS followers
@@ -212,7 +214,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             SELECT author FROM post_tags t
             WHERE t.tag = i.tag AND ${sql.literal(isPublic("t"))} ORDER BY post_id DESC LIMIT ${scannedPerTag}
           ) latest
-          WHERE author NOT IN (${sql.literal(suspendedAccounts)}) AND NOT ((SELECT discounts_newcomers()) AND is_newcomer(author))
+          WHERE author NOT IN (${
+            sql.literal(suspendedAccounts)
+          }) AND NOT ((SELECT discounts_newcomers()) AND is_newcomer(author))
           LIMIT ${postsPerTag}
         ) p JOIN accounts a ON a.id = p.author
         GROUP BY a.no ORDER BY count(*) DESC, a.no LIMIT ${limit}`,
@@ -242,7 +246,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       discountedAmong: (nos: ReadonlyArray<number>): Sql<ReadonlySet<number>> =>
         Effect.map(
           sql<{ no: number }>`
-            SELECT no FROM accounts WHERE no = ANY(${int4s(nos)}) AND (SELECT discounts_newcomers()) AND is_newcomer(id)`,
+            SELECT no FROM accounts WHERE no = ANY(${
+              int4s(nos)
+            }) AND (SELECT discounts_newcomers()) AND is_newcomer(id)`,
           (rows) => new Set(rows.map(({ no }) => no))
         ),
       /** Does nothing if `target` does not exist. */

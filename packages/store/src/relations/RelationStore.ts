@@ -131,7 +131,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     const shown = query.withoutPrivateGroups === true ? ` AND NOT ${isPrivateGroup("m.target")}` : ""
     const rows = sql<{ id: AccountId; cursor: bigint }>`
       SELECT ${sql(other)} AS id, m.id AS cursor FROM ${sql(table)} m
-      WHERE ${sql(own)} = ${account} AND ${sql.literal(standing[table] + shown)} AND ${peopleBy(sql, "m.id", `m.${other}`, query)}`
+      WHERE ${sql(own)} = ${account} AND ${sql.literal(standing[table] + shown)} AND ${
+        peopleBy(sql, "m.id", `m.${other}`, query)
+      }`
     return Effect.map(rows, (found) => ({ accounts: newestFirst(query, found) }))
   }
 

@@ -1,10 +1,10 @@
 /** Reads candidates for the replies that a thread begins with (domain/replies/TopOrder.ts). A part of `PostStore`. */
-import { isLimited, suspendedAccounts } from "../moderation/sanctions/Restrictions.ts"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { type Candidate, candidatesMax } from "@rookery/domain/internal/replies/TopOrder"
 import type { SqlClient } from "effect/sql"
 import type * as TableFill from "../db/online/TableFill.ts"
 import type { Sql } from "../db/Statement.ts"
+import { isLimited, suspendedAccounts } from "../moderation/sanctions/Restrictions.ts"
 import { floorOf } from "../posts/EarlyReplies.ts"
 import { repliesBy, repliesTo } from "./ReplyLookups.ts"
 
@@ -42,7 +42,9 @@ const answers = (sql: SqlClient.SqlClient, post: PostId, author: AccountId) => s
 const isShown = `deleted_at IS NULL AND author NOT IN (${suspendedAccounts})`
 
 const firstReplies = (sql: SqlClient.SqlClient, post: PostId) => sql`
-  SELECT id, author FROM (SELECT id, author, deleted_at ${repliesTo(sql, post, floorOf(post))} LIMIT ${scannedMax}) oldest
+  SELECT id, author FROM (SELECT id, author, deleted_at ${
+    repliesTo(sql, post, floorOf(post))
+  } LIMIT ${scannedMax}) oldest
   WHERE ${sql.literal(isShown)}`
 
 /** The author's latest answers to others, and the most liked direct replies. */

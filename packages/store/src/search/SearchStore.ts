@@ -3,7 +3,6 @@
  * index can be rebuilt from the other tables at any time. The word index has no order, so the search goes through
  * slices of time, the nearest first.
  */
-import { suspendedAccounts } from "../moderation/sanctions/Restrictions.ts"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
 import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
@@ -13,6 +12,7 @@ import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { allFollowers } from "../accounts/FollowerSql.ts"
 import { operation, operations, storable, type Stored } from "../db/Statement.ts"
+import { suspendedAccounts } from "../moderation/sanctions/Restrictions.ts"
 import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { index } from "./SearchIndex.ts"

@@ -152,7 +152,10 @@ export const queryOf = (
   conditions: ReadonlyArray<Condition>,
   times: ReadonlyArray<string>,
   stemOf: Stems.StemOf = () => undefined
-): string => [...conditions.map((one, i) => condition(one, stemOf, i < conjugatedMax)), `(${times.map(quoted).join(" | ")})`].join(" & ")
+): string =>
+  [...conditions.map((one, i) => condition(one, stemOf, i < conjugatedMax)), `(${times.map(quoted).join(" | ")})`].join(
+    " & "
+  )
 
 /**
  * In `accounts.name_words`, it begins the words that are not ASCII, and alone marks a name that has such words

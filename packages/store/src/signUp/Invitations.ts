@@ -1,8 +1,8 @@
 /** Invitation links and their uses. */
-import * as Invisible from "@rookery/domain/internal/text/Invisible"
 import type { Role } from "@rookery/domain/internal/accounts/Roles"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
+import * as Invisible from "@rookery/domain/internal/text/Invisible"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
@@ -127,10 +127,15 @@ export const make = (sql: SqlClient.SqlClient) => {
   const isShared = sql`i.note <> ${personalNote}`
   const where = (condition: Statement.Fragment) => select(sql, condition)
   const byId = (id: bigint) => Effect.map(where(sql`i.id = ${id}`), ([row]) => row)
-  const groupsWhere = (condition: Statement.Fragment) => Effect.map(sql<InvitedGroup>`
+  const groupsWhere = (condition: Statement.Fragment) =>
+    Effect.map(
+      sql<InvitedGroup>`
     SELECT a.id, a.username, a.display_name AS "displayName"
     FROM invitations i JOIN invitation_groups g ON g.invitation = i.id JOIN accounts a ON a.id = g.group_id
-    WHERE ${condition} AND ${sql.literal(admitsTo("g.group_id"))} ORDER BY a.id`, (rows): ReadonlyArray<InvitedGroup> => rows.map((row) => ({ ...row, displayName: Invisible.emptyIfBlank(row.displayName) })))
+    WHERE ${condition} AND ${sql.literal(admitsTo("g.group_id"))} ORDER BY a.id`,
+      (rows): ReadonlyArray<InvitedGroup> =>
+        rows.map((row) => ({ ...row, displayName: Invisible.emptyIfBlank(row.displayName) }))
+    )
 
   const create = Effect.fnUntraced(function*(wanted: NewInvitation, audit: AuditInfo | undefined) {
     const { account, expirySeconds, group = null, groups = [], maxUses, note } = wanted

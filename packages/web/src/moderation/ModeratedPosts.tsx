@@ -15,7 +15,9 @@ export const DeletePost = ({ id }: { readonly id: string }): ReactNode => {
   return <ActionButton action={{ title, hint, method: "DELETE", path: `posts/${id}`, isDangerous: true }} />
 }
 
-export const ModeratedPost = ({ children, post }: { readonly post: Post; readonly children?: ReactNode }): ReactNode => (
+export const ModeratedPost = (
+  { children, post }: { readonly post: Post; readonly children?: ReactNode }
+): ReactNode => (
   <article className="post">
     <Avatar account={post.account} />
     <div className="post-body">
@@ -36,7 +38,9 @@ export const PostsOfAccount = ({ id }: { readonly id: string }): ReactNode => {
           <h2 className="section-title">{words.posts}</h2>
           {posts.map((post) => (
             <ModeratedPost key={post.id} post={post}>
-              <p className="form-actions moderated-actions"><DeletePost id={post.id} /></p>
+              <p className="form-actions moderated-actions">
+                <DeletePost id={post.id} />
+              </p>
             </ModeratedPost>
           ))}
         </section>

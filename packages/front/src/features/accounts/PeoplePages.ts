@@ -17,7 +17,9 @@ interface List<E> {
   readonly viewer: Account | undefined
   readonly query: CursorQuery
   /** Newest first. Returns fewer than `limit` only at the end of the list. */
-  readonly read: (query: CursorQuery) => Effect.Effect<ReadonlyArray<{ readonly id: AccountId; readonly cursor: bigint }>, E>
+  readonly read: (
+    query: CursorQuery
+  ) => Effect.Effect<ReadonlyArray<{ readonly id: AccountId; readonly cursor: bigint }>, E>
 }
 
 type Entity = Effect.Success<ReturnType<typeof accountList>>[number]

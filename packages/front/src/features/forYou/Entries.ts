@@ -1,6 +1,6 @@
 /** The entries of a ranked list: how they are stored, and what a reader may learn about them. */
-import * as Invisible from "@rookery/domain/internal/text/Invisible"
 import * as Score from "@rookery/domain/internal/forYou/Score"
+import * as Invisible from "@rookery/domain/internal/text/Invisible"
 import type { Engager } from "@rookery/store/internal/forYou/ForYouStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
@@ -143,6 +143,11 @@ export const sourceJson = ({ account, emojis, hashtag, kind }: Revealed, source:
   if (source === "followed_hashtag") return { source, hashtag }
   if (source !== "followees_engaged") return { source }
   const { displayName, id, username } = account!
-  const named = { id: String(id), username, display_name: Invisible.emptyIfBlank(displayName), ...emojis.length > 0 && { emojis } }
+  const named = {
+    id: String(id),
+    username,
+    display_name: Invisible.emptyIfBlank(displayName),
+    ...emojis.length > 0 && { emojis }
+  }
   return { source, action: actions[kind], account: named }
 }

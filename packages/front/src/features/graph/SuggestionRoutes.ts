@@ -84,7 +84,12 @@ const popular = (deps: Needs, me: Account, limit: number) =>
 const forPerson = (deps: Needs, me: Account, limit: number) =>
   Effect.flatMap(
     FollowGraph.viewerOf(deps, me),
-    (viewer) => deps.calls.relationships.suggest({ ...viewer, isProtected: optionsOf(deps.settings).spam_protection }, viewer.tags, limit)
+    (viewer) =>
+      deps.calls.relationships.suggest(
+        { ...viewer, isProtected: optionsOf(deps.settings).spam_protection },
+        viewer.tags,
+        limit
+      )
   )
 
 const find = (deps: Needs, me: Account, limit: number) =>

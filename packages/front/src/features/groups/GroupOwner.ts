@@ -22,7 +22,12 @@ export interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "bus" 
 }
 
 const list = (deps: Needs, group: AccountId, command: Extract<Command, { _tag: "List" }>) => {
-  const query = { ...command, before: command.before ?? undefined, after: command.after ?? undefined, withoutSuspended: true }
+  const query = {
+    ...command,
+    before: command.before ?? undefined,
+    after: command.after ?? undefined,
+    withoutSuspended: true
+  }
   if (command.list === "invitations") return deps.store.invitations(group, query)
   const page = command.list === "members"
     ? deps.follows.followers(group, query)

@@ -10,10 +10,10 @@ import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, withCode } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
-import * as PeoplePages from "../accounts/PeoplePages.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
+import * as PeoplePages from "../accounts/PeoplePages.ts"
 import type { Account } from "../auth/Identity.ts"
 import { anyAccount, viewerOf } from "../RouteSteps.ts"
 import * as GroupAccess from "./GroupAccess.ts"
@@ -82,7 +82,13 @@ const markRead = (deps: Needs): OwnChange => Effect.fnUntraced(function*(me, gro
   }
 })
 
-const pageOf = (deps: Needs, request: Request, group: AccountId, list: (typeof peopleLists)[number], viewer?: Account) =>
+const pageOf = (
+  deps: Needs,
+  request: Request,
+  group: AccountId,
+  list: (typeof peopleLists)[number],
+  viewer?: Account
+) =>
   Effect.flatMap(decodePage(request.fields), (paging) =>
     PeoplePages.page(deps, request, {
       viewer,
@@ -99,7 +105,13 @@ const members = (deps: Needs) =>
       const roles = new Map((yield* deps.groups.store.roles(group.id)).map(({ id, role }) => [String(id), role]))
       const viewer = viewerOf(request)
       // Nobody hides from a moderator by a block.
-      const { accounts, link } = yield* pageOf(deps, request, group.id, "members", roles.has(String(viewer?.id)) ? undefined : viewer)
+      const { accounts, link } = yield* pageOf(
+        deps,
+        request,
+        group.id,
+        "members",
+        roles.has(String(viewer?.id)) ? undefined : viewer
+      )
       return { ...Answer.json(accounts.map((one) => ({ ...one, group_role: roles.get(one.id) ?? "member" }))), link }
     }))
 

@@ -24,8 +24,13 @@ const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 const filter = { excludeReplies: false, excludeReposts: true, includePrivate: false }
 
 const openPosts = (deps: Needs, ids: ReadonlyArray<bigint>) =>
-  Effect.map(deps.hydration.posts(ids), (items) =>
-    items.filter((item) => item !== undefined).filter((item) => item.inner === undefined && Audience.isOpen(audienceOf(item))))
+  Effect.map(
+    deps.hydration.posts(ids),
+    (items) =>
+      items.filter((item) => item !== undefined).filter((item) =>
+        item.inner === undefined && Audience.isOpen(audienceOf(item))
+      )
+  )
 
 const list = (deps: Needs) =>
   moderating(deps, "GET", "accounts/:id/posts", "admin:read", {
@@ -46,7 +51,13 @@ const list = (deps: Needs) =>
             const ids = completed.value
             const open = yield* openPosts(deps, ids)
             isPartial ||= completed.isPartial || ids.some(deps.hydration.isUnavailable)
-            return { items: open, newest: ids[0], oldest: ids.at(-1), isLast: ids.length < query.limit, stoppedAt: undefined }
+            return {
+              items: open,
+              newest: ids[0],
+              oldest: ids.at(-1),
+              isLast: ids.length < query.limit,
+              stoppedAt: undefined
+            }
           })
       })
       const cursors = LinkHeader.cursorsOf(items.map(({ rendered }) => ({ cursor: rendered.id })))

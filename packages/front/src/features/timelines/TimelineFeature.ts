@@ -1,5 +1,4 @@
 /** The home timeline, public and hashtag timelines, the posts of one account, and markers. */
-import * as AdminPostRoutes from "../moderation/AdminPostRoutes.ts"
 import { FeaturedTagStore } from "@rookery/store/internal/hashtags/FeaturedTagStore"
 import { NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
 import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
@@ -8,6 +7,7 @@ import { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
+import * as AdminPostRoutes from "../moderation/AdminPostRoutes.ts"
 import type * as SearchFeature from "../search/SearchFeature.ts"
 import * as AccountTimelineRoutes from "./AccountTimelineRoutes.ts"
 import * as AuthorPages from "./AuthorPages.ts"

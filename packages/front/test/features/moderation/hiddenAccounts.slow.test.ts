@@ -3,9 +3,9 @@ import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { withFront } from "../../fixtures/FrontFixture.ts"
+import * as Groups from "../../fixtures/Groups.ts"
 import * as Staff from "../../fixtures/Staff.ts"
 import * as Wave from "../../fixtures/Wave.ts"
-import * as Groups from "../../fixtures/Groups.ts"
 
 const { idsOf } = Groups
 
@@ -32,7 +32,7 @@ it.live("pages of people are full past suspended and blocked accounts, in both d
     const [b] = (yield* arrive(1, "b")).ids
     const [c] = (yield* arrive(1, "c")).ids
     const some = yield* arrive(150, "some")
-    yield* Effect.all([some.blockedBy(bob.id), some.blockedBy(cat.id), many.blockedBy(cat.id)])
+    yield* Effect.all([some.blockedBy(client, bob), some.blockedBy(client, cat), many.blockedBy(client, cat)])
     const followers = `v1/accounts/${ann.id}/followers?limit=2`
     assert.deepStrictEqual(yield* pagesOf(client, cat, followers), [[c, b], [], [a], []])
 
@@ -54,9 +54,16 @@ it.live("Top replies and suggestions reach past suspended and blocked accounts",
     const [suspended, blocked, fans] = [yield* Wave.make(450), yield* Wave.make(60, "rude"), yield* Wave.make(8, "fan")]
     yield* fans.like([...yield* suspended.post(root.id), ...yield* blocked.post(root.id)])
     const [plain, liked, loved] = yield* fans.post(root.id)
-    yield* Effect.all([fans.like([liked], 1), fans.like([loved], 4), fans.follow(suspended.ids, 2), fans.follow([ann.id], 1)])
-    yield* Effect.all([suspended.suspend, blocked.blockedBy(bob.id)])
-    const { descendants } = yield* client.ok("GET", `/api/v1/statuses/${root.id}/context?order=top`, { token: bob.token })
+    yield* Effect.all([
+      fans.like([liked], 1),
+      fans.like([loved], 4),
+      fans.follow(suspended.ids, 2),
+      fans.follow([ann.id], 1)
+    ])
+    yield* Effect.all([suspended.suspend, blocked.blockedBy(client, bob)])
+    const { descendants } = yield* client.ok("GET", `/api/v1/statuses/${root.id}/context?order=top`, {
+      token: bob.token
+    })
     assert.deepStrictEqual(idsOf(descendants).slice(0, 3), [loved, liked, plain])
 
     const suggested = Effect.map(client.ok("GET", "/api/v1/suggestions?limit=1", { token: cat.token }), idsOf)
@@ -71,11 +78,18 @@ it.live("the staff reads only the open posts of somebody who blocks them, or is 
     const ann = yield* client.signUp("ann")
     const group = yield* Groups.make(client, ann, "club")
     const [open, unlisted, ...closed] = idsOf([
-      ...yield* Effect.forEach(["public", "unlisted", "private", "direct"], (visibility) => client.post(ann, "hi", { visibility })),
+      ...yield* Effect.forEach(
+        ["public", "unlisted", "private", "direct"],
+        (visibility) => client.post(ann, "hi", { visibility })
+      ),
       yield* client.post(ann, "secret", { group_id: group.id })
     ])
     const check = Effect.gen(function*() {
-      assert.deepStrictEqual(yield* pagesOf(client, mona, `x/admin/accounts/${ann.id}/posts?limit=1`), [[unlisted], [open], []])
+      assert.deepStrictEqual(yield* pagesOf(client, mona, `x/admin/accounts/${ann.id}/posts?limit=1`), [
+        [unlisted],
+        [open],
+        []
+      ])
       assert.isEmpty(yield* mona.get(`/api/x/admin/accounts/${group.id}/posts`))
       assert.include((yield* mona.get(`/api/x/admin/posts/${open}`)).content, "hi")
       for (const id of closed) {
@@ -93,7 +107,10 @@ it.live("a display name that shows nothing is empty", () =>
     const { token } = yield* client.signUp("ann")
     const kept = ["علی\u200cرضا", "👩‍🚀"]
     for (const name of ["\u200c \u200d", "\u3164", "\u2800", "\u202e\ufe0f", ...kept]) {
-      const shown = yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", { token, json: { display_name: name } })
+      const shown = yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", {
+        token,
+        json: { display_name: name }
+      })
       assert.strictEqual(shown.display_name, kept.includes(name) ? name : "")
     }
   })))

@@ -12,7 +12,9 @@ const pairs = [
   ["Prüfung", "Prüfungen", "de"],
   ["canción", "canciones", "es"],
   ["información", "informaciones", "es"],
-  ...["comió", "comio", "comí", "comía", "comíamos", "comerá", "comerían", "coméis"].map((form) => ["comer", form, "es"]),
+  ...["comió", "comio", "comí", "comía", "comíamos", "comerá", "comerían", "coméis"].map((
+    form
+  ) => ["comer", form, "es"]),
   ["hablamos", "hablaré", "es"],
   ["hablo", "hablábamos", "es"],
   ["vivió", "vivirán", "es"],
@@ -67,7 +69,10 @@ it.live("finds other forms of a word on request, also in rows that 0.6 has index
         cases.filter((one, i) => found[i].statuses.some(({ id }) => id === posts[i].id) !== one[3]),
         []
       )
-      const forms = yield* Effect.forEach(["cancel", "haus", "corn", "kind", "hablar", "كتاب"], (query) => search(query))
+      const forms = yield* Effect.forEach(
+        ["cancel", "haus", "corn", "kind", "hablar", "كتاب"],
+        (query) => search(query)
+      )
       assert.deepStrictEqual(forms.map((one) => one.word_forms), [
         ["cancelled"],
         ["häuser"],

@@ -2,10 +2,9 @@
  * The posts that a reported post answers. A report reveals only the posts that it names, so the moderator reads these
  * like everybody else, but no block or suspension hides the public ones.
  */
-import { useAdmin } from "../../api/Admin.ts"
-import { ModeratedPost } from "../ModeratedPosts.tsx"
 import { useQuery } from "@tanstack/react-query"
 import { Fragment, type ReactNode } from "react"
+import { useAdmin } from "../../api/Admin.ts"
 import type { Post } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { isMissing } from "../../api/Errors.ts"
@@ -13,6 +12,7 @@ import { postQuery, threadQuery } from "../../api/Queries.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { PostView } from "../../posts/PostView.tsx"
 import { useWords } from "../../words/Words.ts"
+import { ModeratedPost } from "../ModeratedPosts.tsx"
 
 const Gap = (): ReactNode => <p className="thread-gap">{useWords().earlierMissing}</p>
 
@@ -68,7 +68,9 @@ export const Ancestors = ({ post }: { readonly post: Post }): ReactNode => {
     <Loaded query={query}>
       {({ ancestors }) => [...ancestors, post].map((one, i) => (
         <Fragment key={one.id}>
-          {one.inReplyToId && one.inReplyToId !== ancestors[i - 1]?.id && <Withheld id={one.inReplyToId} above={ancestors[i - 1]?.id} />}
+          {one.inReplyToId && one.inReplyToId !== ancestors[i - 1]?.id && (
+            <Withheld id={one.inReplyToId} above={ancestors[i - 1]?.id} />
+          )}
           {one !== post && <PostView post={one} />}
         </Fragment>
       ))}

@@ -103,11 +103,22 @@ export const make = Effect.fnUntraced(
       ({ author, post, screened }) => Effect.all({ candidates: posts.topReplies(post, author, screened) })
     )
     const gather = (post: PostId, author: AccountId, screened: number): Read<Candidates> =>
-      Effect.zipWith(posts.topReplies(post, author, screened), ask.all({ post, author, screened }), (own, { answers, missing }) => ({
-        value: TopOrder.best([...own, ...answers.flatMap(({ answer }) => answer.candidates)], screened || TopOrder.candidatesMax.liked),
-        isPartial: missing.length > 0
-      }), { concurrent: true })
-    const candidates = yield* shared((post, author, [screened]) => gather(post, author, Number(screened)), ({ value }) => value.length)
+      Effect.zipWith(
+        posts.topReplies(post, author, screened),
+        ask.all({ post, author, screened }),
+        (own, { answers, missing }) => ({
+          value: TopOrder.best(
+            [...own, ...answers.flatMap(({ answer }) => answer.candidates)],
+            screened || TopOrder.candidatesMax.liked
+          ),
+          isPartial: missing.length > 0
+        }),
+        { concurrent: true }
+      )
+    const candidates = yield* shared(
+      (post, author, [screened]) => gather(post, author, Number(screened)),
+      ({ value }) => value.length
+    )
     const branches = yield* shared(
       (post, author, [from, size]) => posts.branches(post, { author, from: from!, size: Number(size) }),
       ({ replies }) => replies.length
@@ -115,7 +126,8 @@ export const make = Effect.fnUntraced(
     return {
       ...isCaching ? makeAdmission() : noCrowds,
       branches: (post, { from, size }) => branches(post, from, size),
-      candidates: (post, isInCrowd, screened) => isInCrowd ? candidates(post, screened) : gather(post.id, post.author, screened)
+      candidates: (post, isInCrowd, screened) =>
+        isInCrowd ? candidates(post, screened) : gather(post.id, post.author, screened)
     }
   }
 )
