@@ -190,6 +190,7 @@ export const make = (client: Client) =>
       "GET /api/v1/timelines/public": monas("/api/v1/timelines/public"),
       "GET /api/v1/timelines/tag/{hashtag}": monas("/api/v1/timelines/tag/walk"),
       "GET /api/x/admin/accounts": monas("/api/x/admin/accounts"),
+      "GET /api/x/admin/accounts/:id/posts": monas(`/api/x/admin/accounts/${mona.id}/posts`),
       "GET /api/x/admin/accounts/:id/sanctions": monas(`/api/x/admin/accounts/${sam.id}/sanctions`),
       "GET /api/x/admin/appeals": monas("/api/x/admin/appeals"),
       "GET /api/x/statuses/:id/reacted_by": monas(
