@@ -56,7 +56,8 @@ export const makeBrowser = (base: string, headers: Record<string, string> = {}) 
       })
       for (const cookie of response.headers.getSetCookie()) {
         const [, name, value] = /^([^=]+)=([^;]*)/.exec(cookie)!
-        jar.set(name!, value!)
+        if (cookie.includes("; Max-Age=0")) jar.delete(name!)
+        else jar.set(name!, value!)
       }
       const location = response.headers.get("location")
       return { status: response.status, headers: response.headers, location, text: await response.text() }

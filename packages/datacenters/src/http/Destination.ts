@@ -12,6 +12,7 @@ import { logInPath } from "@rookery/front/internal/features/logIn/AccountPages"
 import * as BrowserSession from "@rookery/front/internal/features/logIn/BrowserSession"
 import * as ResetLink from "@rookery/front/internal/features/logIn/passwords/ResetLink"
 import * as LogInPaths from "@rookery/front/internal/features/logIn/Paths"
+import * as RenewalCookies from "@rookery/front/internal/features/logIn/renewal/RenewalCookies"
 import { tokenPath } from "@rookery/front/internal/features/logIn/WebLogInRoutes"
 import * as UnsubscribeLink from "@rookery/front/internal/features/mail/activity/UnsubscribeLink"
 import * as MediaJson from "@rookery/front/internal/features/media/MediaJson"
@@ -35,7 +36,7 @@ import { askCells } from "../site/CellCalls.ts"
 import type * as Topology from "../Topology.ts"
 import { type Destination, ofSecret, onlyRemote } from "./SecretOwner.ts"
 
-const read = Input.tokens("key", "state", "grant_type", "code", "token", "username")
+const read = Input.tokens("key", "state", "grant_type", "code", "token", "username", "account_id")
 const readStep = Input.texts("step")
 
 /**
@@ -169,6 +170,9 @@ export const ofFields = (
   if (route.pattern === "/oauth/token") return ofTokenRequest(deps, fields)
   if (route.pattern === "/oauth/revoke") return Effect.succeed(ofSecret(topology, read(fields).token))
   if (keyPaths.has(route.pattern)) return Effect.succeed(ofSecret(topology, read(fields).key))
+  if (route.pattern === RenewalCookies.renewPath) {
+    return Effect.succeed(ofSecret(topology, RenewalCookies.secretIn(headers, read(fields).account_id)))
+  }
   if (route.pattern === logInPath) return ofLogin(deps, read(fields).username)
   if (route.pattern === AuthorizePages.path) {
     // The cookie may still belong to an account in another datacenter. Only the new name counts.

@@ -125,7 +125,11 @@ const members = Effect.fnUntraced(function*(fixture: DatacentersFixture, mails: 
   const confirmed = yield* inWest.submit(yield* inWest.visit(pathIn(yield* mailTo(mails, "eve@rookery.example"))), {})
   assert.strictEqual(confirmed.location, "/signed-in?next=%2Fwelcome")
   inWest.headers["origin"] = publicUrl
-  assert.strictEqual((yield* inWest.visit("/log-in/token", new URLSearchParams())).status, 200)
+  const exchanged = yield* inWest.visit("/log-in/token", new URLSearchParams())
+  assert.strictEqual(exchanged.status, 200)
+  const [, account_id] = /renewal_(\d{1,19})=2\./.exec(exchanged.headers.getSetCookie()[0])
+  const renewed = yield* inWest.visit("/log-in/renew", new URLSearchParams({ account_id }))
+  assert.strictEqual(JSON.parse(renewed.text).access_token, JSON.parse(exchanged.text).access_token)
   assert.lengthOf(yield* fixture.all[2]!.sql`SELECT FROM sign_ups WHERE username = 'eve' AND confirmed`, 1)
 })
 

@@ -11,9 +11,11 @@ import { type Cast, emailOf, idOf, outOfBand, password } from "./Cast.ts"
 const logIn = async (browser: Actor, username: string, typed = password) =>
   browser.submit(await browser.visit("/log-in"), { username, password: typed })
 
+const ownPage = { headers: { origin: publicUrl } }
+
 /** Does what the web app does after a log-in. */
 const enter = async (browser: Actor) => {
-  browser.self.token = (await browser("POST /log-in/token", undefined, { headers: { origin: publicUrl } })).access_token
+  browser.self.token = (await browser("POST /log-in/token", undefined, ownPage)).access_token
   await browser("GET v1/accounts/verify_credentials")
 }
 
@@ -39,6 +41,8 @@ export const oauth = async ({ actor, cat, client: { client_id, client_secret } }
   for (const browser of browsers) {
     await logIn(browser, "cat")
     await enter(browser)
+    await browser("POST /log-in/remember", undefined, ownPage)
+    for (const step of ["renew", "forget"]) await browser(`POST /log-in/${step}`, { account_id: idOf(cat) }, ownPage)
   }
   await browsers[0]!("POST /log-out")
   const logins = await cat("GET x/account/logins")

@@ -13,15 +13,14 @@ import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
 import * as Clients from "../auth/Clients.ts"
 import * as Secrets from "../auth/Secrets.ts"
+import * as Cookies from "./Cookies.ts"
 import * as Places from "./Places.ts"
 
 interface Needs extends Pick<Deps, "settings"> {
   readonly oauth: OAuthStore["Service"]
 }
 
-const plain = { login: "rookery_authorize", device: "rookery_device", signUp: "rookery_sign_up" }
-/** Browsers accept cookies with these names only from this host over TLS, so no other host can set them. */
-const secure = { login: `__Host-${plain.login}`, device: `__Host-${plain.device}`, signUp: `__Host-${plain.signUp}` }
+const names = { login: "rookery_authorize", device: "rookery_device", signUp: "rookery_sign_up" }
 
 /** Form field that proves that the form comes from our page. */
 export const csrfField = "form_key"
@@ -36,42 +35,26 @@ export interface BrowserSession {
   readonly headers: ReadonlyArray<string>
 }
 
-const cookiesFor = ({ settings }: Needs) => settings.publicUrl.startsWith("https:") ? secure : plain
-
 /** Returns the first cookie with this name whose value has the format of our secrets. */
-const cookieIn = (headers: IncomingHttpHeaders, name: string): string | undefined =>
-  headers.cookie?.split(";").map((pair) => pair.trim())
-    .filter((pair) => pair.startsWith(`${name}=`)).map((pair) => pair.slice(name.length + 1))
-    .find(Secrets.isSecret)
-
-/**
- * Makes a `Set-Cookie` header. `SameSite=Lax`: browsers send the cookie when a link opens our page, but not with forms
- * of other sites.
- */
-const setCookie = (deps: Needs, name: string, secret: string, seconds: number): ReadonlyArray<string> => [
-  "set-cookie",
-  `${name}=${secret}; Path=/; HttpOnly; SameSite=Lax; Max-Age=${seconds}${
-    cookiesFor(deps) === secure ? "; Secure" : ""
-  }`
-]
+const cookieIn = (headers: IncomingHttpHeaders, fullName: string): string | undefined =>
+  Cookies.valuesIn(headers, fullName).find(Secrets.isSecret)
 
 const setLogin = (deps: Needs, secret: string) =>
-  setCookie(deps, cookiesFor(deps).login, secret, Math.floor(deps.settings.limits.browserLoginMillis / 1_000))
+  Cookies.set(deps, names.login, secret, Math.floor(deps.settings.limits.browserLoginMillis / 1_000))
 
 /**
  * Returns the browser's secret without checking it (`read` does that), to find the datacenter that stores the log-in.
  * Before a log-in the secret names no datacenter, and every datacenter can answer.
  */
 export const secretIn = (headers: IncomingHttpHeaders): string | undefined =>
-  cookieIn(headers, secure.login) ?? cookieIn(headers, plain.login)
+  cookieIn(headers, Cookies.securePrefix + names.login) ?? cookieIn(headers, names.login)
 
 /** Reads the browser's cookies. A browser without them gets new secrets. */
 export const read = (deps: Needs, request: Request): Effect.Effect<BrowserSession, StoreError> =>
   Effect.suspend((): Effect.Effect<BrowserSession, StoreError> => {
-    const cookies = cookiesFor(deps)
-    const known = cookieIn(request.headers, cookies.login)
+    const known = cookieIn(request.headers, Cookies.fullName(deps, names.login))
     const secret = known ?? Secrets.mintUnstored(deps.settings.secretPrefix)
-    const device = cookieIn(request.headers, cookies.device) ?? Secrets.mint()
+    const device = cookieIn(request.headers, Cookies.fullName(deps, names.device)) ?? Secrets.mint()
     if (known === undefined) {
       return Effect.succeed({ secret, device, account: undefined, headers: setLogin(deps, secret) })
     }
@@ -80,18 +63,18 @@ export const read = (deps: Needs, request: Request): Effect.Effect<BrowserSessio
 
 /** Whether anybody has logged in with this browser, now or earlier. It proves nothing. */
 export const hasLoggedIn = (deps: Needs, { headers }: Request): boolean =>
-  cookieIn(headers, cookiesFor(deps).device) !== undefined
+  cookieIn(headers, Cookies.fullName(deps, names.device)) !== undefined
 
 /** As long as the key of a status page is valid. */
 const signUpSeconds = 86_400
 
 /** Returns the headers that give the browser the key of its new account's status page. */
 export const rememberSignUp = (deps: Needs, key: string): ReadonlyArray<string> =>
-  setCookie(deps, cookiesFor(deps).signUp, key, signUpSeconds)
+  Cookies.set(deps, names.signUp, key, signUpSeconds)
 
 /** The key that `rememberSignUp` has left in the browser, unchecked. */
 export const signUpKey = (deps: Needs, { headers }: Request): string | undefined =>
-  cookieIn(headers, cookiesFor(deps).signUp)
+  cookieIn(headers, Cookies.fullName(deps, names.signUp))
 
 /** Returns who has logged in with this browser, but is suspended or frozen. They may only see why, and appeal. */
 export const lockedOut = (deps: Needs, browser: BrowserSession): Effect.Effect<AccountId | undefined, StoreError> =>
@@ -131,7 +114,7 @@ export const replaceLogin = (
 ): Effect.Effect<ReadonlyArray<string>, StoreError> =>
   Effect.as(logOut(deps, before), [
     ...setLogin(deps, secret),
-    ...setCookie(deps, cookiesFor(deps).device, before.device, knownPlaceDays * 86_400)
+    ...Cookies.set(deps, names.device, before.device, knownPlaceDays * 86_400)
   ])
 
 /** Logs a person in with a new secret, which nobody can know yet. Returns the headers that set the cookies. */

@@ -34,7 +34,7 @@ const titled = (server: Server, words: Words, { problem, ...refusal }: Refusal, 
   })
 
 /** Asks the browser for a passkey, and sends its answer. Browsers without passkeys or scripts never show the form. */
-const script = `const form = document.getElementById("passkey")
+export const script = `const form = document.getElementById("passkey")
 const failed = document.getElementById("passkey-failed")
 const bytes = (text) => Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0))
 const text = (buffer) => btoa(String.fromCharCode(...new Uint8Array(buffer)))

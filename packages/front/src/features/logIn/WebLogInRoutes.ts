@@ -36,12 +36,15 @@ import type { Joining } from "../signUp/Joining.ts"
 import * as SignUpPageRoutes from "../signUp/SignUpPageRoutes.ts"
 import * as AccountPages from "./AccountPages.ts"
 import * as BrowserSession from "./BrowserSession.ts"
+import { isFromOwnPage } from "./Cookies.ts"
 import { deviceName } from "./DeviceName.ts"
 import * as SecondFactor from "./factors/SecondFactor.ts"
 import * as OtherWays from "./OtherWays.ts"
 import { lockedOut, logIn } from "./passwords/LogIn.ts"
 import type { LoginThrottle } from "./passwords/LoginThrottle.ts"
 import { withQuery } from "./Paths.ts"
+import * as RenewalCookies from "./renewal/RenewalCookies.ts"
+import * as RenewalRoutes from "./renewal/RenewalRoutes.ts"
 import * as Steps from "./Steps.ts"
 
 const readForm = Input.texts("next", "username", "password")
@@ -156,16 +159,6 @@ const logInPages = (deps: Needs): ReadonlyArray<Route> => [
   )
 ]
 
-/**
- * Whether a script of this server's own pages sent the request. Browsers set `Origin` with every POST, and scripts
- * cannot change it.
- */
-const isFromOwnPage = ({ settings }: Needs, { headers }: Request): boolean => {
-  const origin = headers.origin ?? ""
-  return origin === new URL(settings.publicUrl).origin ||
-    (URL.canParse(origin) && new URL(origin).host === headers.host)
-}
-
 /** Gives the app a token for the person who has just logged in. */
 const exchange = (deps: Needs) =>
   route(
@@ -174,7 +167,7 @@ const exchange = (deps: Needs) =>
     open,
     (request): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
       Effect.gen(function*() {
-        if (!isFromOwnPage(deps, request)) {
+        if (!isFromOwnPage(deps, request.headers)) {
           return yield* Effect.fail(forbidden("Only this server's own pages can get a token here"))
         }
         const browser = yield* BrowserSession.read(deps, request)
@@ -185,20 +178,20 @@ const exchange = (deps: Needs) =>
         yield* Proofs.ofAccount(request, account)
         // A new member's first page may be their group.
         if (deps.joining) yield* InvitedGroups.joined(deps.joining.store.invitations, account)
-        return Answer.json(
-          yield* giveToken(deps, app.id, account, app.scopes, deviceName(request.headers["user-agent"]))
-        )
+        const token = yield* giveToken(deps, app.id, account, app.scopes, deviceName(request.headers["user-agent"]))
+        const headers = yield* RenewalCookies.set(deps, request.headers, String(account), token.access_token)
+        return { ...Answer.json(token), headers }
       })
   )
 
 /** Ends the token of the request, and the log-in of its browser. */
-const logOut = (deps: Needs) => personal("POST", "/log-out", "read", (request) =>
+const logOut = (deps: Needs) => personal("POST", "/log-out", "read", (request, me) =>
   Effect.gen(function*() {
     const { tokenHash } = request.identity!
     yield* deps.oauth.revoke(tokenHash)
     yield* AuthChanges.tokenRevoked(deps, tokenHash)
     yield* BrowserSession.logOut(deps, yield* BrowserSession.read(deps, request))
-    return Answer.json({})
+    return { ...Answer.json({}), headers: RenewalCookies.clear(deps, String(me.id)) }
   }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
@@ -217,6 +210,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       423: "The account is suspended or frozen"
     }
   }),
+  ...RenewalRoutes.routes(deps),
   documented(alsoFor("lockedOut")(logOut(deps)), {
     summary: "End my token, and the log-in of its browser",
     answer: Output.empty
