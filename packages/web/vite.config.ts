@@ -14,6 +14,10 @@ const groups = [
   { name: "app", test: (id: string) => ["/shell/App.tsx", "/timelines/StartPage.tsx"].some((end) => id.endsWith(end)) }
 ]
 
+/** The first scripts list the names of all others, so short names bring the first post sooner. */
+const chunkFileNames = ({ isDynamicEntry, name }: { readonly isDynamicEntry: boolean; readonly name: string }): string =>
+  isDynamicEntry || groups.some((group) => group.name === name) ? "assets/[name]-[hash].js" : "assets/[hash].js"
+
 export default defineConfig(({ command, isSsrBuild = false }) => ({
   base: "/",
   plugins: [emojiPlugin],
@@ -26,7 +30,8 @@ export default defineConfig(({ command, isSsrBuild = false }) => ({
   }),
   publicDir: isSsrBuild ? false : "public",
   build: {
-    target: "es2023",
+    // `src/boot.ts` turns away older browsers.
+    target: isSsrBuild ? "es2023" : ["safari16.4", "ios16.4", "chrome111", "firefox125"],
     assetsInlineLimit: 0,
     emptyOutDir: true,
     manifest: isSsrBuild ? false : "manifest.json",
@@ -39,7 +44,7 @@ export default defineConfig(({ command, isSsrBuild = false }) => ({
       output: {
         entryFileNames: ({ name }) =>
           isSsrBuild ? "server.js" : name === "worker" ? "worker.js" : "assets/[name]-[hash].js",
-        ...!isSsrBuild && { codeSplitting: { groups } }
+        ...!isSsrBuild && { codeSplitting: { groups }, chunkFileNames }
       },
       // Then `boot.ts` needs no imports, and can run before the first paint.
       optimization: { inlineConst: { mode: "all", pass: 2 } }

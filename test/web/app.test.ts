@@ -1,5 +1,6 @@
 /** Tests the web app in a real browser, as people use it. No page may log an error or lose a request. */
 import { assert, describe, it } from "@effect/vitest"
+import { languages } from "@rookery/domain/internal/words/Languages"
 import { wordsIn } from "@rookery/domain/internal/words/Words"
 import { ensureBuilt } from "@rookery/web/internal/Build"
 import { createECDH, randomBytes } from "node:crypto"
@@ -118,6 +119,28 @@ describe("reading", () => {
 
   it("begins before the app's code is there, asks for nothing twice, and misses no post until the stream opens", async () => {
     assert.deepStrictEqual(await FirstVisit.asMember(site()), [])
+  })
+
+  it("logs in and shows a conversation without the functions of Safari 17", async () => {
+    const { close, page, problems } = await visit(site(), `/log-in?next=/@marta/${site().seeded.posts[0]}`)
+    assert.notInclude(await page.content(), "light-dark(")
+    await page.addInitScript("delete AbortSignal.any; delete Map.groupBy; delete Object.groupBy")
+    await logIn(page, "noor")
+    await postWith(page, "").nth(1).waitFor()
+    assert.deepStrictEqual(problems, [])
+    await close()
+  })
+
+  it("tells an outdated browser so in its language, and leaves it the server's page", async () => {
+    const { close, page } = await visit(site(), "about:blank")
+    await page.addInitScript(`delete window.CompressionStream
+      Object.defineProperty(navigator, "languages", { value: ["fi", location.search.slice(1)] })`)
+    for (const { code } of languages) {
+      await page.goto(`/@marta/${site().seeded.posts[0]}?${code}`)
+      await page.locator(`[role=alert][lang=${code}]`, { hasText: "16.4" }).waitFor()
+    }
+    await postWith(page, "Does anybody know what is nesting").waitFor()
+    await close()
   })
 
   it("keeps no offline copy of a post that the server says is gone", async () => {

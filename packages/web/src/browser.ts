@@ -12,8 +12,10 @@ import "./styles/people.css"
 import "./styles/write.css"
 import "./styles/formatting.css"
 import "./styles/timelines.css"
+import "./start/Polyfills.ts"
 import { notifyManager } from "@tanstack/react-query"
 import { currentAccount } from "./auth/Accounts.ts"
+import { renewLostLogins } from "./logIn/RenewalCookies.ts"
 import { keepCopies } from "./offline/Copies.ts"
 import { watchNetwork } from "./offline/Network.ts"
 import { handleTaps } from "./push/Taps.ts"
@@ -27,6 +29,7 @@ const start = async (): Promise<void> => {
   watchNetwork()
   // By default it tells React of a change after a timer. Until then, a switch that was clicked would jump back.
   notifyManager.setScheduler(queueMicrotask)
+  await renewLostLogins()
   const match = findRoute(location.pathname)
   const me = currentAccount()
   if (match !== undefined && me !== undefined) readFirstPage(match, me, sessionOf(me.token))
@@ -42,4 +45,5 @@ const start = async (): Promise<void> => {
   if (import.meta.hot === undefined) await keepCopies()
 }
 
-void start()
+// `boot.ts` has checked the browser.
+if (!("outdated" in document.documentElement.dataset)) void start()

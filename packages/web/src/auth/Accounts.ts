@@ -68,6 +68,13 @@ export const add = (account: Account, token: string): void => {
   })
 }
 
+export const has = (id: string): boolean => current().accounts.some((one) => one.id === id)
+
+/** Adds an account that the storage has lost. The account in use stays, and so does a newer login. */
+export const restore = (account: SignedIn): void => {
+  if (!has(account.id)) write({ accounts: [...current().accounts, account], current: current().current ?? account.id })
+}
+
 /**
  * Stores the new name and picture of an account. The answer may come after a switch or a log-out, so nothing else
  * changes.
@@ -84,7 +91,7 @@ export const isSignedIn = ({ token }: SignedIn): boolean => current().accounts.s
 
 /** Ignores an account that has logged out, such as that of an old push notification. */
 export const switchTo = (id: string): void => {
-  if (current().accounts.some((one) => one.id === id)) write({ ...current(), current: id })
+  if (has(id)) write({ ...current(), current: id })
 }
 
 /** Forgets an account and what it has read. If it was in use, the first of the others follows. */

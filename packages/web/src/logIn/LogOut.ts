@@ -2,6 +2,7 @@
 import { remove, type SignedIn } from "../auth/Accounts.ts"
 import { stopMarkers } from "../timelines/Place.ts"
 import * as Drafts from "../write/drafts/StoredDrafts.ts"
+import { deleteCookie } from "./RenewalCookies.ts"
 
 const unauthorized = 401
 
@@ -12,6 +13,7 @@ const unauthorized = 401
 export const removeWithDrafts = (id: string): void => {
   Drafts.removeAll(localStorage, id)
   remove(id)
+  deleteCookie(id)
 }
 
 /**

@@ -50,7 +50,7 @@ const actions: Readonly<Record<string, () => void>> = {
   r: () => press(".action-reply"),
   n: () => navigate(writePath(location.pathname)),
   ".": () =>
-    [...document.querySelectorAll<HTMLElement>(".new-posts button")].find((button) => button.checkVisibility())
+    [...document.querySelectorAll<HTMLElement>(".new-posts button")].find((button) => button.offsetWidth > 0)
       ?.click(),
   "/": () => navigate("/search"),
   "?": () => navigate("/shortcuts")

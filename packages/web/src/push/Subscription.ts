@@ -51,6 +51,18 @@ const deviceFor = async (serverKey: string): Promise<PushSubscription> => {
   return pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: key })
 }
 
+const subscribe = async (token: string, serverKey: string, data: Choices): Promise<Choices | null> => {
+  const { endpoint, keys } = (await deviceFor(serverKey)).toJSON()
+  return call(token, "POST", { subscription: { endpoint, keys, standard: true, with_token: false }, data })
+}
+
+/** A browser that clears its storage may drop its endpoint too. The server's subscription then gets a new one. */
+export const resubscribe = async (token: string): Promise<void> => {
+  if (!isSupported() || Notification.permission !== "granted" || await read(token) !== null) return
+  const saved = await call<Choices & { readonly server_key: string }>(token, "GET")
+  if (saved !== null) await subscribe(token, saved.server_key, { alerts: saved.alerts, policy: saved.policy })
+}
+
 /** Asks for permission, so call it right after a click. Returns null without the permission. */
 export const turnOn = async (
   token: string,
@@ -58,8 +70,7 @@ export const turnOn = async (
   data: Choices
 ): Promise<Choices | null> => {
   if (await Notification.requestPermission() !== "granted") return null
-  const { endpoint, keys } = (await deviceFor(await serverKey())).toJSON()
-  return call(token, "POST", { subscription: { endpoint, keys, standard: true, with_token: false }, data })
+  return subscribe(token, await serverKey(), data)
 }
 
 export const change = (token: string, data: Choices): Promise<Choices | null> => call(token, "PUT", { data })

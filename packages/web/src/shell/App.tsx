@@ -7,6 +7,7 @@ import { ApiContext, useApi } from "../api/ApiContext.ts"
 import { shareFreshCopies } from "../api/Freshness.ts"
 import { isSignedIn, remove, type SignedIn, useMe } from "../auth/Accounts.ts"
 import { useFreshProfiles } from "../auth/useFreshProfiles.ts"
+import { deleteCookie, refreshCookie } from "../logIn/RenewalCookies.ts"
 import { AddressContext } from "../logIn/Return.ts"
 import { navigate, useEntry } from "../navigation/History.ts"
 import { handleKeys } from "../navigation/Keys.ts"
@@ -37,6 +38,7 @@ const useRefusals = (queries: QueryClient, me: SignedIn | undefined): void => {
     if (!(error instanceof MastoHttpError)) return
     if (error.statusCode === 401 && me !== undefined && isSignedIn(me)) {
       remove(me.id)
+      deleteCookie(me.id)
       const logIn = logInPath(location.pathname + location.search)
       say(words.loggedOut(me.acct), { label: words.logIn, run: () => location.assign(logIn) })
     } else if (error.message === lockedOut && location.pathname !== sanctionsPath) navigate(sanctionsPath)
@@ -53,7 +55,7 @@ const useRefusals = (queries: QueryClient, me: SignedIn | undefined): void => {
  */
 const formMillis = 2_000
 
-const Live = ({ token }: { readonly token: string }): ReactNode => {
+const Live = ({ id, token }: Pick<SignedIn, "id" | "token">): ReactNode => {
   useLive(token)
   useFreshProfiles()
   const api = useApi()
@@ -62,26 +64,27 @@ const Live = ({ token }: { readonly token: string }): ReactNode => {
     const load = () =>
       Promise.allSettled([
         ...["/write", "/@name/1", "/search"].map((path) => loadPage(findRoute(path)!.route)),
+        refreshCookie(id, token),
         import("../posts/PostMenu.tsx"),
         import("../write/Queries.ts").then(({ preferencesQuery }) => queries.prefetchQuery(preferencesQuery(api)))
       ])
     const timer = setTimeout(() => void load(), formMillis)
     return () => clearTimeout(timer)
-  }, [api, queries])
+  }, [api, id, queries, token])
   return null
 }
 
 /** The app for one account, or for a visitor. */
 const Session = ({ me }: { readonly me: SignedIn | undefined }): ReactNode => {
   const { path, search } = useEntry()
-  const [{ api, queries, token }] = useState(() => sessionOf(me?.token))
+  const [{ api, queries }] = useState(() => sessionOf(me?.token))
   useRefusals(queries, me)
   useEffect(() => shareFreshCopies(queries), [queries])
   useEffect(() => repeatRefused(queries), [queries])
   return (
     <QueryClientProvider client={queries}>
       <ApiContext value={api}>
-        {token !== undefined && <Live token={token} />}
+        {me !== undefined && <Live id={me.id} token={me.token} />}
         <AddressContext value={path + search}>
           <Shell path={path}>
             <Pages missing={<NoSuchPage />} />

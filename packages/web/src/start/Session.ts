@@ -1,5 +1,5 @@
 /** The API and the cache of the account in use. Each account has its own, and so has a visitor. */
-import { type DehydratedState, hydrate, QueryClient } from "@tanstack/react-query"
+import { type DehydratedState, hydrate, QueryCache, QueryClient } from "@tanstack/react-query"
 import type { Api } from "../api/Api.ts"
 import { makeApi } from "../api/ApiContext.ts"
 import { busySeconds, isMissing } from "../api/Errors.ts"
@@ -18,8 +18,18 @@ const unusedMillis = 3_600_000
 /** Whether another attempt after a second would get the same answer. `Busy.ts` repeats after longer waits. */
 const isFinal = (error: Error): boolean => !isOnline() || isMissing(error) || (busySeconds(error) ?? 0) > 1
 
+/** Queries that were last read without a network, and so show the service worker's copy. */
+const copied = new WeakSet<object>()
+
 const makeQueries = (): QueryClient =>
   new QueryClient({
+    queryCache: new QueryCache({
+      onSuccess: (_, query) => {
+        // Reading all pages again for the sake of the last would move what the reader sees.
+        if (isOnline() || query.state.fetchMeta?.fetchMore !== undefined) copied.delete(query)
+        else copied.add(query)
+      }
+    }),
     defaultOptions: {
       queries: {
         // Without a network, the service worker answers with what was loaded before.
@@ -28,7 +38,7 @@ const makeQueries = (): QueryClient =>
         staleTime: 30_000,
         retry: (failures, error) => failures < 1 && !isFinal(error),
         refetchOnWindowFocus: false,
-        refetchOnReconnect: ({ state }) => state.data === undefined
+        refetchOnReconnect: (query) => copied.has(query) ? "always" : query.state.data === undefined
       }
     }
   })

@@ -8,6 +8,8 @@ import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
 import * as Backoff from "../api/Backoff.ts"
 import { busySeconds, waitAfter } from "../api/Errors.ts"
 import { groupOf } from "../groups/Group.ts"
+import { checkNetwork } from "../offline/Network.ts"
+import { watchSilence } from "./Heartbeat.ts"
 
 const supported = ownKinds.map((kind) => `&supported_types[]=${kind}`).join("")
 
@@ -81,8 +83,8 @@ export const listen = (
   loadMissed: (isRepeated: boolean) => Promise<void>,
   onEvent: (event: mastodon.streaming.Event) => void
 ): () => void => {
-  const stopping = new AbortController()
-  const { signal } = stopping
+  /** Ends the listeners of the current connection. */
+  let connection: AbortController
   /** Connections that ended before they had caught up. */
   let failures = 0
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -93,7 +95,19 @@ export const listen = (
     else if (groupOf(event.payload)?.id === watcher?.id) watcher?.onPost(event.payload)
     if (event.stream.includes("group")) watcher?.onChange?.(event)
   }
+  const disconnect = (): void => {
+    connection.abort()
+    clearTimeout(timer)
+    current?.close()
+  }
+  const reconnect = (): void => {
+    disconnect()
+    // The wait doubles only with every second attempt, or it would last far longer than a restart.
+    timer = setTimeout(connect, Backoff.millisAfter(failures++ / 2))
+  }
   const connect = (): void => {
+    connection = new AbortController()
+    const { signal } = connection
     const socket = current = new WebSocket(
       `${location.origin.replace(/^http/, "ws")}/api/v1/streaming?stream=user${supported}`,
       token
@@ -112,16 +126,12 @@ export const listen = (
       catchUp(0)
     }, { signal })
     socket.addEventListener("message", ({ data }) => receive(eventOf(String(data))), { signal })
-    socket.addEventListener("close", () => {
-      clearTimeout(timer)
-      // The wait doubles only with every second attempt, or it would last far longer than a restart.
-      timer = setTimeout(connect, Backoff.millisAfter(failures++ / 2))
-    }, { signal })
+    socket.addEventListener("close", reconnect, { signal })
+    watchSilence(socket, signal, () => {
+      reconnect()
+      checkNetwork()
+    })
   }
   connect()
-  return () => {
-    stopping.abort()
-    clearTimeout(timer)
-    current?.close()
-  }
+  return disconnect
 }

@@ -87,6 +87,9 @@ const begunKey = ["live"]
 /** After so long without a connection, the app reads without it. */
 const beginMillisMax = 2_000
 
+/** A server may pass its health check, and still not give home. After so long, the app says that home is old. */
+const catchUpMillisMax = 2_000
+
 /**
  * Whether the stream has begun, or is late. What it keeps current loads again when it begins, so a reader that can wait
  * for this saves a request.
@@ -107,15 +110,22 @@ export const useLive = (token: string): void => {
     const begin = (): void => void queries.setQueryData(begunKey, true)
     const timer = setTimeout(begin, isOnline() && !document.hidden ? beginMillisMax : 0)
     let isStart = isOnline()
+    /** Whether home has not caught up since the server was out of reach. */
+    let hadOutage = false
     const loadMissed = (isRepeated: boolean): Promise<void> => {
       if (!isRepeated) reloadOthers()
       const loading = catchUpWithStream(api, queries, isRepeated ? "repetition" : isStart ? "opening" : "reconnection")
       isStart = false
       begin()
-      loading.then(() => setBehind(queries, false), (error) => setBehind(queries, busySeconds(error) !== undefined))
+      const late = setTimeout(() => hadOutage && setBehind(queries, true), catchUpMillisMax)
+      loading.finally(() => clearTimeout(late)).then(() => {
+        hadOutage = false
+        setBehind(queries, false)
+      }, (error) => setBehind(queries, hadOutage || busySeconds(error) !== undefined))
       return loading
     }
     const update = (): void => {
+      hadOutage ||= !isOnline()
       stop?.()
       stop = document.hidden || !isOnline()
         ? undefined

@@ -59,7 +59,13 @@ const open = async (api: Api, queries: QueryClient, account: string) => {
  * read before, and the newest that home had.
  */
 export const openingQuery = (api: Api, account: string) =>
-  queryOptions({ queryKey: openingKey, queryFn: ({ client }) => open(api, client, account), staleTime: Infinity })
+  queryOptions({
+    queryKey: openingKey,
+    queryFn: ({ client }) => open(api, client, account),
+    staleTime: Infinity,
+    // A home from the stored copy stays in place, and catches up.
+    refetchOnReconnect: ({ state }) => state.data === undefined
+  })
 
 /** Opens home again at the reader's place. */
 export const reopenHome = (queries: QueryClient): void => void queries.resetQueries({ queryKey: openingKey })

@@ -49,10 +49,15 @@ export const styleOf = (settings: Settings): string => {
   const logo = logoOf(settings)
   const rules: Array<string> = []
   if (colour !== "") {
-    const [light, dark] = [shadesOf(colour, "light"), shadesOf(colour, "dark")]
+    const accentFor = (scheme: "dark" | "light"): string => {
+      const { accent, soft } = shadesOf(colour, scheme)
+      return `{ --accent: ${accent}; --accent-soft: ${soft}; }`
+    }
+    // Safari has no `light-dark()` before 17.5. `data-theme` is the reader's choice in the web app.
     rules.push(
-      `:root:root { --accent: light-dark(${light.accent}, ${dark.accent}); ` +
-        `--accent-soft: light-dark(${light.soft}, ${dark.soft}); }`
+      `:root:root ${accentFor("light")}`,
+      `:root:root[data-theme="dark"] ${accentFor("dark")}`,
+      `@media (prefers-color-scheme: dark) { :root:root:not([data-theme="light"]) ${accentFor("dark")} }`
     )
   }
   if (logo !== undefined) {

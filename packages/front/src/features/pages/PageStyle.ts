@@ -22,21 +22,30 @@ export const logo = `<svg class="logo" viewBox="0 0 32 32" aria-hidden="true">` 
   `<path d="M5 27c0-9 1-20 11-20 5 0 7 3 8 6l6 3c-3 1.500-6 2-9 1.500C20 22 16 25 12 27Z" fill="currentColor"/>` +
   `<circle cx="18.500" cy="12.500" r="1.500" fill="var(--surface)"/></svg>`
 
+export const colours = {
+  "surface": { light: "#faf8f4", dark: "#12141d" },
+  "soft": { light: "#f1ede5", dark: "#1b1e2a" },
+  "text": { light: "#22202c", dark: "#e8e6ef" },
+  "quiet": { light: "#67636f", dark: "#a3a0b2" },
+  "line": { light: "#e4dfd5", dark: "#292c3b" },
+  "accent": { light: "#4a3fc0", dark: "#aaa3ff" },
+  "on-accent": { light: "#ffffff", dark: "#14121f" },
+  "danger": { light: "#b3261e", dark: "#ff9d94" }
+}
+
+/** Safari has no `light-dark()` before 17.5. */
+const coloursFor = (scheme: "dark" | "light"): string =>
+  Object.entries(colours).map(([name, colour]) => `--${name}: ${colour[scheme]};`).join(" ")
+
 export const style = `${fontFiles.map(fontFaceOf).join("\n")}
 :root {
   color-scheme: light dark;
-  --surface: light-dark(#faf8f4, #12141d);
-  --soft: light-dark(#f1ede5, #1b1e2a);
-  --text: light-dark(#22202c, #e8e6ef);
-  --quiet: light-dark(#67636f, #a3a0b2);
-  --line: light-dark(#e4dfd5, #292c3b);
-  --accent: light-dark(#4a3fc0, #aaa3ff);
-  --on-accent: light-dark(#ffffff, #14121f);
-  --danger: light-dark(#b3261e, #ff9d94);
   --font: "Figtree Variable", system-ui, sans-serif;
   --radius: 10px;
   --target: 44px;
 }
+:root { ${coloursFor("light")} }
+@media (prefers-color-scheme: dark) { :root { ${coloursFor("dark")} } }
 * { box-sizing: border-box; }
 html { font: 400 1rem/1.5 var(--font); background: var(--surface); color: var(--text); -webkit-text-size-adjust: 100%; }
 body { max-width: 28rem; margin: 0 auto; padding: clamp(24px, 8vh, 80px) 24px 48px; }

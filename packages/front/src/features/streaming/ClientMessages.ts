@@ -10,7 +10,7 @@ import * as Subscriptions from "./Subscriptions.ts"
 
 type Needs = Pick<Streams, "limits" | "lists" | "subscriptions">
 
-const decode = Schema.decodeUnknownExit(Schema.fromJsonString(Schema.Struct({
+const Change = Schema.Struct({
   type: Schema.Literals(["subscribe", "unsubscribe"]),
   stream: Schema.String,
   tag: Schema.optionalKey(Schema.NullOr(Schema.String)),
@@ -19,7 +19,12 @@ const decode = Schema.decodeUnknownExit(Schema.fromJsonString(Schema.Struct({
   group: Schema.optionalKey(Schema.NullOr(Schema.String)),
   posts: Schema.optionalKey(Schema.String),
   supported_types: Schema.optionalKey(Schema.Unknown)
-})))
+})
+
+/** Scripts in a browser can neither send nor see the pings of the protocol. */
+const Ping = Schema.Struct({ type: Schema.Literal("ping") })
+
+const decode = Schema.decodeUnknownExit(Schema.fromJsonString(Schema.Union([Change, Ping])))
 
 /** A subscription to a list, a group or reactions counts as this many more messages, since it costs a query. */
 const listWeight = 9
@@ -40,6 +45,7 @@ export const receive = (clients: Needs, client: Client, data: string): void => {
   const bufferMax = clients.limits.socketBufferMax
   const message = decode(data)
   if (!Exit.isSuccess(message)) return answer(client, Frames.error("The message is invalid"), bufferMax)
+  if (message.value.type === "ping") return answer(client, Frames.pong, bufferMax)
   const { feed, group, list, posts, stream, supported_types, tag, type } = message.value
   const parsed = StreamNames.parse(stream, {
     tag: tag ?? undefined,

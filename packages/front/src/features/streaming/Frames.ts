@@ -81,4 +81,6 @@ export const serverSent = (frame: Frame): Buffer =>
 
 export const heartbeat = ":thump\n"
 
+export const pong = JSON.stringify({ event: "pong" })
+
 export const error = (message: string): string => JSON.stringify({ error: message, status: 400 })

@@ -56,7 +56,8 @@ const ofStream = (name: string): Operation => {
 export const all: ReadonlyArray<Operation> = [
   operation("", person("read:statuses"), {
     summary: "Any stream, as a WebSocket or as server-sent events. A WebSocket can start without one, and send " +
-      '`{"type": "subscribe", "stream": "user"}`. Browsers pass the token as `access_token` or as the subprotocol',
+      '`{"type": "subscribe", "stream": "user"}`. `{"type": "ping"}` gets `{"event": "pong"}`. ' +
+      "Browsers pass the token as `access_token` or as the subprotocol",
     input: readQuery,
     fields: sentences,
     answer: [answer, {

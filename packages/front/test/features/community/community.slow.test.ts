@@ -270,7 +270,7 @@ it.live("another datacenter gets everything, also the pictures", () =>
       )
       const style = yield* eventually(
         west.call("GET", "/theme.css"),
-        ({ text }) => text.includes("--accent: light-dark(#1a5f37")
+        ({ text }) => text.includes("--accent: #1a5f37")
       )
       assert.include(style.text, new URL(icon[0].src).pathname)
 

@@ -1,0 +1,8 @@
+/** Shared by the app and its service worker. Only constants: the build inlines them, and the worker can import nothing. */
+
+/** On this `BroadcastChannel`, the worker reports that the server does not answer. */
+export const outageChannel = "outage"
+
+export const healthPath = "/health"
+
+export const healthMillisMax = 8_000
