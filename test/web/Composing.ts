@@ -3,6 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { accountsKey } from "@rookery/web/internal/StorageKeys"
 import type { Locator, Page } from "playwright-core"
 import { logIn } from "./Browser.ts"
+import { openTools } from "./PageSteps.ts"
 import { landscape } from "./Pictures.ts"
 import { makeCall } from "./Seed.ts"
 import { runSql, type Site, soon, visitAs } from "./Site.ts"
@@ -121,6 +122,7 @@ export const describeComposing = (site: () => Site) => describe("the composer", 
     assert.strictEqual(await heightWith(""), low)
     assert.strictEqual(await page.getByText("Offline.").count(), 0)
     await page.getByRole("link", { name: "Write", exact: true }).click()
+    await openTools(page)
     assert.strictEqual(await page.getByRole("combobox", { name: "Language" }).inputValue(), "en")
     assert.deepStrictEqual(problems, [])
     await close()
@@ -145,6 +147,8 @@ export const describeComposing = (site: () => Site) => describe("the composer", 
     await reload()
     assert.strictEqual(await field(page).inputValue(), "Still here")
 
+    await openTools(page)
+    await field(page).focus()
     await page.evaluate("delete Intl.DisplayNames")
     await page.keyboard.type("!")
     await page.getByRole("dialog", { name: "This couldn’t be loaded." }).getByRole("button", { name: "Close" }).click()

@@ -4,6 +4,7 @@ import { awkwardName, openDocument, pdf } from "@rookery/testkit/internal/files/
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"
+import { openTools, useTool } from "./PageSteps.ts"
 import { callAs, runSql, type Site, visit, visitAs } from "./Site.ts"
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true })
@@ -11,7 +12,7 @@ const button = (page: Page, name: string) => page.getByRole("button", { name, ex
 export const describeFiles = (site: () => Site) => describe("files", () => {
   it("are chosen, dropped and pasted, and download under their names, also without scripts", async () => {
     const { close, page, problems } = await visitAs(site(), "lena", "/write", { viewport: { width: 360, height: 740 } })
-    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Attach files").click()])
+    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), useTool(page, "Attach files")])
     await chooser.setFiles({ name: awkwardName, mimeType: "application/pdf", buffer: pdf() })
     const hand = (name: string, event: string) =>
       page.evaluate(`{
@@ -73,6 +74,8 @@ export const describeFiles = (site: () => Site) => describe("files", () => {
     await Promise.all([page.waitForResponse("**/api/v2/instance"), button(page, "Save: Files").click()])
     await page.goto("/write")
     await button(page, "Add pictures, video or audio").waitFor()
+    await openTools(page)
+    await button(page, "Post later").waitFor()
     await button(page, "Attach files").waitFor({ state: "detached" })
     await close()
   })

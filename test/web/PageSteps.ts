@@ -12,6 +12,10 @@ export const confirm = (page: Page, name: string) => page.getByRole("dialog").ge
 export const sees = (page: Page, text: string) => page.getByText(text).filter({ visible: true }).first().waitFor()
 export const textBox = (page: Page) => page.locator(".composer textarea:visible")
 export const send = (page: Page) => page.locator(".composer:visible").getByRole("button", { name: "Post", exact: true })
+export const openAudience = (page: Page) => page.locator(".audience-button:visible").click()
+export const openTools = (page: Page) =>
+  page.locator(".main-tools:visible").getByRole("button", { name: "More" }).click()
+export const useTool = (page: Page, name: string) => openTools(page).then(() => press(page, name))
 
 export const audienceIs = (page: Page, text: string): Promise<void> =>
   soon(async () => assert.deepStrictEqual(await page.locator(".audience:visible").allTextContents(), [text]))

@@ -3,12 +3,12 @@ import { assert, describe, it } from "@effect/vitest"
 import { languages } from "@rookery/domain/internal/words/Languages"
 import { wordsIn } from "@rookery/domain/internal/words/Words"
 import { ensureBuilt } from "@rookery/web/internal/Build"
-import { createECDH, randomBytes } from "node:crypto"
 import { readdirSync, readFileSync } from "node:fs"
 import type { Locator, Response, WebSocketRoute } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"
 import { logIn } from "./Browser.ts"
 import * as FirstVisit from "./FirstVisit.ts"
+import { withoutPushService } from "./Phone.ts"
 import { arriveInHome, callAs, postWith, runSql, soon, until, useSite, visit, visitAs, withWorker } from "./Site.ts"
 
 const site = useSite()
@@ -318,19 +318,6 @@ describe("a link", () => {
     await close()
   })
 })
-
-const pushKeys = {
-  p256dh: createECDH("prime256v1").generateKeys("base64url"),
-  auth: randomBytes(16).toString("base64url")
-}
-
-/** There is no push service here, so the page gets a made-up subscription. Nothing is sent to its endpoint. */
-const withoutPushService = `{
-  let made = null
-  const device = { endpoint: "https://push.test/1", keys: ${JSON.stringify(pushKeys)} }
-  PushManager.prototype.getSubscription = async () => made
-  PushManager.prototype.subscribe = async (options) => made = { ...device, options, toJSON: () => device }
-}`
 
 /** Clicks a switch, and returns its state before any timer that the click has started. */
 const flip = (input: Locator): Promise<boolean> =>

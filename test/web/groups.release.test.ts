@@ -1,7 +1,18 @@
 /** Groups in a real browser: a private class, a public club with its moderator's tools, and the server's staff. */
 import { assert, describe, it } from "@effect/vitest"
 import { deleteGroup, findsOnly, opensRequests, staffMenuFits } from "./GroupSteps.ts"
-import { audienceIs, choose, confirm, follow, isAccessible, press, sees, send, textBox } from "./PageSteps.ts"
+import {
+  audienceIs,
+  choose,
+  confirm,
+  follow,
+  isAccessible,
+  openAudience,
+  press,
+  sees,
+  send,
+  textBox
+} from "./PageSteps.ts"
 import { makeCall } from "./Seed.ts"
 import { callAs, postWith, runSql, soon, useSite, visit, visitAs } from "./Site.ts"
 
@@ -66,6 +77,7 @@ describe("a group", () => {
     await press(marta.page, "Accept")
     await marta.page.getByText("You’re invited").waitFor({ state: "detached" })
     await follow(marta.page, "Write")
+    await openAudience(marta.page)
     assert.strictEqual(await marta.page.getByLabel("Who can see it").inputValue(), "public")
     await textBox(marta.page).fill("@Class5b I lost my book")
     await audienceIs(marta.page, onlyMembers)
@@ -228,8 +240,9 @@ describe("a group", () => {
     await small.page.goto(`/write?group=${id}`)
     await audienceIs(small.page, "This group isn’t available.")
     assert.isTrue(await send(small.page).isDisabled())
-    const menus = await small.page.locator(".draft-choices:visible option:checked").allTextContents()
-    assert.deepStrictEqual(menus, ["Unavailable group", "English"])
+    await openAudience(small.page)
+    const menus = await small.page.locator(".audience-choices:visible option:checked").allTextContents()
+    assert.deepStrictEqual(menus, ["Unavailable group"])
     await Promise.all([close(), small.close()])
   }, 180_000)
 
@@ -270,6 +283,7 @@ describe("a group", () => {
       assert.include((await callX("omar", "GET", `groups/${id}`))["membership"], { home: false, notify: true })
     )
     await omar.page.goto("/write")
+    await openAudience(omar.page)
     await omar.page.getByLabel("Who can see it").selectOption({ label: "Cyclists" })
     await audienceIs(omar.page, "Posting in Cyclists. Anyone can see this.")
     await textBox(omar.page).fill("Buy my saddles")

@@ -10,6 +10,7 @@ import { sendFile } from "../cluster/Pictures.ts"
 import { makeClips } from "../video/MakeClips.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { describeFiles } from "./Files.ts"
+import { openAudience, useTool } from "./PageSteps.ts"
 import { listsThreads } from "./replies/ListsThreads.ts"
 import { limitsReplies, locksThread } from "./replies/ReplySteps.ts"
 import { foldsAnswersToDeleted, readsTopReplies, unfoldsWithheld } from "./replies/TopReplies.ts"
@@ -34,7 +35,7 @@ describe("a thread", () => {
     const { close, page } = await visitAs(site(), "sam", "/write")
     await page.getByLabel("Text of the post").fill("First stop")
     for (const text of ["Second stop", "Last stop"]) {
-      await button(page, "Add another post").click()
+      await useTool(page, "Add another post")
       await page.keyboard.type(text)
     }
     let requests = 0
@@ -212,6 +213,7 @@ describe("a quote", () => {
     await kenji.page.getByRole("menuitem", { name: "Quote", exact: true }).click()
     await kenji.page.locator(".draft-quote").getByText("Rooks remember faces").waitFor()
     await kenji.page.getByLabel("Text of the post").fill("So do I")
+    await openAudience(kenji.page)
     await kenji.page.getByRole("combobox", { name: "Who can quote" }).selectOption("followers")
     assert.deepStrictEqual(await seriousProblems(kenji.page), [])
     const quote = await sentBy(kenji.page, () => button(kenji.page, "Post").click())

@@ -9,6 +9,7 @@ import sharp from "sharp"
 import { makeClips } from "../video/MakeClips.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { describeComposing } from "./Composing.ts"
+import { useTool } from "./PageSteps.ts"
 import { callAs, postWith, until, useSite, visit, visitAs } from "./Site.ts"
 
 const site = useSite()
@@ -48,7 +49,7 @@ describe("a new post", () => {
     for (let i = 0; i < "the guide".length; i++) await page.keyboard.press("Shift+ArrowLeft")
     await page.keyboard.press("Control+K")
     await page.keyboard.type(`${site().url}/about`)
-    await page.getByRole("button", { name: "Formatting" }).click()
+    await useTool(page, "Formatting")
     await page.getByRole("button", { name: "Numbered list" }).click()
     await preview.getByRole("listitem").getByText(`(${new URL(site().url).host})`).waitFor()
     assert.deepStrictEqual(await seriousProblems(page), [])
@@ -180,7 +181,7 @@ describe("a new post", () => {
   it("can wait for its time, and be changed and deleted until then", async () => {
     const { close, page, problems } = await visitAs(site(), "lena", "/write")
     await field(page).fill("Tomorrow")
-    await page.getByRole("button", { name: "Post later" }).click()
+    await useTool(page, "Post later")
     await page.getByRole("button", { name: "Schedule" }).click()
     await page.getByRole("button", { name: "Show", exact: true }).click()
     await page.getByRole("link", { name: "Edit" }).click()

@@ -9,3 +9,4 @@ export const languageKey = "rookery-language"
 export const placeKey = "rookery-place"
 /** The id of the account that has not seen its first steps yet. */
 export const postponedKey = "rookery-first-steps"
+export const visitsKey = "rookery-visits"

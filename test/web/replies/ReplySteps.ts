@@ -1,7 +1,7 @@
 /** Who may reply, in a real browser. Each story returns the problems that the browser has logged. */
 import { assert } from "@effect/vitest"
 import type { Locator, Page } from "playwright-core"
-import { audienceIs, choose, isAccessible, press, sees, send, textBox } from "../PageSteps.ts"
+import { audienceIs, choose, isAccessible, openAudience, press, sees, send, textBox } from "../PageSteps.ts"
 import { makeCall } from "../Seed.ts"
 import { callAs, postWith, type Site, visitAs } from "../Site.ts"
 
@@ -13,6 +13,7 @@ const inMenu = async (page: Page, post: Locator, item: string) => {
 export const limitsReplies = async (site: Site) => {
   const { close, page, problems } = await visitAs(site, "lena", "/write")
   await textBox(page).fill("Ask me about magpies, @sam")
+  await openAudience(page)
   await page.getByRole("combobox", { name: "Who can reply" }).selectOption("mentioned")
   const [answer] = await Promise.all([page.waitForResponse("**/api/v1/statuses"), send(page).click()])
   const { id, reply_policy } = await answer.json()

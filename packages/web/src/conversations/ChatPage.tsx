@@ -2,17 +2,19 @@
 import "../styles/chat.css"
 import { mentionsMax } from "@rookery/domain/internal/text/TextTokens"
 import { useInfiniteQuery, useQueries, useQueryClient } from "@tanstack/react-query"
-import { type ReactNode, useEffect, useEffectEvent, useRef } from "react"
+import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef } from "react"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isMissing } from "../api/Errors.ts"
 import { itemsOf } from "../api/Pages.ts"
 import { accountQuery, relationshipQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { watchKeyboard } from "../fields/Keyboard.ts"
 import { pathOfGroup } from "../groups/Group.ts"
 import { Missing } from "../navigation/MissingPage.tsx"
 import { Moved } from "../navigation/Moved.tsx"
 import type { PageProps } from "../navigation/Page.ts"
+import { anchorScroll } from "../navigation/ScrollAnchor.ts"
 import { isOnline } from "../offline/Network.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
@@ -84,6 +86,8 @@ const Beginning = ({ names, others }: { readonly names: string; readonly others:
   )
 }
 
+const anchorLog = (log: HTMLDivElement): () => void => anchorScroll(log, log.parentElement!)
+
 const Chat = ({ people }: { readonly people: People }): ReactNode => {
   const locale = useLocale()
   const { words } = locale
@@ -94,6 +98,7 @@ const Chat = ({ people }: { readonly people: People }): ReactNode => {
   const messages = query.data === undefined ? [] : itemsOf(query.data).toReversed()
   const obstacle = useObstacle(others)
   const list = useRef<HTMLDivElement>(null)
+  useLayoutEffect(watchKeyboard, [])
   // A message that is missing stays unread.
   useMarkRead(people, query.isSuccess && !query.isFetching && !query.data.pages[0]?.isPartial)
   const names = titleOf(others, locale)
@@ -121,7 +126,7 @@ const Chat = ({ people }: { readonly people: People }): ReactNode => {
       <div ref={list} className="chat-list">
         <Loaded query={query}>
           {() => (
-            <div role="log" aria-label={words.messagesTitle}>
+            <div ref={anchorLog} role="log" aria-label={words.messagesTitle}>
               {query.hasNextPage
                 ? <p className="chat-beginning">{earlier}</p>
                 : <Beginning names={names} others={others} />}

@@ -6,6 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { EmojiButton } from "../emoji/EmojiButton.tsx"
+import { isComposing } from "../fields/Composition.ts"
 import { pasteFilesTo } from "../fields/Paste.ts"
 import { useGrowing } from "../fields/useGrowing.ts"
 import { PictureList } from "../media/PictureList.tsx"
@@ -43,12 +44,8 @@ const start: Draft = { ...empty, visibility: "direct" }
  */
 const hasKeyboard = (): boolean => matchMedia("(pointer: fine)").matches
 
-/**
- * Enter also confirms a word in the input methods for Chinese and Japanese. Safari reports that only by the code 229.
- */
 const isSendKey = ({ ctrlKey, key, metaKey, nativeEvent, shiftKey }: KeyboardEvent): boolean =>
-  key === "Enter" && !shiftKey && !ctrlKey && !metaKey &&
-  !nativeEvent.isComposing && nativeEvent.keyCode !== 229 && hasKeyboard()
+  key === "Enter" && !shiftKey && !ctrlKey && !metaKey && !isComposing(nativeEvent) && hasKeyboard()
 
 /** What the writer has typed while the message was on its way stays. */
 const without = (draft: Draft, sent: Draft): Draft => ({

@@ -1,6 +1,8 @@
 /** Lets somebody choose an emoji: by searching, from a group, or from those that they used last. */
 import { useApi } from "../api/ApiContext.ts"
 import { customEmojiQuery } from "../community/Queries.ts"
+import { isComposing } from "../fields/Composition.ts"
+import { watchKeyboard } from "../fields/Keyboard.ts"
 import { useTexts } from "../words/Areas.ts"
 import { community } from "../words/en/community.ts"
 import "../styles/emoji.css"
@@ -135,7 +137,7 @@ const Choice = ({ isReaction, onChoose, onClose }: ChoiceProps): ReactNode => {
     saveHabits(localStorage, { ...habits, tone })
   }
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.nativeEvent.isComposing || (event.key !== "ArrowDown" && event.key !== "Enter")) return
+    if (isComposing(event.nativeEvent) || (event.key !== "ArrowDown" && event.key !== "Enter")) return
     event.preventDefault()
     if (event.key === "ArrowDown") grid.current?.querySelector("button")?.focus()
     else if (isSearching && shown[0] !== undefined) choose(shown[0])
@@ -227,6 +229,7 @@ interface EmojiPickerProps extends ChoiceProps {
 export default function EmojiPicker({ isReaction, onChoose, onClose, trigger }: EmojiPickerProps): ReactNode {
   const words = useWords().threads.emoji
   const dialog = useRef<HTMLDialogElement>(null)
+  useLayoutEffect(watchKeyboard, [])
   useLayoutEffect(() => {
     const current = dialog.current!
     current.showModal()

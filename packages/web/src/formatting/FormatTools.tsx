@@ -4,7 +4,6 @@ import link from "@phosphor-icons/core/assets/regular/link-simple.svg?raw"
 import bullets from "@phosphor-icons/core/assets/regular/list-bullets.svg?raw"
 import numbers from "@phosphor-icons/core/assets/regular/list-numbers.svg?raw"
 import quotation from "@phosphor-icons/core/assets/regular/quotes.svg?raw"
-import letters from "@phosphor-icons/core/assets/regular/text-aa.svg?raw"
 import bold from "@phosphor-icons/core/assets/regular/text-b.svg?raw"
 import italics from "@phosphor-icons/core/assets/regular/text-italic.svg?raw"
 import strike from "@phosphor-icons/core/assets/regular/text-strikethrough.svg?raw"
@@ -17,6 +16,7 @@ import { Drawing } from "../parts/Icon.tsx"
 import { directionOfHtml, withDirections } from "../posts/Direction.ts"
 import { useTexts } from "../words/Areas.ts"
 import { formatting } from "../words/en/community/formatting.ts"
+import type { Tool } from "../write/Toolbar.tsx"
 import { changeOfInput, type MarkName, markNames, markOfKey, marks } from "./Marks.ts"
 
 const icons = { bold, italics, strike, code, link, quotation, bullets, numbers }
@@ -77,7 +77,7 @@ interface FormatOptions {
 
 interface FormatTools {
   /** For the toolbar. */
-  readonly button: ReactNode
+  readonly tool: Tool | false
   /** The row of buttons that it opens. The shortcuts work without it. */
   readonly panel: ReactNode
   readonly previewOf: (text: string) => ReactNode
@@ -114,18 +114,8 @@ export const useFormatTools = ({ field, format, isOffered, onFormat }: FormatOpt
     document.addEventListener("beforeinput", (event) => onBeforeInput(event), options)
     return () => stop.abort()
   }, [])
-  const button = isOffered && (
-    <button
-      type="button"
-      className="button-icon tool"
-      aria-label={texts.title}
-      title={texts.title}
-      aria-pressed={isOpen}
-      onClick={() => setOpen(!isOpen)}
-    >
-      <Drawing svg={letters} />
-    </button>
-  )
+  const tool: Tool | false = isOffered &&
+    { icon: "letters", label: texts.title, isOn: isOpen, onPress: () => setOpen(!isOpen) }
   const panel = isOffered && isOpen && (
     <div className="toolbar format-tools">
       {markNames.map((name) => (
@@ -145,5 +135,5 @@ export const useFormatTools = ({ field, format, isOffered, onFormat }: FormatOpt
   )
   const previewOf = (text: string): ReactNode =>
     isOffered && <Preview text={text} format={format} onFormat={onFormat} />
-  return { button, panel, previewOf }
+  return { tool, panel, previewOf }
 }

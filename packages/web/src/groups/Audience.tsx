@@ -108,20 +108,37 @@ const iconOf = ({ group, problem }: Audience, visibility: Visibility): ReactNode
 interface AudienceNoteProps {
   readonly audience: Audience
   readonly visibility: Visibility
+  /** Makes the sentence a button that opens choices. `details` stands below the sentence. */
+  readonly button?: { readonly details: string; readonly isOpen: boolean; readonly onPress: () => void }
 }
 
 /** Says in a sentence who will see the post, or why it cannot be sent. */
-export const AudienceNote = ({ audience, visibility }: AudienceNoteProps): ReactNode => {
+export const AudienceNote = ({ audience, button, visibility }: AudienceNoteProps): ReactNode => {
   const { group, problem } = audience
   const texts = useGroupTexts()
   const narrower = useIsMembersOnly() ? texts.membersOnly : undefined
   const text = group === undefined
     ? { ...texts.readers, ...narrower?.readers }[visibility]
     : { ...texts.audience, ...narrower?.audience }[group.visibility](nameOf(group))
+  const sentence = (
+    <>
+      {iconOf(audience, visibility)}
+      <span>
+        {problem ?? text}
+        {button?.details && <small>{button.details}</small>}
+      </span>
+    </>
+  )
   return (
     <p className="audience" aria-live="polite">
-      {iconOf(audience, visibility)}
-      <span>{problem ?? text}</span>
+      {button === undefined ?
+        sentence :
+        (
+          <button type="button" className="audience-button" aria-expanded={button.isOpen} onClick={button.onPress}>
+            {sentence}
+            <Icon name="caretRight" />
+          </button>
+        )}
       {problem !== undefined && group !== undefined && <JoinButton group={group} />}
     </p>
   )

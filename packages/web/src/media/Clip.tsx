@@ -7,6 +7,10 @@ import { clipLength } from "../words/Times.ts"
 import { useWords } from "../words/Words.ts"
 import { kindOf } from "./Kind.ts"
 
+/** Whether a video plays outside of the page: picture in picture, or in the iPhone's own player. */
+const isDetached = (video: HTMLVideoElement & { readonly webkitDisplayingFullscreen?: boolean }): boolean =>
+  document.pictureInPictureElement === video || video.webkitDisplayingFullscreen === true
+
 /** `children` gives the frame its proportions. */
 export const Clip = ({ children, clip }: { readonly clip: Picture; readonly children: ReactNode }): ReactNode => {
   const words = useWords()
@@ -15,10 +19,13 @@ export const Clip = ({ children, clip }: { readonly clip: Picture; readonly chil
   useEffect(() => {
     const element = player.current!
     // A clip without sound plays while it is in view. If the browser refuses that, the controls remain.
-    const inView = new IntersectionObserver((changes) =>
-      changes.at(-1)!.isIntersecting ? void element.play().catch(() => {}) : element.pause()
-    )
-    if (isLoop && !wantsStillPictures()) inView.observe(element)
+    const inView = new IntersectionObserver((changes) => {
+      if (changes.at(-1)!.isIntersecting) {
+        if (isLoop && !wantsStillPictures()) element.play().catch(() => {})
+      } else if (!isDetached(element)) element.pause()
+    })
+    // People listen to audio while they read on.
+    if (element.matches("video")) inView.observe(element)
     // Pages stay in the document when the reader leaves them.
     return () => (inView.disconnect(), element.pause())
   }, [isLoop])

@@ -2,9 +2,11 @@
 import "./ReactAria.ts"
 import "../styles/forms.css"
 import "../styles/overlays.css"
-import type { ReactNode } from "react"
+import { type ReactNode, useLayoutEffect } from "react"
 import { Dialog as AriaDialog, Heading } from "react-aria-components/Dialog"
 import { Modal, ModalOverlay } from "react-aria-components/Modal"
+import { isComposing } from "../fields/Composition.ts"
+import { watchKeyboard } from "../fields/Keyboard.ts"
 import { useWords } from "../words/Words.ts"
 import { Icon } from "./Icon.tsx"
 
@@ -16,6 +18,7 @@ interface DialogProps {
 
 export default function Dialog({ children, onClose, title }: DialogProps): ReactNode {
   const words = useWords()
+  useLayoutEffect(watchKeyboard, [])
   return (
     <ModalOverlay isOpen isDismissable onOpenChange={(isOpen) => !isOpen && onClose()} className="dialog-shade">
       <Modal className="dialog">
@@ -26,7 +29,8 @@ export default function Dialog({ children, onClose, title }: DialogProps): React
               <Icon name="x" />
             </button>
           </header>
-          {children}
+          {/* The Escape that cancels a Japanese word must not close the dialog. */}
+          <div onKeyDownCapture={(event) => isComposing(event.nativeEvent) && event.stopPropagation()}>{children}</div>
         </AriaDialog>
       </Modal>
     </ModalOverlay>

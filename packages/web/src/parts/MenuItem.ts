@@ -6,6 +6,8 @@ export interface MenuItem {
   readonly id: string
   readonly label: string
   readonly icon?: IconName
+  /** The SVG of an icon that loads with its menu. */
+  readonly drawing?: string
   /** The address of a person's picture, in place of an icon. */
   readonly picture?: string
   readonly href?: string

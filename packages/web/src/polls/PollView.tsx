@@ -1,6 +1,6 @@
 /** A poll: the form to vote, or the result. */
 import { useQueryClient } from "@tanstack/react-query"
-import { type ReactNode, type SubmitEvent, useState } from "react"
+import { type ReactNode, type SubmitEvent, useEffect, useEffectEvent, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
@@ -57,20 +57,27 @@ const PollOf = ({ poll, post }: { readonly poll: Poll; readonly post: Post }): R
   const queries = useQueryClient()
   const { words } = useLocale()
   const [isSending, setSending] = useState(false)
-  const isOpen = me !== undefined && !poll.expired && poll.voted !== true && post.account.id !== me.id
+  const now = useNow()
+  const hasEnded = poll.expired || Date.parse(poll.expiresAt ?? "") <= now
+  const show = (result: Poll): void => changePost(queries, post.id, (current) => ({ ...current, poll: result }), true)
+  const reload = (): Promise<void> => api.v1.polls.$select(poll.id).fetch().then(show, () => {})
+  // The loaded totals are old, or hidden. Each tick of the clock asks until the final ones are there.
+  const staleAt = hasEnded && !poll.expired ? now : undefined
+  const loadResult = useEffectEvent(reload)
+  useEffect(() => {
+    if (staleAt !== undefined) void loadResult()
+  }, [staleAt])
+  const isOpen = me !== undefined && !hasEnded && poll.voted !== true && post.account.id !== me.id
   const isBanned = useIsBanned(isOpen ? post : undefined)
   const vote = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const choices = new FormData(event.currentTarget).getAll("choice").map(Number)
     if (choices.length === 0) return
     setSending(true)
-    const target = api.v1.polls.$select(poll.id)
-    const show = (result: typeof poll): void =>
-      changePost(queries, post.id, (current) => ({ ...current, poll: result }), true)
-    target.votes.create({ choices }).then(show, (error: unknown) => {
+    api.v1.polls.$select(poll.id).votes.create({ choices }).then(show, (error: unknown) => {
       say(explainFailure(error, words))
       // The poll has probably changed. If it cannot be read either, the message has said why.
-      return target.fetch().then(show, () => {})
+      return reload()
     }).finally(() => setSending(false))
   }
   return (
@@ -91,8 +98,7 @@ const PollOf = ({ poll, post }: { readonly poll: Poll; readonly post: Post }): R
         )
         : <Results poll={poll} emojis={post.emojis} />}
       <p className="quiet">
-        {words.votes(poll.votesCount)} ·{" "}
-        {poll.expired || !poll.expiresAt ? words.pollEnded : <Ends at={poll.expiresAt} />}
+        {words.votes(poll.votesCount)} · {hasEnded || !poll.expiresAt ? words.pollEnded : <Ends at={poll.expiresAt} />}
       </p>
     </div>
   )

@@ -1,5 +1,6 @@
 /// <reference lib="webworker" />
 /** The service worker's part in Web Push: it shows messages, and opens what they are about. */
+import { type Badge, raiseBadge, saveBadge } from "../install/WorkerBadge.ts"
 
 /** The fields of a message that the app uses (docs/community/push.md). */
 interface Message {
@@ -16,16 +17,17 @@ interface Message {
 export type Tapped = Pick<Message, "account_id" | "path">
 
 /** A message may arrive twice. The tag makes the second one replace the first. */
-const show = (worker: ServiceWorkerGlobalScope, message: Message): Promise<void> => {
+const show = async (worker: ServiceWorkerGlobalScope, message: Message): Promise<void> => {
   const { account_id, body, icon, notification_id, path, preferred_locale: lang, title } = message
   const data: Tapped = { account_id, path }
-  return worker.registration.showNotification(title, {
-    body,
-    icon,
-    lang,
-    data,
-    tag: `${account_id} ${notification_id}`
-  })
+  const tag = `${account_id} ${notification_id}`
+  // The message must be shown even if the list cannot be read.
+  const earlier = await worker.registration.getNotifications({ tag }).catch(() => [])
+  await worker.registration.showNotification(title, { body, icon, lang, data, tag })
+  // A visible app counts by itself.
+  const windows = await worker.clients.matchAll({ type: "window" })
+  const isVisible = windows.some(({ visibilityState }) => visibilityState === "visible")
+  if (earlier.length === 0 && !isVisible) await raiseBadge(worker, account_id)
 }
 
 const open = async (
@@ -43,6 +45,10 @@ const open = async (
 export const handlePush = (worker: ServiceWorkerGlobalScope, isOfApp: (url: URL) => boolean): void => {
   worker.addEventListener("push", (event) => {
     if (event.data !== null) event.waitUntil(show(worker, event.data.json() as Message))
+  })
+  worker.addEventListener("message", (event) => {
+    const badge = (event.data as { readonly badge?: Badge } | null)?.badge
+    if (badge !== undefined) event.waitUntil(saveBadge(worker, badge))
   })
   worker.addEventListener("notificationclick", (event) => {
     event.notification.close()

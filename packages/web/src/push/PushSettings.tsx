@@ -1,5 +1,5 @@
 /** Turns push notifications on for this browser, and chooses which ones it gets. */
-import { groupKinds, kinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import { groupKinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import type { Policy } from "@rookery/domain/internal/push/WebPush"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
@@ -84,10 +84,8 @@ const Switches = ({ token }: { readonly token: string }): ReactNode => {
     )
     show(expected)
   }
-  const serverKey = async (): Promise<string> => (await api.v2.instance.fetch()).configuration.vapid.publicKey
   const turn = (isOn: boolean): void => {
-    const all: Choices = { alerts: alertsOf(kinds, true), policy: "all" }
-    if (isOn) save(all, () => Subscription.turnOn(token, serverKey, all), texts.failed)
+    if (isOn) save(Subscription.everything, () => Subscription.turnOn(token, api), texts.failed)
     else save(null, () => Subscription.turnOff(token))
   }
   return (

@@ -1,11 +1,15 @@
 /** This browser's push subscription for one account. All accounts in a browser share its endpoint. */
-import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import { kinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import type { Policy } from "@rookery/domain/internal/push/WebPush"
+import type { Api } from "../api/Api.ts"
 
 export interface Choices {
   readonly alerts: Readonly<Partial<Record<NotificationKind, boolean>>>
   readonly policy: Policy
 }
+
+/** What a new subscription gets. */
+export const everything: Choices = { alerts: Object.fromEntries(kinds.map((kind) => [kind, true])), policy: "all" }
 
 /** Safari on iOS has no push until the app is on the home screen. */
 export const isSupported = (): boolean => "PushManager" in window && "Notification" in window
@@ -64,13 +68,10 @@ export const resubscribe = async (token: string): Promise<void> => {
 }
 
 /** Asks for permission, so call it right after a click. Returns null without the permission. */
-export const turnOn = async (
-  token: string,
-  serverKey: () => Promise<string>,
-  data: Choices
-): Promise<Choices | null> => {
+export const turnOn = async (token: string, api: Api): Promise<Choices | null> => {
   if (await Notification.requestPermission() !== "granted") return null
-  return subscribe(token, await serverKey(), data)
+  const { configuration } = await api.v2.instance.fetch()
+  return subscribe(token, configuration.vapid.publicKey, everything)
 }
 
 export const change = (token: string, data: Choices): Promise<Choices | null> => call(token, "PUT", { data })

@@ -10,6 +10,7 @@ import { quotes } from "../words/en/quotes.ts"
 import { useWords } from "../words/Words.ts"
 import { type Draft, visibilityOfReply } from "../write/drafts/Draft.ts"
 import { Parent } from "../write/Parent.tsx"
+import type { PolicyChoice } from "../write/PolicyChoice.ts"
 import { parentQuery, preferencesQuery } from "../write/Queries.ts"
 import type { QuotePolicy } from "./Quoted.ts"
 
@@ -57,19 +58,22 @@ export const DraftQuote = ({ draft, isPublished, onChange }: DraftQuoteProps): R
 }
 
 /** Others can quote only what everybody sees. */
-export const PolicyChoice = ({ draft, onChange }: Omit<DraftQuoteProps, "isPublished">): ReactNode => {
+export const useQuoteChoice = (draft: Draft, onChange: DraftQuoteProps["onChange"]): PolicyChoice | undefined => {
   const texts = useTexts("quotes", quotes)
   const preferences: object | undefined = useQuery(preferencesQuery(useApi())).data
   const preferred = (preferences as Record<string, QuotePolicy> | undefined)?.["posting:default:quote_policy"]
-  return (draft.visibility === "public" || draft.visibility === "unlisted") && (
-    <label className="select" title={texts.policy}>
+  if (draft.visibility !== "public" && draft.visibility !== "unlisted") return undefined
+  const chosen = draft.quotePolicy ?? preferred
+  const field = (
+    <label className="select">
       <span className="hidden">{texts.policy}</span>
       <select
-        value={draft.quotePolicy ?? preferred}
+        value={chosen}
         onChange={(event) => onChange({ quotePolicy: event.target.value as QuotePolicy })}
       >
         {quotePolicies.map((policy) => <option key={policy} value={policy}>{texts.choices[policy]}</option>)}
       </select>
     </label>
   )
+  return { field, summary: chosen === undefined || chosen === preferred ? undefined : texts.choices[chosen] }
 }

@@ -60,18 +60,20 @@ const Live = ({ id, token }: Pick<SignedIn, "id" | "token">): ReactNode => {
   useFreshProfiles()
   const api = useApi()
   const queries = useQueryClient()
+  const [extras, setExtras] = useState<ReactNode>()
   useEffect(() => {
     const load = () =>
       Promise.allSettled([
         ...["/write", "/@name/1", "/search"].map((path) => loadPage(findRoute(path)!.route)),
         refreshCookie(id, token),
         import("../posts/PostMenu.tsx"),
+        import("./Extras.tsx").then(({ Extras }) => setExtras(<Extras />)),
         import("../write/Queries.ts").then(({ preferencesQuery }) => queries.prefetchQuery(preferencesQuery(api)))
       ])
     const timer = setTimeout(() => void load(), formMillis)
     return () => clearTimeout(timer)
   }, [api, id, queries, token])
-  return null
+  return extras
 }
 
 /** The app for one account, or for a visitor. */

@@ -449,7 +449,7 @@ export const ar: Required<Words> = {
     cancelQuestion: "حذف هذا المنشور؟ لن يُنشر.",
     scheduled: "المنشورات المجدولة",
     scheduledEmpty: "لا توجد منشورات مجدولة",
-    scheduledEmptyHint: "أثناء كتابة منشور، يمكنك تحديد موعد ظهوره من زر الساعة.",
+    scheduledEmptyHint: "أثناء كتابة منشور، اختر «المزيد» ثم «النشر لاحقًا».",
     changeTime: "تغيير الوقت",
     cancel: "إلغاء",
 
@@ -469,6 +469,7 @@ export const ar: Required<Words> = {
     unmute: "إلغاء كتم هذه المحادثة",
     muted: "لن تصلك إشعارات من هذه المحادثة",
     unmuted: "ستصلك إشعارات هذه المحادثة من جديد",
+    share: "مشاركة",
     copyLink: "نسخ الرابط",
     copied: "تم نسخ الرابط",
     why: "لماذا يظهر لي هذا؟",

@@ -338,7 +338,7 @@ export const de: Required<Words> = {
     cancelQuestion: "Diesen Beitrag löschen? Er wird dann nicht gepostet.",
     scheduled: "Geplante Beiträge",
     scheduledEmpty: "Nichts geplant",
-    scheduledEmptyHint: "Beim Schreiben kannst du mit der Uhr auswählen, wann ein Beitrag erscheint.",
+    scheduledEmptyHint: "Wähle beim Schreiben „Mehr“ und dann „Später posten“.",
     changeTime: "Zeit ändern",
     cancel: "Abbrechen",
 
@@ -359,6 +359,7 @@ export const de: Required<Words> = {
     unmute: "Unterhaltung nicht mehr stummschalten",
     muted: "Du bekommst keine Mitteilungen mehr aus dieser Unterhaltung",
     unmuted: "Du bekommst wieder Mitteilungen aus dieser Unterhaltung",
+    share: "Link teilen",
     copyLink: "Link kopieren",
     copied: "Link kopiert",
     why: "Warum sehe ich das?",

@@ -322,7 +322,7 @@ export const en = {
     cancelQuestion: "Delete this scheduled post? It won’t be published.",
     scheduled: "Scheduled posts",
     scheduledEmpty: "No scheduled posts",
-    scheduledEmptyHint: "To schedule a post, tap the clock while writing it.",
+    scheduledEmptyHint: "To schedule a post, choose “More” and then “Post later” while writing it.",
     changeTime: "Change time",
     cancel: "Cancel",
 
@@ -342,6 +342,7 @@ export const en = {
     unmute: "Unmute this conversation",
     muted: "You won’t be notified about this conversation",
     unmuted: "You’ll be notified about this conversation again",
+    share: "Share",
     copyLink: "Copy link",
     copied: "Link copied",
     why: "Why am I seeing this?",

@@ -336,7 +336,7 @@ export const es: Required<Words> = {
     cancelQuestion: "¿Eliminar esta publicación? No aparecerá.",
     scheduled: "Publicaciones programadas",
     scheduledEmpty: "No hay nada programado",
-    scheduledEmptyHint: "Mientras escribes una publicación, el reloj te deja elegir cuándo aparece.",
+    scheduledEmptyHint: "Mientras escribes, elige «Más» y luego «Publicar más tarde».",
     changeTime: "Cambiar hora",
     cancel: "Cancelar",
 
@@ -357,6 +357,7 @@ export const es: Required<Words> = {
     unmute: "Dejar de silenciar esta conversación",
     muted: "Ya no recibirás notificaciones de esta conversación",
     unmuted: "Vuelves a recibir notificaciones de esta conversación",
+    share: "Compartir",
     copyLink: "Copiar enlace",
     copied: "Enlace copiado",
     why: "¿Por qué veo esto?",

@@ -328,7 +328,7 @@ export const ja: Required<Words> = {
     cancelQuestion: "この予約投稿を削除しますか？投稿はされません。",
     scheduled: "予約投稿",
     scheduledEmpty: "予約投稿はありません",
-    scheduledEmptyHint: "投稿を書くとき、時計のボタンで日時を指定できます。",
+    scheduledEmptyHint: "投稿を書くとき、「その他」から「日時を指定して投稿」を選びます。",
     changeTime: "日時を変更",
     cancel: "キャンセル",
 
@@ -348,6 +348,7 @@ export const ja: Required<Words> = {
     unmute: "この会話のミュートを解除",
     muted: "この会話の通知は届きません",
     unmuted: "この会話の通知が再び届きます",
+    share: "共有",
     copyLink: "リンクをコピー",
     copied: "リンクをコピーしました",
     why: "表示されている理由",

@@ -322,7 +322,7 @@ export const zh: Required<Words> = {
     cancelQuestion: "删除这条定时帖子？它将不会发布。",
     scheduled: "定时帖子",
     scheduledEmpty: "没有定时帖子",
-    scheduledEmptyHint: "写帖子时点按时钟图标，即可选择发布时间。",
+    scheduledEmptyHint: "写帖子时，选择“更多”，再选择“稍后发布”。",
     changeTime: "更改时间",
     cancel: "取消",
 
@@ -342,6 +342,7 @@ export const zh: Required<Words> = {
     unmute: "取消静音此对话",
     muted: "你不会再收到此对话的通知",
     unmuted: "你会重新收到此对话的通知",
+    share: "分享",
     copyLink: "复制链接",
     copied: "链接已复制",
     why: "为什么会看到这条？",

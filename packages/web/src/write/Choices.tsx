@@ -30,7 +30,7 @@ export const VisibilityChoice = ({ audience, draft, isFixed, onChange }: Visibil
   const isUnknown = draft.group !== undefined && audience.group === undefined
   return (
     <label className="select">
-      <span className="hidden">{words.write.visibility}</span>
+      <span>{words.write.visibility}</span>
       <select
         value={draft.group ?? draft.visibility}
         disabled={isFixed || (visibilities.length === 0 && groups.length <= 1)}
@@ -54,7 +54,7 @@ export const LanguageChoice = (
   const { code, words } = useLocale()
   return (
     <label className="select">
-      <span className="hidden">{words.write.language}</span>
+      <span>{words.write.language}</span>
       <select value={value} onChange={(event) => onChange(event.target.value)}>
         {languagesFor(code, [value, ...navigator.languages]).map((one) => (
           <option key={one.code} value={one.code}>{one.name}</option>

@@ -1,25 +1,27 @@
 /** The form for a post or a thread: texts, pictures, polls and who can see them. */
+import "../styles/composer.css"
 import { useQuery } from "@tanstack/react-query"
-import { type ReactNode, useRef, useState } from "react"
+import { type ReactNode, useLayoutEffect, useRef, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import type { SignedIn } from "../auth/Accounts.ts"
 import { ConfirmRecipients } from "../conversations/ConfirmRecipients.tsx"
 import { conversationsOf } from "../conversations/Texts.ts"
+import { watchKeyboard } from "../fields/Keyboard.ts"
 import { useFormatTools } from "../formatting/FormatTools.tsx"
-import { AudienceNote, useAudience } from "../groups/Audience.tsx"
+import { useAudience } from "../groups/Audience.tsx"
 import { PictureList } from "../media/PictureList.tsx"
 import { usePictures } from "../media/usePictures.ts"
 import { leave } from "../navigation/History.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { useNow } from "../parts/Time.tsx"
 import { nameOf } from "../posts/Addresses.ts"
-import { DraftQuote, PolicyChoice, useQuoteVisibility } from "../quotes/DraftQuote.tsx"
+import { DraftQuote, useQuoteVisibility } from "../quotes/DraftQuote.tsx"
 import { randomKey } from "../RandomKey.ts"
-import { ReplyChoice } from "../replies/ReplyChoice.tsx"
 import { useWords, type Words } from "../words/Words.ts"
-import { LanguageChoice, TimeField, VisibilityChoice } from "./Choices.tsx"
+import { AudienceChoices } from "./AudienceChoices.tsx"
+import { LanguageChoice, TimeField } from "./Choices.tsx"
 import { useDefaults, withDefaults } from "./drafts/Defaults.ts"
 import type { Draft, Part } from "./drafts/Draft.ts"
 import { addPart, changePart, partsOf, removePart } from "./drafts/ThreadParts.ts"
@@ -110,6 +112,7 @@ export const Composer = (
   }
   const form = useRef<HTMLFormElement>(null)
   const isOver = useForm(form, { onSend: post, onFiles: addFiles })
+  useLayoutEffect(watchKeyboard, [])
   const startAgain = (): void => {
     pictures.clear()
     question?.onCancel()
@@ -164,7 +167,13 @@ export const Composer = (
         </header>
       )}
       {notice !== undefined && <Notice>{notice}</Notice>}
-      <AudienceNote audience={audience} visibility={whole.visibility!} />
+      <AudienceChoices
+        draft={whole}
+        audience={audience}
+        isPublished={isPublished}
+        isReply={parent !== undefined}
+        onChange={change}
+      />
       <div className="composer-body">
         {isTargetGone && <p className="notice" role="alert">{words.targetGone}</p>}
         {isRestored && (
@@ -204,17 +213,11 @@ export const Composer = (
         {question && <ConfirmRecipients {...question} onCancel={() => (question.onCancel(), field.current?.focus())} />}
       </div>
       <footer className="composer-footer">
-        <div className="draft-choices">
-          <VisibilityChoice draft={whole} audience={audience} isFixed={isPublished} onChange={change} />
-          <LanguageChoice value={whole.language!} onChange={(language) => change({ language })} />
-          {isInline ? button : <PolicyChoice draft={whole} onChange={change} />}
-          {!isInline && !isPublished && parent === undefined && !audience.isGone && (
-            <ReplyChoice draft={whole} onChange={change} />
-          )}
-        </div>
         {formatTools.panel}
         <Toolbar
-          formatButton={formatTools.button}
+          formatTool={formatTools.tool}
+          languageChoice={<LanguageChoice value={whole.language!} onChange={(language) => change({ language })} />}
+          isDefaultLanguage={whole.language === defaults.language}
           draft={draft}
           part={current}
           field={field}
@@ -225,7 +228,9 @@ export const Composer = (
           onSchedule={(scheduledAt) => change({ scheduledAt })}
           onAddPart={isPublished || target.scheduled !== undefined ? undefined : add}
           onFiles={addFiles}
-        />
+        >
+          {isInline && button}
+        </Toolbar>
       </footer>
     </form>
   )

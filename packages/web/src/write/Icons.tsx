@@ -9,9 +9,10 @@ import picture from "@phosphor-icons/core/assets/regular/image-square.svg?raw"
 import paperclip from "@phosphor-icons/core/assets/regular/paperclip.svg?raw"
 import plus from "@phosphor-icons/core/assets/regular/plus.svg?raw"
 import thread from "@phosphor-icons/core/assets/regular/rows-plus-bottom.svg?raw"
+import letters from "@phosphor-icons/core/assets/regular/text-aa.svg?raw"
 import type { ReactNode } from "react"
 import { Drawing } from "../parts/Icon.tsx"
 
-const icons = { arrowLeft, arrowRight, clock, globe, paperclip, picture, plus, poll, thread, warning }
+const icons = { arrowLeft, arrowRight, clock, globe, letters, paperclip, picture, plus, poll, thread, warning }
 
 export const WriteIcon = ({ name }: { readonly name: keyof typeof icons }): ReactNode => <Drawing svg={icons[name]} />

@@ -11,6 +11,7 @@ import {
   useState
 } from "react"
 import { Name } from "../community/CustomEmoji.tsx"
+import { isComposing } from "../fields/Composition.ts"
 import { insert } from "../fields/Insert.ts"
 import { pasteFilesTo } from "../fields/Paste.ts"
 import { Avatar } from "../parts/Avatar.tsx"
@@ -110,8 +111,8 @@ const useCompletion = (value: string, field: RefObject<HTMLTextAreaElement | nul
   }
   const onKeyDown = (event: KeyboardEvent): void => {
     const act = keys[event.key]
-    const isComposing = event.nativeEvent.isComposing || event.ctrlKey || event.metaKey || event.shiftKey
-    if (suggestions.length === 0 || act === undefined || isComposing) return
+    const isTaken = isComposing(event.nativeEvent) || event.ctrlKey || event.metaKey || event.shiftKey
+    if (suggestions.length === 0 || act === undefined || isTaken) return
     event.preventDefault()
     act()
   }

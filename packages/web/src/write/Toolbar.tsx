@@ -1,6 +1,7 @@
-/** Adds things to a draft, and shows how many characters are left. */
-import { type ReactNode, type RefObject, useRef } from "react"
+/** Adds things to a draft, and shows how many characters are left. Rarer tools wait behind "More" until they are in use. */
+import { type ReactNode, type RefObject, useRef, useState } from "react"
 import { EmojiButton } from "../emoji/EmojiButton.tsx"
+import { Icon } from "../parts/Icon.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
 import { useWords } from "../words/Words.ts"
@@ -24,10 +25,14 @@ interface ToolbarProps {
   /** Adds a post to the thread. Undefined if the draft cannot be one. */
   readonly onAddPart: (() => void) | undefined
   readonly onFiles: (files: ReadonlyArray<File>) => void
-  readonly formatButton: ReactNode
+  readonly formatTool: Tool | false
+  readonly languageChoice: ReactNode
+  readonly isDefaultLanguage: boolean
+  /** Stands at the end of the row. */
+  readonly children: ReactNode
 }
 
-interface ToolProps {
+export interface Tool {
   readonly icon: Parameters<typeof WriteIcon>[0]["name"]
   readonly label: string
   readonly isOn?: boolean
@@ -35,7 +40,7 @@ interface ToolProps {
   readonly onPress: () => void
 }
 
-const Tool = ({ icon, isDisabled = false, isOn, label, onPress }: ToolProps): ReactNode => (
+const ToolButton = ({ icon, isDisabled = false, isOn, label, onPress }: Tool): ReactNode => (
   <button
     type="button"
     className="button-icon tool"
@@ -65,9 +70,10 @@ export const Counter = ({ left }: { readonly left: number }): ReactNode => {
 
 export const Toolbar = (props: ToolbarProps): ReactNode => {
   const { draft, field, isPublished, isUploading, limits, onAddPart, onChange, onFiles, onSchedule, part } = props
-  const { threads, write: words } = useWords()
+  const { more, threads, write: words } = useWords()
   const texts = useTexts("video", video)
   const files = useRef<HTMLInputElement>(null)
+  const [isOpen, setOpen] = useState(false)
   const { pictures, poll, warning } = part
   const isScheduled = draft.scheduledAt !== undefined
   const parts = partsOf(draft).length
@@ -77,57 +83,86 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
     files.current!.accept = types
     files.current!.click()
   }
+  const candidates: ReadonlyArray<Tool | false> = [
+    takesFiles(limits) && { icon: "paperclip", label: texts.files.add, isDisabled: isFull, onPress: () => choose("") },
+    props.formatTool,
+    {
+      icon: "warning",
+      label: warning === undefined ? words.addWarning : words.removeWarning,
+      isOn: warning !== undefined,
+      onPress: () => onChange({ warning: warning === undefined ? "" : undefined })
+    },
+    // A scheduled post has no id yet that the next one could answer. So threads cannot be scheduled.
+    !isPublished && {
+      icon: "clock",
+      label: isScheduled ? words.removeTime : words.addTime,
+      isOn: isScheduled,
+      isDisabled: parts > 1,
+      onPress: () => onSchedule(isScheduled ? undefined : firstChoice(Date.now()))
+    },
+    onAddPart !== undefined &&
+    { icon: "thread", label: threads.add, isDisabled: isScheduled || parts >= partsMax, onPress: onAddPart }
+  ]
+  const others = candidates.filter((tool) => tool !== false)
+  const isInUse = ({ icon, isOn }: Tool): boolean => isOn === true || (icon === "thread" && parts > 1)
+  const press = (tool: Tool): void => {
+    // The button moves between the row and the list, and would take the focus with it.
+    field.current?.focus({ preventScroll: true })
+    setOpen(false)
+    tool.onPress()
+  }
   return (
-    <div className="toolbar">
-      <input
-        ref={files}
-        type="file"
-        hidden
-        multiple
-        accept={acceptedFiles(limits)}
-        onChange={(event) => {
-          onFiles([...event.target.files ?? []])
-          event.target.value = ""
-        }}
-      />
-      <Tool
-        icon="picture"
-        label={limits.clipBytes > 0 ? texts.add : words.addPictures}
-        isDisabled={isFull}
-        onPress={() => choose(acceptedFiles(limits))}
-      />
-      {takesFiles(limits) && (
-        <Tool icon="paperclip" label={texts.files.add} isDisabled={isFull} onPress={() => choose("")} />
-      )}
-      <EmojiButton field={field} />
-      {props.formatButton}
-      <Tool
-        icon="poll"
-        label={poll === undefined ? words.addPoll : words.removePoll}
-        isOn={poll !== undefined}
-        isDisabled={hasPictures}
-        onPress={() => onChange({ poll: poll === undefined ? newPoll : undefined })}
-      />
-      <Tool
-        icon="warning"
-        label={warning === undefined ? words.addWarning : words.removeWarning}
-        isOn={warning !== undefined}
-        onPress={() => onChange({ warning: warning === undefined ? "" : undefined })}
-      />
-      {/* A scheduled post has no id yet that the next one could answer. So threads cannot be scheduled. */}
-      {!isPublished && (
-        <Tool
-          icon="clock"
-          label={isScheduled ? words.removeTime : words.addTime}
-          isOn={isScheduled}
-          isDisabled={parts > 1}
-          onPress={() => onSchedule(isScheduled ? undefined : firstChoice(Date.now()))}
+    <>
+      <div className="toolbar main-tools">
+        <input
+          ref={files}
+          type="file"
+          hidden
+          multiple
+          accept={acceptedFiles(limits)}
+          onChange={(event) => {
+            onFiles([...event.target.files ?? []])
+            event.target.value = ""
+          }}
         />
-      )}
-      {onAddPart && (
-        <Tool icon="thread" label={threads.add} isDisabled={isScheduled || parts >= partsMax} onPress={onAddPart} />
-      )}
-      <Counter left={charactersLeft(part, limits)} />
-    </div>
+        <ToolButton
+          icon="picture"
+          label={limits.clipBytes > 0 ? texts.add : words.addPictures}
+          isDisabled={isFull}
+          onPress={() => choose(acceptedFiles(limits))}
+        />
+        <ToolButton
+          icon="poll"
+          label={poll === undefined ? words.addPoll : words.removePoll}
+          isOn={poll !== undefined}
+          isDisabled={hasPictures}
+          onPress={() => onChange({ poll: poll === undefined ? newPoll : undefined })}
+        />
+        <EmojiButton field={field} />
+        {others.filter(isInUse).map((tool) => <ToolButton key={tool.icon} {...tool} onPress={() => press(tool)} />)}
+        <button
+          type="button"
+          className="button-icon tool"
+          aria-label={more}
+          title={more}
+          aria-expanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        >
+          <Icon name="more" />
+        </button>
+        <Counter left={charactersLeft(part, limits)} />
+        {props.children}
+      </div>
+      <div className="more-tools">
+        {isOpen &&
+          others.filter((tool) => !isInUse(tool)).map((tool) => (
+            <button key={tool.icon} type="button" disabled={tool.isDisabled} onClick={() => press(tool)}>
+              <WriteIcon name={tool.icon} />
+              {tool.label}
+            </button>
+          ))}
+        {(isOpen || !props.isDefaultLanguage) && props.languageChoice}
+      </div>
+    </>
   )
 }

@@ -1,5 +1,6 @@
 /** Sends a form with Ctrl+Enter from each of its fields, and takes files that somebody drops on it. */
 import { type RefObject, useEffectEvent, useLayoutEffect, useState } from "react"
+import { isComposing } from "../fields/Composition.ts"
 
 interface FormActions {
   readonly onSend: () => void
@@ -10,7 +11,7 @@ interface FormActions {
 export const useForm = (form: RefObject<HTMLFormElement | null>, { onFiles, onSend }: FormActions): boolean => {
   const [isOver, setOver] = useState(false)
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
-    if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return
+    if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey) || isComposing(event)) return
     event.preventDefault()
     onSend()
   })

@@ -7,6 +7,13 @@ export const push = {
   unsupported:
     "Dieser Browser kann von dieser Website keine Push-Mitteilungen empfangen. Füge sie auf iPhone oder iPad zuerst zum Home-Bildschirm hinzu.",
   failed: "Push-Mitteilungen konnten nicht eingeschaltet werden",
+  offer: {
+    title: "App zum Home-Bildschirm hinzufügen",
+    onIos:
+      "Tippe im Browser auf „Teilen“ und dann auf „Zum Home-Bildschirm“. Dort kannst du auch Mitteilungen einschalten.",
+    elsewhere: "Wähle im Menü deines Browsers „Zum Startbildschirm hinzufügen“ oder „App installieren“.",
+    isOn: "Push-Mitteilungen sind eingeschaltet"
+  },
   from: "Von",
   senders: {
     all: "Allen",

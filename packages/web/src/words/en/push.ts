@@ -7,6 +7,12 @@ export const push = {
   unsupported:
     "This browser cannot get push notifications from this site. On an iPhone or iPad, add it to the Home Screen first.",
   failed: "Push notifications could not be turned on",
+  offer: {
+    title: "Add this app to your Home Screen",
+    onIos: "Tap your browser’s Share button, then “Add to Home Screen”. There you can also turn on notifications.",
+    elsewhere: "Open your browser’s menu, then choose “Add to Home screen” or “Install app”.",
+    isOn: "Push notifications are on"
+  },
   from: "From",
   senders: {
     all: "Everyone",

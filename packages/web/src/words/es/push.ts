@@ -7,6 +7,13 @@ export const push = {
   unsupported:
     "Este navegador no puede recibir notificaciones push de este sitio. En un iPhone o iPad, añádelo antes a la pantalla de inicio.",
   failed: "No se pudieron activar las notificaciones push",
+  offer: {
+    title: "Añade esta app a tu pantalla de inicio",
+    onIos:
+      "Toca «Compartir» en el navegador y luego «Añadir a pantalla de inicio». Allí también podrás activar las notificaciones.",
+    elsewhere: "En el menú del navegador, elige «Añadir a pantalla de inicio» o «Instalar aplicación».",
+    isOn: "Notificaciones push activadas"
+  },
   from: "De",
   senders: {
     all: "Todo el mundo",

@@ -6,6 +6,12 @@ export const push = {
   blocked: "此网站的通知已被屏蔽。请在浏览器设置中允许。",
   unsupported: "此浏览器无法接收此网站的推送通知。在 iPhone 或 iPad 上，请先将其添加到主屏幕。",
   failed: "无法开启推送通知",
+  offer: {
+    title: "将此应用添加到主屏幕",
+    onIos: "点按浏览器的共享按钮，再选择“添加到主屏幕”。添加后还可以开启通知。",
+    elsewhere: "在浏览器菜单中选择“添加到主屏幕”或“安装应用”。",
+    isOn: "推送通知已开启"
+  },
   from: "来自",
   senders: {
     all: "所有人",
