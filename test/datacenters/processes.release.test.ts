@@ -42,4 +42,20 @@ describe("three datacenters as processes", () => {
       }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
     limitMillis
   )
+
+  it.live(
+    "give clients a valid history while a cell is added, and during cuts (I3, I6, I9)",
+    () =>
+      Effect.gen(function*() {
+        const random = Seeded.make(seed)
+        const fixture = yield* Fixture.make(yield* Program.folder, { datacenters: 3, runners: 1, fronts: 1 }, random)
+        yield* linkCell(fixture)
+        const rounds = { growth: ["addCell"], cuts: Seeded.shuffled(random, Faults.historyKinds) }
+        for (const [run, faults] of Object.entries(rounds)) {
+          const report = yield* Round.checkHistory(fixture, { run, replay: Replay.fromSeed(seed), faults, agreeMillis })
+          console.log(`${faults.join(" ")}: seed ${seed}`, JSON.stringify(report))
+        }
+      }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
+    2 * limitMillis
+  )
 })

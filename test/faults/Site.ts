@@ -1,7 +1,5 @@
 /** Two fronts and a runner behind HAProxy, with people who use them. The network to each of their servers can fail. */
 import { assert } from "@effect/vitest"
-import * as LinkFlow from "@rookery/cluster/internal/servers/LinkFlow"
-import * as LinkProxy from "@rookery/cluster/internal/servers/LinkProxy"
 import * as Client from "@rookery/testkit/internal/Client"
 import * as TestObjectServer from "@rookery/testkit/internal/TestObjectServer"
 import { Effect } from "effect"
@@ -9,23 +7,9 @@ import { upload } from "../cluster/Pictures.ts"
 import * as Scenario from "../oracle/Scenario.ts"
 import * as Balancer from "./Balancer.ts"
 import type { Fixture } from "./Fixture.ts"
+import { linkTo } from "./Links.ts"
 import * as RequestLoops from "./RequestLoops.ts"
 import * as Visitors from "./Visitors.ts"
-
-/**
- * A proxy in front of a server. `change` delays or holds back the server's answers. A server without a port uses that
- * of the proxy.
- */
-const linkTo = Effect.fnUntraced(function*(serverUrl: string) {
-  const [server, url] = [new URL(serverUrl), new URL(serverUrl)]
-  const target = () => ({ host: server.hostname, port: Number(server.port || url.port) })
-  const conditions = { forth: LinkFlow.makeDirection(0, 0), back: LinkFlow.makeDirection(0, 0) }
-  url.port = String((yield* LinkProxy.start({ target, conditions })).port)
-  return {
-    url: url.href,
-    change: (what: Parameters<typeof LinkFlow.change>[1]) => Effect.sync(() => LinkFlow.change(conditions.back, what))
-  }
-})
 
 /** The runner listens here. Other members reach its proxy, at the same port of 127.0.0.1. */
 const runnerHost = "127.0.0.2"

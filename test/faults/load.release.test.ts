@@ -1,41 +1,43 @@
-/** Compares a real cluster under load with the oracle while its parts are killed, stopped, emptied and restarted. */
+/**
+ * Runs a real cluster under load while its parts fail. It checks the history that the clients of two fronts saw
+ * meanwhile, and compares the state afterwards with the oracle.
+ */
 import { assert, describe, it } from "@effect/vitest"
 import * as Replay from "@rookery/testkit/internal/Replay"
 import { Effect } from "effect"
 import { inject } from "vitest"
-import { env, faults, runnersOf, underFault } from "./Faults.ts"
+import { deliveryFaults } from "./DeliveryFaults.ts"
+import { env, faults, runnersOf } from "./Faults.ts"
 import * as Fixture from "./Fixture.ts"
+import { underFault } from "./Round.ts"
 
 const firstSeed = inject("oracleSeed")
 const millis = 6_000
 
 const manyStars = { ...env, FANOUT_PUSH_THRESHOLD: "1", FEED_CACHE_MEGABYTES_MAX: "0" }
 
-describe.each([["some authors pulled", env], ["most authors pulled, and no memory for their posts", manyStars]])(
-  "a cluster under load, with %s",
-  (_, settings) => {
-    it.live(
-      "keeps its promises during every fault",
-      () =>
-        Fixture.withFixture(settings, (fixture) =>
-          Effect.gen(function*() {
-            yield* Effect.all([fixture.startRunner(), fixture.startRunner()], { concurrency: 2 })
-            yield* Effect.forEach(Object.entries(faults), ([name, fault], n) =>
-              Effect.gen(function*() {
-                const seed = firstSeed + n
-                const from = Date.now()
-                const report = yield* underFault(fixture, {
-                  run: `fault${n}`,
-                  replay: Replay.fromSeed(seed, firstSeed),
-                  millis,
-                  fault,
-                  promoteAt: Number(settings.FANOUT_PUSH_THRESHOLD)
-                })
-                console.log(`${name}: seed ${seed}, ${Date.now() - from} ms`, report)
-              }), { discard: true })
-            assert.strictEqual(runnersOf(fixture).length, 2)
-          })),
-      240_000
-    )
-  }
-)
+describe("a cluster under load keeps its promises", () => {
+  it.live.each([
+    ["while processes fail, with some authors pulled", env, faults],
+    ["while processes fail, with most authors pulled and no memory for their posts", manyStars, faults],
+    ["during faults of delivery", env, deliveryFaults]
+  ])("%s", ([, settings, chosen]) =>
+    Fixture.withFixture(settings, (fixture) =>
+      Effect.gen(function*() {
+        const { startFront, startRunner } = fixture
+        yield* Effect.all([startRunner(), startRunner(), startFront(), startFront()], { concurrency: 4 })
+        for (const [n, [name, fault]] of Object.entries(chosen).entries()) {
+          const seed = firstSeed + n
+          console.log(`${name}: seed ${seed}`)
+          const report = yield* underFault(fixture, {
+            run: `fault${n}`,
+            replay: Replay.fromSeed(seed, firstSeed),
+            millis,
+            fault,
+            promoteAt: Number(settings.FANOUT_PUSH_THRESHOLD)
+          })
+          console.log(JSON.stringify(report))
+        }
+        assert.strictEqual(runnersOf(fixture).length, 2)
+      })), 900_000)
+})

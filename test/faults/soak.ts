@@ -28,11 +28,14 @@ import { join } from "node:path"
 import { parseArgs } from "node:util"
 import * as OverNats from "../datacenters/inProcess/OverNats.ts"
 import * as Soak from "../datacenters/processes/Soak.ts"
-import { env, faults, underFault } from "./Faults.ts"
+import { deliveryFaults } from "./DeliveryFaults.ts"
+import { env, faults as processFaults } from "./Faults.ts"
 import * as Fixture from "./Fixture.ts"
 import { killDuringFanout, prepare, type Stage, warm } from "./KillDuringFanout.ts"
 import * as Failovers from "./patroni/Failovers.ts"
+import { underFault } from "./Round.ts"
 
+const faults = { ...processFaults, ...deliveryFaults }
 const minutesDefault = 10
 const crowdSize = 10_000
 const killShare = 0.2
@@ -132,6 +135,7 @@ const soak = Fixture.withFixture(env, (fixture) =>
     const until = Date.now() + minutes * 60_000
     const stage = yield* prepare("crowd", crowdSize)
     yield* Effect.forEach([1, 2, 3], () => fixture.startRunner(), { concurrency: "unbounded" })
+    yield* Effect.all([fixture.startFront(), fixture.startFront()], { concurrency: 2 })
     yield* warm(stage)
     let n = 0
     while (Date.now() < until) yield* round(fixture, stage, n++)

@@ -2,7 +2,7 @@
 import type { Seeded } from "@rookery/testkit/internal/Seeded"
 import { Effect } from "effect"
 import { addCell } from "./AddCell.ts"
-import { disrupting, type Fixture, replace } from "./Fixture.ts"
+import { disrupting, type Fixture, membersOf, replace } from "./Fixture.ts"
 
 export const kinds = [
   "cut",
@@ -15,8 +15,10 @@ export const kinds = [
   "restartNats",
   "wipeNats"
 ] as const
+/** Faults that end by themselves, and leave all fronts running. */
+export const historyKinds = ["isolate", "longCut", "flap", "freezeRunner"] as const
 /** `addCell` happens once, so it is not among the random ones. */
-export type Kind = (typeof kinds)[number] | "addCell"
+export type Kind = (typeof kinds)[number] | (typeof historyKinds)[number] | "addCell"
 
 const flaps = 8
 const flapMillis = 150
@@ -62,7 +64,26 @@ const restartNats = (fixture: Fixture, name: string, isWiped: boolean) =>
     yield* datacenter.startNats
   })
 
-/** Causes a fault and waits until it is complete. Links stay cut. */
+/** Long enough for links to count as down, and for shard locks to expire. */
+const outageMillis = 12_000
+/** Lets replication catch up, so that two outages do not add up to more than I1 allows. */
+const catchUpMillis = 5_000
+
+const cutAndHeal = Effect.fnUntraced(function*(fixture: Fixture, here: string, others: ReadonlyArray<string>) {
+  for (const there of others) fixture.network.cut(here, there)
+  yield* Effect.sleep(outageMillis)
+  healLinks(fixture)
+  yield* Effect.sleep(catchUpMillis)
+})
+
+const freezeRunner = Effect.fnUntraced(function*(fixture: Fixture, name: string, random: Seeded) {
+  const runner = random.pick(membersOf(fixture.datacenter(name), "runner"))
+  yield* runner.kill("SIGSTOP")
+  yield* Effect.delay(runner.kill("SIGCONT"), outageMillis)
+  yield* Effect.sleep(catchUpMillis)
+})
+
+/** Causes a fault and waits until it is complete. After `cut` and `oneWay`, the link stays cut. */
 export const inject = (fixture: Fixture, kind: Kind, random: Seeded): Effect.Effect<void, unknown> =>
   Effect.suspend((): Effect.Effect<void, unknown> => {
     const here = random.pick(fixture.names)
@@ -71,6 +92,12 @@ export const inject = (fixture: Fixture, kind: Kind, random: Seeded): Effect.Eff
       case "cut":
       case "oneWay":
         return Effect.sync(() => fixture.network.cut(here, there, kind === "oneWay"))
+      case "isolate":
+        return cutAndHeal(fixture, here, fixture.names.filter((name) => name !== here))
+      case "longCut":
+        return cutAndHeal(fixture, here, [there])
+      case "freezeRunner":
+        return freezeRunner(fixture, here, random)
       case "addCell":
         return addCell(fixture)
       case "flap":

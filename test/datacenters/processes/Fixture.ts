@@ -114,7 +114,7 @@ export const disrupting = <A, E>({ disruptedAt }: Fixture, name: string, harm: E
     () => Effect.sync(() => void disruptedAt.set(name, performance.now()))
   )
 
-const membersOf = (datacenter: LocalDatacenter, kind: Kind): ReadonlyArray<Member> =>
+export const membersOf = (datacenter: LocalDatacenter, kind: Kind): ReadonlyArray<Member> =>
   datacenter.cluster()?.members().filter((member) => member.kind === kind) ?? []
 
 /** Kills a member with `kill -9` and starts another one. */

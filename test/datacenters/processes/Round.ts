@@ -4,7 +4,8 @@
  */
 import * as Replay from "@rookery/testkit/internal/Replay"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
-import { Effect, FiberSet } from "effect"
+import { Effect, FiberSet, type Scope } from "effect"
+import * as HistoryCheck from "../../faults/history/HistoryCheck.ts"
 import * as Plan from "../../oracle/Plan.ts"
 import * as Faults from "./Faults.ts"
 import type { Fixture } from "./Fixture.ts"
@@ -144,11 +145,37 @@ const play = (fixture: Fixture, round: Round) =>
     return report
   })
 
+const playHistory = Effect.fnUntraced(function*(fixture: Fixture, round: Round) {
+  const tokens = yield* Scenario.programs(fixture)
+  const random = Seeded.make(round.replay.seed)
+  const cells = fixture.names.map((name) => fixture.datacenter(name))
+  const fronts = cells.map(({ frontsUrl }) => frontsUrl)
+  const joined: Array<Scenario.Person> = []
+  // The site chooses the emptiest cell, and each cell needs one of the last people.
+  const isSpread = () => new Set(joined.slice(-cells.length).map(({ datacenter }) => datacenter)).size === cells.length
+  while (joined.length < HistoryCheck.accounts || !isSpread()) {
+    joined.push(yield* Scenario.join(fixture, tokens, fixture.names[0]!, `${round.run}_${joined.length}`))
+  }
+  const visitors = joined.slice(-HistoryCheck.accounts).map(({ datacenter, id, name, token }) => (
+    { id: String(id), name, token, fronts, ownFronts: [fixture.datacenter(datacenter).frontsUrl] }
+  ))
+  const history = yield* HistoryCheck.start(visitors, cells.map(({ natsUrl }) => natsUrl), random.fork())
+  yield* history.during(disturb(fixture, round, random))
+  return yield* history.verify
+})
+
 /** Fails with the seed, the violated promise, and the members' output. */
-export const run = (fixture: Fixture, round: Round): Effect.Effect<Report> =>
-  Replay.nameSeedOnFailure(
-    round.replay,
-    Effect.scoped(play(fixture, round)),
-    () => round.faults.join(" "),
-    () => `\n${fixture.recentLogs()}`
-  )
+const explained =
+  <A>(body: (fixture: Fixture, round: Round) => Effect.Effect<A, unknown, Scope.Scope>) =>
+  (fixture: Fixture, round: Round): Effect.Effect<A> =>
+    Replay.nameSeedOnFailure(
+      round.replay,
+      Effect.scoped(body(fixture, round)),
+      () => round.faults.join(" "),
+      () => `\n${fixture.recentLogs()}`
+    )
+
+export const run = explained(play)
+
+/** Judges what clients saw during the faults, instead of the state afterwards. */
+export const checkHistory = explained(playHistory)

@@ -82,7 +82,7 @@ export const programs = (fixture: Fixture) =>
 /** A token begins with the number of the cell that has its account. */
 export const cellOf = ({ names }: Fixture, token: string): string => names[Number.parseInt(token)]!
 
-const join = (fixture: Fixture, tokens: ReadonlyMap<string, string>, datacenter: string, name: string) =>
+export const join = (fixture: Fixture, tokens: ReadonlyMap<string, string>, datacenter: string, name: string) =>
   Effect.map(
     People.createAccount(fixture.datacenter(datacenter).frontsUrl, name, tokens.get(datacenter)!),
     ({ id, token }): Person => ({ id: AccountId.make(BigInt(id)), name, token, datacenter: cellOf(fixture, token) })
