@@ -33,6 +33,7 @@ const story: ReadonlyArray<(cast: Cast.Cast) => Promise<void>> = [
   Staff.insights,
   Staff.reports,
   Staff.sanctions,
+  Staff.batches,
   Endings.jobs,
   Endings.archives,
   Endings.fanLeaves,

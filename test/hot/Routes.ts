@@ -22,7 +22,9 @@ const notCalled: Readonly<Record<string, string>> = {
     x/doctor x/openapi.json v1/instance/* v1/custom_emojis v1/admin/canonical_email_blocks* v1/admin/email_domain_blocks*
     v1/admin/ip_blocks* x/admin/apps* x/admin/checklist x/admin/clock/* x/admin/cluster x/admin/documents/* x/admin/emoji*
     x/admin/keywords* x/admin/logo x/admin/mail* x/admin/preview x/admin/rules* x/admin/settings x/admin/sso x/admin/storage
-    x/admin/webhooks*`,
+    x/admin/webhooks* x/admin/sign_up_hold`,
+  "it returns up to 10,000 accounts": "x/admin/accounts/selection",
+  "it only queues the deletion of single accounts": "x/admin/batches/:id/delete",
   "only for groups of up to 1,000 members": "x/groups/:id/important*",
   "always empty": "v1/accounts/:id/identity_proofs v1/annual_reports* v1/domain_blocks",
   "one report or sanction": "v1/admin/reports/* x/admin/reports/* x/admin/appeals* x/sanctions*",

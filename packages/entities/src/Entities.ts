@@ -14,6 +14,7 @@ import * as RemotePosts from "./author/RemotePosts.ts"
 import * as BulkImports from "./graph/BulkImports.ts"
 import * as FollowedTags from "./hashtags/FollowedTags.ts"
 import * as Invalidations from "./Invalidations.ts"
+import * as BatchWork from "./moderation/BatchWork.ts"
 import * as SanctionWork from "./moderation/SanctionWork.ts"
 import * as NotificationDelivery from "./notifications/NotificationDelivery.ts"
 import * as NotificationFanouts from "./notifications/NotificationFanouts.ts"
@@ -76,6 +77,7 @@ export const layer = <R = never>(
       yield* ScheduledPosts.start(runner, replication)
       yield* PollEndings.start(runner)
       yield* AccountRemovals.start
+      yield* BatchWork.start
       yield* SanctionWork.start(runner)
       yield* SnapshotSaver.start(runner)
       yield* RecentIdIndex.start(runner.loader.recentIds)

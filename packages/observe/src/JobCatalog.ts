@@ -77,6 +77,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
   "One runner at a time": {
     "notification-fanouts": "notifies large audiences of a post or an edit",
     "poll-endings": "notifies of ended polls",
+    "account-batches": "carries out the staff's batches",
     "account-removals": "deletes accounts on request",
     "sanctions": "ends sanctions, withholds and restores reactions, and deletes posts for other datacenters' staff",
     "graph-job": "computes influence and communities",

@@ -9,6 +9,7 @@ import { SqlClient } from "effect/sql"
 import * as Moments from "./db/Moments.ts"
 import { operation } from "./db/Statement.ts"
 import { unmailed } from "./health/ProblemStore.ts"
+import * as BatchRows from "./moderation/batches/BatchRows.ts"
 import { hasBacklog } from "./search/SearchReindex.ts"
 
 const anyRow = (from: string): WorkCheck.Condition => ({ sql: `EXISTS (SELECT FROM ${from})` })
@@ -22,6 +23,7 @@ export const notificationFanouts = anyRow("notification_fanouts")
 export const endedPolls = anyRow("polls WHERE notified_to IS NOT NULL AND expires_at <= now()")
 export const unmailedProblems = anyRow(unmailed)
 export const backfills = anyRow("backfills")
+export const accountBatches = anyRow(BatchRows.unfinished)
 export const accountRemovals = anyRow("account_removals")
 export const inviterFollows = anyRow(
   "inviter_follows q JOIN accounts a ON a.id = q.account WHERE q.due_at <= now() AND a.disabled_at IS NULL"

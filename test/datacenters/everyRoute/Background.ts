@@ -21,6 +21,7 @@ const settling: ReadonlyArray<readonly [Condition, ...Array<string>]> = [
   [PendingWork.instanceSettings, "settings-exchange", "settings-reload"],
   [PendingWork.backfills, "remote-backfill"],
   [PendingWork.sanctions, "sanctions"],
+  [PendingWork.accountBatches, "account-batches"],
   [PendingWork.accountRemovals, "account-removals"],
   [PendingWork.inviterFollows, "inviter-follows"],
   [PendingWork.groupJoins, "group-joins"],

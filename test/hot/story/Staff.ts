@@ -35,3 +35,11 @@ export const sanctions = async ({ fan, moderator, names, otherFan, runJobs, star
   }
   await moderator.reads(`x/admin/accounts/${star.id}/sanctions`, "x/admin/log", "v2/admin/accounts")
 }
+
+export const batches = async ({ moderator, runJobs, star }: Cast) => {
+  const { id } = await moderator("POST x/admin/batches", { action: "suspend", account_ids: [star.id] })
+  await runJobs("account-batches")
+  await moderator(`POST x/admin/batches/${id}/undo`)
+  await runJobs("account-batches")
+  await moderator.reads(...below("x/admin/", "batches", `batches/${id}`, `accounts/search?batch_id=${id}`))
+}

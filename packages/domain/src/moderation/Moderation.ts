@@ -67,7 +67,14 @@ export const actions = [
   "revoke_key",
   "change_settings",
   "read_group",
-  "change_group"
+  "change_group",
+  "suspend_batch",
+  "undo_batch",
+  "delete_batch",
+  "approve_batch",
+  "reject_batch",
+  "hold_sign_ups",
+  "end_sign_up_hold"
 ] as const
 export type ModerationAction = (typeof actions)[number]
 

@@ -512,6 +512,14 @@ ${link}`
 
 ${link}`
     },
+    "sign-up-surge": {
+      subject: ({ server }) => `موجة تسجيلات على ${server}`,
+      body: ({ link, server, username }) => `مرحبًا ${username}،
+
+سجّل عدد غير معتاد من الأشخاص في ${server}. قد تكون حسابات مزعجة، لذا تحتاج التسجيلات المماثلة إلى موافقة لبضع ساعات. يُرجى مراجعة الحسابات الجديدة:
+
+${link}`
+    },
     "applications-wait": {
       subject: ({ server }) => `يريد أحدهم الانضمام إلى ${server}`,
       body: ({ link, server, username }) => `مرحبًا ${username}،

@@ -535,6 +535,14 @@ die Moderation von ${server} hat deine Anfrage abgelehnt, und dein Konto wird ge
 
 ${link}`
     },
+    "sign-up-surge": {
+      subject: ({ server }) => `Ungewöhnlich viele Registrierungen auf ${server}`,
+      body: ({ link, server, username }) => `Hallo ${username},
+
+auf ${server} haben sich ungewöhnlich viele Leute registriert. Das kann Spam sein, daher brauchen weitere Registrierungen dieser Art einige Stunden lang eine Freigabe. Bitte prüfe die neuen Konten:
+
+${link}`
+    },
     "applications-wait": {
       subject: ({ server }) => `Jemand möchte ${server} beitreten`,
       body: ({ link, server, username }) => `Hallo ${username},

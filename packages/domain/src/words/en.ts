@@ -555,6 +555,14 @@ The moderators of ${server} have not accepted your application, and your account
 
 ${link}`
     },
+    "sign-up-surge": {
+      subject: ({ server }: MailFacts) => `A surge of sign-ups on ${server}`,
+      body: ({ link, server, username }: MailFacts) => `Hello ${username},
+
+Unusually many people have signed up on ${server}. This may be spam, so further sign-ups of this kind need approval for some hours. Please review the new accounts:
+
+${link}`
+    },
     "applications-wait": {
       subject: ({ server }: MailFacts) => `Somebody wants to join ${server}`,
       body: ({ link, server, username }: MailFacts) => `Hello ${username},

@@ -531,6 +531,14 @@ Los moderadores de ${server} no han aceptado tu solicitud y tu cuenta se elimina
 
 ${link}`
     },
+    "sign-up-surge": {
+      subject: ({ server }) => `Una oleada de registros en ${server}`,
+      body: ({ link, server, username }) => `Hola, ${username}:
+
+En ${server} se ha registrado mucha más gente de lo habitual. Puede ser spam, así que los siguientes registros de este tipo necesitan aprobación durante unas horas. Revisa las cuentas nuevas:
+
+${link}`
+    },
     "applications-wait": {
       subject: ({ server }) => `Alguien quiere unirse a ${server}`,
       body: ({ link, server, username }) => `Hola, ${username}:

@@ -520,6 +520,14 @@ ${server} への申請は承認されず、アカウントは削除されます�
 
 ${link}`
     },
+    "sign-up-surge": {
+      subject: ({ server }) => `${server} で登録が急増しています`,
+      body: ({ link, server, username }) => `${username} さん
+
+${server} で登録が急増しています。スパムの可能性があるため、同様の登録は数時間、承認が必要になります。新しいアカウントを確認してください：
+
+${link}`
+    },
     "applications-wait": {
       subject: ({ server }) => `${server} に登録申請があります`,
       body: ({ link, server, username }) => `${username} さん

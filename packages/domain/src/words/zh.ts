@@ -497,6 +497,14 @@ ${server} 的版主未通过你的申请，你的账号将被删除。如有疑�
 
 ${link}`
     },
+    "sign-up-surge": {
+      subject: ({ server }) => `${server} 的注册量激增`,
+      body: ({ link, server, username }) => `${username}，你好：
+
+${server} 的注册量异常增多。这可能是垃圾注册，因此接下来几小时内，同类注册需要审核。请检查新账号：
+
+${link}`
+    },
     "applications-wait": {
       subject: ({ server }) => `有人申请加入 ${server}`,
       body: ({ link, server, username }) => `${username}，你好：

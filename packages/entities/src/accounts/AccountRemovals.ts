@@ -8,17 +8,20 @@ import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Effect } from "effect"
 import * as Invalidations from "../Invalidations.ts"
+import * as BacklogPace from "../outbox/BacklogPace.ts"
 
 const intervalMillis = 2_000
 
 export const start = Effect.gen(function*() {
   const accounts = yield* AccountStore
   const bus = yield* Bus
+  // A batch can queue thousands of accounts.
+  const pace = BacklogPace.make()
   const round = Effect.gen(function*() {
     const account = yield* accounts.nextRemoval
     if (account === undefined) return undefined
-    yield* accounts.remove(account)
-    yield* Invalidations.accountsChanged(bus, [account])
+    const removal = Effect.andThen(accounts.remove(account), Invalidations.accountsChanged(bus, [account]))
+    yield* BacklogPace.run(pace, 1, removal)
     return Jobs.after(0)
   })
   yield* Jobs.singleton({

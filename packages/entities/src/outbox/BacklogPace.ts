@@ -3,7 +3,7 @@
  * depends on the duration of a slice, not on a rate: one row may cost a thousand times as much as another.
  */
 import * as ClientRequests from "@rookery/store/internal/admission/ClientRequests"
-import { Duration, Effect } from "effect"
+import { Duration, Effect, Fiber } from "effect"
 
 /** Target duration of a slice. Longer slices share more statements, but delay the requests that arrive meanwhile. */
 const sliceMillis = { withRequests: 200, idle: 600 }
@@ -54,3 +54,10 @@ export const make = (measure = busyShareDuring, totalRequests = ClientRequests.t
     })
   }
 }
+
+/** Runs a slice of `count` rows to its end, and pauses. */
+export const run = <A, E>(pace: BacklogPace, count: number, slice: Effect.Effect<A, E>): Effect.Effect<A, E> =>
+  Effect.flatMap(
+    Effect.forkChild(slice),
+    (fiber) => Effect.andThen(pace.after(count, Fiber.await(fiber)), Fiber.join(fiber))
+  )

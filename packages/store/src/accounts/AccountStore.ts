@@ -187,10 +187,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         Effect.map(sql<Row>`${from} WHERE a.username_key = ${usernameKey(username)}`, ([row]) => row && accountOf(row)),
       credentials,
       secondFactor: (id: AccountId) => SecondFactorState.read(sql, id),
-      /** Notes that the account must be deleted. `nextRemoval` then returns it until `remove` is done. */
+      /** Queues the account's deletion, ahead of the staff's batches. `nextRemoval` returns it until `remove` is done. */
       requestRemoval: (id: AccountId) =>
         Effect.asVoid(sql`
-        INSERT INTO account_removals (account) SELECT id FROM accounts WHERE id = ${id} AND NOT remote ON CONFLICT DO NOTHING`),
+        INSERT INTO account_removals (account, tried_at) SELECT id, now() - interval '1 day' FROM accounts
+        WHERE id = ${id} AND NOT remote ON CONFLICT DO NOTHING`),
       /** Returns an account that must be deleted; another one each time, if there are several. */
       nextRemoval: Effect.map(
         sql<{ account: AccountId }>`

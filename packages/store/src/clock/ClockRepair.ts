@@ -27,6 +27,7 @@ const limits: ReadonlyArray<Limit> = [
   ["push_messages", "due_at", claim],
   ["webhook_deliveries", "due_at", claim],
   ["webhook_pauses", "ends_at", "1 hour"],
+  ["sign_up_hold", "ends_at", "6 hours", "actor IS NULL"],
   ["link_jobs", "due_at", claim],
   ["media_conversions", "claimed_until", claim],
   ["group_joins", "due_at", claim],

@@ -114,6 +114,7 @@ import revokedWrites from "./migrations/0140_revoked_writes.ts"
 import newcomers from "./migrations/0141_newcomers.ts"
 import strangers from "./migrations/0142_strangers.ts"
 import discountedAccounts from "./migrations/0143_discounted_accounts.ts"
+import batchesAndHolds from "./migrations/0144_batches_and_holds.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -230,5 +231,6 @@ export const migrations = {
   "0140_revoked_writes": revokedWrites,
   "0141_newcomers": newcomers,
   "0142_strangers": strangers,
-  "0143_discounted_accounts": discountedAccounts
+  "0143_discounted_accounts": discountedAccounts,
+  "0144_batches_and_holds": batchesAndHolds
 }

@@ -19,6 +19,7 @@ import { sweepLinks } from "../links/LinkStore.ts"
 import { sweepPlaces } from "../logIn/KnownPlaces.ts"
 import { sweepPending } from "../logIn/PendingLogins.ts"
 import { sweepMails } from "../mail/MailStore.ts"
+import * as BatchRows from "../moderation/batches/BatchRows.ts"
 import { sweepLeftovers } from "../moderation/Leftovers.ts"
 import { eraseEvidence, releaseCopies } from "../moderation/reports/EvidenceSweep.ts"
 import { hasLocalReposts, removeReposts, repostsPerStep } from "../posts/PostChanges.ts"
@@ -205,6 +206,7 @@ export const sweep = (
   yield* drainOld(operation("sweep.activeDays", sweepActiveDays(sql, rowsPerStep)))
   yield* drainOld(operation("sweep.activeDays", sweepActiveDays(sql, rowsPerStep, "app_active_days")))
   yield* drainOld(operation("sweep.signUps", sweepSignUps(sql, rowsPerStep)))
+  yield* drainOld(operation("sweep.batches", BatchRows.sweep(sql, rowsPerStep)))
   yield* drainOld(operation("sweep.evidence", eraseEvidence(sql)))
   yield* drain(operation("sweep.leftovers", sweepLeftovers(sql, rowsPerStep)))
   yield* drainRecent(operation("sweep.groups", sweepGroups(sql)))

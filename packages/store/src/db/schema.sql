@@ -3,6 +3,32 @@
 -- The comments come from packages/testkit/src/tables, which also says what happens to personal data.
 -- It leaves out the monthly partitions of posts, the tables of Effect's cluster, and the triggers that gossip_enable adds.
 
+-- How far each batch is carried out.
+CREATE TABLE account_batch_progress (
+  batch bigint NOT NULL,
+  revision bigint NOT NULL,
+  action text NOT NULL,
+  processed integer NOT NULL,
+  changed integer NOT NULL
+);
+ALTER TABLE account_batch_progress ADD CONSTRAINT account_batch_progress_pkey PRIMARY KEY (batch);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON account_batch_progress DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('batch');
+
+-- The staff's decisions about many accounts at once.
+CREATE TABLE account_batches (
+  id bigint DEFAULT global_id() NOT NULL,
+  accounts bigint[] NOT NULL,
+  size integer NOT NULL,
+  revision bigint DEFAULT global_id() NOT NULL,
+  action text NOT NULL,
+  actor bigint NOT NULL,
+  role text NOT NULL,
+  reason text NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE account_batches ADD CONSTRAINT account_batches_pkey PRIMARY KEY (id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON account_batches DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+
 -- The counters of accounts, as exchanged between datacenters.
 CREATE TABLE account_counts (
   account bigint NOT NULL,
@@ -2188,7 +2214,8 @@ CREATE TABLE sanctions (
   mail boolean DEFAULT false NOT NULL,
   created_at timestamp with time zone DEFAULT now() NOT NULL,
   ends_at timestamp with time zone,
-  lifted_at timestamp with time zone
+  lifted_at timestamp with time zone,
+  batch bigint
 );
 ALTER TABLE sanctions ADD CONSTRAINT sanctions_pkey PRIMARY KEY (id);
 CREATE INDEX sanctions_of_account ON sanctions USING btree (account, id);
@@ -2277,11 +2304,25 @@ ALTER TABLE setup_links ADD CONSTRAINT setup_links_pkey PRIMARY KEY (key_hash);
 -- Approvals and rejections of sign-ups by the staff.
 CREATE TABLE sign_up_decisions (
   account bigint NOT NULL,
-  approved boolean NOT NULL
+  approved boolean NOT NULL,
+  mail boolean DEFAULT true NOT NULL
 );
 ALTER TABLE sign_up_decisions ADD CONSTRAINT sign_up_decisions_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sign_up_decisions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER decided AFTER INSERT OR UPDATE ON sign_up_decisions FOR EACH ROW EXECUTE FUNCTION sign_up_decided();
+
+-- The hold that makes sign-ups wait for approval during a surge.
+CREATE TABLE sign_up_hold (
+  single boolean DEFAULT true NOT NULL,
+  networks cidr[] DEFAULT '{}'::cidr[] NOT NULL,
+  actor bigint,
+  surge_began_at timestamp with time zone,
+  ends_at timestamp with time zone NOT NULL
+);
+ALTER TABLE sign_up_hold ADD CONSTRAINT sign_up_hold_pkey PRIMARY KEY (single);
+ALTER TABLE sign_up_hold ADD CONSTRAINT sign_up_hold_single_check CHECK (single);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sign_up_hold DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('single');
+CREATE TRIGGER mail_surge AFTER INSERT OR UPDATE ON sign_up_hold FOR EACH ROW WHEN (new.actor IS NULL AND new.ends_at > now()) EXECUTE FUNCTION mail_surge();
 
 -- A person's application and its state. A pending account has disabled_at set without being suspended.
 CREATE TABLE sign_ups (

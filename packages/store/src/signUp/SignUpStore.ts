@@ -10,6 +10,7 @@ import * as InviterFollows from "./InviterFollows.ts"
 import * as IpBlocks from "./IpBlocks.ts"
 import * as MemberHelp from "./MemberHelp.ts"
 import * as PersonalInvitations from "./PersonalInvitations.ts"
+import * as SignUpHold from "./SignUpHold.ts"
 
 export type { AddressState } from "./Addresses.ts"
 export type { Application } from "./Applications.ts"
@@ -24,6 +25,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => ({
   applications: Applications.make(sql),
   emailBlocks: EmailBlocks.make(sql),
   help: MemberHelp.make(sql),
+  hold: SignUpHold.make(sql),
   invitations: Invitations.make(sql),
   inviterFollows: InviterFollows.make(sql),
   ipBlocks: IpBlocks.make(sql),
@@ -58,6 +60,7 @@ export const sweepSignUps = (sql: SqlClient.SqlClient, rows: number): Effect.Eff
         )) RETURNING 1`,
       PersonalInvitations.closeNeedless(sql, rows),
       PersonalInvitations.sweep(sql, rows),
+      SignUpHold.sweep(sql),
       // A day later, so that a renewal in another datacenter has arrived.
       sql`
         DELETE FROM ip_blocks WHERE id = ANY(ARRAY(

@@ -1,12 +1,30 @@
 -- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
 -- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
 
--- Queues a mail to the staff when an application arrives and no other one waits.
+-- Queues a mail to this datacenter's staff when a surge starts a hold, but not when it widens one.
+CREATE FUNCTION mail_surge()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF OLD.ends_at > now() THEN RETURN NULL; END IF;
+  INSERT INTO mails (kind, login, language, recipient)
+  SELECT 'sign-up-surge', a.username, coalesce(a.default_language, u.locale, 'en'), a.email
+  FROM accounts a LEFT JOIN sign_ups u ON u.account = a.id
+  WHERE a.id = ANY (staff_except('{}')) AND NOT a.remote AND a.email IS NOT NULL LIMIT 100;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER mail_surge AFTER INSERT OR UPDATE ON sign_up_hold FOR EACH ROW WHEN (new.actor IS NULL AND new.ends_at > now()) EXECUTE FUNCTION mail_surge();
+
+-- Queues a mail to the staff when an application arrives and no other one waits. A surge has its own mail.
 CREATE FUNCTION sign_up_applied()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
   BEGIN
+    IF EXISTS (SELECT FROM sign_up_hold WHERE surge_began_at IS NOT NULL AND ends_at > now()) AND spam_protection() THEN
+      RETURN NULL;
+    END IF;
     IF (TG_OP = 'INSERT' OR NOT OLD.confirmed) AND NOT EXISTS (
       SELECT FROM sign_ups u WHERE pending AND confirmed AND account <> NEW.account
         AND NOT EXISTS (SELECT FROM sign_up_decisions d WHERE d.account = u.account)
@@ -33,7 +51,7 @@ AS $function$
     ELSE
       INSERT INTO account_removals (account) SELECT id FROM accounts WHERE id = NEW.account;
     END IF;
-    IF waiting.confirmed AND waiting.email IS NOT NULL THEN
+    IF NEW.mail AND waiting.confirmed AND waiting.email IS NOT NULL THEN
       INSERT INTO mails (kind, login, language, recipient)
       VALUES (CASE WHEN NEW.approved THEN 'approved' ELSE 'rejected' END, waiting.username, waiting.locale, waiting.email);
     END IF;

@@ -67,11 +67,7 @@ export const tables: Readonly<Record<string, Table>> = {
   reports: {
     purpose: "Reports to the moderators.",
     erasure: { keptAs: "reports' comments" },
-    personal: [{
-      columns: "target:account category comment posts:post_ids rules:rule_ids created_at",
-      move: "staysAsRecord",
-      download: "reports.json"
-    }],
+    personal: [{ columns: "target:account category comment posts:post_ids rules:rule_ids created_at", move: "staysAsRecord", download: "reports.json" }],
     technical: "id reporter resolved_at resolved_by automatic updated_at"
   },
   report_assignments: {
@@ -119,16 +115,12 @@ export const tables: Readonly<Record<string, Table>> = {
       { columns: "kind:action text posts rules created_at ends_at", move: "otherStep", download: "sanctions.json" },
       { columns: "actor report", move: "otherStep", download: "staffOnly" }
     ],
-    technical: "id account notify mail lifted_at"
+    technical: "id account notify mail lifted_at batch"
   },
   appeals: {
     purpose: "Appeals against sanctions.",
     erasure: { erasedWith: "sanctions" },
-    personal: [{
-      columns: "text:appeal state:appeal created_at:appeal",
-      move: "staysAsRecord",
-      download: "sanctions.json"
-    }],
+    personal: [{ columns: "text:appeal state:appeal created_at:appeal", move: "staysAsRecord", download: "sanctions.json" }],
     technical: "sanction decided_by"
   },
   restrictions: {
@@ -140,6 +132,15 @@ export const tables: Readonly<Record<string, Table>> = {
     purpose: "The staff's roles, for all datacenters.",
     erasure: { deletedBy: "account" },
     technical: "account role"
+  },
+  account_batches: {
+    purpose: "The staff's decisions about many accounts at once.",
+    erasure: "temporary",
+    technical: "id accounts size revision action actor role reason created_at"
+  },
+  account_batch_progress: {
+    purpose: "How far each batch is carried out.",
+    technical: "batch revision action processed changed"
   },
   post_removals: {
     purpose: "The queue of posts that moderators have deleted, for the datacenters that own the posts.",
@@ -170,11 +171,7 @@ export const tables: Readonly<Record<string, Table>> = {
   announcement_reactions: {
     purpose: "Reactions to announcements.",
     erasure: { deletedBy: "account" },
-    personal: [{
-      columns: "announcement:announcement_id name:emoji",
-      move: "staysWithPosts",
-      download: "announcement_reactions.json"
-    }],
+    personal: [{ columns: "announcement:announcement_id name:emoji", move: "staysWithPosts", download: "announcement_reactions.json" }],
     technical: "account created_at"
   },
   announcement_dismissals: {

@@ -2,7 +2,7 @@
 import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { logQuery, reportsQuery, useAdmin } from "../api/Admin.ts"
-import { isAdmin } from "../auth/Roles.ts"
+import { isAdmin, isOwner } from "../auth/Roles.ts"
 import { Charts } from "../insights/ChartsSection.tsx"
 import { LogTable } from "../moderation/LogTable.tsx"
 import { ReportRow } from "../moderation/reports/ReportRow.tsx"
@@ -14,6 +14,7 @@ import { operationsOf } from "../operations/Texts.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
+import { HoldNotice, ProtectionOffer } from "../signUp/Hold.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { useLocale, useWords } from "../words/Words.ts"
@@ -82,9 +83,11 @@ const Overview = (): ReactNode => {
   const entries = useInfiniteQuery({ ...logQuery(call), staleTime: 0 }).data?.pages[0]?.items
   return (
     <>
+      <HoldNotice />
       <Problems />
       <Loaded query={useWaiting()}>{(waiting) => <Queues waiting={waiting} />}</Loaded>
       <LastBackup />
+      {isOwner(own) && <ProtectionOffer />}
       <FailingJobs />
       {reports !== undefined && reports.length > 0 && (
         <Block title={show.open} href="/admin/reports">

@@ -54,6 +54,13 @@ export const sections: ReadonlyArray<Section> = [
     Content: lazy(() => import("../moderation/sanctions/Appeals.tsx"))
   },
   {
+    name: "batches",
+    group: "moderation",
+    may: isModerator,
+    texts: (words) => textsOf(words, "admin", admin).batches,
+    Content: lazy(() => import("../moderation/batches/BatchesSection.tsx"))
+  },
+  {
     name: "trends",
     group: "moderation",
     may: isModerator,

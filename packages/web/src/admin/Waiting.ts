@@ -19,10 +19,19 @@ interface Problem {
   readonly since: string
 }
 
+interface SignUpHold {
+  readonly active: boolean
+  readonly endsAt: string
+  /** Empty for all networks. */
+  readonly networks: ReadonlyArray<string>
+  readonly surgeBeganAt: string | null
+}
+
 export interface Waiting {
   readonly reports: number
   readonly applications: number
   readonly appeals: number
+  readonly signUpHold?: SignUpHold
   /** Only admins get these four. */
   readonly problems?: ReadonlyArray<Problem>
   readonly failingJobs?: ReadonlyArray<FailingJob>

@@ -120,6 +120,7 @@ export const listQuery = <T>(call: CallAdmin, path: string, filter: object) =>
 export const reportsQuery = (call: CallAdmin, filter: ReportFilter) =>
   listQuery<ModeratedReport>(call, "reports", filter)
 
+/** @public */
 export const moderatedAccountsQuery = (
   call: CallAdmin,
   filter: { readonly username?: string; readonly suspended?: boolean; readonly unconfirmed?: boolean }

@@ -1,8 +1,6 @@
 /** All accounts, for the staff. */
-import { useInfiniteQuery } from "@tanstack/react-query"
-import { type ReactNode, useDeferredValue, useState } from "react"
-import { Paged, Table } from "../admin/Table.tsx"
-import { type ModeratedAccount, moderatedAccountsQuery, useAdmin } from "../api/Admin.ts"
+import { type ReactNode, useState } from "react"
+import { Table } from "../admin/Table.tsx"
 import { Name } from "../community/CustomEmoji.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Empty } from "../parts/States.tsx"
@@ -11,81 +9,94 @@ import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
+import { Filters } from "./batches/Filters.tsx"
+import { FoundAccounts } from "./batches/FoundAccounts.tsx"
+import type { FoundAccount } from "./batches/Queries.ts"
 import { roleLabel } from "./Staff.ts"
 import { moderationOf } from "./Texts.ts"
 
-const Person = ({ found }: { readonly found: ModeratedAccount }): ReactNode => {
+const Person = ({ checkbox, found }: { readonly checkbox: ReactNode; readonly found: FoundAccount }): ReactNode => {
   const { code, words } = useLocale()
   const texts = moderationOf(words)
   const { applications } = useSignUpTexts()
+  const { batches } = useTexts("admin", admin)
   const role = roleLabel(found, words)
   const href = `/admin/people/${found.id}`
   return (
     <tr data-href={href}>
       <td>
-        <a className="table-person" href={href}>
-          <Avatar account={found.account} size={36} />
-          <bdi className="name">
-            <Name account={found.account} />
-          </bdi>
-          <span className="handle">@{found.username}</span>
-        </a>
+        <div className="batch-row">
+          {checkbox}
+          <div>
+            <a className="table-person" href={href}>
+              <Avatar account={found.account} size={36} />
+              <bdi className="name">
+                <Name account={found.account} />
+              </bdi>
+              <span className="handle">@{found.username}</span>
+            </a>
+            {found.post !== null && <p className="found-post" dir="auto">{found.post.text}</p>}
+          </div>
+        </div>
       </td>
-      <td className="quiet">{found.email !== null && <bdi>{found.email}</bdi>}</td>
+      <td className="quiet">
+        <span className="found-origin">
+          <bdi>{found.email}</bdi>
+          <bdi>{found.ip}</bdi>
+        </span>
+      </td>
       <td className="quiet table-short">{Times.date(Date.parse(found.createdAt), code)}</td>
       <td>
         {found.openReports > 0 && <span className="tag tag-accent">{texts.openReports(found.openReports)}</span>}
-        {found.confirmed === false && <span className="tag tag-accent">{applications.unconfirmed}</span>}
-        {found.suspendedAt !== null && <span className="tag">{texts.suspended}</span>}
+        {!found.confirmed && <span className="tag tag-accent">{applications.unconfirmed}</span>}
+        {!found.approved && <span className="tag">{batches.pending}</span>}
+        {found.approved && !found.established && <span className="tag">{batches.newcomer}</span>}
+        {found.ownsGroup && <span className="tag">{batches.groupOwner}</span>}
+        {found.suspended && <span className="tag">{texts.suspended}</span>}
         {role !== undefined && <span className="tag">{role}</span>}
       </td>
     </tr>
   )
 }
 
-export default function PeopleSection(): ReactNode {
-  const { columns } = useTexts("admin", admin)
+export default function PeopleSection({ query }: { readonly query: URLSearchParams }): ReactNode {
+  const { batches, columns } = useTexts("admin", admin)
   const texts = moderationOf(useWords())
-  const [name, setName] = useState("")
-  const [isSuspended, setSuspended] = useState(false)
-  const [isUnconfirmed, setUnconfirmed] = useState(false)
   const { help } = useSignUpTexts()
-  const username = useDeferredValue(name.trim())
-  const filter = {
-    ...(username === "" ? {} : { username }),
-    ...(isSuspended ? { suspended: true } : {}),
-    ...(isUnconfirmed ? { unconfirmed: true } : {})
-  }
-  const query = useInfiniteQuery(moderatedAccountsQuery(useAdmin(), filter))
-  return (
+  const [status, setStatus] = useState<string | undefined>(query.get("status") === "active" ? "active" : undefined)
+  const batchId = query.get("batch_id")
+  const statusChoice = (value: string, label: string): ReactNode => (
+    <label className="choice">
+      <input
+        type="checkbox"
+        checked={status === value}
+        onChange={({ target }) => setStatus(target.checked ? value : undefined)}
+      />
+      <span>{label}</span>
+    </label>
+  )
+  const tools = (
     <>
-      <search className="admin-tools">
-        <input
-          type="search"
-          className="input"
-          value={name}
-          onChange={({ target }) => setName(target.value)}
-          aria-label={texts.find}
-          placeholder={texts.find}
-          autoCapitalize="none"
-          autoComplete="off"
-        />
-        <label className="choice">
-          <input type="checkbox" checked={isSuspended} onChange={({ target }) => setSuspended(target.checked)} />
-          <span>{texts.onlySuspended}</span>
-        </label>
-        <label className="choice">
-          <input type="checkbox" checked={isUnconfirmed} onChange={({ target }) => setUnconfirmed(target.checked)} />
-          <span>{help.onlyUnconfirmed}</span>
-        </label>
-      </search>
-      <Paged query={query} empty={<Empty title={texts.noPeople} />}>
-        {(people) => (
-          <Table columns={[texts.about, texts.email, texts.joined, columns.status]}>
-            {people.map((found) => <Person key={found.id} found={found} />)}
-          </Table>
-        )}
-      </Paged>
+      {statusChoice("active", batches.filters.active)}
+      {statusChoice("suspended", texts.onlySuspended)}
+      {statusChoice("unconfirmed", help.onlyUnconfirmed)}
+      {batchId && <span className="tag tag-accent">{batches.filters.batch}</span>}
     </>
+  )
+  return (
+    <Filters hasPosts joinedAfter={query.get("joined_after")} tools={tools}>
+      {(filter) => (
+        <FoundAccounts
+          filter={{ ...filter, ...status && { status }, ...batchId && { batchId } }}
+          empty={<Empty title={texts.noPeople} />}
+        >
+          {(people, checkboxOf) => (
+            <Table columns={[texts.about, texts.email, texts.joined, columns.status]}>
+              {people.map((found) => <Person key={found.id} found={found} checkbox={checkboxOf(found)} />)}
+            </Table>
+          )}
+        </FoundAccounts>
+      )}
+    </Filters>
   )
 }

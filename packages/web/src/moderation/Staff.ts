@@ -4,7 +4,7 @@ import { roleOf } from "../auth/Roles.ts"
 import type { Words } from "../words/Words.ts"
 
 /** Undefined for ordinary members. */
-export const roleLabel = (account: ModeratedAccount, words: Words): string | undefined => {
+export const roleLabel = (account: Pick<ModeratedAccount, "role">, words: Words): string | undefined => {
   const role = roleOf(account.role)
   return role === "none" ? undefined : words.setup.roles[role]
 }

@@ -1,28 +1,20 @@
 /** The accounts that wait for a moderator's approval. */
-import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
-import { listQuery, useAdmin } from "../api/Admin.ts"
+import { Filters } from "../moderation/batches/Filters.tsx"
+import { FoundAccounts } from "../moderation/batches/FoundAccounts.tsx"
+import type { FoundAccount } from "../moderation/batches/Queries.ts"
+import { moderationOf } from "../moderation/Texts.ts"
 import { ask } from "../parts/Ask.tsx"
-import { PagedList } from "../parts/LongList.tsx"
 import { Empty } from "../parts/States.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import * as Times from "../words/Times.ts"
-import { useLocale } from "../words/Words.ts"
+import { useLocale, useWords } from "../words/Words.ts"
+import { HoldButton, HoldNotice } from "./Hold.tsx"
 import { Entry, useChange } from "./Parts.tsx"
 import { useSignUpTexts } from "./Texts.ts"
 
-interface Application {
-  readonly id: string
-  readonly username: string
-  readonly email: string | null
-  readonly confirmed: boolean
-  readonly reason: string
-  readonly ip: string | null
-  readonly createdAt: string
-}
-
-const Row = ({ confirmed, createdAt, email, id, ip, reason, username }: Application): ReactNode => {
+const Row = ({ confirmed, createdAt, email, id, inviteRequest, ip, username }: FoundAccount): ReactNode => {
   const { code, words } = useLocale()
   const { applications: texts } = useSignUpTexts()
   const change = useChange()
@@ -30,7 +22,7 @@ const Row = ({ confirmed, createdAt, email, id, ip, reason, username }: Applicat
   const question = { text: texts.question(username), yes: texts.reject, no: words.cancel }
   const facts = [email, !confirmed && texts.unconfirmed, ip, Times.full(Date.parse(createdAt), code)]
   return (
-    <Entry title={`@${username}`} text={reason} facts={facts}>
+    <Entry title={`@${username}`} text={inviteRequest ?? ""} facts={facts}>
       <button type="button" className="button button-accent" onClick={decide("approve")}>{texts.approve}</button>
       <button type="button" className="button" onClick={() => ask(question, decide("reject"))}>{texts.reject}</button>
     </Entry>
@@ -39,7 +31,7 @@ const Row = ({ confirmed, createdAt, email, id, ip, reason, username }: Applicat
 
 export default function ApplicationsSection(): ReactNode {
   const { applications: texts } = useSignUpTexts()
-  const query = useInfiniteQuery({ ...listQuery<Application>(useAdmin(), "applications", {}), staleTime: 0 })
+  const { noPeople } = moderationOf(useWords())
   const { steps } = useTexts("admin", admin).checklist
   const empty = (
     <Empty title={texts.empty}>
@@ -47,8 +39,23 @@ export default function ApplicationsSection(): ReactNode {
     </Empty>
   )
   return (
-    <PagedList query={query} empty={empty}>
-      {(application) => <Row key={application.id} {...application} />}
-    </PagedList>
+    <>
+      <HoldNotice />
+      <Filters hasPosts={false} tools={<HoldButton />}>
+        {(filter) => (
+          <FoundAccounts
+            filter={{ ...filter, status: "pending" }}
+            empty={Object.keys(filter).length === 0 ? empty : <Empty title={noPeople} />}
+          >
+            {(applicants, checkboxOf) => applicants.map((one) => (
+              <div key={one.id} className="batch-row">
+                {checkboxOf(one)}
+                <Row {...one} />
+              </div>
+            ))}
+          </FoundAccounts>
+        )}
+      </Filters>
+    </>
   )
 }

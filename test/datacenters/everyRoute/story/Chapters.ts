@@ -71,5 +71,6 @@ export const chapters: Readonly<Record<string, (cast: Cast) => Promise<unknown>>
   postQueries: Queries.posts,
   groupQueries: Queries.groups,
   notificationQueries: Queries.notifications,
-  peopleQueries: Queries.people
+  peopleQueries: Queries.people,
+  batches: Moderation.batches
 }

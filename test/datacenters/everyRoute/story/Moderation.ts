@@ -129,3 +129,41 @@ export const sanctions = async ({ actor, ann, join, max, members, mona, olga, st
   await members(`GET ${account}`, undefined, refused)
   await staff(`GET ${admin}`, undefined, refused)
 }
+
+export const batches = async ({ actor, ann, apply, join, max, members, mona, olga, settle, staff }: Cast) => {
+  const posts = []
+  for (const cell of [0, 2]) {
+    const seller = await join(actor(`seller${cell}`), cell)
+    posts.push(`id[]=${(await post(seller, `Quills from cell ${cell}`)).id}`)
+    await ann("POST v1/reports", { account_id: idOf(seller) })
+  }
+  const times = "joined_after=2025-02-01T00:00Z&joined_before=2090-01-01T00:00Z"
+  const filters = `status=active&name=eller&email_domain=rookery.example&ip=127.0.0.0/8&posted=quills&${times}`
+  await mona.vary("x/admin/accounts/search", filters, "posted=quills")
+  const { account_ids } = await mona(`GET x/admin/accounts/selection?${filters}`)
+  assert.lengthOf(account_ids, 2)
+  const look = async (visible: number) => {
+    assert.lengthOf(await members(`GET v1/statuses?${posts.join("&")}`), visible)
+    await staff("GET x/admin/reports/count")
+  }
+  const { id } = await mona("POST x/admin/batches", { action: "suspend", account_ids })
+  await look(0)
+  await max(`POST x/admin/batches/${id}/undo`)
+  await look(2)
+  await staff(`GET x/admin/batches/${id}`)
+  await olga.vary(`x/admin/accounts/search?batch_id=${id}`, paging)
+  await olga(`GET x/admin/accounts/selection?batch_id=${id}&max_id=${account_ids[0]}`)
+  const second = await max("POST x/admin/batches", { action: "suspend", account_ids })
+  await olga(`POST x/admin/batches/${second.id}/delete`)
+  assert.isEmpty(await staff("GET x/admin/accounts/search?name=seller"))
+
+  await mona("PUT x/admin/sign_up_hold", { hours: 1 })
+  const held = await apply(actor("held"), 2)
+  await held("GET v1/accounts/verify_credentials", undefined, refused)
+  const [applicant] = await staff("GET x/admin/accounts/search?status=pending&name=held")
+  await olga("POST x/admin/batches", { action: "approve", account_ids: [applicant.id] })
+  await olga("DELETE x/admin/sign_up_hold?reason=Over")
+  await settle()
+  await held("GET v1/accounts/verify_credentials")
+  await mona.vary("x/admin/batches", paging)
+}

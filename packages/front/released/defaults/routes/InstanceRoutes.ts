@@ -5,4 +5,4 @@ import { supply } from "../Defaults.ts"
 export * from "../../../src/features/instance/InstanceRoutes.ts"
 
 /** @public */
-export const routes = supply(Live.routes, { instance: { changedAt: () => undefined } })
+export const routes = supply(Live.routes, { holdsAllSignUps: () => false, instance: { changedAt: () => undefined } })

@@ -28,10 +28,15 @@ export const make = (
     const accounts = deps.remotePosts.discovery.accounts(deps.accounts)
     const totals = yield* Totals.make(accounts, sharing, deps.settings.totalsSecondsMax)
     const activity = yield* Totals.makeActivity(accounts, sharing, deps.settings.totalsSecondsMax)
+    const hold = yield* deps.tables.watch(["server_options", "sign_up_hold"], deps.joining.store.hold.current)
+    const holdsAllSignUps = (): boolean => {
+      const current = hold.current()
+      return current !== undefined && current.networks.length === 0 && current.endsAt.getTime() > Date.now()
+    }
     const needs = { ...deps, activity, featureLevels: yield* FeatureLevelStore, ids: yield* IdSource, totals }
     return {
       routes: [
-        ...InstanceRoutes.routes(needs),
+        ...InstanceRoutes.routes({ ...needs, holdsAllSignUps }),
         ...AdminSettingsRoutes.routes(needs),
         ...ChecklistRoutes.routes(needs),
         ...SetupRoutes.routes(needs, hasWebApp),

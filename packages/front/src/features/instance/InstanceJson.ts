@@ -77,7 +77,10 @@ const configuration = (settings: FrontSettings) => ({
   }
 })
 
-export const v1 = (settings: FrontSettings, totals: Totals) => ({
+const needsApproval = (settings: FrontSettings, isHeld: boolean): boolean =>
+  modeOf(settings) === "approval" || (modeOf(settings) === "open" && isHeld)
+
+export const v1 = (settings: FrontSettings, totals: Totals, isHeld = false) => ({
   uri: hostOf(settings.publicUrl),
   title: settings.title,
   short_description: settings.description,
@@ -89,7 +92,7 @@ export const v1 = (settings: FrontSettings, totals: Totals) => ({
   thumbnail: thumbnailOf(settings),
   languages: ["en"],
   registrations: settings.registrationsOpen,
-  approval_required: modeOf(settings) === "approval",
+  approval_required: needsApproval(settings, isHeld),
   invites_enabled: modeOf(settings) !== "closed" && optionsOf(settings).invitations_by === "member",
   configuration: configuration(settings),
   contact_account: null,
@@ -102,7 +105,7 @@ const timelinesAccess = (isMembersOnly: boolean) => {
   return { live_feeds: both, hashtag_feeds: both, trending_link_feeds: both }
 }
 
-export const v2 = (settings: FrontSettings, totals: Totals) => ({
+export const v2 = (settings: FrontSettings, totals: Totals, isHeld = false) => ({
   domain: hostOf(settings.publicUrl),
   title: settings.title,
   version: versionOf(settings),
@@ -128,7 +131,7 @@ export const v2 = (settings: FrontSettings, totals: Totals) => ({
   },
   registrations: {
     enabled: settings.registrationsOpen,
-    approval_required: modeOf(settings) === "approval",
+    approval_required: needsApproval(settings, isHeld),
     reason_required: false,
     message: modeOf(settings) === "invitation" ? "<p>You need an invitation to sign up here.</p>" : null,
     min_age: null,

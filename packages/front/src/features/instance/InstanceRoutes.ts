@@ -14,6 +14,7 @@ import type { Activity, Totals } from "./Totals.ts"
 
 interface Needs extends Pick<Deps, "settings"> {
   readonly activity: Activity
+  readonly holdsAllSignUps: () => boolean
   readonly instance: Pick<Instance, "changedAt">
   readonly totals: Totals
 }
@@ -30,11 +31,11 @@ const header =
   '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 600 200"><rect width="600" height="200" fill="#2b3a4a"/></svg>'
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
-  const { activity, instance, settings, totals } = deps
+  const { activity, holdsAllSignUps, instance, settings, totals } = deps
   const withTotals = (pattern: string, render: (totals: InstanceJson.Totals) => unknown) =>
     route("GET", pattern, open, () => Effect.map(totals, (now) => Answer.json(render(now))))
   return [
-    documented(core(withTotals("/api/v1/instance", (now) => InstanceJson.v1(settings, now))), {
+    documented(core(withTotals("/api/v1/instance", (now) => InstanceJson.v1(settings, now, holdsAllSignUps()))), {
       summary: "About the server, for older clients",
       answer: Output.partial(InstanceSchemas.InstanceV1)
     }),
@@ -47,7 +48,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       ),
       { summary: "The server's about page", answer: CommunitySchemas.ServerText }
     ),
-    documented(core(withTotals("/api/v2/instance", (now) => InstanceJson.v2(settings, now))), {
+    documented(core(withTotals("/api/v2/instance", (now) => InstanceJson.v2(settings, now, holdsAllSignUps()))), {
       summary: "About the server, with its limits and features",
       answer: Output.partial(InstanceSchemas.Instance)
     }),

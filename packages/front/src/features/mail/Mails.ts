@@ -146,6 +146,7 @@ const writers: Readonly<Record<MailKind | "invitation" | "problems" | "sanction"
   approved: toRecipient(({ settings }) => `${settings.publicUrl}${logInPath}?next=%2Fwelcome`),
   rejected: toRecipient(({ settings }) => contactOf(settings)),
   "applications-wait": toRecipient(({ settings }) => `${settings.publicUrl}/settings/applications`),
+  "sign-up-surge": toRecipient(({ settings }) => `${settings.publicUrl}/admin`),
   "webhook-off": toRecipient(({ settings }, { about }) => `${settings.publicUrl}/admin/webhooks?hook=${about}`),
   problems: aboutProblems,
   sanction: aboutSanction,

@@ -13,6 +13,7 @@ import { ScatterGather } from "../../datacenters/ScatterGather.ts"
 import * as Waiting from "../../datacenters/Waiting.ts"
 import type { Deps } from "../../Deps.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
+import * as RemoteSearch from "./batches/RemoteSearch.ts"
 
 type Needs = PostChanges.Needs & Pick<Deps, "calls">
 
@@ -65,6 +66,7 @@ const widenStaff = Effect.gen(function*() {
     })
   const store: StaffStore["Service"] = {
     ...staff,
+    search: yield* RemoteSearch.widen(staff.search),
     details: (ids) => Effect.flatMap(staff.details(ids), withContacts),
     // Every datacenter has all that the other filters need.
     find: (filter, query) =>

@@ -50,6 +50,15 @@ export const Overview = entity(
   "What waits for the staff. Only admins get `problems`, `away`, `failing_jobs` and `last_backup_at`",
   () => ({
     ...each(["reports", "applications", "appeals"], Count),
+    sign_up_hold: about(
+      optional(object({
+        active: Flag,
+        ends_at: Time,
+        networks: about(list(Text), "Empty for all networks"),
+        surge_began_at: orNull(Time)
+      })),
+      "While open sign-ups need approval, and for some days after a surge"
+    ),
     problems: about(
       optional(list(object({ ...each(["check", "kind", "subject", "text", "advice"], Text), since: Time }))),
       "What the checks of all processes have found"

@@ -8,6 +8,7 @@ import { type OpenProblem, ProblemStore } from "@rookery/store/internal/health/P
 import { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import type { Hold } from "@rookery/store/internal/signUp/SignUpHold"
 import { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
 import { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
 import { Effect, Schema } from "effect"
@@ -41,6 +42,13 @@ const jobOf = ({ name, succeededAt, warning }: JobStates.State) => ({
   succeeded_at: succeededAt === 0 ? null : new Date(succeededAt).toISOString()
 })
 
+const holdOf = ({ endsAt, isActive, networks, surgeBeganAt }: Hold) => ({
+  active: isActive,
+  ends_at: endsAt.toISOString(),
+  networks,
+  surge_began_at: surgeBeganAt?.toISOString() ?? null
+})
+
 const problemIn = (words: Words) => (problem: OpenProblem) => {
   const { check, kind, since, subject } = problem
   return { check, kind, subject, since: since.toISOString(), ...Problems.describe(problem, words) }
@@ -50,17 +58,19 @@ export const make = (deps: Needs): Effect.Effect<Route, never, Stores> =>
   Effect.gen(function*() {
     const moderation = yield* ModerationStore
     const sanctions = yield* SanctionStore
-    const { applications } = yield* SignUpStore
+    const { applications, hold } = yield* SignUpStore
     const webhooks = yield* WebhookStore
     const problems = yield* ProblemStore
     const { lastBackupAt } = yield* InstanceStore
     return moderating(deps, "GET", "overview", "admin:read", doc, (request, me, role) =>
       Effect.gen(function*() {
         const words = wordsIn((yield* decode(request.fields)).language)
+        const currentHold = yield* hold.current
         return Answer.json({
           reports: yield* moderation.openReportCount(me.id),
           applications: (yield* applications.undecided(newest)).length,
           appeals: (yield* sanctions.appealed("pending", newest)).length,
+          ...(currentHold && { sign_up_hold: holdOf(currentHold) }),
           ...(Roles.isAtLeast(role, "admin") &&
             {
               problems: (yield* problems.open).map(problemIn(words)),

@@ -8,6 +8,7 @@ import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import { type Invitation, type InvitedGroup, SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, type Scope } from "effect"
+import { isIP } from "node:net"
 import type { Watched } from "../../cache/WatchedTables.ts"
 import { Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"
@@ -86,6 +87,33 @@ export interface Terms {
 export const invitesToServer = (settings: FrontSettings, { group, makerRole }: Invitation): boolean =>
   group === null || SignUp.mayInvite(makerRole, optionsOf(settings).invitations_by)
 
+/** The client's address as Postgres takes it. */
+export const ipOf = (address: string): string | null => {
+  const withoutZone = address.split("%", 1)[0]!
+  return isIP(withoutZone) === 0 ? null : withoutZone
+}
+
+const isHeld = (
+  joining: Joining | undefined,
+  { address, isVouchedFor }: Visitor,
+  invitation: Invitation | undefined
+): Effect.Effect<boolean, StoreError> =>
+  joining === undefined || isVouchedFor === true
+    ? Effect.succeed(false)
+    : joining.store.hold.covers(ipOf(address), invitation?.account ?? null)
+
+/** Adds approval to the terms during a surge. Call it just before the account is made, to count concurrent sign-ups. */
+export const withSurgeCheck = (
+  { joining, settings }: Pick<Deps, "settings"> & { readonly joining: Joining | undefined },
+  visitor: Visitor,
+  terms: Terms
+): Effect.Effect<Terms, StoreError> =>
+  Effect.gen(function*() {
+    if (joining === undefined || terms.needsApproval || !optionsOf(settings).spam_protection) return terms
+    yield* joining.store.hold.detectSurge
+    return { ...terms, needsApproval: yield* isHeld(joining, visitor, terms.invitation) }
+  })
+
 /** Fails with one of the `refusals`. Without `joining` there are no invitations and no blocks. */
 export const termsFor = (
   { joining, settings }: Pick<Deps, "settings"> & { readonly joining: Joining | undefined },
@@ -99,7 +127,8 @@ export const termsFor = (
     const verdict = SignUp.verdictOf(modeOf(settings), { isInvited, isVouchedFor, network })
     if (verdict !== "Admitted" && verdict !== "NeedsApproval") return yield* Effect.fail(refusals[verdict])
     if (hasCode && invitation?.state !== "valid") return yield* Effect.fail(refusals.BadInvitation)
-    return { needsApproval: verdict === "NeedsApproval", invitation }
+    const needsApproval = verdict === "NeedsApproval" || (yield* isHeld(joining, { address, isVouchedFor }, invitation))
+    return { needsApproval, invitation }
   })
 
 /** Who made an invitation. Undefined if their account has not arrived from another datacenter yet. */

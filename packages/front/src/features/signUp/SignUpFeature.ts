@@ -11,6 +11,7 @@ import * as AddressRoutes from "./AddressRoutes.ts"
 import * as ApprovalRoutes from "./ApprovalRoutes.ts"
 import * as BlockRoutes from "./BlockRoutes.ts"
 import * as Cells from "./Cells.ts"
+import * as HoldRoutes from "./HoldRoutes.ts"
 import * as InvitationRoutes from "./invitations/InvitationRoutes.ts"
 import * as MemberLookup from "./invitations/MemberLookup.ts"
 import * as PersonalInvitationRoutes from "./invitations/PersonalInvitationRoutes.ts"
@@ -40,6 +41,7 @@ export const make = (
         ...PersonalInvitationRoutes.routes({ ...needs, memberLookup: yield* MemberLookup.make(deps.joining) }),
         ...yield* MemberHelpRoutes.make(needs),
         ...ApprovalRoutes.routes(needs),
+        ...HoldRoutes.routes(needs),
         ...BlockRoutes.routes(needs, domainBlocks)
       ],
       networkAccess: yield* NetworkAccess.make(deps)

@@ -9,7 +9,6 @@ import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { IdSource } from "@rookery/store/internal/ids/IdSource"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Clock, Effect, Schema } from "effect"
-import { isIP } from "node:net"
 import type { FairQueue } from "../../admission/FairQueue.ts"
 import * as Proofs from "../../admission/Proofs.ts"
 import type { Deps } from "../../Deps.ts"
@@ -170,21 +169,18 @@ const check = (deps: Needs, isReserved: IsReserved, request: Request, input: Sig
     return { ...terms, needsApproval: terms.needsApproval || verdict === "NeedsApproval" }
   })
 
-const factsOf = (deps: Needs, request: Request, input: SignUp, terms: Joining.Terms): SignUpFacts => {
-  const address = request.address().split("%", 1)[0]!
-  return {
-    isApproved: !terms.needsApproval,
-    isConfirmed: input.isEmailVerified === true || input.email === "" || deps.joining === undefined ||
-      !Joining.needsConfirmation(deps.settings) || Joining.provesAddress(terms.invitation, input.email),
-    reason: terms.needsApproval ? input.reason?.trim() ?? "" : "",
-    invitedBy: terms.invitation?.account ?? null,
-    invitation: terms.invitation?.id,
-    followsInviter: terms.invitation !== undefined && input.followsInviter === true,
-    isVouchedFor: input.isVouchedFor === true,
-    ip: isIP(address) === 0 ? null : address,
-    locale: Input.languageOf(input.locale ?? "") ?? wordsFor(request).language.code
-  }
-}
+const factsOf = (deps: Needs, request: Request, input: SignUp, terms: Joining.Terms): SignUpFacts => ({
+  isApproved: !terms.needsApproval,
+  isConfirmed: input.isEmailVerified === true || input.email === "" || deps.joining === undefined ||
+    !Joining.needsConfirmation(deps.settings) || Joining.provesAddress(terms.invitation, input.email),
+  reason: terms.needsApproval ? input.reason?.trim() ?? "" : "",
+  invitedBy: terms.invitation?.account ?? null,
+  invitation: terms.invitation?.id,
+  followsInviter: terms.invitation !== undefined && input.followsInviter === true,
+  isVouchedFor: input.isVouchedFor === true,
+  ip: Joining.ipOf(request.address()),
+  locale: Input.languageOf(input.locale ?? "") ?? wordsFor(request).language.code
+})
 
 export interface Joined {
   readonly id: AccountId
@@ -214,7 +210,8 @@ export const makeJoin = (deps: Needs, where: "here" | "site" = "here"): Create<J
         ? Cells.ownAccountId(deps)
         : Cells.newAccountId(deps, terms.invitation?.account)
       const shard = deps.directory.shardOf(String(id))
-      const signUp = factsOf(deps, request, input, terms)
+      const visitor = { address: request.address(), isVouchedFor: input.isVouchedFor }
+      const signUp = factsOf(deps, request, input, yield* Joining.withSurgeCheck(deps, visitor, terms))
       const create = Cells.createAccount(deps, {
         id,
         shard,

@@ -70,6 +70,8 @@ moderator admin:read:accounts                GET    x/accounts/:id/sanctions
 admin     admin:write:accounts               POST   x/accounts/:id/send_password_reset
 moderator admin:write:accounts               POST   x/accounts/:id/suspend
 moderator admin:write:accounts               POST   x/accounts/:id/unsuspend
+moderator admin:read:accounts                GET    x/accounts/search
+moderator admin:read:accounts                GET    x/accounts/selection
 admin     admin:read                         GET    x/announcements
 admin     admin:write                        POST   x/announcements
 admin     admin:write                        PATCH  x/announcements/:id
@@ -84,6 +86,11 @@ owner     admin:write                        PATCH  x/apps/:id
 owner     admin:write                        DELETE x/apps/:id
 owner     admin:write                        POST   x/apps/:id/keys
 owner     admin:write                        DELETE x/apps/:id/keys/:key
+moderator admin:read:accounts                GET    x/batches
+moderator admin:write:accounts               POST   x/batches
+moderator admin:read:accounts                GET    x/batches/:id
+admin     admin:write:accounts               POST   x/batches/:id/delete
+moderator admin:write:accounts               POST   x/batches/:id/undo
 owner     admin:read                         GET    x/checklist
 owner     admin:write                        POST   x/clock/confirm
 admin     admin:read                         GET    x/cluster
@@ -136,6 +143,8 @@ admin     admin:write                        PATCH  x/rules/:id
 admin     admin:write                        DELETE x/rules/:id
 owner     admin:read                         GET    x/settings
 owner     admin:write                        PATCH  x/settings
+moderator admin:write:accounts               PUT    x/sign_up_hold
+moderator admin:write:accounts               DELETE x/sign_up_hold
 admin     admin:read                         GET    x/storage
 owner     admin:read                         GET    x/sso
 owner     admin:write                        PUT    x/sso

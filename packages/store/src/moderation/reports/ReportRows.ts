@@ -65,3 +65,14 @@ export const resolveReport = (
   id: bigint,
   audit: AuditInfo
 ): Effect.Effect<void, SqlError.SqlError> => Effect.asVoid(setResolved(sql, [id], true, audit))
+
+/** Resolves the open reports about these accounts, in the caller's transaction. Returns their number. */
+export const resolveAllAbout = (
+  sql: SqlClient.SqlClient,
+  accounts: ReadonlyArray<AccountId>,
+  audit: AuditInfo
+): Effect.Effect<number, SqlError.SqlError> =>
+  Effect.flatMap(
+    sql<{ id: bigint }>`SELECT id FROM reports WHERE target = ANY(${int8s(accounts)}) AND resolved_at IS NULL`,
+    (open) => setResolved(sql, open.map(({ id }) => id), true, audit)
+  )

@@ -6,7 +6,7 @@ import type { SqlClient, SqlError } from "effect/sql"
 import { int8s, storable, texts } from "../../db/Statement.ts"
 import { taskKinds } from "../../outbox/OutboxTask.ts"
 import * as ModerationLog from "../ModerationLog.ts"
-import { resolveReport } from "../reports/ReportRows.ts"
+import { resolveAllAbout, resolveReport } from "../reports/ReportRows.ts"
 
 export interface Grounds {
   readonly account: AccountId
@@ -24,6 +24,8 @@ export interface NewSanction extends Grounds {
   readonly seconds: number | null
   /** Whether the person gets a mail, besides the notification. */
   readonly mail: boolean
+  /** Whether all open reports about the account are resolved, besides the cited one. */
+  readonly resolvesAllReports?: boolean
 }
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
@@ -47,6 +49,7 @@ export const impose = (sql: SqlClient.SqlClient, sanction: NewSanction, audit: M
       subject: endsAt === null ? "" : `→ ${endsAt.toISOString().slice(0, 16).replace("T", " ")} UTC`
     })
     if (report !== null) yield* resolveReport(sql, report, { ...audit, reason: "" })
+    if (sanction.resolvesAllReports === true) yield* resolveAllAbout(sql, [account], { ...audit, reason: "" })
     return id
   })
 

@@ -8,6 +8,7 @@ import { newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operations, type Sql, texts } from "../../db/Statement.ts"
 import { isPerson } from "../../groups/GroupSql.ts"
 import type { CursorQuery } from "../../relations/FollowStore.ts"
+import * as AccountSearch from "../batches/AccountSearch.ts"
 import type { AuditInfo } from "../ModerationStore.ts"
 import * as RoleWrites from "./RoleWrites.ts"
 
@@ -102,7 +103,7 @@ const conditionsOf = (sql: SqlClient.SqlClient, filter: AccountFilter): Readonly
   ]
 }
 
-export const make = Effect.map(SqlClient.SqlClient, (sql) => operations("StaffStore", {
+const makeOperations = (sql: SqlClient.SqlClient) => operations("StaffStore", {
   /** In any order, without unknown accounts. */
   details: (ids: ReadonlyArray<AccountId>) => sql<AccountDetails>`
     SELECT a.id, ${
@@ -140,6 +141,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => operations("StaffSt
       yield* RoleWrites.setRole(sql, account, to, audit)
       return "Changed" as const
     }))
+})
+
+export const make = Effect.map(SqlClient.SqlClient, (sql) => ({
+  ...makeOperations(sql),
+  search: AccountSearch.make(sql)
 }))
 
 export class StaffStore extends Context.Service<StaffStore>()("rookery/store/StaffStore", { make }) {}

@@ -5,6 +5,7 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useId, useRef, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"
 import { insert } from "../../fields/Insert.ts"
+import { useSettled } from "../../fields/useSettled.ts"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { Drawing, Icon } from "../../parts/Icon.tsx"
 import { directionOfHtml } from "../../posts/Direction.ts"
@@ -17,18 +18,11 @@ import { type Format, formatted } from "./Formatting.ts"
 
 type Kind = "announcement" | "document"
 
-/** The preview waits for a pause in the typing. */
-const pauseMillis = 300
-
 const Preview = ({ kind, text }: { readonly kind: Kind; readonly text: string }): ReactNode => {
   const words = useWords()
   const { editor: texts } = useTexts("admin", admin)
   const call = useAdmin()
-  const [settled, setSettled] = useState(text)
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(text), pauseMillis)
-    return () => clearTimeout(timer)
-  }, [text])
+  const settled = useSettled(text)
   const { data, error } = useQuery({
     queryKey: ["preview", kind, settled],
     queryFn: async () =>

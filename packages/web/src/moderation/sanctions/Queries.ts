@@ -37,6 +37,7 @@ export interface NewSanction {
   /** In seconds; 0 for good. */
   readonly duration: number
   readonly reportId: string | null
+  readonly resolveReports: boolean
   readonly statusIds: ReadonlyArray<string>
   readonly ruleIds: ReadonlyArray<string>
 }

@@ -65,6 +65,8 @@ export default function SanctionDialog({ account, grounds, onClose }: SanctionDi
   const api = useApi()
   const queries = useQueryClient()
   const [kind, setKind] = useState<SanctionKind>("none")
+  const [resolveChoice, setResolveChoice] = useState<boolean>()
+  const resolveReports = resolveChoice ?? kind === "suspend"
   const [isSending, setSending] = useState(false)
   const [problem, setProblem] = useState<string>()
   const done = (): void => {
@@ -83,6 +85,7 @@ export default function SanctionDialog({ account, grounds, onClose }: SanctionDi
       text: String(form.get("text")),
       duration: Number(form.get("days")) * 86_400,
       reportId: grounds.id ?? null,
+      resolveReports,
       statusIds: grounds.statusIds ?? [],
       ruleIds: form.getAll("rule").map(String)
     }).then(done, (error: unknown) => setProblem(explainFailure(error, words))).finally(() => setSending(false))
@@ -117,6 +120,10 @@ export default function SanctionDialog({ account, grounds, onClose }: SanctionDi
           <label htmlFor="sanction-text">{texts.message}</label>
           <textarea id="sanction-text" className="input" name="text" dir="auto" {...limitedTo(textMax)} />
         </div>
+        <label className="choice">
+          <input type="checkbox" checked={resolveReports} onChange={({ target }) => setResolveChoice(target.checked)} />
+          <span>{texts.resolveAll}</span>
+        </label>
       </div>
       {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
       <p className="form-actions">

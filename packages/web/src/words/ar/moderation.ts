@@ -47,7 +47,6 @@ export const moderation: AreaTexts["moderation"] = {
   email: "البريد الإلكتروني",
   joined: "تاريخ الانضمام",
   suspendedSince: "معلَّق منذ",
-  find: "البحث عن حساب باسم المستخدم",
   onlySuspended: "المعلَّقة فقط",
   noPeople: "لم يُعثر على أحد",
   person: "عرض الحساب",

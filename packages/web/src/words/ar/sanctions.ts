@@ -29,6 +29,7 @@ export const sanctions = {
   },
   deleteAccount: "حذف الحساب",
   deleteAccountHint: "سيُحذف الحساب وكل منشوراته. لا يمكن التراجع عن ذلك.",
+  resolveAll: "إغلاق كل البلاغات المفتوحة عن هذا الحساب",
   appealsTab: "الطعون",
   noAppeals: "لا توجد طعون مفتوحة",
   approve: "قبول الطعن",

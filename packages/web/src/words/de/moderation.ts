@@ -33,7 +33,6 @@ export const moderation = {
   email: "E-Mail",
   joined: "Dabei seit",
   suspendedSince: "Gesperrt seit",
-  find: "Konto nach Benutzernamen suchen",
   onlySuspended: "Nur gesperrte",
   noPeople: "Niemand gefunden",
   person: "Konto ansehen",

@@ -29,6 +29,7 @@ export const sanctions = {
   },
   deleteAccount: "Konto löschen",
   deleteAccountHint: "Das Konto und alle seine Beiträge werden gelöscht. Das lässt sich nicht rückgängig machen.",
+  resolveAll: "Alle offenen Meldungen zu diesem Konto erledigen",
   appealsTab: "Einsprüche",
   noAppeals: "Keine offenen Einsprüche",
   approve: "Einspruch annehmen",

@@ -18,7 +18,8 @@ export const signUp = {
       owner: "Nur Inhaber"
     },
     protect: "Spamschutz",
-    protectHint: "Neue Konten erreichen drei Tage lang weniger Fremde, außer sie wurden eingeladen oder genehmigt.",
+    protectHint:
+      "Neue Konten erreichen drei Tage lang weniger Fremde, außer sie wurden eingeladen oder genehmigt. Eine Welle von Registrierungen wartet auf Freigabe.",
     confirm: "E-Mail-Adressen bestätigen",
     confirmHint: "Neue Konten und Adressen gelten erst, wenn der Link in einer E-Mail geöffnet wurde.",
     noMail: "Das wirkt erst, wenn du unter E-Mail einen Mailserver einrichtest."

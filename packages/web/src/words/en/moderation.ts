@@ -32,7 +32,6 @@ export const moderation = {
   email: "Email",
   joined: "Joined",
   suspendedSince: "Suspended since",
-  find: "Search by username",
   onlySuspended: "Suspended only",
   noPeople: "No accounts found",
   person: "View account",

@@ -29,6 +29,7 @@ export const sanctions = {
   },
   deleteAccount: "Delete account",
   deleteAccountHint: "The account and all its posts will be deleted. This can’t be undone.",
+  resolveAll: "Resolve all open reports about this account",
   appealsTab: "Appeals",
   noAppeals: "No open appeals",
   approve: "Approve appeal",

@@ -18,7 +18,8 @@ export const signUp = {
       owner: "Only owners"
     },
     protect: "Spam protection",
-    protectHint: "New accounts reach fewer strangers for three days, unless they were invited or approved.",
+    protectHint:
+      "New accounts reach fewer strangers for three days, unless they were invited or approved. A surge of sign-ups waits for approval.",
     confirm: "Confirm email addresses",
     confirmHint: "New accounts and new addresses count once the link in a mail is opened.",
     noMail: "This has no effect until you set up a mail server under Email."

@@ -32,7 +32,6 @@ export const moderation = {
   email: "Correo",
   joined: "Se unió",
   suspendedSince: "Suspendida desde",
-  find: "Buscar una cuenta por su nombre de usuario",
   onlySuspended: "Solo suspendidas",
   noPeople: "No se encontró a nadie",
   person: "Ver la cuenta",

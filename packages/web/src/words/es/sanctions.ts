@@ -29,6 +29,7 @@ export const sanctions = {
   },
   deleteAccount: "Eliminar la cuenta",
   deleteAccountHint: "Se eliminarán la cuenta y todas sus publicaciones. No se puede deshacer.",
+  resolveAll: "Resolver todas las denuncias abiertas sobre esta cuenta",
   appealsTab: "Apelaciones",
   noAppeals: "No hay apelaciones pendientes",
   approve: "Aceptar la apelación",

@@ -18,7 +18,8 @@ export const signUp = {
       owner: "Solo propietarios"
     },
     protect: "Protección contra el spam",
-    protectHint: "Las cuentas nuevas llegan a menos desconocidos durante tres días, salvo las invitadas o aprobadas.",
+    protectHint:
+      "Las cuentas nuevas llegan a menos desconocidos durante tres días, salvo las invitadas o aprobadas. Una oleada de registros espera aprobación.",
     confirm: "Confirmar direcciones de correo",
     confirmHint: "Las cuentas y direcciones nuevas valen al abrir el enlace de un correo.",
     noMail: "No tiene efecto hasta que configures un servidor en Correo."

@@ -33,7 +33,6 @@ export const moderation: AreaTexts["moderation"] = {
   email: "メールアドレス",
   joined: "登録日",
   suspendedSince: "凍結日",
-  find: "ユーザー名でアカウントを検索",
   onlySuspended: "凍結中のみ",
   noPeople: "見つかりませんでした",
   person: "アカウントを見る",

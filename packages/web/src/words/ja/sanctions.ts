@@ -29,6 +29,7 @@ export const sanctions = {
   },
   deleteAccount: "アカウントを削除",
   deleteAccountHint: "アカウントとすべての投稿が削除されます。元に戻せません。",
+  resolveAll: "このアカウントへの未解決の通報をすべて解決する",
   appealsTab: "異議申し立て",
   noAppeals: "未処理の異議申し立てはありません",
   approve: "申し立てを認める",

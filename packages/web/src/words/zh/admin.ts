@@ -1,12 +1,14 @@
 /** Texts of the administration area. */
 import { readers } from "@rookery/domain/internal/words/zh"
 import { apps } from "./admin/apps.ts"
+import { batches } from "./admin/batches.ts"
 import { files } from "./admin/files.ts"
 import { storage } from "./admin/storage.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
+  batches,
   files,
   storage,
   webhooks,

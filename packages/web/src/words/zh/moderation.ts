@@ -33,7 +33,6 @@ export const moderation: AreaTexts["moderation"] = {
   email: "邮箱",
   joined: "加入时间",
   suspendedSince: "封禁时间",
-  find: "按用户名搜索",
   onlySuspended: "仅显示已封禁",
   noPeople: "没有找到账号",
   person: "查看账号",

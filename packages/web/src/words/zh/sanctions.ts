@@ -29,6 +29,7 @@ export const sanctions = {
   },
   deleteAccount: "删除账号",
   deleteAccountHint: "该账号及其所有帖子将被删除，且无法撤销。",
+  resolveAll: "处理关于此账号的所有待处理举报",
   appealsTab: "申诉",
   noAppeals: "没有待处理的申诉",
   approve: "通过申诉",

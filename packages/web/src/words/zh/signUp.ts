@@ -18,7 +18,7 @@ export const signUp = {
       owner: "仅站长"
     },
     protect: "垃圾信息防护",
-    protectHint: "未经邀请或批准的新账号在三天内能触及的陌生人较少。",
+    protectHint: "未经邀请或批准的新账号在三天内能触及的陌生人较少。注册量激增时需要审核。",
     confirm: "验证邮箱地址",
     confirmHint: "新账号和新邮箱需打开邮件中的链接后才生效。",
     noMail: "在“邮件”中设置邮件服务器后才会生效。"

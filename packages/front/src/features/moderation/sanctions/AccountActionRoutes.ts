@@ -105,6 +105,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       type: "`none` is a warning, `silence` limits the account, and `disable` freezes it",
       text: "For the account's owner",
       report_id: "The report that led to it. Its posts and rules count, unless the request names others",
+      resolve_reports: "Whether to resolve all open reports about the account",
+      reason: "For the log. Default: `text`",
       duration: "Seconds until it ends. Default: never"
     },
     ignored: ["warning_preset_id"],

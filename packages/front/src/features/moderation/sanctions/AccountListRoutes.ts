@@ -25,7 +25,12 @@ const isNetwork = (text: string): boolean => {
   return family !== 0 && more.length === 0 && /^[0-9]{1,3}$/.test(bits) && Number(bits) <= (family === 4 ? 32 : 128)
 }
 
-const Term = Input.maybe(Input.shortText(320))
+export const Network = Input.maybe(
+  Input.shortText(64).check(
+    Schema.makeFilter((text) => text === "" || isNetwork(text) || "expected an IP address or a network")
+  )
+)
+export const Term = Input.maybe(Input.shortText(320))
 const Flag = Input.maybe(Input.Flag)
 const oneOf = <const L extends ReadonlyArray<string>>(values: L) => Input.maybe(Schema.Literals(["", ...values]))
 
@@ -35,11 +40,7 @@ const Shared = Schema.Struct({
   display_name: Term,
   email: Term,
   by_domain: Term,
-  ip: Input.maybe(
-    Input.shortText(64).check(
-      Schema.makeFilter((text) => text === "" || isNetwork(text) || "expected an IP address or a network")
-    )
-  )
+  ip: Network
 })
 
 const decodeFirst = Input.decoder(Schema.Struct({
@@ -66,7 +67,7 @@ const decodeSecond = Input.decoder(Schema.Struct({
 const staff = Roles.all.filter((role) => role !== "none")
 
 /** Forms send an empty text for a filter that is not set. */
-const given = (text: string | null | undefined): string | undefined => text?.trim() || undefined
+export const given = (text: string | null | undefined): string | undefined => text?.trim() || undefined
 
 /** `isRemote` asks for accounts of other servers. There are none, since Rookery does not federate. */
 const page = (deps: Needs, request: Request, input: typeof Shared.Type, filter: AccountFilter, isRemote: boolean) =>

@@ -1,4 +1,4 @@
-/** Roles, sanctions and appeals. */
+/** Roles, sanctions, appeals and batches. */
 import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
@@ -7,6 +7,8 @@ import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type * as AuthFeature from "../../auth/AuthFeature.ts"
 import type { Feature } from "../../Feature.ts"
+import * as AccountSearchRoutes from "../batches/AccountSearchRoutes.ts"
+import * as BatchRoutes from "../batches/BatchRoutes.ts"
 import * as AccountActionRoutes from "./AccountActionRoutes.ts"
 import * as AccountListRoutes from "./AccountListRoutes.ts"
 import * as AppealRoutes from "./AppealRoutes.ts"
@@ -35,6 +37,8 @@ export const make = (
       routes: [
         ...AccountListRoutes.routes(needs),
         ...AccountActionRoutes.routes(needs),
+        ...AccountSearchRoutes.routes(needs),
+        ...BatchRoutes.routes(needs),
         ...AppealRoutes.routes(needs),
         ...StatusPageRoutes.routes(needs, hasWebApp)
       ]

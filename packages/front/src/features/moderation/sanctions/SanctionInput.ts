@@ -21,6 +21,7 @@ export const decode = Input.decoder(Schema.Struct({
   type: Input.maybe(Schema.Literals(Sanctions.kinds)),
   text: Input.maybe(Input.Text),
   report_id: Input.MaybeId,
+  resolve_reports: Input.maybe(Input.Flag),
   warning_preset_id: Input.MaybeId,
   send_email_notification: Input.maybe(Input.Flag),
   duration: Input.maybe(Schema.Union([Schema.Literal(""), Input.WholeNumber])),
@@ -71,6 +72,7 @@ export const read = (
       posts: yield* postsOf(deps, account, Input.asList<bigint>(input.status_ids ?? reported), reported),
       rules: yield* rulesOf(deps, Input.asList<bigint>(input.rule_ids ?? report?.rules)),
       seconds: seconds === 0 ? null : seconds,
-      mail: input.send_email_notification ?? true
+      mail: input.send_email_notification ?? true,
+      resolvesAllReports: input.resolve_reports === true
     }
   })

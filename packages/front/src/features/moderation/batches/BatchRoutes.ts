@@ -1,0 +1,99 @@
+/** Decisions about many accounts. The routes only record a decision, and a runner carries it out. */
+import type { Role } from "@rookery/domain/internal/accounts/Roles"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Batches from "@rookery/domain/internal/moderation/Batches"
+import type { Batch } from "@rookery/store/internal/moderation/batches/BatchRows"
+import type { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../../Deps.ts"
+import * as Answer from "../../../http/Answer.ts"
+import { ApiError, withCode } from "../../../http/Errors.ts"
+import { refuse } from "../../../http/input/Checks.ts"
+import * as Input from "../../../http/input/Input.ts"
+import * as Output from "../../../http/Output.ts"
+import type { Route } from "../../../http/Route.ts"
+import { found, idIn } from "../../RouteSteps.ts"
+import * as Lists from "../../signUp/Lists.ts"
+import { actOf, decodeReason, forRole, moderating } from "../AdminAccess.ts"
+import { AccountBatch } from "./BatchSchemas.ts"
+
+interface Needs extends Pick<Deps, "accounts" | "settings"> {
+  readonly sanctions: SanctionStore["Service"]
+}
+
+const entityOf = ({ by, byUsername, createdAt, id, ...rest }: Batch) => ({
+  id: String(id),
+  created_at: createdAt.toISOString(),
+  by: String(by),
+  by_username: byUsername,
+  ...rest
+})
+
+const decodeNew = Input.decoder(Schema.Struct({
+  action: Schema.Literals(Batches.firstActions),
+  account_ids: Input.listOf(Input.orDigits(Input.Text), Batches.accountsMax)
+}))
+
+/** Ids may share a text, since a request has far fewer values than a batch has accounts. */
+const idsIn = (values: ReadonlyArray<string>): Effect.Effect<ReadonlyArray<bigint>, ApiError> => {
+  const { accountsMax } = Batches
+  const parts = values.join().split(",", accountsMax + 1)
+  if (parts.length > accountsMax) {
+    return refuse(`A batch has at most ${accountsMax} accounts`, "limit_reached", accountsMax)
+  }
+  const ids = parts.map((part) => Snowflake.parse(part.trim()))
+  return ids.every((id) => id !== undefined)
+    ? Effect.succeed([...new Set(ids)])
+    : refuse(`account_ids: expected an id at position ${ids.indexOf(undefined) + 1}`)
+}
+
+const create = (deps: Needs): Route =>
+  moderating(deps, "POST", "batches", "admin:write:accounts", {
+    summary: "Suspend, approve or reject many people of lower roles, in the background. Other accounts are skipped",
+    input: [decodeNew, decodeReason],
+    fields: { account_ids: `At most ${Batches.accountsMax}. Send more than 900 as one text, separated by commas` },
+    answer: AccountBatch
+  }, (request, me, role) =>
+    Effect.gen(function*() {
+      const input = yield* decodeNew(request.fields)
+      const ids = yield* idsIn(Input.asList<string>(input.account_ids))
+      const batch = yield* deps.sanctions.batches.create(input.action, ids, { ...yield* actOf(request, me), role })
+      return Answer.json(entityOf(batch))
+    }))
+
+const conflicts: Readonly<Record<Batches.LaterAction, string>> = {
+  undo: "Only a suspension can be undone, and only before its accounts are deleted",
+  delete: "Only the accounts of a finished suspension can be deleted"
+}
+
+const setAction = (deps: Needs, needed: Role, action: Batches.LaterAction, summary: string): Route =>
+  forRole(needed)(deps, "POST", `batches/:id/${action}`, "admin:write:accounts", {
+    summary,
+    input: decodeReason,
+    answer: AccountBatch,
+    errors: { 409: conflicts[action] }
+  }, (request, me, role) =>
+    Effect.gen(function*() {
+      const decider = { ...yield* actOf(request, me), role }
+      const batch = yield* found(yield* deps.sanctions.batches.setAction(yield* idIn(request, 0), action, decider))
+      if (batch !== "Conflict") return Answer.json(entityOf(batch))
+      return yield* Effect.fail(withCode(new ApiError({ status: 409, error: conflicts[action] }), "conflict"))
+    }))
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  create(deps),
+  moderating(deps, "GET", "batches", "admin:read:accounts", {
+    summary: `The batches of the last ${Batches.retentionDays} days, newest first`,
+    input: Lists.decodePaging,
+    answer: Output.paged(AccountBatch)
+  }, (request) => Lists.pageAnswer(deps, request, deps.sanctions.batches.page, entityOf)),
+  moderating(deps, "GET", "batches/:id", "admin:read:accounts", {
+    summary: "One batch, with its progress",
+    answer: AccountBatch
+  }, (request) =>
+    Effect.gen(function*() {
+      return Answer.json(entityOf(yield* found(yield* deps.sanctions.batches.byId(yield* idIn(request, 0)))))
+    })),
+  setAction(deps, "moderator", "undo", "Lift the suspensions of a batch, and reopen the reports that it resolved"),
+  setAction(deps, "admin", "delete", "Delete for ever the accounts that a batch still keeps suspended")
+]

@@ -1,0 +1,34 @@
+/** Describes found accounts and batches. */
+import * as Batches from "@rookery/domain/internal/moderation/Batches"
+import { about, Count, entity, Flag, Id, list, object, oneOf, orNull, Text, Time } from "../../../http/Output.ts"
+import * as ModerationSchemas from "../ModerationSchemas.ts"
+
+export const FoundAccount = entity("FoundAccount", "An account in the staff's search", () => ({
+  ...ModerationSchemas.AdminAccount.fields(),
+  open_reports: Count,
+  established: about(Flag, "Neither a newcomer nor an applicant"),
+  owns_group: Flag,
+  may_act: about(Flag, "Whether it is a person of a lower role than yours"),
+  post: about(
+    orNull(object({ id: Id, text: Text })),
+    "The beginning of a recent open post, if possible one that matches"
+  )
+}))
+
+export const AccountSelection = entity("AccountSelection", "The found accounts on which you may act", () => ({
+  account_ids: list(Id),
+  spared_ids: about(list(Id), "Established accounts and owners of groups. They are not in `account_ids`"),
+  more: about(Flag, `Whether more than the newest ${Batches.accountsMax} accounts match`)
+}))
+
+export const AccountBatch = entity("AccountBatch", "One decision about many accounts", () => ({
+  id: Id,
+  created_at: Time,
+  reason: Text,
+  size: Count,
+  action: about(oneOf([...Batches.firstActions, ...Batches.laterActions]), "The latest action"),
+  by: about(Id, "Who chose that action"),
+  by_username: orNull(Text),
+  processed: about(Count, "The action is finished when this equals `size`"),
+  changed: about(Count, "The accounts that the action has not skipped")
+}))

@@ -1,0 +1,141 @@
+/** Finding accounts, and suspending them as a batch. */
+import { assert, it } from "@effect/vitest"
+import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { drain } from "../../fixtures/Background.ts"
+import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
+import * as Staff from "../../fixtures/Staff.ts"
+
+const admin = "/api/x/admin"
+
+const idsOf = (people) => people.map(({ id }) => id)
+
+it.live("finds people by what they share, and spares established ones and owners of groups", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const mona = yield* Staff.member(client, sql, "mona", "moderator")
+      const [old, host, one, two] = yield* Effect.forEach(["old", "host", "a_deal_1", "two"], client.signUp)
+      yield* sql`UPDATE sign_ups SET created_at = now() - interval '7 days' WHERE username = 'old'`
+      yield* sql`UPDATE sign_ups SET ip = '192.0.2.7' WHERE username = 'two'`
+      yield* sql`UPDATE accounts SET email = 'a@in.xn--bcher-kva.example', display_name = 'Best 𝐃𝐄𝐀𝐋s' WHERE username = 'two'`
+      yield* sql`UPDATE accounts SET email = 'a@notrookery.example' WHERE username = 'old'`
+      yield* client.ok("POST", "/api/x/groups", {
+        token: host.token,
+        json: { username: "club", display_name: "Club", visibility: "public" }
+      })
+      yield* client.post(one, "Buy at https://pills.example/a?b")
+      yield* client.post(one, "Hello")
+      yield* client.post(two, "Cheap PI\u200cLLS", { visibility: "unlisted" })
+      for (const visibility of ["private", "direct"]) yield* client.post(old, "My pills", { visibility })
+
+      const search = (filter) => mona.get(`${admin}/accounts/search?${new URLSearchParams(filter).toString()}`)
+      const joined = (yield* search({}))[1].created_at
+      for (const [filter, expected] of [
+        [{ name: " @Deal" }, [two, one]],
+        [{ name: "%" }, []],
+        [{ posted: "\u200b" }, []],
+        [{ email_domain: "x@Bücher.example" }, [two]],
+        [{ email_domain: "rookery.example" }, [one, host, mona]],
+        [{ ip: "192.0.2.1/24" }, [two]],
+        [{ joined_after: joined, joined_before: "9999-01-01T00:00Z" }, [two, one]],
+        [{ joined_after: "0001-01-01T00:00Z", joined_before: joined }, [host, old, mona]],
+        [{ posted: "pills" }, [two, one]],
+        [{ posted: "pills", joined_after: "2025-01-01T00:00Z" }, [two, one]],
+        [{ posted: "pills.example/a" }, [one]]
+      ]) assert.deepStrictEqual(idsOf(yield* search(filter)), idsOf(expected), JSON.stringify(filter))
+      assert.deepStrictEqual((yield* search({})).slice(1, 4).map(({ post }) => post?.text), [
+        "Hello",
+        undefined,
+        undefined
+      ])
+      assert.include((yield* search({ posted: "buy" }))[0].post.text, "Buy at")
+      for (const bad of ["ip=192.0", "joined_after=today", "status=odd"]) {
+        const { body, status } = yield* client.call("GET", `${admin}/accounts/selection?${bad}`, mona)
+        assert.deepStrictEqual([status, body.error.includes(bad.split("=")[0])], [422, true])
+      }
+      assert.deepStrictEqual(yield* mona.get(`${admin}/accounts/selection?max_id=${two.id}`), {
+        account_ids: [one.id],
+        spared_ids: [host.id, old.id],
+        more: false
+      })
+    })
+  ))
+
+it.live("a batch respects roles, is undone without touching other decisions, and is deleted", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const { batches } = yield* SanctionStore
+      const [mona, peer] = yield* Effect.forEach(
+        ["mona", "peer"],
+        (name) => Staff.member(client, sql, name, "moderator")
+      )
+      const adam = yield* Staff.member(client, sql, "adam", "admin")
+      const [ann, one, two, three] = yield* Effect.forEach(["ann", "one", "two", "three"], client.signUp)
+      const call = ({ token }, path, json = {}) => client.call("POST", `${admin}/${path}`, { token, json })
+      const run = Effect.fnUntraced(function*(by, path, json = {}) {
+        const { body } = yield* call(by, path, json)
+        yield* Effect.repeat(batches.processSlice(2), { until: (changed) => changed === undefined })
+        return yield* adam.get(`${admin}/batches/${body.id}`)
+      })
+      const suspend = (by, people) => run(by, "batches", { action: "suspend", account_ids: idsOf(people).join(", ") })
+      const suspended = Effect.map(adam.get(`${admin}/accounts/search?status=suspended`), idsOf)
+      const open = Effect.map(adam.get(`${admin}/reports`), idsOf)
+      const report = ({ id }) => client.ok("POST", "/api/v1/reports", { token: ann.token, json: { account_id: id } })
+      const [earlier, plain, revisited, ofPeer] = yield* Effect.forEach([one, one, two, peer], report)
+      yield* call(mona, `reports/${earlier.id}/resolve`)
+      const post = yield* client.post(ann, "Popular")
+      yield* client.post(one, "Spam", { in_reply_to_id: post.id })
+      for (const path of [`statuses/${post.id}/favourite`, `accounts/${ann.id}/follow`]) {
+        yield* client.ok("POST", `/api/v1/${path}`, one)
+      }
+      for (const account_ids of [[], `${one.id},x`, Array(10_001).fill(one.id).join()]) {
+        assert.strictEqual((yield* call(mona, "batches", { action: "suspend", account_ids })).status, 422)
+      }
+
+      const first = yield* suspend(mona, [one, one, two, three, mona, peer, adam, { id: "7" }])
+      assert.include(first, { size: 7, processed: 7, changed: 3 })
+      assert.sameMembers(yield* suspended, idsOf([one, two, three]))
+      assert.deepStrictEqual(yield* open, [ofPeer.id])
+      assert.isEmpty(yield* sql`SELECT kind FROM mails`)
+      yield* eventually(client.call("GET", "/api/v1/timelines/home", one), ({ status }) => status === 403)
+
+      yield* mona.act(three, "action", { type: "suspend" })
+      for (const verb of ["reopen", "resolve"]) yield* call(mona, `reports/${revisited.id}/${verb}`)
+      yield* run(peer, `batches/${first.id}/undo`)
+      assert.deepStrictEqual(yield* suspended, [three.id])
+      assert.sameMembers(yield* open, [ofPeer.id, plain.id])
+      assert.strictEqual((yield* call(adam, `batches/${first.id}/delete`)).status, 409)
+
+      const second = yield* suspend(adam, [peer, one])
+      assert.include(yield* run(mona, `batches/${second.id}/undo`), { changed: 1 })
+      assert.include(yield* run(adam, `batches/${second.id}/undo`), { changed: 2 })
+
+      const third = yield* suspend(mona, [one, two])
+      yield* mona.act(two, "unsuspend")
+      assert.include(yield* run(adam, `batches/${third.id}/delete`), { changed: 1 })
+      assert.strictEqual((yield* call(adam, `batches/${third.id}/undo`)).status, 409)
+      yield* drain(sql, "account_removals")
+      assert.deepStrictEqual(idsOf(yield* adam.get(`${admin}/accounts/search?batch_id=${third.id}`)), [two.id])
+      yield* eventually(
+        client.ok("GET", `/api/v1/statuses/${post.id}`, ann),
+        (now) => now.favourites_count + now.replies_count + now.account.followers_count === 0
+      )
+    })
+  ))
+
+it.live("a sanction resolves all reports about its account only on request", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const mona = yield* Staff.member(client, yield* SqlClient.SqlClient, "mona", "moderator")
+      const [ann, bob] = yield* Effect.forEach(["ann", "bob"], client.signUp)
+      const report = ({ id }) => client.ok("POST", "/api/v1/reports", { token: mona.token, json: { account_id: id } })
+      const [other, cited] = yield* Effect.forEach([ann, bob, bob, bob], report)
+      yield* mona.act(bob, "action", { type: "suspend", report_id: cited.id })
+      assert.lengthOf(yield* mona.get(`${admin}/reports`), 3)
+      yield* mona.act(bob, "action", { type: "suspend", resolve_reports: true })
+      assert.deepStrictEqual(idsOf(yield* mona.get(`${admin}/reports`)), [other.id])
+    })
+  ))

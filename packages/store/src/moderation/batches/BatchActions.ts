@@ -1,0 +1,88 @@
+/** What each action of a batch does to a slice of its accounts. Run it in a transaction. */
+import * as Roles from "@rookery/domain/internal/accounts/Roles"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type * as Batches from "@rookery/domain/internal/moderation/Batches"
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import { hasRow } from "../../db/Lookups.ts"
+import { int8s, type Sql, texts } from "../../db/Statement.ts"
+import { isPerson } from "../../groups/GroupSql.ts"
+import { resolveAllAbout, setResolved } from "../reports/ReportRows.ts"
+
+export interface Slice {
+  readonly batch: bigint
+  readonly action: Batches.Action
+  readonly accounts: ReadonlyArray<AccountId>
+  /** Who chose the action, and their role at that time. */
+  readonly by: AccountId
+  readonly role: Roles.Role
+}
+
+type Changed = { readonly account: AccountId }
+
+type Action = (sql: SqlClient.SqlClient, slice: Slice) => Sql<ReadonlyArray<Changed>>
+
+const idsOf = (rows: ReadonlyArray<Changed>): ReadonlyArray<AccountId> => rows.map(({ account }) => account)
+
+const isBeingDeleted = hasRow("sanctions d", "d.account = s.account AND d.kind = 'delete'")
+
+/** An account that is suspended already gets another sanction, so that lifting one does not lift the other. */
+const suspend: Action = Effect.fnUntraced(function*(sql, { accounts, batch, by }) {
+  const suspended = yield* sql<Changed>`
+    INSERT INTO sanctions (account, kind, actor, batch)
+    SELECT who, 'suspend', ${by}::bigint, ${batch}::bigint FROM unnest(${int8s(accounts)}) who
+    WHERE NOT ${sql.literal(hasRow("sign_ups", "account = who AND pending"))}
+      AND NOT EXISTS (SELECT FROM sanctions WHERE account = who AND batch = ${batch} OFFSET 0)
+    RETURNING account`
+  yield* resolveAllAbout(sql, idsOf(suspended), { by, reason: "" })
+  return suspended
+})
+
+const undo: Action = Effect.fnUntraced(function*(sql, { accounts, batch, by }) {
+  const isOurs = sql`s.account = ANY(${int8s(accounts)}) AND s.batch = ${batch} AND NOT ${sql.literal(isBeingDeleted)}`
+  // A report that the batch resolved has the time of the sanction's transaction, unless somebody has changed it since.
+  const reports = yield* sql<{ id: bigint }>`
+    SELECT r.id FROM sanctions s,
+      LATERAL (SELECT id FROM reports WHERE target = s.account AND resolved_at = s.created_at OFFSET 0) r
+    WHERE ${isOurs}`
+  const lifted = yield* sql<Changed>`
+    UPDATE sanctions s SET lifted_at = now() WHERE ${isOurs} AND lifted_at IS NULL RETURNING account`
+  yield* setResolved(sql, reports.map(({ id }) => id), false, { by, reason: "" })
+  return lifted
+})
+
+/** Spares the accounts whose suspension was lifted, as after an appeal. */
+const remove: Action = (sql, { accounts, batch, by }) => sql<Changed>`
+  INSERT INTO sanctions (account, kind, actor) SELECT account, 'delete', ${by}::bigint FROM sanctions s
+  WHERE account = ANY(${int8s(accounts)}) AND batch = ${batch} AND lifted_at IS NULL AND NOT ${
+    sql.literal(isBeingDeleted)
+  }
+  RETURNING account`
+
+/** An earlier decision stands. Rejections are not mailed, since spammers enter other people's addresses. */
+const decide = (isApproved: boolean): Action => (sql, { accounts }) => sql<Changed>`
+  INSERT INTO sign_up_decisions (account, approved, mail) SELECT account, ${isApproved}, ${isApproved} FROM sign_ups
+  WHERE account = ANY(${int8s(accounts)}) AND pending AND NOT (approved AND ${isApproved}) ORDER BY account FOR UPDATE
+  ON CONFLICT DO NOTHING RETURNING account`
+
+const actions: Readonly<Record<Batches.Action, Action>> = {
+  suspend,
+  undo,
+  delete: remove,
+  approve: decide(true),
+  reject: decide(false)
+}
+
+/** Skips unknown accounts, groups, and roles that are out of reach. Returns the accounts that changed. */
+export const apply = (sql: SqlClient.SqlClient, slice: Slice): Sql<ReadonlyArray<AccountId>> =>
+  Effect.gen(function*() {
+    const may = slice.action === "undo" ? Roles.mayLift : Roles.maySanction
+    const roles = Roles.all.filter((target) => may(slice.role, target))
+    const allowed = yield* sql<Changed>`
+      SELECT who AS account FROM unnest(${int8s(slice.accounts)}) who
+      WHERE who <> ${slice.by} AND ${
+        sql.literal(`${hasRow("accounts", "id = who AND NOT gone")} AND ${isPerson("who")}`)
+      }
+        AND coalesce((SELECT role FROM account_roles WHERE account = who), 'none') = ANY(${texts(roles)})`
+    return idsOf(yield* actions[slice.action](sql, { ...slice, accounts: idsOf(allowed) }))
+  })

@@ -1,0 +1,126 @@
+/**
+ * Batches of all datacenters. The datacenter that made a batch carries out all its actions, so an undo cannot overtake
+ * the suspension. A new action gets a new `revision`, and begins again at the first account.
+ */
+import type { Role } from "@rookery/domain/internal/accounts/Roles"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Batches from "@rookery/domain/internal/moderation/Batches"
+import { Effect } from "effect"
+import type { SqlClient, Statement } from "effect/sql"
+import { type CursorQuery, newestFirst, pageBy } from "../../db/Paging.ts"
+import { int8s, operations, type Sql, storable } from "../../db/Statement.ts"
+import * as ModerationLog from "../ModerationLog.ts"
+import * as BatchActions from "./BatchActions.ts"
+
+export interface Batch {
+  readonly id: bigint
+  readonly size: number
+  readonly reason: string
+  readonly createdAt: Date
+  /** The latest action. The fields below are about that action. */
+  readonly action: Batches.Action
+  readonly by: AccountId
+  readonly byUsername: string | null
+  readonly processed: number
+  readonly changed: number
+}
+
+type Progress = Pick<Batch, "changed" | "processed"> & { readonly revision: bigint }
+
+interface Decider extends ModerationLog.AuditInfo {
+  readonly role: Role
+}
+
+/** Keeps the row within the size limit of replication. The log has the whole reason. */
+const reasonCodePointsMax = 1_000
+
+const tables = "account_batches b LEFT JOIN account_batch_progress p ON p.batch = b.id"
+const processed = "CASE WHEN p.revision = b.revision THEN p.processed ELSE 0 END"
+const progress = `${processed} AS processed, CASE WHEN p.action = b.action THEN p.changed ELSE 0 END AS changed`
+
+/** `global_id()` puts the datacenter into these bits. */
+const isOwn = "(b.id >> 16) & 63 = own_datacenter()"
+
+/** Follows `FROM`. */
+export const unfinished = `${tables} WHERE ${processed} < b.size AND ${isOwn}`
+
+/** A slice commits with its progress. The latest decision goes first, so that it need not wait for a large batch. */
+const processSlice = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, limit: number) {
+  // Serializes the slices of two runners. A lock on the batch's row would also delay the request for an undo.
+  yield* sql`SELECT 1 FROM pg_advisory_xact_lock(1919905643, hashtext('account_batches'))`
+  const [slice] = yield* sql<BatchActions.Slice & Progress>`
+    SELECT id AS batch, revision, action, actor AS by, role, processed, changed,
+      accounts[processed + 1 : processed + ${limit}::int] AS accounts
+    FROM (SELECT b.*, ${sql.literal(`${progress} FROM ${unfinished}`)} ORDER BY b.revision DESC LIMIT 1) latest`
+  if (slice === undefined) return undefined
+  const accounts = yield* BatchActions.apply(sql, slice)
+  yield* sql`
+    INSERT INTO account_batch_progress (batch, revision, action, processed, changed)
+    VALUES (${slice.batch}, ${slice.revision}, ${slice.action}, ${slice.processed + slice.accounts.length},
+      ${slice.changed + accounts.length})
+    ON CONFLICT (batch) DO UPDATE SET revision = excluded.revision, action = excluded.action,
+      processed = excluded.processed, changed = excluded.changed`
+  return accounts
+})
+
+export const make = (sql: SqlClient.SqlClient) => {
+  const select = (condition: Statement.Fragment) => sql<Batch>`
+    SELECT b.id, b.size, b.reason, b.created_at AS "createdAt", b.action, b.actor AS by,
+      (SELECT username FROM accounts WHERE id = b.actor AND NOT gone) AS "byUsername",
+      ${sql.literal(`${progress} FROM ${tables}`)} WHERE ${condition}`
+
+  const byId = (id: bigint): Sql<Batch | undefined> => Effect.map(select(sql`b.id = ${id}`), ([batch]) => batch)
+
+  const logAction = Effect.fnUntraced(function*(id: bigint, decider: Decider) {
+    const batch = (yield* byId(id))!
+    yield* ModerationLog.record(sql, decider, `${batch.action}_batch`, { subject: String(batch.size) })
+    return batch
+  })
+
+  return operations("BatchRows", {
+    byId,
+    page: (query: CursorQuery): Sql<ReadonlyArray<Batch>> =>
+      Effect.map(select(pageBy(sql, "b.id", query)), (rows) => newestFirst(query, rows)),
+    /** `accounts` must have no duplicates. */
+    create: (action: Batches.FirstAction, accounts: ReadonlyArray<bigint>, decider: Decider): Sql<Batch> =>
+      sql.withTransaction(Effect.flatMap(
+        sql<{ id: bigint }>`
+          INSERT INTO account_batches (accounts, size, action, actor, role, reason)
+          VALUES (${int8s(accounts)}, ${accounts.length}, ${action}, ${decider.by}, ${decider.role},
+            left(${storable(decider.reason)}, ${reasonCodePointsMax}::int))
+          RETURNING id`,
+        ([made]) => logAction(made!.id, decider)
+      )),
+    /** Returns undefined for an unknown batch, and `Conflict` if the action cannot follow the current one. */
+    setAction: (id: bigint, action: Batches.LaterAction, decider: Decider): Sql<Batch | "Conflict" | undefined> =>
+      sql.withTransaction(Effect.gen(function*() {
+        // Before the row, in the order in which replication takes its locks.
+        yield* sql`LOCK TABLE account_batches IN ROW EXCLUSIVE MODE`
+        const [batch] = yield* select(sql`b.id = ${id} FOR UPDATE OF b`)
+        if (batch === undefined) return undefined
+        if (!Batches.mayFollow(action, batch.action, batch.processed === batch.size)) return "Conflict" as const
+        yield* sql`
+          UPDATE account_batches SET revision = DEFAULT, action = ${action}, actor = ${decider.by}, role = ${decider.role}
+          WHERE id = ${id}`
+        return yield* logAction(id, decider)
+      })),
+    /** Processes up to `limit` accounts, and returns those that changed. Undefined if no batch waits. */
+    processSlice: (limit: number): Sql<ReadonlyArray<AccountId> | undefined> =>
+      sql.withTransaction(processSlice(sql, limit))
+  })
+}
+
+/** Deletes at most `rows` old batches, whose sanctions stay. Returns how many. */
+export const sweep = (sql: SqlClient.SqlClient, rows: number): Sql<number> =>
+  Effect.map(
+    sql`
+      WITH old AS (
+        DELETE FROM account_batches WHERE id = ANY(ARRAY(
+          SELECT b.id FROM ${sql.literal(`${tables} WHERE ${processed} = b.size AND ${isOwn}`)}
+            AND b.created_at < now() - ${Batches.retentionDays}::int * interval '1 day'
+          LIMIT ${rows} FOR UPDATE OF b SKIP LOCKED
+        )) RETURNING id
+      )
+      DELETE FROM account_batch_progress WHERE batch IN (TABLE old) RETURNING 1`,
+    (deleted) => deleted.length
+  )
