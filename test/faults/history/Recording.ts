@@ -46,7 +46,7 @@ export const client = (history: History, { fronts, name: person, token }: Person
     const json = yield* Effect.tryPromise(() => response.json())
     const isPartial = ["x-rookery-partial", "x-rookery-owning-datacenter"].some((name) => response.headers.has(name))
     if (status === 503 || (isPartial && method === "GET")) return undefined
-    if (status === 200) return { url, json }
+    if (status === 200) return { url, json, isDegraded: response.headers.get("x-rookery-degraded") === "database" }
     // A repeated deletion finds nothing.
     if (status === 404 && (method === "GET" || method === "DELETE")) return { url, json: undefined }
     return yield* violated("a valid request succeeds, or gets 503", { person, method, url, status, json })
@@ -69,6 +69,8 @@ export const client = (history: History, { fronts, name: person, token }: Person
     const from = now()
     const response = yield* attempt("GET", path)
     if (response === undefined) return undefined
+    // Without Postgres, a response says that it lacks viewer state. Its posts must still be current.
+    if (response.isDegraded && !key.startsWith(keyOfPost(""))) return undefined
     const operation = { person, key, value: valueOf(response.json), from, to: now(), url: response.url }
     history.reads.push(operation)
     return operation.value

@@ -15,6 +15,7 @@ import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import { nameOf } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
+import * as RepeatedChanges from "./RepeatedChanges.ts"
 
 /**
  * Maximum changes in one transaction, and maximum messages read for it. In quiet times, a message has one or two
@@ -32,6 +33,8 @@ const failedPauseMillis = 500
 interface Message {
   readonly arrival: IncomingMessage
   readonly changes: ReadonlyArray<ReplicatedChange>
+  /** Whether an earlier attempt may have committed the changes. */
+  readonly isRepeated: boolean
 }
 
 export interface ApplierDeps {
@@ -63,7 +66,7 @@ const read = (
       if (decoded._tag === "Refused") yield* refuse(context, origin, arrival, decoded.reason)
       else {
         if (decoded.unknown !== undefined) yield* report(context, origin, arrival, "unknown")
-        messages.push({ arrival, changes: decoded.changes })
+        messages.push({ arrival, changes: decoded.changes, isRepeated: arrival.deliveries > 1 })
       }
     }
     return messages
@@ -92,7 +95,8 @@ const applyBatch = (
     const applied = yield* context.gossip.apply(origin, changes)
     measure(nameOf(context, origin), changes)
     if (applied.unknownOldPosts.length > 0) askPosts(origin, applied.unknownOldPosts)
-    yield* listener.onApplied(changes, applied)
+    const repeated = messages.flatMap((message) => message.isRepeated ? message.changes : [])
+    yield* listener.onApplied(changes, RepeatedChanges.addTo(applied, context.datacenters, repeated))
     // Acknowledge last. If the runner dies before it has invalidated the fronts' caches, the next one gets the messages
     // again and does it.
     yield* Effect.forEach(messages, ({ arrival }) => arrival.ack, { discard: true })
@@ -103,7 +107,7 @@ const applyBatch = (
  * unavailable, none is refused.
  */
 const applyAlone = (context: GossipContext, origin: number, deps: ApplierDeps, message: Message) =>
-  applyBatch(context, origin, deps, [message]).pipe(
+  applyBatch(context, origin, deps, [{ ...message, isRepeated: true }]).pipe(
     Effect.catch((error) =>
       Effect.gen(function*() {
         Metrics.gossipFailures.at(nameOf(context, origin)).value++

@@ -1,0 +1,29 @@
+import { assert, it } from "@effect/vitest"
+import { StoreError } from "@rookery/store/internal/StoreError"
+import { Effect } from "effect"
+import * as Applier from "../../src/gossip/Applier.ts"
+import * as LinksMemory from "../../src/memory/LinksMemory.ts"
+import * as GossipMessage from "../../src/messages/GossipMessage.ts"
+import * as Fixture from "./GossipFixture.ts"
+
+const all = ["delete", "edit", "update"]
+
+it.live.each([
+  ["a first delivery", 1, 0, []],
+  ["a second delivery", 2, 0, all],
+  ["a retry after a lost commit response", 1, 1, all]
+])("events and invalidations of changes that are stored already: %s (I9)", ([, deliveries, failures, expected]) =>
+  Effect.gen(function*() {
+    let attempts = 0
+    const timeout = new StoreError({ operation: "apply", cause: new Error("timeout") })
+    const apply = () => attempts++ < failures ? Effect.fail(timeout) : Effect.succeed(Fixture.nothingApplied)
+    const context = yield* Fixture.make(LinksMemory.make(Fixture.names), 1, { apply })
+    const { author, id } = Fixture.post(0)
+    const changes = [Fixture.post(0), Fixture.post(0, { version: 2 }), { _tag: "Tombstone", id, author, deletedAt: 1 }]
+    const { message } = Fixture.arrival(GossipMessage.encode("east", changes), deliveries)
+    const heard = []
+    const listener = { onApplied: (_, applied) => Effect.sync(() => heard.push(applied)) }
+    yield* Applier.applyAll(context, 0, { listener, askPosts: () => {} }, [message])
+    assert.sameMembers(heard[0].liveEvents.map(({ kind }) => kind), expected)
+    assert.lengthOf(heard[0].changedPosts, expected.length)
+  }))
