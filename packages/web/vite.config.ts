@@ -15,7 +15,9 @@ const groups = [
 ]
 
 /** The first scripts list the names of all others, so short names bring the first post sooner. */
-const chunkFileNames = ({ isDynamicEntry, name }: { readonly isDynamicEntry: boolean; readonly name: string }): string =>
+const chunkFileNames = (
+  { isDynamicEntry, name }: { readonly isDynamicEntry: boolean; readonly name: string }
+): string =>
   isDynamicEntry || groups.some((group) => group.name === name) ? "assets/[name]-[hash].js" : "assets/[hash].js"
 
 export default defineConfig(({ command, isSsrBuild = false }) => ({

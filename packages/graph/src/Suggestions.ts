@@ -1,11 +1,11 @@
 /**
- * Suggests people to follow. Three things give a person points:
- * - People whom the viewer follows follow them. A followee who follows few people gives more points to each (as in
+ * Suggests people to follow. Three things give a candidate points:
+ * - The viewer's followees follow the candidate. A followee who follows few people gives more points to each (as in
  *   Adamic and Adar, 2003).
- * - People with the same taste follow them. A random walk goes from the viewer to a followee, back to one of the
+ * - People with the same taste follow the candidate. A random walk goes from the viewer to a followee, back to one of the
  *   followee's followers, and on to somebody whom this follower follows (as in SALSA; Gupta et al., "WTF: The Who to
  *   Follow Service at Twitter", 2013).
- * - Many people follow them. This matters only as long as the first two say little.
+ * - The candidate is popular. Popularity matters only while the first two signals are weak.
  *
  * Only follows that the viewer may learn about count. The bench `relations` measures the quality.
  *
@@ -23,27 +23,24 @@ import type { ScoreTable } from "./ScoreTable.ts"
 import { includes, sample } from "./SortedNumbers.ts"
 import * as Viewer from "./Viewer.ts"
 
-/** Bounds of the work. Longer lists are sampled evenly. So one question adds at most 38,000 scores. */
+/** Bounds of the work. Longer lists are sampled evenly. So a query adds at most 38,000 scores. */
 export const bounds = {
-  /** People whom the viewer follows, and whom each of them follows. */
+  /** Sample sizes: the viewer's followees, and the followees of each followee. */
   followees: 50,
   followedByEach: 200,
-  /** People with the same taste, over all followees, and whom each of them follows. */
+  /** Sample sizes: people with the same taste in total, and the followees of each such person. */
   similar: 500,
   followedBySimilar: 50
 } as const
 
-/**
- * Points of the first kind compared with those of the second, and of popularity. The benchmark `relations` measures
- * them.
- */
+/** The weights of followees' follows and of popularity, relative to the random walk. See the bench `relations`. */
 const friendWeight = 0.3
 const popularWeight = 5
 
 /** A followee with this many followers counts half. With fewer, popularity decides more. */
 const fewFollowers = 3
 
-/** Without any follow, only popularity is left. It must count a little. */
+/** A minimal weight, so that popularity ranks the candidates of a viewer who follows nobody. */
 const popularityAlone = 1e-9
 
 /** More people than asked for are ranked, since some may not be suggested. */
@@ -77,11 +74,11 @@ export interface Sources {
   readonly discountedAmong?: (nos: ReadonlyArray<number>) => Effect.Effect<ReadonlySet<number>, StoreError>
 }
 
-/** Returns those accounts whose follows the viewer may learn about. */
+/** Returns the accounts whose follows the viewer may learn about. */
 const open = (lists: FollowLists, viewer: Viewer.Viewer, nos: Uint32Array): Effect.Effect<Uint32Array, StoreError> =>
   Effect.map(Viewer.factsOf(lists, viewer, nos), (found) => nos.filter((_, i) => isFollowVisible(found[i]!, 0)))
 
-/** Returns people with the same taste, each with the chance that the random walk visits them. */
+/** Returns people with the same taste, each with the probability of a visit by the random walk. */
 const similarPeople = (viewer: Viewer.Viewer, followers: ReadonlyArray<Uint32Array>): ReadonlyMap<number, number> => {
   const chances = new Map<number, number>()
   const each = Math.ceil(bounds.similar / Math.max(1, followers.length))
@@ -93,7 +90,7 @@ const similarPeople = (viewer: Viewer.Viewer, followers: ReadonlyArray<Uint32Arr
   return chances
 }
 
-/** Adds points for everybody in a list. Takes at most `max` of them, evenly spread. */
+/** Adds points for everybody in a list. Takes at most `max` people, evenly spread. */
 const addAll = (scores: ScoreTable, nos: Uint32Array, max: number, points: number): void => {
   const step = Math.max(1, nos.length / max)
   for (let at = 0; at < nos.length; at += step) scores.add(nos[Math.floor(at)]!, points)
@@ -121,7 +118,7 @@ const readNeighbours = (lists: FollowLists, viewer: Viewer.Viewer, { discountedA
     return { byFriends, followers, chances, similar, bySimilar: yield* lists.read("followees", similar) }
   })
 
-/** Sorts people by their points again, with more points for those in the viewer's community. */
+/** Sorts people by points again, with a bonus for members of the viewer's community. */
 const byCommunity = (
   lists: FollowLists,
   viewer: number,
@@ -135,7 +132,7 @@ const byCommunity = (
     return pointsOf.sort((a, b) => b.points - a.points).map(({ no }) => no)
   })
 
-/** Adds all points and returns the best people. Runs without a pause, since all questions share the table. */
+/** Adds all points and returns the best people. Must be synchronous, since all queries share the table. */
 const rank = (
   scores: ScoreTable,
   viewer: Viewer.Viewer,

@@ -34,10 +34,7 @@ const onNetwork = (millis) => {
     }).finally(() => open.delete(signal)))
   const stalls = makeStalls()
   const results = []
-  const read = (path) =>
-    void stalls.unlessStalled(path).then((answer) =>
-      results.push(answer?.status ?? "copy")
-    )
+  const read = (path) => void stalls.unlessStalled(path).then((answer) => results.push(answer?.status ?? "copy"))
   return { open, read, results, stalls }
 }
 

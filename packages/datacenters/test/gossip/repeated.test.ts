@@ -12,18 +12,26 @@ it.live.each([
   ["a first delivery", 1, 0, []],
   ["a second delivery", 2, 0, all],
   ["a retry after a lost commit response", 1, 1, all]
-])("events and invalidations of changes that are stored already: %s (I9)", ([, deliveries, failures, expected]) =>
-  Effect.gen(function*() {
-    let attempts = 0
-    const timeout = new StoreError({ operation: "apply", cause: new Error("timeout") })
-    const apply = () => attempts++ < failures ? Effect.fail(timeout) : Effect.succeed(Fixture.nothingApplied)
-    const context = yield* Fixture.make(LinksMemory.make(Fixture.names), 1, { apply })
-    const { author, id } = Fixture.post(0)
-    const changes = [Fixture.post(0), Fixture.post(0, { version: 2 }), { _tag: "Tombstone", id, author, deletedAt: 1 }]
-    const { message } = Fixture.arrival(GossipMessage.encode("east", changes), deliveries)
-    const heard = []
-    const listener = { onApplied: (_, applied) => Effect.sync(() => heard.push(applied)) }
-    yield* Applier.applyAll(context, 0, { listener, askPosts: () => {} }, [message])
-    assert.sameMembers(heard[0].liveEvents.map(({ kind }) => kind), expected)
-    assert.lengthOf(heard[0].changedPosts, expected.length)
-  }))
+])(
+  "events and invalidations of changes that are stored already: %s (I9)",
+  ([, deliveries, failures, expected]) =>
+    Effect.gen(function*() {
+      let attempts = 0
+      const timeout = new StoreError({ operation: "apply", cause: new Error("timeout") })
+      const apply = () => attempts++ < failures ? Effect.fail(timeout) : Effect.succeed(Fixture.nothingApplied)
+      const context = yield* Fixture.make(LinksMemory.make(Fixture.names), 1, { apply })
+      const { author, id } = Fixture.post(0)
+      const changes = [Fixture.post(0), Fixture.post(0, { version: 2 }), {
+        _tag: "Tombstone",
+        id,
+        author,
+        deletedAt: 1
+      }]
+      const { message } = Fixture.arrival(GossipMessage.encode("east", changes), deliveries)
+      const heard = []
+      const listener = { onApplied: (_, applied) => Effect.sync(() => heard.push(applied)) }
+      yield* Applier.applyAll(context, 0, { listener, askPosts: () => {} }, [message])
+      assert.sameMembers(heard[0].liveEvents.map(({ kind }) => kind), expected)
+      assert.lengthOf(heard[0].changedPosts, expected.length)
+    })
+)

@@ -7,10 +7,14 @@ export const tables: Readonly<Record<string, Table>> = {
     erasure: { deletedBy: "id" },
     personal: [
       { columns: "username email", move: "otherStep", download: "profile.json" },
-      { columns: `display_name note locked bot discoverable fields default_privacy:privacy
+      {
+        columns: `display_name note locked bot discoverable fields default_privacy:privacy
           default_sensitive:sensitive default_language:language default_quote_policy:quote_policy avatar
           header indexable hide_collections show_media show_media_replies show_featured avatar_description
-          header_description attribution_domains custom`, move: "copied", download: "profile.json" },
+          header_description attribution_domains custom`,
+        move: "copied",
+        download: "profile.json"
+      },
       { columns: "password_hash", move: "copied", download: "secret" },
       { columns: "admin:role role", move: "staysAsRole", download: "profile.json" }
     ],
@@ -139,7 +143,11 @@ export const tables: Readonly<Record<string, Table>> = {
   invitations: {
     purpose: "Invitation links, and the join links of groups.",
     erasure: { deletedBy: "account" },
-    personal: [{ columns: "code note max_uses created_at expires_at", move: "otherStep", download: "invitations.json" }],
+    personal: [{
+      columns: "code note max_uses created_at expires_at",
+      move: "otherStep",
+      download: "invitations.json"
+    }],
     technical: "id datacenter account revoked group_id"
   },
   invitation_uses: {

@@ -67,7 +67,11 @@ export const tables: Readonly<Record<string, Table>> = {
   reports: {
     purpose: "Reports to the moderators.",
     erasure: { keptAs: "reports' comments" },
-    personal: [{ columns: "target:account category comment posts:post_ids rules:rule_ids created_at", move: "staysAsRecord", download: "reports.json" }],
+    personal: [{
+      columns: "target:account category comment posts:post_ids rules:rule_ids created_at",
+      move: "staysAsRecord",
+      download: "reports.json"
+    }],
     technical: "id reporter resolved_at resolved_by automatic updated_at"
   },
   report_assignments: {
@@ -120,7 +124,11 @@ export const tables: Readonly<Record<string, Table>> = {
   appeals: {
     purpose: "Appeals against sanctions.",
     erasure: { erasedWith: "sanctions" },
-    personal: [{ columns: "text:appeal state:appeal created_at:appeal", move: "staysAsRecord", download: "sanctions.json" }],
+    personal: [{
+      columns: "text:appeal state:appeal created_at:appeal",
+      move: "staysAsRecord",
+      download: "sanctions.json"
+    }],
     technical: "sanction decided_by"
   },
   restrictions: {
@@ -171,7 +179,11 @@ export const tables: Readonly<Record<string, Table>> = {
   announcement_reactions: {
     purpose: "Reactions to announcements.",
     erasure: { deletedBy: "account" },
-    personal: [{ columns: "announcement:announcement_id name:emoji", move: "staysWithPosts", download: "announcement_reactions.json" }],
+    personal: [{
+      columns: "announcement:announcement_id name:emoji",
+      move: "staysWithPosts",
+      download: "announcement_reactions.json"
+    }],
     technical: "account created_at"
   },
   announcement_dismissals: {

@@ -5,14 +5,22 @@ export const tables: Readonly<Record<string, Table>> = {
   posts: {
     purpose: "Posts and reposts, partitioned by month. A deletion sets deleted_at, and erasure leaves a tombstone.",
     erasure: { erasedWith: "accounts" },
-    personal: [{ columns: `text:content spoiler:spoiler_text visibility sensitive language mentions media:media_attachments
-          reply_to:in_reply_to_id repost_of:reblog edited_at app:application parts:quote`, move: "staysWithPosts", download: "posts.json" }],
+    personal: [{
+      columns: `text:content spoiler:spoiler_text visibility sensitive language mentions media:media_attachments
+          reply_to:in_reply_to_id repost_of:reblog edited_at app:application parts:quote`,
+      move: "staysWithPosts",
+      download: "posts.json"
+    }],
     technical: "id author author_no version reply_to_author deleted_at conversation arrived content"
   },
   post_edits: {
     purpose: "Earlier versions of edited posts.",
     erasure: { erasedWith: "posts" },
-    personal: [{ columns: "text:history spoiler:history sensitive:history at:history media:history poll:history parts:history", move: "staysWithPosts", download: "posts.json" }],
+    personal: [{
+      columns: "text:history spoiler:history sensitive:history at:history media:history poll:history parts:history",
+      move: "staysWithPosts",
+      download: "posts.json"
+    }],
     technical: "post_id version"
   },
   post_counts: {
@@ -50,7 +58,11 @@ export const tables: Readonly<Record<string, Table>> = {
   scheduled_posts: {
     purpose: "Posts that wait for their time.",
     erasure: { deletedBy: "account" },
-    personal: [{ columns: "scheduled_at draft:params media:media_attachments", move: "preventsMove", download: "scheduled_posts.json" }],
+    personal: [{
+      columns: "scheduled_at draft:params media:media_attachments",
+      move: "preventsMove",
+      download: "scheduled_posts.json"
+    }],
     technical: "id account request_key attempt_at begun"
   },
   likes: {
@@ -120,7 +132,11 @@ export const tables: Readonly<Record<string, Table>> = {
   media: {
     purpose: "Uploads. A row exists before the first object and after the last, so that clean-up survives a crash.",
     erasure: { erasedWith: "accounts" },
-    personal: [{ columns: "objects:file shown:description", move: "staysWithPosts", download: "unposted_pictures.json" }],
+    personal: [{
+      columns: "objects:file shown:description",
+      move: "staysWithPosts",
+      download: "unposted_pictures.json"
+    }],
     technical: "id account purpose state post_id expires_at failure group_id bytes"
   },
   media_conversions: {

@@ -14,7 +14,11 @@ export const tables: Readonly<Record<string, Table>> = {
   follow_requests: {
     purpose: "Requests to follow a locked account or to join a group.",
     erasure: { deletedBy: "account" },
-    personal: [{ columns: "target:account reblogs notify languages", move: "otherStep", download: "follow_requests.json" }],
+    personal: [{
+      columns: "target:account reblogs notify languages",
+      move: "otherStep",
+      download: "follow_requests.json"
+    }],
     technical: "account account_no target_no id created_at"
   },
   blocks: {
@@ -110,16 +114,25 @@ export const tables: Readonly<Record<string, Table>> = {
     technical: ""
   },
   notifications: {
-    purpose: "Notifications. A trigger merges those of one new post or edit, and the column merged has the other kinds.",
+    purpose:
+      "Notifications. A trigger merges those of one new post or edit, and the column merged has the other kinds.",
     erasure: { deletedBy: "account" },
-    personal: [{ columns: "kind object from_account dismissed created_at", move: "staysWithPosts", download: "aboutOthers" }],
+    personal: [{
+      columns: "kind object from_account dismissed created_at",
+      move: "staysWithPosts",
+      download: "aboutOthers"
+    }],
     technical: "id account group_key filtered arrived withdrawn merged"
   },
   notification_policies: {
     purpose: "Whose notifications a person accepts.",
     erasure: { deletedBy: "account" },
-    personal: [{ columns: `not_following:for_not_following not_followers:for_not_followers new_accounts:for_new_accounts
-          private_mentions:for_private_mentions limited_accounts:for_limited_accounts`, move: "copied", download: "settings.json" }],
+    personal: [{
+      columns: `not_following:for_not_following not_followers:for_not_followers new_accounts:for_new_accounts
+          private_mentions:for_private_mentions limited_accounts:for_limited_accounts`,
+      move: "copied",
+      download: "settings.json"
+    }],
     technical: "account"
   },
   notification_requests: {
@@ -150,7 +163,11 @@ export const tables: Readonly<Record<string, Table>> = {
   push_subscriptions: {
     purpose: "Web Push subscriptions, each of which ends with its token or its app's key.",
     erasure: { deletedBy: "account" },
-    personal: [{ columns: "endpoint p256dh auth sealed_token alerts policy language", move: "endsWithLogin", download: "secret" }],
+    personal: [{
+      columns: "endpoint p256dh auth sealed_token alerts policy language",
+      move: "endsWithLogin",
+      download: "secret"
+    }],
     technical: "id token_hash account standard server_key renewed_at app_key"
   },
   push_messages: {
@@ -166,7 +183,11 @@ export const tables: Readonly<Record<string, Table>> = {
   mail_choices: {
     purpose: "Which mails about activity a person wants.",
     erasure: { deletedBy: "account" },
-    personal: [{ columns: "mentions messages follow_requests groups digest language", move: "copied", download: "settings.json" }],
+    personal: [{
+      columns: "mentions messages follow_requests groups digest language",
+      move: "copied",
+      download: "settings.json"
+    }],
     technical: "account"
   },
   mail_progress: {

@@ -24,78 +24,84 @@ const makePhone = ({ base }) => {
 }
 
 it.live("each account's cookie renews its token, and opens nothing else", () =>
-  withFront(Effect.fnUntraced(function*(client) {
-    const ann = yield* client.signUp("ann")
-    const bob = yield* client.signUp("bob")
-    const phone = makePhone(client)
-    const tokens = [yield* phone.logIn("ann"), yield* phone.logIn("bob")]
-    assert.deepStrictEqual(yield* Effect.forEach([ann.id, bob.id, "1", "1; Path=/x"], phone.renew), [
-      ...tokens,
-      401,
-      422
-    ])
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const ann = yield* client.signUp("ann")
+      const bob = yield* client.signUp("bob")
+      const phone = makePhone(client)
+      const tokens = [yield* phone.logIn("ann"), yield* phone.logIn("bob")]
+      assert.deepStrictEqual(yield* Effect.forEach([ann.id, bob.id, "1", "1; Path=/x"], phone.renew), [
+        ...tokens,
+        401,
+        422
+      ])
 
-    const own = "/api/v1/accounts/verify_credentials"
-    const [name] = phone.names(`renewal_${ann.id}`)
-    const value = phone.jar.get(name)
-    assert.strictEqual((yield* phone.visit(own)).status, 401)
-    assert.strictEqual((yield* client.call("GET", own, { token: value })).status, 401)
-    assert.strictEqual((yield* phone.post("/log-in/token")).status, 401)
-    assert.include((yield* phone.visit((yield* makeVisitor(client)).start)).text, 'type="password"')
-    assert.strictEqual((yield* phone.visit(`/log-in/renew?account_id=${ann.id}`)).status, 405)
+      const own = "/api/v1/accounts/verify_credentials"
+      const [name] = phone.names(`renewal_${ann.id}`)
+      const value = phone.jar.get(name)
+      assert.strictEqual((yield* phone.visit(own)).status, 401)
+      assert.strictEqual((yield* client.call("GET", own, { token: value })).status, 401)
+      assert.strictEqual((yield* phone.post("/log-in/token")).status, 401)
+      assert.include((yield* phone.visit((yield* makeVisitor(client)).start)).text, 'type="password"')
+      assert.strictEqual((yield* phone.visit(`/log-in/renew?account_id=${ann.id}`)).status, 405)
 
-    for (const origin of ["https://other.example", "null", ""]) {
-      phone.headers.origin = origin
-      for (const step of ["renew", "remember", "forget"]) {
-        const { headers, status } = yield* phone.post(`/log-in/${step}`, {
-          account_id: ann.id,
-          access_token: tokens[0]
-        })
-        assert.deepStrictEqual([status, headers.getSetCookie()], [403, []], step)
+      for (const origin of ["https://other.example", "null", ""]) {
+        phone.headers.origin = origin
+        for (const step of ["renew", "remember", "forget"]) {
+          const { headers, status } = yield* phone.post(`/log-in/${step}`, {
+            account_id: ann.id,
+            access_token: tokens[0]
+          })
+          assert.deepStrictEqual([status, headers.getSetCookie()], [403, []], step)
+        }
       }
-    }
-    phone.headers.origin = client.base
+      phone.headers.origin = client.base
 
-    // Another app's token, and another account's.
-    assert.strictEqual((yield* phone.post("/log-in/remember", { access_token: ann.token })).status, 403)
-    for (const token of [ann.token, tokens[1]]) {
-      phone.jar.set(name, value.replace(tokens[0], token))
-      assert.strictEqual(yield* phone.renew(ann.id), 401)
-    }
+      // Another app's token, and another account's.
+      assert.strictEqual((yield* phone.post("/log-in/remember", { access_token: ann.token })).status, 403)
+      for (const token of [ann.token, tokens[1]]) {
+        phone.jar.set(name, value.replace(tokens[0], token))
+        assert.strictEqual(yield* phone.renew(ann.id), 401)
+      }
 
-    // A login without a cookie gets one, in place of the oldest of ten.
-    const marker = phone.names("account_")[0].replace(bob.id, "")
-    for (let id = 1; id < 10; id++) phone.jar.set(marker + id, String(id))
-    yield* phone.post("/log-in/remember", { access_token: tokens[0] })
-    assert.strictEqual(yield* phone.renew(ann.id), tokens[0])
-    assert.deepStrictEqual([phone.names("account_").length, phone.jar.has(`${marker}1`)], [10, false])
-  }), { web: noPages }))
+      // A login without a cookie gets one, in place of the oldest of ten.
+      const marker = phone.names("account_")[0].replace(bob.id, "")
+      for (let id = 1; id < 10; id++) phone.jar.set(marker + id, String(id))
+      yield* phone.post("/log-in/remember", { access_token: tokens[0] })
+      assert.strictEqual(yield* phone.renew(ann.id), tokens[0])
+      assert.deepStrictEqual([phone.names("account_").length, phone.jar.has(`${marker}1`)], [10, false])
+    }),
+    { web: noPages }
+  ))
 
 it.live("whatever ends the token ends the cookie", () =>
-  withFront(Effect.fnUntraced(function*(client) {
-    const phone = makePhone(client)
-    const endings = {
-      leaves: Effect.fnUntraced(function*({ id }, access_token) {
-        yield* phone.post("/log-out", { access_token })
-        assert.isEmpty(phone.names(id))
-      }),
-      ends: Effect.fnUntraced(function*({ id, token }) {
-        yield* client.ok("DELETE", "/api/x/account/logins", { token })
-        yield* phone.post("/log-in/forget", { account_id: id })
-        assert.isEmpty(phone.names(id))
-      }),
-      changes: ({ token }) =>
-        client.ok("POST", "/api/x/account/password", { token, json: { password, new_password: "another horse" } }),
-      deletes: ({ token }) => client.ok("POST", "/api/x/account/delete", { token, json: { password } })
-    }
-    for (const [name, end] of Object.entries(endings)) {
-      const { id } = yield* client.signUp(name)
-      const elsewhere = yield* makePhone(client).logIn(name)
-      const token = yield* phone.logIn(name)
-      const before = [...phone.jar]
-      yield* end({ id, token: elsewhere }, token)
-      for (const cookie of before) phone.jar.set(...cookie)
-      assert.strictEqual(yield* phone.renew(id), 401, name)
-      assert.isEmpty(phone.names(id), name)
-    }
-  }), { web: noPages }))
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const phone = makePhone(client)
+      const endings = {
+        leaves: Effect.fnUntraced(function*({ id }, access_token) {
+          yield* phone.post("/log-out", { access_token })
+          assert.isEmpty(phone.names(id))
+        }),
+        ends: Effect.fnUntraced(function*({ id, token }) {
+          yield* client.ok("DELETE", "/api/x/account/logins", { token })
+          yield* phone.post("/log-in/forget", { account_id: id })
+          assert.isEmpty(phone.names(id))
+        }),
+        changes: ({ token }) =>
+          client.ok("POST", "/api/x/account/password", { token, json: { password, new_password: "another horse" } }),
+        deletes: ({ token }) => client.ok("POST", "/api/x/account/delete", { token, json: { password } })
+      }
+      for (const [name, end] of Object.entries(endings)) {
+        const { id } = yield* client.signUp(name)
+        const elsewhere = yield* makePhone(client).logIn(name)
+        const token = yield* phone.logIn(name)
+        const before = [...phone.jar]
+        yield* end({ id, token: elsewhere }, token)
+        for (const cookie of before) phone.jar.set(...cookie)
+        assert.strictEqual(yield* phone.renew(id), 401, name)
+        assert.isEmpty(phone.names(id), name)
+      }
+    }),
+    { web: noPages }
+  ))

@@ -1,6 +1,7 @@
 /**
- * Lets a crowd share the reads of a long thread. They have only ids: what is deleted or hidden is left out afterwards,
- * for each viewer. Nothing invalidates them, since a thread with a crowd changes all the time.
+ * Caches the reads of a long thread with many concurrent readers (a crowd). The results have only ids, and deleted or
+ * hidden replies are filtered afterwards for each viewer. The cache has no invalidation, since a busy thread changes
+ * all the time.
  */
 import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
@@ -18,23 +19,23 @@ type Read<A> = Effect.Effect<A, StoreError>
 type Candidates = Completed<ReadonlyArray<TopOrder.Candidate>>
 
 export interface SharedReads {
-  /** Counts a reader of the post's thread. Returns whether they are part of a crowd. */
+  /** Counts a reader of the post's thread. Returns whether the reader is part of a crowd. */
   readonly admit: (post: Post) => boolean
-  /** Notes how many replies a read has found. The post's counter has only the direct ones. */
+  /** Notes how many replies a read has found. The post's counter has only direct replies. */
   readonly found: (post: Post, replies: number) => void
-  /** For a crowd. Up to `sharedMillis` old. */
+  /** The cached branches, for a reader in a crowd. Up to `sharedMillis` old. */
   readonly branches: (post: Post, query: Replies.BranchQuery) => Read<Replies.Branches>
   /** The candidates that are the same for every viewer, from all datacenters. See `PostStore.topReplies`. */
   readonly candidates: (post: Post, isInCrowd: boolean, screened: number) => Read<Candidates>
 }
 
 const sharedMillis = 2_000
-/** Replies from which a thread is long. */
+/** The number of replies at which a thread counts as long. */
 const longFrom = 100
-/** So many readers of a long thread, each within `sharedMillis` of the last, are no crowd yet. */
+/** Caching starts after this many readers of a long thread, each within `sharedMillis` of the previous reader. */
 export const loneReadersMax = 4
 
-/** The likes of a reply are known where its author is, and the answers where the post's author is. */
+/** Asks all datacenters: a reply's owner has the reply's likes, and the post's owner has the author's answers. */
 const question = {
   name: "top-replies",
   request: Schema.toCodecJson(Schema.Struct({
@@ -50,7 +51,7 @@ const question = {
   }))
 }
 
-/** Shares a read about a post. Its further arguments are numbers, which become a part of the key. */
+/** Shares a read about a post. Further arguments are numbers, which become a part of the key. */
 const shared = <A>(
   read: (post: PostId, author: AccountId, rest: ReadonlyArray<bigint>) => Read<A>,
   rowsOf: (value: A) => number
@@ -74,7 +75,7 @@ const shared = <A>(
 
 type Admission = Pick<SharedReads, "admit" | "found">
 
-/** Everybody reads alone. */
+/** Turns caching off. */
 export const noCrowds: Admission = { admit: () => false, found: () => {} }
 
 const makeAdmission = (): Admission => {
