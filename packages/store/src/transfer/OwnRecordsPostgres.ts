@@ -69,7 +69,7 @@ const selections: Readonly<Record<RecordKind, string>> = {
     SELECT announcement AS cursor, announcement::text AS announcement_id FROM announcement_dismissals WHERE account = $1`,
   safety_mode: `SELECT account AS cursor, ${iso("ends_at")} AS ends_at FROM safety_modes WHERE account = $1`,
   sign_up: `
-    SELECT account AS cursor, reason, host(ip) AS ip, locale, ${iso("created_at")} AS created_at
+    SELECT account AS cursor, reason, locale, ${iso("created_at")} AS created_at
     FROM sign_ups WHERE account = $1`,
   login_methods: `
     SELECT id AS cursor, kind, name, ${iso("created_at")} AS created_at, ${iso("used_at")} AS used_at

@@ -125,7 +125,9 @@ export const tables: Readonly<Record<string, Table>> = {
     purpose: "A person's application and its state. A pending account has disabled_at set without being suspended.",
     erasure: { deletedBy: "account" },
     personal: [
-      { columns: "reason ip locale created_at", move: "staysAsRecord", download: "sign_up.json" },
+      { columns: "reason locale created_at", move: "staysAsRecord", download: "sign_up.json" },
+      // Any app with the scope `read` can request the download.
+      { columns: "ip", move: "staysAsRecord", download: "staffOnly" },
       { columns: "invited_by", move: "staysAsRecord", download: "aboutOthers" }
     ],
     technical: "account approved confirmed pending username email vouched"

@@ -71,7 +71,7 @@ const entriesOf = (sources: Sources, pictures: DownloadDocuments.Pictures): Read
     records("dismissed_suggestions", "suggested people you dismissed"),
     records("read_announcements", "announcements you have read"),
     records("safety_mode", "when your safety mode ends"),
-    records("sign_up", "when, why and from which IP address you signed up"),
+    records("sign_up", "when and why you signed up"),
     records("login_methods", "your second factors, passkeys and single sign-on, without their secrets"),
     records("active_days", "the days on which you used the server (UTC)"),
     ["logins.json", "apps and browsers that are logged in", DownloadDocuments.answer(sources, "/api/x/account/logins")]
