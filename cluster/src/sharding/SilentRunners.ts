@@ -4,6 +4,7 @@
  *
  * The pings also keep a connection open, whose end tells `RunnerProbe` of a crash.
  */
+import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Logs from "@rookery/observe/internal/Logs"
 import { Effect, FiberMap } from "effect"
@@ -16,13 +17,16 @@ const LIST_INTERVAL_MS = 1000
 /** Waits 1.2 s in several steps. If this process itself was paused, it reads the answer before the last step. */
 const patience = Effect.repeat(Effect.delay(RunnerProbe.suspect, 200), { times: 5 })
 
-const watchOne = (runners: Runners.Runners["Service"], address: RunnerAddress.RunnerAddress) => {
+/** Keeps the runner's name in `silent` while the runner does not answer. */
+const watchOne = (runners: Runners.Runners["Service"], address: RunnerAddress.RunnerAddress, silent: Set<string>) => {
+  const runner = RunnerProbe.nameOf(address)
   let silentSince: number | undefined
   const ping = Effect.gen(function*() {
     const sentAt = performance.now()
     const warn = Effect.suspend(() => {
       if (silentSince !== undefined) return Effect.void
       silentSince = sentAt
+      silent.add(runner)
       return Effect.logWarning(Logs.names.runnerSilent)
     })
     const timer = patience.pipe(Effect.andThen(warn), Effect.andThen(Effect.never))
@@ -33,8 +37,9 @@ const watchOne = (runners: Runners.Runners["Service"], address: RunnerAddress.Ru
       millis: Math.round(performance.now() - silentSince)
     })
     silentSince = undefined
+    silent.delete(runner)
+    ClusterHealth.state.isOnlyRunnerSilent = false
   })
-  const runner = RunnerProbe.nameOf(address)
   return Effect.annotateLogs(Jobs.run({ name: `runner-ping:${runner}`, everyMillis: PING_INTERVAL_MS }, ping), {
     runner
   })
@@ -48,15 +53,25 @@ export const watch = Effect.fnUntraced(function*(self: RunnerAddress.RunnerAddre
   const runners = yield* Runners.Runners
   const isFront = (yield* ShardingConfig.ShardingConfig).assignedShardGroups.length === 0
   const watched = yield* FiberMap.make<string>()
+  const silent = new Set<string>()
+  yield* Effect.addFinalizer(() => Effect.sync(() => ClusterHealth.state.isOnlyRunnerSilent = false))
   const update = Effect.gen(function*() {
     const wanted = new Map(
       (yield* RunnerProbe.neighboursOf(self)).slice(0, isFront || RunnerProbe.isSuspicious() ? undefined : 1).map((
         address
       ) => [RunnerProbe.nameOf(address), address])
     )
-    for (const [name] of [...watched]) if (!wanted.has(name)) yield* FiberMap.remove(watched, name)
+    // A runner that hangs leaves the list when its locks expire. Without a successor, the front goes on watching it.
+    const isOnlyRunnerSilent = isFront && silent.size === 1 && [...wanted.keys()].every((name) => silent.has(name))
+    ClusterHealth.state.isOnlyRunnerSilent = isOnlyRunnerSilent
+    if (isOnlyRunnerSilent) return
+    for (const [name] of [...watched]) {
+      if (wanted.has(name)) continue
+      yield* FiberMap.remove(watched, name)
+      silent.delete(name)
+    }
     for (const [name, address] of wanted) {
-      yield* FiberMap.run(watched, name, watchOne(runners, address), { onlyIfMissing: true })
+      yield* FiberMap.run(watched, name, watchOne(runners, address, silent), { onlyIfMissing: true })
     }
   })
   const failure = "Reading the runners failed"

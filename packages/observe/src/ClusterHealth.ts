@@ -14,6 +14,8 @@ interface State {
   locksConfirmedAt: number
   /** Runners at which the messages of this front wait too long (`RunnerBreaker` in `cluster`). */
   overloadedRunners: number
+  /** Whether this front knows only one runner, and that runner hangs (`SilentRunners` in `cluster`). */
+  isOnlyRunnerSilent?: boolean
 }
 
 export const state: State = { locksLostAt: undefined, locksConfirmedAt: -Infinity, overloadedRunners: 0 }

@@ -1,5 +1,6 @@
 /** Reads the ids of a person's home timeline. */
 import type { Entry } from "@rookery/domain/internal/timelines/TimelinePage"
+import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import type { HomeQuery, TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect } from "effect"
@@ -36,7 +37,8 @@ export const withFallback = (deps: Needs): Needs["skeleton"] => {
     )
   return {
     home: (me, query) =>
-      Effect.catch(
+      // Once the only runner has lost its shards, a request would wait for an owner, and never reach a breaker.
+      ClusterHealth.state.isOnlyRunnerSilent === true ? fallback(me, query) : Effect.catch(
         deps.skeleton.home(me, query),
         (error) => error === runnerSilent ? fallback(me, query) : Effect.fail(error)
       )
