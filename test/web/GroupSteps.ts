@@ -39,3 +39,26 @@ export const staffMenuFits = async (page: Page): Promise<void> => {
   await page.locator(".menu a[href='/admin']").waitFor()
   assert.strictEqual(await page.locator("nav.menu").evaluate((menu) => menu.scrollHeight - menu.clientHeight), 0)
 }
+
+export const readsAsStaff = async (page: Page, group: string, post: string): Promise<void> => {
+  await page.locator(".group-row", { hasText: group }).getByRole("button", { name: "Read posts" }).click()
+  await sees(page, "The moderation log records that you read it.")
+  await confirm(page, "Read posts")
+  await postWith(page, post).waitFor()
+  await isAccessible(page)
+  await page.goto("/admin/log")
+  await sees(page, "read the private group")
+}
+
+/** Fills in the form for a private class, with the username of a member. */
+export const triesTakenName = async (page: Page): Promise<void> => {
+  await page.getByLabel("Name", { exact: true }).fill("Class 5b")
+  await page.getByLabel("Username").fill("marta")
+  await page.getByLabel("Description").fill("Homework, trips and questions.")
+  await page.getByLabel("Rules", { exact: true }).fill("Be kind.\nNo answers before Friday.")
+  await page.getByLabel("Private group").check()
+  assert.isTrue(await page.getByLabel("By invitation only").isChecked())
+  await press(page, "Create group")
+  await sees(page, "This username is already taken.")
+  await isAccessible(page)
+}

@@ -137,7 +137,7 @@ describe("reading", () => {
       Object.defineProperty(navigator, "languages", { value: ["fi", location.search.slice(1)] })`)
     for (const { code } of languages) {
       await page.goto(`/@marta/${site().seeded.posts[0]}?${code}`)
-      await page.locator(`[role=alert][lang=${code}]`, { hasText: "16.4" }).waitFor()
+      assert.include(await page.locator(`[role=alert][lang=${code}]`).innerText(), "16.4")
     }
     await postWith(page, "Does anybody know what is nesting").waitFor()
     await close()

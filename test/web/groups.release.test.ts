@@ -1,6 +1,6 @@
 /** Groups in a real browser: a private class, a public club with its moderator's tools, and the server's staff. */
 import { assert, describe, it } from "@effect/vitest"
-import { deleteGroup, findsOnly, opensRequests, staffMenuFits } from "./GroupSteps.ts"
+import { deleteGroup, findsOnly, opensRequests, readsAsStaff, staffMenuFits, triesTakenName } from "./GroupSteps.ts"
 import {
   audienceIs,
   choose,
@@ -29,15 +29,7 @@ describe("a group", () => {
     const teacher = await visitAs(site(), "ada", "/groups")
     const { page } = teacher
     await follow(page, "New group")
-    await page.getByLabel("Name", { exact: true }).fill("Class 5b")
-    await page.getByLabel("Username").fill("marta")
-    await page.getByLabel("Description").fill("Homework, trips and questions.")
-    await page.getByLabel("Rules", { exact: true }).fill("Be kind.\nNo answers before Friday.")
-    await page.getByLabel("Private group").check()
-    assert.isTrue(await page.getByLabel("By invitation only").isChecked())
-    await press(page, "Create group")
-    await sees(page, "This username is already taken.")
-    await isAccessible(page)
+    await triesTakenName(page)
     teacher.problems.length = 0
     await page.getByLabel("Username").fill("class5b")
     await press(page, "Create group")
@@ -392,13 +384,7 @@ describe("a group", () => {
       assert.deepStrictEqual<unknown>(await callX("noor", "GET", "groups/permission"), { allowed: false })
     )
     await isAccessible(page)
-    await page.locator(".group-row", { hasText: "choir" }).getByRole("button", { name: "Read posts" }).click()
-    await sees(page, "The moderation log records that you read it.")
-    await confirm(page, "Read posts")
-    await postWith(page, "A song for the mayor").waitFor()
-    await isAccessible(page)
-    await page.goto("/admin/log")
-    await sees(page, "read the private group")
+    await readsAsStaff(page, "choir", "A song for the mayor")
 
     await page.goto("/admin/invitations")
     await page.getByRole("checkbox", { name: "crew" }).check()

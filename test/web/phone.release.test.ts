@@ -36,6 +36,7 @@ describe("a keyboard", () => {
     await openKeyboard(page, 60)
     await isBetween(60, 604, page.getByRole("button", { name: "Add a poll" }))
     await isBetween(-1_000, 560, textBox(page))
+    assert.isTrue(await textBox(page).evaluate((one) => one.matches(":focus")))
     await openAudience(page)
     await openTools(page)
     for (const one of [send(page), page.getByLabel("Who can quote"), page.locator(".main-tools")]) {
@@ -51,6 +52,7 @@ describe("a keyboard", () => {
     await page.getByLabel("Write a message").focus()
     await openKeyboard(page, 100)
     await isBetween(100, 644, page.locator(".chat"))
+    assert.isTrue(await page.getByLabel("Write a message").isVisible())
 
     const id = await write("kenji", "A line\n".repeat(11))
     for (const text of ["One", "Two", "Three"]) await write("sam", text, { in_reply_to_id: id })
@@ -157,6 +159,7 @@ describe("while one reads", () => {
     const video = page.locator("main .post video")
     await isBetween(0, 844, video)
     await video.evaluate((one) => Object.assign(one, { loop: true }).play())
+    assert.isFalse(await video.evaluate((one) => one.paused))
     await video.evaluate((one) => one.ownerDocument.defaultView.scrollBy(0, one.getBoundingClientRect().bottom + 50))
     await until(page, "document.querySelector('main .post video').paused")
     await close()

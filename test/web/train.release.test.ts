@@ -73,6 +73,7 @@ it("replaces the copy of a post when the network is back", async () => {
   await postWith(page, "At noon").waitFor()
   network.fail(undefined)
   await postWith(page, "At one").waitFor({ timeout: 60_000 })
+  assert.strictEqual(await postWith(page, "At noon").count(), 0)
 }, 180_000)
 
 it("gets a reply to the ping of a quiet socket", async () => {

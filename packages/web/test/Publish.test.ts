@@ -9,7 +9,7 @@ import { type Draft, type DraftPicture, empty, fieldsOf, isChanged } from "../sr
 import { addPart, changePart, partsOf } from "../src/write/drafts/ThreadParts.ts"
 import { acceptedFiles, acceptedFormats, isReady, limitsOf, mayBePicture } from "../src/write/Limits.ts"
 import { type Progress, publishAll, PublishedEarlier, ThreadGone } from "../src/write/Publish.ts"
-import { stillFitting } from "../src/write/useSuggestions.ts"
+import { stillFitting } from "../src/write/suggestions/useSuggestions.ts"
 
 const thread = (text: string, ...more: ReadonlyArray<string>): Draft => ({
   ...empty,

@@ -1,6 +1,6 @@
 /** Completion follows the rules by which the server reads a post. */
 import { assert, describe, it } from "@effect/vitest"
-import { complete, typedAt } from "../src/write/Completion.ts"
+import { complete, typedAt } from "../src/write/suggestions/Completion.ts"
 
 describe("completion in many scripts", () => {
   it("begins where a mention or hashtag may begin", () => {

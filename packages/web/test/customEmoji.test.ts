@@ -3,7 +3,7 @@ import { assert, it } from "@effect/vitest"
 import { shownMax, usedIn } from "@rookery/domain/internal/community/CustomEmoji"
 import { withEmoji } from "../src/community/EmojiHtml.ts"
 import { nameOf } from "../src/posts/Addresses.ts"
-import { complete, typedAt } from "../src/write/Completion.ts"
+import { complete, typedAt } from "../src/write/suggestions/Completion.ts"
 
 it("replaces known shortcodes, but not in links", () => {
   const emojis = [{ shortcode: "rook", url: "/moving", staticUrl: '/still"' }]

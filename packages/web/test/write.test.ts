@@ -4,11 +4,11 @@ import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { MastoHttpError } from "masto"
 import { onTestFinished, vi } from "vitest"
 import { en } from "../src/words/en.ts"
-import { complete, typedAt } from "../src/write/Completion.ts"
 import { type Draft, empty, fieldsOf, isChanged, newPoll, visibilityOfReply } from "../src/write/drafts/Draft.ts"
 import * as Drafts from "../src/write/drafts/StoredDrafts.ts"
 import { charactersLeft, isReady, limitsOf } from "../src/write/Limits.ts"
 import { attemptFor, problemOf } from "../src/write/Send.ts"
+import { complete, typedAt } from "../src/write/suggestions/Completion.ts"
 
 const limits = limitsOf(undefined)
 const now = Date.parse("2026-12-18T12:00:00Z")

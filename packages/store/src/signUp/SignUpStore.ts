@@ -12,6 +12,8 @@ import * as MemberHelp from "./MemberHelp.ts"
 import * as PersonalInvitations from "./PersonalInvitations.ts"
 import * as SignUpHold from "./SignUpHold.ts"
 
+export type { Hold } from "./SignUpHold.ts"
+
 export type { AddressState } from "./Addresses.ts"
 export type { Application } from "./Applications.ts"
 export type { BlockList } from "./BlockList.ts"

@@ -41,8 +41,7 @@ const Person = ({ checkbox, found }: { readonly checkbox: ReactNode; readonly fo
       </td>
       <td className="quiet">
         <span className="found-origin">
-          <bdi>{found.email}</bdi>
-          <bdi>{found.ip}</bdi>
+          {[found.email, found.ip].map((text) => text && <bdi key={text}>{text}</bdi>)}
         </span>
       </td>
       <td className="quiet table-short">{Times.date(Date.parse(found.createdAt), code)}</td>

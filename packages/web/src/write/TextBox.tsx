@@ -17,8 +17,8 @@ import { pasteFilesTo } from "../fields/Paste.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { directionOfField } from "../posts/Direction.ts"
 import { useWords } from "../words/Words.ts"
-import { complete, typedAt } from "./Completion.ts"
-import { type Suggestion, useSuggestions } from "./useSuggestions.ts"
+import { complete, typedAt } from "./suggestions/Completion.ts"
+import { type Suggestion, useSuggestions } from "./suggestions/useSuggestions.ts"
 
 interface TextBoxProps {
   readonly value: string

@@ -1,5 +1,5 @@
 /** Adds things to a draft, and shows how many characters are left. Rarer tools wait behind "More" until they are in use. */
-import { type ReactNode, type RefObject, useRef, useState } from "react"
+import { type ReactNode, type RefObject, useState } from "react"
 import { EmojiButton } from "../emoji/EmojiButton.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { useTexts } from "../words/Areas.ts"
@@ -68,11 +68,13 @@ export const Counter = ({ left }: { readonly left: number }): ReactNode => {
   )
 }
 
+const suggestedTime = (): string => firstChoice(Date.now())
+
 export const Toolbar = (props: ToolbarProps): ReactNode => {
   const { draft, field, isPublished, isUploading, limits, onAddPart, onChange, onFiles, onSchedule, part } = props
   const { more, threads, write: words } = useWords()
   const texts = useTexts("video", video)
-  const files = useRef<HTMLInputElement>(null)
+  const [fileInput, setFileInput] = useState<HTMLInputElement | null>(null)
   const [isOpen, setOpen] = useState(false)
   const { pictures, poll, warning } = part
   const isScheduled = draft.scheduledAt !== undefined
@@ -80,8 +82,8 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
   const hasPictures = pictures.length > 0 || isUploading
   const isFull = poll !== undefined || pictures.length >= limits.pictures
   const choose = (types: string): void => {
-    files.current!.accept = types
-    files.current!.click()
+    fileInput?.setAttribute("accept", types)
+    fileInput?.click()
   }
   const candidates: ReadonlyArray<Tool | false> = [
     takesFiles(limits) && { icon: "paperclip", label: texts.files.add, isDisabled: isFull, onPress: () => choose("") },
@@ -98,7 +100,7 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
       label: isScheduled ? words.removeTime : words.addTime,
       isOn: isScheduled,
       isDisabled: parts > 1,
-      onPress: () => onSchedule(isScheduled ? undefined : firstChoice(Date.now()))
+      onPress: () => onSchedule(isScheduled ? undefined : suggestedTime())
     },
     onAddPart !== undefined &&
     { icon: "thread", label: threads.add, isDisabled: isScheduled || parts >= partsMax, onPress: onAddPart }
@@ -115,7 +117,7 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
     <>
       <div className="toolbar main-tools">
         <input
-          ref={files}
+          ref={setFileInput}
           type="file"
           hidden
           multiple

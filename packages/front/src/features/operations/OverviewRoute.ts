@@ -8,7 +8,7 @@ import { type OpenProblem, ProblemStore } from "@rookery/store/internal/health/P
 import { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
-import type { Hold } from "@rookery/store/internal/signUp/SignUpHold"
+import type { Hold } from "@rookery/store/internal/signUp/SignUpStore"
 import { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
 import { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
 import { Effect, Schema } from "effect"

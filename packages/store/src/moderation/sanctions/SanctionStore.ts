@@ -17,6 +17,8 @@ import * as ModerationLog from "../ModerationLog.ts"
 import type { Grounds, NewSanction } from "./SanctionWrites.ts"
 import * as SanctionWrites from "./SanctionWrites.ts"
 
+export type { Batch } from "../batches/BatchRows.ts"
+
 export type { NewSanction } from "./SanctionWrites.ts"
 
 export interface Appeal {

@@ -2,7 +2,7 @@
 import type { Role } from "@rookery/domain/internal/accounts/Roles"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Batches from "@rookery/domain/internal/moderation/Batches"
-import type { Batch } from "@rookery/store/internal/moderation/batches/BatchRows"
+import type { Batch } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
 import type { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"

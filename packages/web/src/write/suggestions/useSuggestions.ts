@@ -1,9 +1,9 @@
 /** Finds people, hashtags and custom emoji for what somebody is typing. */
 import { keepPreviousData, queryOptions, useQuery } from "@tanstack/react-query"
 import { useEffect, useState } from "react"
-import type { Account, Api } from "../api/Api.ts"
-import { useApi } from "../api/ApiContext.ts"
-import { customEmojiQuery } from "../community/Queries.ts"
+import type { Account, Api } from "../../api/Api.ts"
+import { useApi } from "../../api/ApiContext.ts"
+import { customEmojiQuery } from "../../community/Queries.ts"
 import type { Typed } from "./Completion.ts"
 
 export interface Suggestion {
