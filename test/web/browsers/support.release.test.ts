@@ -40,9 +40,12 @@ const missing = members.filter((one) => !one.isSupported)
 const missingStatics = new Set(missing.map(({ name, owner }) => `${owner}.${name}`))
 const missingNames = new Set(missing.map(({ name }) => name)).difference(supportedNames)
 
-/** The plugin knows no types, and so no methods. This rule finds calls of names that no class of the old Safari has. */
+/** The plugin misses methods and some classes. This rule finds calls of names that the old Safari has nowhere. */
 const methods = {
   create: (context) => ({
+    "Identifier.callee": (node) => {
+      if (missingStatics.has(`Window.${node.name}`)) context.report({ node, message: node.name })
+    },
     "CallExpression[optional=false] > MemberExpression.callee[computed=false]": ({ object, property }) => {
       const name = `${object.name}.${property.name}`
       if (missingStatics.has(name)) context.report({ node: property, message: `${name}()` })
@@ -88,6 +91,7 @@ const lintStyles = (files) =>
 
 test("scripts", async () => {
   const files = { ...await built("*.js"), "passkey.js": StepPages.script, "reference.js": ReferenceFiles.script }
+  for (const name of Object.keys(files)) files[name] = files[name].replace(Accepted.guardedCall, "")
   const problems = without(lint(files, forScripts), Accepted.inScripts)
   expect(problems.length, problems.join("\n")).toBe(0)
 }, 300_000)

@@ -100,6 +100,6 @@ a.way:hover { background: var(--soft); }
 ul { padding-inline-start: 20px; }
 code { overflow-wrap: anywhere; font-size: .875em; color: var(--quiet); }
 .code { display: block; padding: 12px 16px; border-radius: var(--radius); background: var(--soft);
-  font-size: 1.0625rem; user-select: all; color: inherit; }
+  font-size: 1.0625rem; -webkit-user-select: all; user-select: all; color: inherit; }
 dt { font-weight: 600; margin-top: 10px; }
 dd { margin-inline-start: 16px; }`
