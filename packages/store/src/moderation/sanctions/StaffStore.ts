@@ -12,7 +12,7 @@ import * as AccountSearch from "../batches/AccountSearch.ts"
 import type { AuditInfo } from "../ModerationStore.ts"
 import * as RoleWrites from "./RoleWrites.ts"
 
-export { type Filter, type Standing, statuses } from "../batches/AccountSearch.ts"
+export { type Filter, type Standing, statuses as searchStatuses } from "../batches/AccountSearch.ts"
 
 /** What only the staff sees of an account. */
 export interface AccountDetails {

@@ -1,7 +1,7 @@
 /** Finds the accounts for a batch: page by page to look at them, and all their ids to select them. */
 import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import { accountsMax } from "@rookery/domain/internal/moderation/Batches"
-import { type Filter, type Standing, statuses } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import { type Filter, searchStatuses, type Standing } from "@rookery/store/internal/moderation/sanctions/StaffStore"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../../http/Answer.ts"
 import * as Input from "../../../http/input/Input.ts"
@@ -16,7 +16,7 @@ import * as BatchSchemas from "./BatchSchemas.ts"
 type Needs = AdminAccountJson.Needs
 
 const Filters = Schema.Struct({
-  status: Input.maybe(Schema.Literals(statuses)),
+  status: Input.maybe(Schema.Literals(searchStatuses)),
   name: Term,
   email_domain: Term,
   ip: Network,

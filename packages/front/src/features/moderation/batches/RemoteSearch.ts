@@ -1,7 +1,7 @@
 /** Extends the staff's search to what only an account's own datacenter has: its e-mail address and its posts. */
 import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { accountsMax } from "@rookery/domain/internal/moderation/Batches"
-import { type StaffStore, statuses } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import { searchStatuses, type StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
 import { Effect, Schema, type Scope } from "effect"
 import * as Pages from "../../../datacenters/Pages.ts"
 import { ScatterGather } from "../../../datacenters/ScatterGather.ts"
@@ -17,7 +17,7 @@ const Query = Schema.Struct({
 })
 
 const filterFields = {
-  status: Schema.optional(Schema.Literals(statuses)),
+  status: Schema.optional(Schema.Literals(searchStatuses)),
   name: Text,
   ip: Text,
   joinedAfter: Millis,
