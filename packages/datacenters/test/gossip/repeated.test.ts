@@ -2,6 +2,7 @@ import { assert, it } from "@effect/vitest"
 import { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as Applier from "../../src/gossip/Applier.ts"
+import * as ApplyListener from "../../src/gossip/ApplyListener.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as GossipMessage from "../../src/messages/GossipMessage.ts"
 import * as Fixture from "./GossipFixture.ts"
@@ -35,3 +36,17 @@ it.live.each([
       assert.lengthOf(heard[0].changedPosts, expected.length)
     })
 )
+
+it.live("a post that is edited before its first arrival is invalidated (I9)", () =>
+  Effect.gen(function*() {
+    const sent = []
+    const bus = { publish: (_, data) => Effect.sync(() => sent.push(Buffer.from(data).toString())) }
+    const [plain, edited] = [Fixture.post(0), Fixture.post(0, { version: 2 })]
+    yield* ApplyListener.make({ bus, postsReceived: () => Effect.void }).onApplied(
+      [plain, edited],
+      Fixture.nothingApplied
+    )
+    const invalidations = sent.filter((text) => text.includes("PostChanged")).join()
+    assert.include(invalidations, String(edited.id))
+    assert.notInclude(invalidations, String(plain.id))
+  }))
