@@ -44,6 +44,7 @@ export const streamOf = (tag: string): string => `hashtag&tag=${tag}`
 export const posting = ({ history, people, posts, tag }: Stage, me: Person, random: Seeded): Activity => {
   const client = Recording.client(history, me)
   const others = people.filter(({ id }) => id !== me.id)
+  const remotePeople = others.filter(({ ownFronts }) => !ownFronts.includes(me.ownFronts[0]!)).map(({ name }) => name)
   const live: Array<string> = []
   const changed = new Set<string>()
   let version = 0
@@ -56,7 +57,7 @@ export const posting = ({ history, people, posts, tag }: Stage, me: Person, rand
       status: `${prefix}${value} #${tag}`,
       visibility
     })
-    history.writes.push({ ...sent, key: keyOfPost(json.id), value, events })
+    history.writes.push({ ...sent, key: keyOfPost(json.id), value, events, remotePeople })
     return json.id
   })
   const change = Effect.fnUntraced(function*(id: string, method: string, value: string, event: string) {

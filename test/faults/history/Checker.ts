@@ -83,8 +83,11 @@ const dueEvents = ({ reads }: History, registers: Registers, { events, openedAt,
   [...registers].flatMap(([key, writes]) => {
     const received = events.filter((event) => event.key === key)
     const isDeleted = writes.at(-1)!.value === absent
-    const wasSeen = () =>
-      received.length > 0 || reads.some((read) => read.key === key && read.person === person && read.value !== absent)
+    // A read by id asks the post's own cell. If the deletion reaches the person's cell together with the post, no
+    // timeline or stream there ever has the post.
+    const mayNeverArrive = writes[0]!.from >= openedAt && writes[0]!.remotePeople?.includes(person) === true
+    const wasRead = () => reads.some((read) => read.key === key && read.person === person && read.value !== absent)
+    const wasSeen = () => received.length > 0 || (!mayNeverArrive && wasRead())
     return writes.flatMap(({ events: caused = [], ...write }, i) =>
       caused
         .filter((event) => event.person === person && event.stream === stream && write.from >= openedAt)

@@ -23,6 +23,8 @@ export interface Write extends Operation {
   readonly isDeferred?: boolean
   /** The live events that the write causes. */
   readonly events?: ReadonlyArray<{ readonly person: string; readonly stream: string; readonly name: string }>
+  /** The recipients of these events who are in another cell than the writer. */
+  readonly remotePeople?: ReadonlyArray<string>
 }
 
 export interface LiveEvent {
