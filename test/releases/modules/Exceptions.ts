@@ -184,6 +184,10 @@ const notKept: ReadonlyArray<Exception> = [
     why: "A text of the web app goes, or changes its arguments, with the screen that shows it"
   },
   {
+    lines: /^web\/write\/send explainUnsent\(argument 2\)\.words\.areas\.push: required offer$/,
+    why: "The function reads no texts about push"
+  },
+  {
     lines: /\.doc\.answer: new case /,
     why: "A route describes its answer by a schema instead of a sentence. `documented` still takes a sentence"
   }
