@@ -3,7 +3,8 @@ import { createRequire } from "node:module"
 
 export const oldestSafari = "16.4"
 
-const { api, javascript } = createRequire(import.meta.url)("@mdn/browser-compat-data")
+const require = createRequire(import.meta.url)
+const { api, javascript } = require("@mdn/browser-compat-data")
 
 const isSupported = ({ __compat }): boolean =>
   [__compat.support.safari_ios].flat().some(({ alternative_name, flags, prefix, version_added, version_removed }) =>
@@ -16,7 +17,12 @@ export const members = Object.entries({ ...api, ...javascript.builtins }).flatMa
   [["", entries], ...Object.entries(entries)].flatMap(([key, entry]) => {
     const name = key.replace("_static", "")
     if (!entry.__compat || name.includes("_") || name.includes("@") || name === owner) return []
-    return [{ owner: key === "" ? "Window" : owner, name: name || owner, isStatic: name !== key, isSupported: isSupported(entry) }]
+    return [{
+      owner: key === "" ? "Window" : owner,
+      name: name || owner,
+      isStatic: name !== key,
+      isSupported: isSupported(entry)
+    }]
   })
 )
 

@@ -22,7 +22,11 @@ const spawn = (name: string, args: Array<string>, cwd: string, env = {}) => {
 }
 
 const call = async (url: string, body?: object, method = body ? "POST" : "GET") => {
-  const answer = await fetch(url, { method, body: JSON.stringify(body), signal: AbortSignal.timeout(60_000) })
+  const answer = await fetch(url, {
+    method,
+    ...body && { body: JSON.stringify(body) },
+    signal: AbortSignal.timeout(60_000)
+  })
   const { value } = await answer.json()
   assert(answer.ok, `${value?.error}: ${value?.message} ${JSON.stringify(body)?.slice(-200)}`)
   return value

@@ -9,7 +9,7 @@ import { Linter } from "eslint"
 import compat from "eslint-plugin-compat"
 import { globSync, readFileSync } from "node:fs"
 import { basename, join } from "node:path"
-import { expect, test } from "vitest"
+import { assert, expect, test } from "vitest"
 import * as Accepted from "./Accepted.ts"
 import { members, oldestSafari } from "./OldSafari.ts"
 
@@ -71,12 +71,12 @@ const forStyles = {
 
 test("the checks find what the old Safari lacks", () => {
   for (const script of ["Promise.withResolvers()", "a.checkVisibility()", "a.union(b)", "new CloseWatcher()", "/a/v"]) {
-    expect(without(lint({ "a.js": script }, forScripts), Accepted.inScripts), script).not.toEqual([])
+    assert.isNotEmpty(without(lint({ "a.js": script }, forScripts), Accepted.inScripts), script)
   }
   for (
     const style of ["a { --b: light-dark(red, blue) }", "a { & b { color: red } }", "@starting-style { a { top: 0 } }"]
   ) {
-    expect(without(lintStyles({ "a.css": style }), Accepted.inStyles), style).not.toEqual([])
+    assert.isNotEmpty(without(lintStyles({ "a.css": style }), Accepted.inStyles), style)
   }
 })
 
@@ -93,7 +93,7 @@ test("scripts", async () => {
   const files = { ...await built("*.js"), "passkey.js": StepPages.script, "reference.js": ReferenceFiles.script }
   for (const name of Object.keys(files)) files[name] = files[name].replace(Accepted.guardedCall, "")
   const problems = without(lint(files, forScripts), Accepted.inScripts)
-  expect(problems.length, problems.join("\n")).toBe(0)
+  assert.isEmpty(problems, problems.join("\n"))
 }, 300_000)
 
 test("styles", async () => {
@@ -106,7 +106,7 @@ test("styles", async () => {
     "theme.css": theme
   }
   const problems = without(lintStyles(files), Accepted.inStyles)
-  expect(problems.length, problems.join("\n")).toBe(0)
+  assert.isEmpty(problems, problems.join("\n"))
 }, 300_000)
 
 test("far older browsers can run the scripts that turn them away", async () => {
