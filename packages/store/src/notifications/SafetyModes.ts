@@ -6,7 +6,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { markerTimelines, numberOf } from "@rookery/domain/internal/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
-import { hasRow } from "../db/Lookups.ts"
+import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { idMax } from "../db/Paging.ts"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 
@@ -18,9 +18,15 @@ const filterable =
   (["favourite", "reblog", "follow", "follow_request", "mention", "quote", "group.invitation"] as const)
     .map(numberOf)
 
+const followOfSender = uniqueLookup("follows", { follower: "n.account", followee: "n.from_account" })
+const requestOfSender = uniqueLookup("notification_requests", { account: "n.account", from_account: "n.from_account" })
+
+/** Has the conditions of `keeps_out` inline: a call would run two statements for each of up to 20,000 rows. */
 const isFromStranger = `n.kind IN (${filterable.join()}) AND NOT n.filtered AND NOT n.dismissed
-  AND (${numberOf("status")} = ANY(n.merged)) IS NOT TRUE AND keeps_out(n.account, n.from_account)
-  AND NOT ${hasRow("notification_requests", "account = n.account AND from_account = n.from_account AND accepted")}`
+  AND (${numberOf("status")} = ANY(n.merged)) IS NOT TRUE AND n.from_account <> n.account
+  AND NOT ${hasRow("account_roles", "account = n.from_account")}
+  AND NOT ${hasRow(`${followOfSender} f`, "f.active")}
+  AND NOT ${hasRow(`${requestOfSender} r`, "r.accepted")}`
 
 /** The conversation of the owner of `n`, if `n` tells of a message. */
 const conversationOf = `(

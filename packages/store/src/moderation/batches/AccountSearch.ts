@@ -111,7 +111,7 @@ const conditionsOf = (sql: SqlClient.SqlClient, filter: Filter): ReadonlyArray<S
   ...given(filter.joinedAfter, (millis) => sql`a.id >= ${idAt(millis)}`),
   ...given(filter.joinedBefore, (millis) => sql`a.id < ${idAt(millis)}`),
   ...given(filter.posted, (part) => hasPosted(sql, part, filter)),
-  ...given(filter.batch, (id) => sql`a.id IN (SELECT unnest(accounts) FROM account_batches WHERE id = ${id})`)
+  ...given(filter.batch, (id) => sql`a.id = ANY(ARRAY(SELECT unnest(accounts) FROM account_batches WHERE id = ${id}))`)
 ]
 
 export const make = (sql: SqlClient.SqlClient) => operations("AccountSearch", {
