@@ -8,6 +8,7 @@ const alwaysEmpty = new Set([
   "DELETE /api/x/admin/logo",
   "DELETE /api/x/admin/mail",
   "DELETE /api/x/groups/{id}/link",
+  "DELETE /api/x/safety_mode",
   "GET /api/v1/accounts/{id}/identity_proofs",
   "GET /api/v1/annual_reports",
   "GET /api/v1/domain_blocks",

@@ -6,6 +6,7 @@ import { assert, describe, inject, it } from "@effect/vitest"
 import * as CountCheck from "@rookery/testkit/internal/CountCheck"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import { problems } from "../fixtures/Contract.ts"
 import { eventually, withFront } from "../fixtures/FrontFixture.ts"
 import { journey } from "../fixtures/Journey.ts"
@@ -141,6 +142,8 @@ describe("random requests", () => {
           assert.strictEqual(all.length, 0, `run again with ROOKERY_SEED=${seed}\n${all.join("\n")}`)
           assert.isUndefined(({} as Record<string, unknown>)["polluted"], "no prototype has changed")
           yield* eventually(CountCheck.differences, (differences) => differences.length === 0)
+          // A valid request of the administrator may have held sign-ups, and the journey begins with a sign-up.
+          yield* SqlClient.SqlClient.use((sql) => sql`DELETE FROM sign_up_hold`)
           yield* journey(client, "after")
           // All requests come from one address, many of them on their own connection.
         }), { limits: { newConnectionsPerAddressMax: 1_000_000 } }),

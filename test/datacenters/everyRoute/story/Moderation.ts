@@ -130,7 +130,9 @@ export const sanctions = async ({ actor, ann, join, max, members, mona, olga, st
   await staff(`GET ${admin}`, undefined, refused)
 }
 
-export const batches = async ({ actor, ann, apply, join, max, members, mona, olga, settle, staff }: Cast) => {
+export const batches = async ({ actor, ann, apply, join, max, members, mona, olga, settle, smtpPort, staff }: Cast) => {
+  // An earlier chapter has removed the mail server, and applications are mailed to the staff.
+  await olga("PUT x/admin/mail", { host: "127.0.0.1", port: smtpPort, sender: emailOf("server") })
   const posts = []
   for (const cell of [0, 2]) {
     const seller = await join(actor(`seller${cell}`), cell)

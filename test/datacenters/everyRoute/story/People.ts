@@ -71,13 +71,16 @@ export const follows = async ({ ann, bob, cat, dan, eve, fay, members, visitors 
   await members(`GET v1/accounts/${idOf(bob)}/endorsements`)
 }
 
-export const hiding = async ({ actor, bob, cat, eve, join, members }: Cast) => {
+export const hiding = async ({ actor, bob, cat, eve, join, members, settle }: Cast) => {
   const kim = await join(actor("kim"), 0)
   for (const other of [bob, cat]) await kim(`POST v1/accounts/${idOf(other)}/follow`)
   await bob(`POST v1/accounts/${idOf(kim)}/follow`)
   const { id } = await post(kim, "Kim is new here")
   await kim(`POST v1/accounts/${idOf(cat)}/mute`, { duration: 3_600 })
   await kim("GET v1/mutes")
+  // The mute applies at once. The counters of remote authors come with the next message of the change feed.
+  await kim("GET v1/timelines/home?limit=5", undefined, { steady: (page) => page.map(({ content }) => content) })
+  await settle()
   await kim("GET v1/timelines/home?limit=5")
   await kim(`POST v1/accounts/${idOf(cat)}/unmute`)
   await kim(`POST v1/accounts/${idOf(bob)}/block`)

@@ -108,6 +108,7 @@ export const notifications = async ({ ann, bob, cat, dan, eve, fay, members }: C
   await fay("POST x/notifications/requests/block", { id: [a] })
   await fay("POST v1/notifications/clear")
   await fay("PUT x/safety_mode", { duration: "day" }, { steady: Object.keys })
+  await fay("GET x/safety_mode")
   await fay("DELETE x/safety_mode")
   await fay("GET x/safety_mode")
 }
