@@ -80,6 +80,7 @@ const growing = [
     "on notifications"
   ),
   allow("a notification request counts all that its sender has sent", Infinity, "held.count AS notifications"),
+  allow("a request's newest notifications are sorted out of those", Infinity, "/requests", ") n WHERE r.account = "),
   allow("an author's actor keeps all followers in memory", Infinity, "packed.chunk FROM authors"),
   allow("the staff's view of a delivery counts followers by shard", Infinity, "SELECT follower_shard::int AS shard"),
   allow("a search reads all matches of a period, within a time limit", Infinity, "FROM post_search WHERE words @@"),

@@ -25,6 +25,8 @@ const own = routed
     described[Document.pathOf(pattern)]?.["get"]?.parameters?.some(({ name }) => name === "max_id")
   )
   .map(({ method, pattern }) => `${method} ${pattern}`)
+  // A selection has no pages. Its `max_id` is an upper bound for the accounts of a batch.
+  .filter((name) => name !== "GET /api/x/admin/accounts/selection")
 
 interface Page {
   readonly ids: ReadonlyArray<string>

@@ -230,6 +230,7 @@ const manyOf: ReadonlyArray<Rows> = [
   ["private_mentions", "account", "author"],
   ["conversations", "account", "thread"],
   ["notifications", "account", "id"],
+  ["notification_requests", "account", "id"],
   ["blocks", "account"],
   ["blocks", "target", "account"],
   ["mutes", "account"],

@@ -1,8 +1,9 @@
 /** Every list of the API, each with at least five items. */
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Apps from "../../fixtures/Apps.ts"
-import type { Client, Someone } from "../../fixtures/FrontFixture.ts"
+import { type Client, eventually, type Someone } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 import * as Receivers from "../../fixtures/Receivers.ts"
 import { index } from "../../fixtures/SearchAndTrends.ts"
@@ -149,6 +150,12 @@ export const make = (client: Client) =>
       const [{ id }] = yield* client.ok("GET", "/api/x/sanctions", { token: sam.token })
       yield* client.ok("POST", `/api/x/sanctions/${id}/appeal`, { token: sam.token, json: { text: "It was not me" } })
     }
+    for (let i = 0; i < 5; i++) {
+      const json = { action: "suspend", account_ids: [(yield* client.signUp(`seller${i}`)).id] }
+      yield* client.ok("POST", "/api/x/admin/batches", { token: mona.token, json })
+    }
+    const unfinished = SqlClient.SqlClient.use((sql) => sql.unsafe(`SELECT WHERE ${PendingWork.accountBatches.sql}`))
+    yield* eventually(unfinished, (rows) => rows.length === 0)
     for (let hour = 0; hour < 5; hour++) {
       yield* act(mona, "statuses", { status: "a walk", scheduled_at: `2040-01-01T0${hour}:00:00Z` })
     }
@@ -192,6 +199,8 @@ export const make = (client: Client) =>
       "GET /api/x/admin/accounts": monas("/api/x/admin/accounts"),
       "GET /api/x/admin/accounts/:id/posts": monas(`/api/x/admin/accounts/${mona.id}/posts`),
       "GET /api/x/admin/accounts/:id/sanctions": monas(`/api/x/admin/accounts/${sam.id}/sanctions`),
+      "GET /api/x/admin/accounts/search": monas("/api/x/admin/accounts/search"),
+      "GET /api/x/admin/batches": monas("/api/x/admin/batches"),
       "GET /api/x/admin/appeals": monas("/api/x/admin/appeals"),
       "GET /api/x/statuses/:id/reacted_by": monas(
         `/api/x/statuses/${post}/reacted_by?emoji=${encodeURIComponent("🎉")}`

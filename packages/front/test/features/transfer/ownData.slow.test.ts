@@ -141,7 +141,7 @@ describe("the download of a person's data", () => {
           reactions: { post_id: theirs.id, emoji: "🎉" },
           announcement_reactions: { announcement_id: news.id, emoji: ["🎉"] },
           read_announcements: { announcement_id: news.id },
-          sign_up: { ip: "127.0.0.1", reason: "" },
+          sign_up: { locale: "en", reason: "" },
           logins: { app: { name: "test", website: null } }
         }
         for (const [name, expected] of Object.entries(only)) {
