@@ -71,6 +71,12 @@ const growing = [
   allow("the first read passes the dead entries of cleared notifications", 100, "without rows", "on notifications"),
   allow("housekeeping passes the dead entries of reposts once", 100, "without rows", "using reposts_of_post"),
   allow("a removal passes the dead entries of its followers once", 100, "without rows", 'DELETE FROM "follows"'),
+  allow(
+    "a removal passes the dead entries of its notification requests once",
+    Infinity,
+    'ONLY "public"."notification_requests"',
+    "\nBitmap Index Scan"
+  ),
   allow("the size of a large group of notifications is cached", Infinity, "\nSELECT count(*)::int AS size"),
   allow(
     "no index has the notifications from one sender",
