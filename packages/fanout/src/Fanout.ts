@@ -12,17 +12,18 @@ import type { OnResult } from "./ShardQueue.ts"
 
 type Visit = (shard: number, numbers: Uint32Array, from: number, to: number) => void
 
-/** Visits every shard that must get the post, with the shard's readers: `numbers[from…to)`. */
+/** Visits every shard that must get the post. `numbers[from…to)` are the account numbers of the shard's readers. */
 export type Recipients = (visit: Visit) => void
 
 export interface FanoutJob {
   readonly postId: bigint
   readonly authorNo: number
+  /** The version of the author's fan-out mode. */
   readonly epoch: number
   /**
-   * What to send to the shards. `push` writes the post into the readers' windows. `pull` sends a refresh, which adds
-   * the post to the author feed cache. `both` sends a push and a refresh. `remove` deletes the post; `edit` sends a
-   * live event to online readers.
+   * What to send to the shards. `push` writes the post into the readers' windows (home timelines in memory). `pull`
+   * sends a refresh, which adds the post to the author feed cache. `both` sends a push and a refresh. `remove` deletes
+   * the post; `edit` sends a live event to online readers.
    */
   readonly how: Mode | "remove" | "edit"
   readonly recipients: Recipients
@@ -44,7 +45,7 @@ const firstKindOf: Record<FanoutJob["how"], Kind> = {
   edit: kinds.edit
 }
 
-const nobody = new Uint32Array(0)
+const noReaders = new Uint32Array(0)
 
 /** The number of readers whose windows are prefetched into the CPU's cache together. */
 const groupReaders = 448
@@ -56,9 +57,9 @@ const inGroups = (
   visit: Visit
 ): void => {
   const parts: Array<number> = []
-  let numbers: Uint32Array = nobody
+  let numbers: Uint32Array = noReaders
   let readers = 0
-  const close = () => {
+  const flushGroup = () => {
     if (parts.length === 0) return
     prefetch(numbers, parts)
     for (let i = 0; i < parts.length; i += 3) visit(parts[i]!, numbers, parts[i + 1]!, parts[i + 2]!)
@@ -66,12 +67,12 @@ const inGroups = (
     readers = 0
   }
   recipients((shard, all, from, to) => {
-    if (readers >= groupReaders || all !== numbers) close()
+    if (readers >= groupReaders || all !== numbers) flushGroup()
     numbers = all
     parts.push(shard, from, to)
     readers += to - from
   })
-  close()
+  flushGroup()
 }
 
 /** Combines the results of two records for one shard. The shard must accept both records. */
@@ -91,24 +92,25 @@ export const start = (queues: DeliveryQueues, job: FanoutJob, done: (isComplete:
   const { authorNo, epoch, how, postId, progress } = job
   const kind = firstKindOf[how]
   const header: RecordHeader = { kind, lo: Snowflake.low(postId), hi: Snowflake.high(postId), authorNo, epoch }
-  let open = 1
+  // Starts at 1, so that synchronous results cannot call `done` before all shards are visited.
+  let pending = 1
   let isComplete = true
   const onResult: OnResult = (shard, delivered) => {
     if (delivered) ShardBitmap.add(progress, shard)
     else isComplete = false
-    if (--open === 0) done(isComplete)
+    if (--pending === 0) done(isComplete)
   }
   const prefetch = (numbers: Uint32Array, parts: Parts) =>
     kind === kinds.push && queues.prefetch(authorNo, numbers, parts)
   inGroups(job.recipients, prefetch, (shard, numbers, from, to) => {
     if (ShardBitmap.has(progress, shard)) return
-    open++
+    pending++
     if (how !== "both") return queues.offer(shard, header, numbers, from, how === "pull" ? from : to, onResult)
     const onEither = afterBoth(onResult)
     queues.offer(shard, header, numbers, from, to, onEither)
     queues.offer(shard, { ...header, kind: kinds.refresh }, numbers, from, from, onEither)
   })
-  if (--open === 0) done(isComplete)
+  if (--pending === 0) done(isComplete)
 }
 
 /** Delivers the post. Ends when every shard has answered, and fails if a shard did not accept the post. */

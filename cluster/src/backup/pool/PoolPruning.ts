@@ -12,26 +12,29 @@ import * as Names from "../scheduled/Names.ts"
 import * as PoolIndex from "./PoolIndex.ts"
 import * as PoolNames from "./PoolNames.ts"
 
-/** Another server's index without a backup file counts as a running backup for this long, and then as abandoned. */
+/**
+ * A clone may write indexes under this server's id. Such an index without a backup file counts as a running backup for
+ * this long, and then as abandoned.
+ */
 const RUNNING_MILLIS_MAX = 7 * 86_400_000
 /** Deletions between two checks whether another server has begun a backup. */
 const BATCH_FILES = 200
 
-const stateOf = (files: ReadonlyArray<Names.File>, server: string): string =>
+const indexFingerprint = (files: ReadonlyArray<Names.File>, server: string): string =>
   PoolIndex.backupsIn(files).filter((one) => one.server === server).map(({ name, size }) => `${name} ${size}`).sort()
     .join()
 
-/** Deletes the files that are not in `named`. Stops and returns false if the server's indexes change meanwhile. */
-const deleteOthers = (
+/** Deletes the files that are not in `referenced`. Stops and returns false if the server's indexes change meanwhile. */
+const deleteUnreferenced = (
   destination: Destination,
   pool: string,
-  named: ReadonlySet<string>,
+  referenced: ReadonlySet<string>,
   isUnchanged: Effect.Effect<boolean, AdminError>
 ) =>
   destination.listBelow(pool).pipe(
     Stream.filter((file) => {
       const name = PoolNames.nameIn(pool, file.name)
-      return name !== undefined && !named.has(name)
+      return name !== undefined && !referenced.has(name)
     }),
     Stream.grouped(BATCH_FILES),
     Stream.mapEffect(Effect.fnUntraced(function*(batch) {
@@ -42,8 +45,8 @@ const deleteOthers = (
       })
       return true
     })),
-    Stream.takeUntil((isDone) => !isDone),
-    Stream.runFold(() => true, (_, isDone) => isDone)
+    Stream.takeUntil((wasDeleted) => !wasDeleted),
+    Stream.runFold(() => true, (_, wasDeleted) => wasDeleted)
   )
 
 const pruneServer = Effect.fnUntraced(function*(
@@ -55,13 +58,13 @@ const pruneServer = Effect.fnUntraced(function*(
   const files = yield* destination.list
   const now = yield* Clock.currentTimeMillis
   const present = new Set(files.map(({ name }) => name))
-  const named = new Set(spared)
+  const referenced = new Set(spared)
   const pools = new Set<string>()
-  const released: Array<string> = []
+  const prunedBackups: Array<string> = []
   for (const { name } of PoolIndex.backupsIn(files).filter((one) => one.server === server)) {
-    const mayRun = !own.has(name) && now - Names.timeOf(name) < RUNNING_MILLIS_MAX
-    const isKept = present.has(name) || mayRun
-    const { isComplete, pool } = yield* PoolIndex.read(destination, name, isKept ? named : undefined)
+    const mayBeRunning = !own.has(name) && now - Names.timeOf(name) < RUNNING_MILLIS_MAX
+    const isKept = present.has(name) || mayBeRunning
+    const { isComplete, pool } = yield* PoolIndex.read(destination, name, isKept ? referenced : undefined)
     if (isKept && !isComplete) {
       if (!present.has(name)) return []
       return yield* new AdminError({
@@ -71,14 +74,17 @@ const pruneServer = Effect.fnUntraced(function*(
       })
     }
     if (own.has(name) && pool !== undefined) pools.add(pool)
-    if (own.has(name) && !isKept) released.push(name)
+    if (own.has(name) && !isKept) prunedBackups.push(name)
   }
-  const isUnchanged = Effect.map(destination.list, (later) => stateOf(later, server) === stateOf(files, server))
+  const isUnchanged = Effect.map(
+    destination.list,
+    (later) => indexFingerprint(later, server) === indexFingerprint(files, server)
+  )
   for (const pool of pools) {
-    if (!(yield* deleteOthers(destination, pool, named, isUnchanged))) return []
+    if (!(yield* deleteUnreferenced(destination, pool, referenced, isUnchanged))) return []
     yield* destination.abortBelow(pool)
   }
-  return released
+  return prunedBackups
 })
 
 /**
@@ -112,7 +118,7 @@ export const afterFailure = Effect.fnUntraced(
   function*(destination: Destination, own: ReadonlySet<string>, failed: Names.Name) {
     const copies = yield* MediaRecords.copies
     const earlier = copies.filter(({ key, name }) => name !== PoolNames.nameOf(key, failed))
-    const released = yield* prune(destination, own, earlier.map(({ name }) => name))
-    if (released.includes(failed.name)) yield* destination.remove(Names.indexFileOf(failed.name))
+    const prunedBackups = yield* prune(destination, own, earlier.map(({ name }) => name))
+    if (prunedBackups.includes(failed.name)) yield* destination.remove(Names.indexFileOf(failed.name))
   }
 )

@@ -18,9 +18,11 @@ import type { Destination } from "./Destination.ts"
 import { DAY_MS } from "./Due.ts"
 import * as Names from "./Names.ts"
 
-const SILENT_MS = 7 * DAY_MS
+/** A restored server may delete the original server's backups once the original has made no backup for this long. */
+const TAKEOVER_MILLIS = 7 * DAY_MS
 
-const twoServers = 'Both send mail, pushes and webhooks: stop one. To try a backup, use "rookery backups rehearse"'
+const twoServersAdvice =
+  'Both send mail, pushes and webhooks: stop one. To try a backup, use "rookery backups rehearse"'
 
 const newId = (): string => randomBytes(4).toString("hex")
 
@@ -28,9 +30,9 @@ const newestFirst = (rows: ReadonlyArray<ScheduledBackups.Own>): ReadonlyArray<N
   rows.flatMap(({ name }) => Names.parse(name) ?? []).sort((one, other) => other.number - one.number)
 
 const identify = Effect.gen(function*() {
-  const noted = yield* BackupServer.read
+  const lineage = yield* BackupServer.read
   const [newest] = newestFirst(yield* ScheduledBackups.own)
-  return { noted, newest, server: noted?.server ?? newest?.server }
+  return { lineage, newest, server: lineage?.server ?? newest?.server }
 })
 
 /**
@@ -46,15 +48,16 @@ export const across = Effect.fnUntraced(function*<A, E, R>(load: Effect.Effect<A
   const result = yield* load
   const { newest, server } = yield* identify
   if (newest === undefined || server === before?.server) return result
+  // A second restore from the same original server keeps the id that the first restore assigned.
   yield* BackupServer.write(
-    before?.noted?.restoredFrom.server === newest.server
-      ? before.noted
+    before?.lineage?.restoredFrom.server === newest.server
+      ? before.lineage
       : { server: newId(), restoredFrom: { server: newest.server, number: newest.number } }
   )
   return result
 })
 
-const noteOf = (cell: string, { restoredFrom, server }: BackupServer.BackupServer): string =>
+const noteFileName = (cell: string, { restoredFrom, server }: BackupServer.BackupServer): string =>
   `${cell}.${server}.restored-from.${restoredFrom.server}.${String(restoredFrom.number).padStart(6, "0")}`
 
 /** Parses the `restored-from` files of a destination. */
@@ -66,8 +69,8 @@ export const notesIn = (files: ReadonlyArray<Names.File>): ReadonlyArray<BackupS
 
 /**
  * Returns the server that was restored from `newest`, the last backup of the original server, or from a later backup.
- * `backups` has the newest backup of each server. The successor's backup must be complete: otherwise only `newest` may
- * have the media.
+ * `backups` has the newest backup of each server. A successor with an incomplete backup does not count, since `newest`
+ * may have the only copy of the missing media.
  */
 export const successorOf = (
   newest: Names.Name,
@@ -85,15 +88,15 @@ const updateNote = Effect.fnUntraced(
     destination: Destination,
     files: ReadonlyArray<Names.File>,
     cell: string,
-    noted: BackupServer.BackupServer
+    lineage: BackupServer.BackupServer
   ) {
-    const name = noteOf(cell, noted)
-    const { server } = noted.restoredFrom
+    const name = noteFileName(cell, lineage)
+    const { server } = lineage.restoredFrom
     const isNeeded = Names.backupsIn(files).some((one) => one.server === server)
     if (isNeeded === files.some((one) => one.name === name)) return
     if (!isNeeded) return yield* destination.remove(name)
     const text =
-      `The server ${noted.server} was restored from a backup of ${server}. "rookery restore" reads this name.\n`
+      `The server ${lineage.server} was restored from a backup of ${server}. "rookery restore" reads this name.\n`
     yield* Effect.andThen(destination.abort(name), destination.write(name, Stream.succeed(Buffer.from(text))))
   }
 )
@@ -115,7 +118,7 @@ const changeIdIfDiverged = Effect.fnUntraced(
     })
     yield* Console.warn(
       `warning: this database does not know the backup ${unknown.name}. That is normal after a rollback to a snapshot. ` +
-        `Otherwise a clone runs beside this server. ${twoServers}`
+        `Otherwise a clone runs beside this server. ${twoServersAdvice}`
     )
   }
 )
@@ -127,22 +130,22 @@ export const prepare = Effect.fnUntraced(
     const stored = Names.backupsIn(files)
     const restoredAt = yield* BackupServer.restoredAt
     yield* changeIdIfDiverged(stored, rows, restoredAt)
-    const { newest, noted, server = newId() } = yield* identify
+    const { newest, lineage, server = newId() } = yield* identify
     const number = Math.max(newest?.number ?? 0, stored.find((one) => one.server === server)?.number ?? 0) + 1
-    if (noted === undefined) return { next: { server, number }, own: rows }
+    if (lineage === undefined) return { next: { server, number }, own: rows }
 
-    yield* updateNote(destination, files, cell, noted)
-    const weekAgo = (yield* Clock.currentTimeMillis) - SILENT_MS
-    const earlier = noted.restoredFrom.server
-    const since = Math.max(restoredAt, noted.partedAt ?? 0)
-    if (stored.some((one) => one.server === earlier && Names.timeOf(one.name) > Math.max(since, weekAgo))) {
+    yield* updateNote(destination, files, cell, lineage)
+    const weekAgo = (yield* Clock.currentTimeMillis) - TAKEOVER_MILLIS
+    const original = lineage.restoredFrom.server
+    const since = Math.max(restoredAt, lineage.partedAt ?? 0)
+    if (stored.some((one) => one.server === original && Names.timeOf(one.name) > Math.max(since, weekAgo))) {
       yield* Console.warn(
-        `warning: this server has the same origin as ${earlier}, which still makes backups here. ${twoServers}`
+        `warning: this server has the same origin as ${original}, which still makes backups here. ${twoServersAdvice}`
       )
     }
-    const hasWaited = since < weekAgo && (yield* DeletionPause.allows(yield* SqlClient.SqlClient, SILENT_MS))
-    const isOwn = (id: string | undefined) =>
+    const hasWaited = since < weekAgo && (yield* DeletionPause.allows(yield* SqlClient.SqlClient, TAKEOVER_MILLIS))
+    const mayDeleteBackupsOf = (id: string | undefined) =>
       id === server || (hasWaited && !stored.some((one) => one.server === id && Names.timeOf(one.name) > weekAgo))
-    return { next: { server, number }, own: rows.filter(({ name }) => isOwn(Names.parse(name)?.server)) }
+    return { next: { server, number }, own: rows.filter(({ name }) => mayDeleteBackupsOf(Names.parse(name)?.server)) }
   }
 )

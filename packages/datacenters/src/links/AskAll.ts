@@ -1,6 +1,6 @@
 /**
- * Asks many datacenters at once, with one deadline. It never fails: the result names those that are missing, and the
- * caller decides whether it can do without them.
+ * Asks many datacenters at once, with one deadline. The call never fails: the result lists the datacenters that did not
+ * answer, and the caller decides whether a partial result is enough.
  */
 import * as PartialAnswers from "@rookery/front/internal/datacenters/PartialAnswers"
 import type { Gathered } from "@rookery/front/internal/datacenters/ScatterGather"
@@ -19,7 +19,7 @@ export interface Options {
 
 const defaultMillis = 3_000
 
-/** Lets the link's own timeout come first, since its breaker and its metrics count only that. */
+/** Lets the link's own timeout fire first, since the link's breaker and metrics count only that timeout. */
 const marginMillis = 20
 
 /** Runs `request` for each datacenter. For requests that are cached, or that differ from one datacenter to the next. */

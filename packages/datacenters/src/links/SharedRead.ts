@@ -1,4 +1,4 @@
-/** Answers the polls of all datacenters from one read, so that their cost does not grow with their number. */
+/** Answers the polling of all datacenters from one read, so that more datacenters cause no more reads. */
 import { Effect, Fiber, type Scope } from "effect"
 
 export interface Shared<A> {

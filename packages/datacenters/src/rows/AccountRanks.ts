@@ -1,6 +1,7 @@
 /**
- * Copies the counters of remote accounts slowly, since SQL sorts by them: in the directory, in search and in
- * suggestions. Fronts show the owner's current numbers instead (AccountTotals.ts), and these only during its outage.
+ * Copies the counters of remote accounts in the background, since SQL sorts the directory, search results and
+ * suggestions by these counters. Fronts show the owner's current totals (AccountTotals.ts), and use the copies only
+ * while the owner is unavailable.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"

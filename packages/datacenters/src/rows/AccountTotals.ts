@@ -1,4 +1,4 @@
-/** The counters of remote accounts, as their owners last told this front. */
+/** A front's cache of the counters of remote accounts, fetched from the datacenters that own the accounts. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
 import * as PartialAnswers from "@rookery/front/internal/datacenters/PartialAnswers"
@@ -31,7 +31,7 @@ interface Known {
   readonly isExact: boolean
 }
 
-/** Accounts that are remembered, with about 150 bytes each. */
+/** Maximum number of cached accounts, of about 150 bytes each. */
 const knownMax = 100_000
 /** How long totals count as current without the change feed. */
 const freshMillis = 2_000

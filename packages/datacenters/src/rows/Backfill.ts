@@ -40,7 +40,7 @@ const ownersWithWork = (sql: SqlClient.SqlClient) =>
     (rows) => rows.map(({ number }) => number)
   )
 
-/** Returns the oldest backfills of an owner that have come equally far, so that they can share a request. */
+/** Returns an owner's oldest backfills that have the same progress, and so can share a request. */
 const next = (sql: SqlClient.SqlClient, owner: number) =>
   Effect.map(
     sql<Waiting>`
@@ -64,7 +64,7 @@ const finish = (sql: SqlClient.SqlClient, owner: number, done: ReadonlyArray<Wai
           sql.literal(groupOf("p"))
         } = done.author AND p.deleted_at IS NULL) ORDER BY 1`
     const rows = yield* Effect.forEach(readers, ({ follower }) => reloadWindow(sql, follower))
-    // No actor is told of these rows, so the sweeper may have them at once.
+    // No actor is notified of these outbox rows, so the sweeper may claim the rows at once.
     yield* sql`UPDATE outbox SET claimed_until = clock_timestamp() WHERE id = ANY(${
       int8s(rows.flatMap((id) => id ?? []))
     })`

@@ -1,6 +1,7 @@
 /**
- * Remembers which remote posts have had a row, while their announcements can still come: again, if a link failed before
- * the acknowledgement, or after repair was faster. They would look new, and streams would repeat them (I9).
+ * Remembers the remote posts whose rows have expired, for as long as their announcements can still arrive. An
+ * announcement arrives late if a link failed before the acknowledgement, or if repair fetched the post first. Without
+ * this record the post would look new, and streams would repeat the post (I9).
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
@@ -9,8 +10,8 @@ import { Clock, Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 
 /**
- * The age of a post at which it is forgotten: three days in its owner's stream (OwnStream.ts), and as many to get there.
- * By default rows live longer, so nothing is stored.
+ * The age at which a post is forgotten. An announcement can take three days to enter the owner's stream (OwnStream.ts),
+ * and stay there for three more. By default rows live longer, so nothing is stored.
  */
 const ageMillisMax = 6 * 86_400_000
 

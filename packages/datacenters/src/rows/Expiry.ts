@@ -1,6 +1,6 @@
 /**
- * Deletes the rows of old remote posts that nothing here refers to. It passes each id once, so a row that is kept then
- * stays for good. Tombstones have their own sweep.
+ * Deletes the rows of old remote posts that nothing here refers to. The sweep checks each id only once, so a row that
+ * survives the check stays permanently. Tombstones have their own sweep.
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"
@@ -81,7 +81,10 @@ const remove = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) => sql<{ i
     }
     SELECT id FROM gone`
 
-/** Passes the next rows below `rows_from`, if that was raised `waitMillis` ago. Returns whether there are more. */
+/**
+ * Sweeps the next rows below `rows_from`, once `waitMillis` have passed since `rows_from` was raised. Returns whether
+ * more rows remain.
+ */
 const step = (sql: SqlClient.SqlClient, waitMillis: number) =>
   sql.withTransaction(Effect.gen(function*() {
     const [range] = yield* sql<{ from: bigint; to: bigint }>`
@@ -109,7 +112,10 @@ export const expireNow = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, m
   yield* drain
 })
 
-/** Makes the datacenter sparse if its settings say so. Call it before the others are told what it needs. */
+/**
+ * Makes the datacenter sparse if the settings say so. Must run before this datacenter reports its needs to the other
+ * datacenters.
+ */
 export const start = Effect.fnUntraced(function*({ settings: { rowMillis, sweepMillis } }: GossipContext) {
   const sql = yield* SqlClient.SqlClient
   yield* Retention.raise(sql, rowMillis)

@@ -1,5 +1,6 @@
 /**
- * The reasons for rows that only this datacenter knows: its followed hashtags, its lists, and its members of groups.
+ * The local interests that make remote posts need rows: followed hashtags, lists and group memberships. Other
+ * datacenters do not know these interests.
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { int8s, type Sql } from "@rookery/store/internal/db/Statement"

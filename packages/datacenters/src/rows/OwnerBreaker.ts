@@ -1,6 +1,7 @@
 /**
- * A circuit breaker for the reads of a front, for each owner. It opens at the first request that times out or is
- * refused. From then on only a probe waits for that owner, and pages use the rows and copies of this datacenter.
+ * A front's circuit breakers for reads, one for each owner (a datacenter that owns remote posts and accounts). A
+ * breaker opens at the first request that times out or is refused. Reads then skip the owner and use local rows and
+ * cached contents, until a background probe succeeds.
  */
 import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import * as Jobs from "@rookery/observe/internal/Jobs"
@@ -19,8 +20,11 @@ export interface OwnerBreaker {
 /** The pause between two probes, in milliseconds. It is short, so that reads resume together with replication. */
 const probeMillis = 200
 
-/** These requests fail without a wait. An earlier release that lacks one kind of request still answers the others. */
-const isImmediate = (error: unknown): boolean =>
+/**
+ * These failures delay no reader, and so do not open the breaker. `down`: the link is disconnected. `nobody`: no
+ * process handles this kind of request, as in an earlier release that still answers other kinds.
+ */
+const failedWithoutWaiting = (error: unknown): boolean =>
   error instanceof DatacenterUnreachable && (error.reason === "nobody" || error.reason === "down")
 
 /** Probes until the scope closes. */
@@ -55,7 +59,7 @@ export const start = Effect.fnUntraced(function*(topology: Linked) {
   })
 
   const onFailure = Effect.fnUntraced(function*(owner: number, error: unknown) {
-    if (!isImmediate(error) && !openedAt.has(owner)) {
+    if (!failedWithoutWaiting(error) && !openedAt.has(owner)) {
       openedAt.set(owner, performance.now())
       probesDue.get(owner)?.openUnsafe()
     }

@@ -3,8 +3,9 @@ import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Reg
 import { Effect } from "effect"
 import { type Linked, nameOf } from "../Topology.ts"
 
-/** Milliseconds that a request may take, and for which an owner gets none after one that failed. */
+/** The timeout of a request to an owner. */
 export const waitMillis = 1_500
+/** After a failed request, the owner gets no requests for this long. */
 export const backoffMillis = 1_000
 
 /** Runs a request to an owner. Undefined if there is no answer in time. */

@@ -1,4 +1,4 @@
-/** Completes pages, threads and lists of people with what their owners have. */
+/** Completes pages, threads and lists of people with entries from the owning datacenters. */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Replies from "@rookery/domain/internal/posts/Replies"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
@@ -233,7 +233,7 @@ export const make = Effect.fnUntraced(
       const question = { post, which, before, after, upwards, limit, ...emoji && { emoji } }
       let answer = yield* ask.people(owner, question)
       if (answer !== undefined && viewer !== undefined && before === null) {
-        // The shared answer may be from before the viewer's like, or its end.
+        // The shared answer may predate the viewer's like or unlike.
         const isListed = yield* posts.isAmong(which, post, viewer, emoji)
         if (isListed !== answer.people.some(({ id }) => id === viewer)) {
           answer = yield* ask.people(owner, { ...question, awaits: { account: viewer, isListed } })

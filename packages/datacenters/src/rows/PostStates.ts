@@ -1,6 +1,7 @@
 /**
- * What owners last told this front about their posts: the announcement, the poll and the counters. So a post needs no
- * row to be shown. While its owner is unavailable, the last state serves.
+ * A front's cache of the states of remote posts: the announcement (the replicated metadata), the poll and the counters.
+ * States come from the owner, the datacenter that owns the post, so a post can be shown without a local row. While the
+ * owner is unavailable, the front uses the last cached state.
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
@@ -24,14 +25,14 @@ export interface State {
   readonly announced: ReplicatedPost
   readonly poll: ReplicatedPoll | undefined
   readonly totals: ReadRequests.PostTotals
-  /** The counters in this database when the owner was asked. What people here did since is added to the totals. */
+  /** The local counters at the time of the request. Later local changes are added to the owner's totals. */
   readonly localThen: Counts
   /** Both by `performance.now()`. */
   readonly askedAt: number
   readonly answeredAt: number
-  /** Whether the owner's change feed has named the post since the request. */
+  /** Whether the owner's change feed has reported a change of the post since the request. */
   isChangedAtOwner: boolean
-  /** The latest change of the local counters since, and when this front saw it. */
+  /** The latest change of the local counters since the request, and when this front saw the change. */
   change?: { readonly to: Counts; readonly at: number }
   /** Whether the post had a row when this front last looked. */
   hasRow: boolean
@@ -63,20 +64,26 @@ export interface PostStates {
   readonly afterWrite: (post: Post) => Post
 }
 
-/** States that are remembered, with about 600 bytes each. */
-const knownMax = 100_000
+/** Maximum number of cached states, of about 600 bytes each. */
+const cachedStatesMax = 100_000
 
 /** For this long, a state is not asked for again. Every like reloads its post, and must not cost a request. */
 export const freshMillis = 2_000
 
-/** The same for a post whose counters have changed here. Its reader has probably seen it within this time. */
+/**
+ * Replaces `freshMillis` after a local change of the counters. The person who made the change has probably loaded the
+ * post within this time.
+ */
 const changedMillis = 10_000
 
-/** The time that a change gets to reach the owner, unless the state would become older than `heldMillisMax`. */
+/**
+ * After a local change, the cached state is kept this long while the change replicates to the owner, but only up to the
+ * age `heldMillisMax`.
+ */
 const arrivalMillis = 2_000
 const heldMillisMax = 15_000
 
-/** A state that is older is not used. Deletions are remembered for at least a week. */
+/** Maximum age of a usable state. Tombstones last at least a week, and so outlive the states of deleted posts. */
 const usableMillis = 86_400_000
 
 export const countsOf = ({ likes, quotes = 0, reactions, replies, reposts }: Pick<Post, keyof Counts>): Counts => ({
@@ -87,7 +94,7 @@ export const countsOf = ({ likes, quotes = 0, reactions, replies, reposts }: Pic
   quotes
 })
 
-/** Returns a post that has the counters of this database with those of all datacenters. */
+/** Replaces the post's local counters with the owner's totals plus the local changes since the request. */
 export const withTotals = (post: Post, { localThen, totals }: State): Post => {
   const local = countsOf(post)
   const sum = (name: Exclude<keyof Counts, "reactions">): number =>
@@ -114,8 +121,8 @@ const noteChange = (state: State, post: Pick<Post, keyof Counts>): void => {
 }
 
 /**
- * A change of a moment ago may not have reached the owner, whose totals would then take back what somebody has seen. So
- * the earlier state serves a little longer, also if one change has undone another.
+ * Whether to keep the cached state after a local change, such as a like. The owner may not have the like yet, so new
+ * totals would make the counter jump back. This also applies if a second change has undone the first.
  */
 const isHeld = ({ askedAt, change }: State): boolean => {
   if (change === undefined) return false
@@ -139,23 +146,23 @@ export const make = (
   feed: Pick<FeedCoverage, "covers">
 ): PostStates => {
   const requestsUnderWay = SideLoads.make<PostId>()
-  const known = new Map<PostId, State>()
+  const cachedStates = new Map<PostId, State>()
   const last: PostStates["last"] = (id) => {
-    const state = known.get(id)
+    const state = cachedStates.get(id)
     return state !== undefined && state.askedAt > performance.now() - usableMillis ? state : undefined
   }
 
   const isFresh = (post: Wanted): boolean => {
-    const state = known.get(post.id)
+    const state = cachedStates.get(post.id)
     if (state === undefined || state.announced.version < post.version) return false
     noteChange(state, post)
     const hasContent = state.announced.repostOf !== null || post.copyVersion >= state.announced.version
     return hasContent && (performance.now() - state.askedAt < freshMillis || isHeld(state))
   }
 
-  /** Somebody here may have changed the counters during the request, and its answer may or may not include that. */
-  const isOvertaken = ({ id, version }: ReplicatedPost): boolean => {
-    const state = known.get(id)
+  /** If the local counters changed during the request, the owner's totals may or may not include the change. */
+  const racesWithLocalChange = ({ id, version }: ReplicatedPost): boolean => {
+    const state = cachedStates.get(id)
     return state?.announced.version === version && isHeld(state)
   }
 
@@ -173,9 +180,9 @@ export const make = (
         const announced = posts.get(post.id)
         const totals = allTotals.get(post.id)
         if (totals === undefined) {
-          known.delete(post.id)
+          cachedStates.delete(post.id)
           found.states.set(post.id, "gone")
-        } else if (announced !== undefined && !isOvertaken(announced)) {
+        } else if (announced !== undefined && !racesWithLocalChange(announced)) {
           const state: State = {
             announced,
             totals,
@@ -186,7 +193,7 @@ export const make = (
             isChangedAtOwner: !isCurrent(post.id),
             hasRow: false
           }
-          RecentKeys.put(known, post.id, state, knownMax)
+          RecentKeys.put(cachedStates, post.id, state, cachedStatesMax)
         }
       }
     }
@@ -212,12 +219,12 @@ export const make = (
 
   const markChanged: PostStates["markChanged"] = (id) => {
     requestsUnderWay.invalidate(id)
-    const state = known.get(id)
+    const state = cachedStates.get(id)
     if (state !== undefined) state.isChangedAtOwner = true
   }
 
   const isUnchanged: PostStates["isUnchanged"] = (id, loadedAt) => {
-    const state = known.get(id as PostId)
+    const state = cachedStates.get(id as PostId)
     return state !== undefined && !state.isChangedAtOwner && state.change === undefined &&
       state.answeredAt <= loadedAt && feed.covers(id, state.askedAt)
   }

@@ -1,7 +1,7 @@
 /**
- * Which remote rows this datacenter keeps. At first it keeps all. Once it is sparse, it keeps only those that its people
- * need, and asks the owners for the rest. That holds for each owner that says it answers, and never ends: rows that
- * were skipped do not come back.
+ * Which remote rows this datacenter keeps: at first, all rows. A sparse datacenter keeps only the rows that its members
+ * need, and requests the rest from each owner that supports such reads. A datacenter stays sparse, since skipped rows
+ * do not come back.
  */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
@@ -15,7 +15,10 @@ type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 export interface Retention {
   /** Numbers of the datacenters whose posts and counters may be missing here. */
   readonly askedOwners: ReadonlySet<number>
-  /** Their posts that somebody here follows have rows from this id on. 0 if no post can be older. */
+  /**
+   * From this id on, the posts of these datacenters have rows if a local account follows them. 0 if no post can be
+   * older.
+   */
   readonly rowsFrom: bigint
   /** Whether this datacenter has told the others that it needs no copies of counters. */
   readonly isSparse: boolean
@@ -47,9 +50,9 @@ const defaultMillis = (sql: SqlClient.SqlClient): Sql<number> =>
   )
 
 /**
- * Gives up the rows that are older than `setting` milliseconds, and makes the datacenter sparse. With 0 it does nothing.
- * It waits while a process of an earlier version runs here, after a jump of the clock, and until the rows of the last
- * call are deleted.
+ * Lets the rows older than `setting` milliseconds expire, and makes the datacenter sparse. Does nothing for 0. The
+ * change is postponed while a process of an earlier version runs here, after a jump of the clock, and until the rows of
+ * the last call are deleted.
  */
 export const raise = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, setting: number | undefined) {
   const millis = setting ?? (yield* defaultMillis(sql))
@@ -71,7 +74,10 @@ interface Abilities {
 export const sendsCounts = (sql: SqlClient.SqlClient): Sql<boolean> =>
   Effect.map(sql<{ sends: boolean }>`SELECT gossip_sends_counts() AS sends`, ([row]) => row!.sends)
 
-/** Saves what another datacenter has said. If it needs counters that nobody got any more, all are sent again. */
+/**
+ * Saves another datacenter's report. If that datacenter needs counters after their replication had stopped, all
+ * counters are sent again.
+ */
 export const save = Effect.fnUntraced(
   function*(sql: SqlClient.SqlClient, datacenter: number, { answersReads, isSparse }: Abilities) {
     const [change] = yield* sql<{ didSend: boolean }>`

@@ -37,7 +37,7 @@ export const everything: RowSelection = {
 
 /** How the changes have come. */
 export interface Arrival {
-  /** Whether the owner was asked for them. */
+  /** Whether this datacenter requested the changes from the owner. */
   readonly confirmed: boolean
   /** Posts that somebody here is about to act on. */
   readonly wanted: ReadonlyArray<PostId>

@@ -31,7 +31,7 @@ const keepMillis = 5_000
 const pollOf = ({ expiresAt, hideTotals, multiple, options, voters, votes }: ReplicatedPoll) =>
   options.length === 0 ? {} : { poll: { options, multiple, hideTotals, expiresAt, votes, voters } }
 
-/** Returns the post as a row without content would give it. */
+/** Builds the post as if it had been read from a row without content. */
 const postOf = ({ announced, poll }: PostStates.State, local: Local, authorNo: LocalNo): Post => ({
   id: announced.id,
   author: announced.author,

@@ -1,6 +1,7 @@
 /**
  * The authors whose posts this runner pulls, and a feed cache of post ids for each author. All shards of the runner
- * share the table.
+ * share the table. A pulled post is stored once and merged into each page that a follower reads, instead of being
+ * pushed into every follower's window (the newest entries of a home timeline, in memory).
  *
  * A window is loaded with the posts of all followees, pulled or not. So a feed cache needs only the posts that have
  * been delivered here since that load, and reads never load or renew a feed cache (docs/decisions/0003). After an
@@ -135,8 +136,9 @@ export const publish = (pulled: PulledAuthor, hi: number, lo: number): void => {
 }
 
 /**
- * Takes a delivered post. Beyond the memory limit, the oldest feed caches are evicted whole: truncating a cache would
- * raise the floor of every follower's page.
+ * Caches a delivered post; `hi` and `lo` are the halves of the post's id. Beyond the memory limit, the oldest feed
+ * caches are evicted whole: truncating a cache would raise every follower's floor, the id below which pages come from
+ * Postgres.
  */
 export const receive = (table: PulledAuthors, pulled: PulledAuthor, hi: number, lo: number): void => {
   pulled.feedCache ??= TimelineWindow.make(table.feedCacheEntriesMax)

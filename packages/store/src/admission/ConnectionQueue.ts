@@ -11,7 +11,7 @@ import { Context, Effect, type Scope } from "effect"
 export interface Consumer {
   /** Lower ranks go first. Rank 0 has core routes, actors, jobs, and the loads that requests share. */
   readonly rank: number
-  /** The consumer gets another connection while: held connections < this factor × connections free for the rank. */
+  /** The consumer gets another connection while it holds fewer than `timesFree` × the connections free for its rank. */
   readonly timesFree: number
   /** A request that has been queued for longer is late, and may be shed. */
   readonly waitMillisMax: number
@@ -34,14 +34,14 @@ const coreCaller = (timesFree: number): Caller => ({
   consumer: { rank: 0, timesFree, waitMillisMax: Infinity, isBehind: false }
 })
 
-/** Statements outside of operations, such as health checks and the sessions of locks. */
+/** For statements outside of operations, such as health checks, and for the connections that hold locks. */
 const defaultCaller = coreCaller(Infinity)
 
 export const CurrentCaller = Context.Reference<Caller>("@rookery/store/db/ConnectionQueue/CurrentCaller", {
   defaultValue: () => defaultCaller
 })
 
-/** A route holds at most two thirds of what the routes may have: half of an otherwise idle pool. `rank` is at least 1. */
+/** A route holds at most two thirds of `routesShare`, which is half of an otherwise idle pool. `rank` is at least 1. */
 export const route = (rank: number, waitMillisMax: () => number): Consumer => ({
   rank,
   timesFree: 2,
@@ -69,8 +69,8 @@ export const asOperation = (name: string) => <A, E, R>(effect: Effect.Effect<A, 
 /** Nothing is shed while at most this many statements of routes are queued, however long the wait is. */
 export const shedThreshold = 64
 /**
- * Waits are measured on a clock that runs only while Postgres answers, since refusals do not end a stall. A time without
- * any answer counts as this many milliseconds at most.
+ * Shedding does not help while Postgres is stalled. So a period without any response from Postgres advances the queue's
+ * clock by at most this many milliseconds.
  */
 export const stallMillisMax = 100
 /** Time between two searches for late requests. */

@@ -39,10 +39,11 @@ const limiter = (redis: Redis, { keyPrefix }: Settings) => (rule: Rule): Limiter
   const report = (key: string, window: RateWindows.RateWindow): Effect.Effect<Usage> => {
     const points = window.unshared
     window.unshared = 0
-    return Effect.map(callRedis(() => shared.penalty(key, points)), (all) => {
-      if (all !== undefined) {
-        window.used = all.consumedPoints + window.unshared
-        window.resetAt = Date.now() + all.msBeforeNext
+    // `penalty` adds the points and, unlike `consume`, does not reject above the limit.
+    return Effect.map(callRedis(() => shared.penalty(key, points)), (total) => {
+      if (total !== undefined) {
+        window.used = total.consumedPoints + window.unshared
+        window.resetAt = Date.now() + total.msBeforeNext
       }
       return usageOf(rule, window)
     })

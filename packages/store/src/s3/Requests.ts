@@ -38,13 +38,13 @@ export interface Refusal {
   readonly code?: string | undefined
 }
 
-/** A failed request. `isTemporary` means that a retry may help. */
+/** A failed request. `shouldRetry` decides the client's own quick retries; `withRetries` uses `isTransient`. */
 class S3Failure extends Error {
-  readonly isTemporary: boolean
+  readonly shouldRetry: boolean
   readonly refusal: Refusal
-  constructor(reason: string, isTemporary: boolean, details: { cause?: unknown; refusal?: Refusal } = {}) {
+  constructor(reason: string, shouldRetry: boolean, details: { cause?: unknown; refusal?: Refusal } = {}) {
     super(reason, { cause: details.cause })
-    this.isTemporary = isTemporary
+    this.shouldRetry = shouldRetry
     this.refusal = details.refusal ?? {}
   }
 }
@@ -68,12 +68,13 @@ const transientCodes = new Set([
   "XAmzContentSHA256Mismatch"
 ])
 
-const isRetryable = ({ code = "", status = 500 }: Refusal): boolean =>
+const isTransientRefusal = ({ code = "", status = 500 }: Refusal): boolean =>
   (status >= 500 && status !== 501) || status === 408 || status === 429 || transientCodes.has(code)
 
 /** Whether a retry may succeed: the store gave no response, or a retryable error. */
 export const isTransient = (error: StoreError): boolean =>
-  error.cause instanceof Breaker.BreakerOpen || (error.cause instanceof S3Failure && isRetryable(error.cause.refusal))
+  error.cause instanceof Breaker.BreakerOpen ||
+  (error.cause instanceof S3Failure && isTransientRefusal(error.cause.refusal))
 
 /** Retries transient errors for half a minute, so that a short outage does not fail a long backup. */
 export const withRetries = <A, R>(request: Effect.Effect<A, StoreError, R>): Effect.Effect<A, StoreError, R> =>
@@ -84,11 +85,11 @@ export const truncatedResponse = (operation: string, cause?: unknown): StoreErro
   new StoreError({ operation, cause: new S3Failure("the answer of the object store is incomplete", true, { cause }) })
 
 /** Keeps only `Code` and `Message` of an XML error. Other elements may echo the request's session token. */
-const failureIn = (text: string, method: string, status: number, isRenewable = false): S3Failure => {
+const parseFailure = (text: string, method: string, status: number, canRenewCredentials = false): S3Failure => {
   const refusal = { status, code: textOf(text, "Code") }
   const message = refusal.code === undefined ? text : `${refusal.code}: ${textOf(text, "Message") ?? ""}`
   const reason = `${method} failed with status ${status}: ${message.slice(0, reasonMax)}`
-  return new S3Failure(reason, isRetryable(refusal) || isRenewable, { refusal })
+  return new S3Failure(reason, isTransientRefusal(refusal) || canRenewCredentials, { refusal })
 }
 
 /** A file that is sent piece by piece. */
@@ -133,7 +134,7 @@ export type S3Client = (operation: string, request: S3Request) => Effect.Effect<
 export const urlOf = ({ bucket, endpoint, pathStyle }: Bucket): string => {
   const { host, hostname, protocol } = new URL(endpoint)
   const isAddress = isIP(hostname) !== 0 || hostname.startsWith("[")
-  // Amazon's certificates cover only one more label.
+  // Amazon's wildcard certificates do not match a bucket name with dots.
   const lacksCertificate = bucket.includes(".") && hostname.endsWith(".amazonaws.com")
   return pathStyle || isAddress || lacksCertificate ? `${endpoint}/${bucket}` : `${protocol}//${bucket}.${host}`
 }
@@ -186,8 +187,8 @@ const sender = (settings: Settings) => {
     if (response.ok) return response
     const text = await response.text()
     const code = textOf(text, "Code")
-    const isRenewable = code !== undefined && expiredCredentialCodes.has(code) && credentials.discard(current)
-    throw failureIn(text, method, response.status, isRenewable)
+    const canRenewCredentials = code !== undefined && expiredCredentialCodes.has(code) && credentials.discard(current)
+    throw parseFailure(text, method, response.status, canRenewCredentials)
   }
 }
 
@@ -205,13 +206,14 @@ export const makeClient = (settings: Settings, dependency = "media"): S3Client =
         duration: attemptMillisMax + extraMillis(request),
         orElse: () => Effect.fail(new S3Failure("the object store took too long", true))
       }),
-      // A refusal such as "no such key" shows that the store works, and so closes the breaker too.
+      // A refusal such as "no such key" shows that the store works. So the refusal passes through the breaker wrapped
+      // as a success, and `flatten` unwraps it.
       Effect.map(Effect.succeed),
-      Effect.catchIf((failure) => !failure.isTemporary, (failure) => Effect.succeed(Effect.fail(failure))),
+      Effect.catchIf((failure) => !failure.shouldRetry, (failure) => Effect.succeed(Effect.fail(failure))),
       (attempt) =>
         Effect.flatten(breaker.guard<Effect.Effect<Response, S3Failure>, S3Failure, never>(attempt, () => true)),
       Effect.retry({
-        while: (failure) => failure instanceof S3Failure && failure.isTemporary,
+        while: (failure) => failure instanceof S3Failure && failure.shouldRetry,
         times: retriesMax,
         schedule: backoff
       }),
@@ -242,7 +244,7 @@ export const requestXml = (
   root: string
 ): Effect.Effect<string, StoreError> =>
   Effect.flatMap(requestText(s3, operation, request), (text) => {
-    if (text.includes("<Error")) return new StoreError({ operation, cause: failureIn(text, request.method, 200) })
+    if (text.includes("<Error")) return new StoreError({ operation, cause: parseFailure(text, request.method, 200) })
     const isWhole = text.includes(`</${root}>`) || (text.includes(`<${root}`) && text.trimEnd().endsWith("/>"))
     return isWhole ? Effect.succeed(text) : truncatedResponse(operation)
   })

@@ -38,28 +38,28 @@ export interface Temporary {
 const requestMillisMax = 3_000
 const reasonMax = 300
 
-const call = async (url: string, request: RequestInit): Promise<string> => {
+const fetchText = async (url: string, request: RequestInit): Promise<string> => {
   const response = await fetch(url, { ...request, redirect: "error", signal: AbortSignal.timeout(requestMillisMax) })
   const text = await response.text()
   if (response.ok) return text
   throw new Error(`status ${response.status}: ${(textOf(text, "Message") ?? text).slice(0, reasonMax)}`)
 }
 
-const Answer = Schema.Struct({
+const CredentialsResponse = Schema.Struct({
   AccessKeyId: Schema.NonEmptyString,
   SecretAccessKey: Schema.NonEmptyString,
   Token: Schema.NonEmptyString,
   Expiration: Schema.String
 })
-type Answer = typeof Answer.Type
+type CredentialsResponse = typeof CredentialsResponse.Type
 
 /** The decoders return an Option, since a parse error would quote the secrets. */
-const decode = Schema.decodeUnknownOption(Answer)
-const decodeJson = Schema.decodeUnknownOption(Schema.fromJsonString(Answer))
+const decode = Schema.decodeUnknownOption(CredentialsResponse)
+const decodeJson = Schema.decodeUnknownOption(Schema.fromJsonString(CredentialsResponse))
 
-const tokenIn = async (file: string): Promise<string> => (await readFile(file, "utf8")).trim()
+const readToken = async (file: string): Promise<string> => (await readFile(file, "utf8")).trim()
 
-const fetchCredentials = async (role: Role): Promise<Option.Option<Answer>> => {
+const fetchCredentials = async (role: Role): Promise<Option.Option<CredentialsResponse>> => {
   switch (role.kind) {
     case "web identity": {
       const body = new URLSearchParams({
@@ -67,9 +67,9 @@ const fetchCredentials = async (role: Role): Promise<Option.Option<Answer>> => {
         Version: "2011-06-15",
         RoleArn: role.roleArn,
         RoleSessionName: role.sessionName,
-        WebIdentityToken: await tokenIn(role.tokenFile)
+        WebIdentityToken: await readToken(role.tokenFile)
       })
-      const xml = await call(role.url, { method: "POST", body })
+      const xml = await fetchText(role.url, { method: "POST", body })
       return decode({
         AccessKeyId: textOf(xml, "AccessKeyId"),
         SecretAccessKey: textOf(xml, "SecretAccessKey"),
@@ -79,15 +79,15 @@ const fetchCredentials = async (role: Role): Promise<Option.Option<Answer>> => {
     }
     case "container": {
       const { token, tokenFile } = role
-      const authorization = tokenFile === undefined ? token && Redacted.value(token) : await tokenIn(tokenFile)
-      return decodeJson(await call(role.url, { headers: authorization === undefined ? {} : { authorization } }))
+      const authorization = tokenFile === undefined ? token && Redacted.value(token) : await readToken(tokenFile)
+      return decodeJson(await fetchText(role.url, { headers: authorization === undefined ? {} : { authorization } }))
     }
     case "instance": {
       const lifetime = { "x-aws-ec2-metadata-token-ttl-seconds": "60" }
-      const token = await call(`${role.url}/latest/api/token`, { method: "PUT", headers: lifetime })
+      const token = await fetchText(`${role.url}/latest/api/token`, { method: "PUT", headers: lifetime })
       const headers = { "x-aws-ec2-metadata-token": token }
       const roles = `${role.url}/latest/meta-data/iam/security-credentials/`
-      return decodeJson(await call(roles + (await call(roles, { headers })).trim(), { headers }))
+      return decodeJson(await fetchText(roles + (await fetchText(roles, { headers })).trim(), { headers }))
     }
   }
 }

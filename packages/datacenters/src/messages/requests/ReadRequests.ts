@@ -39,7 +39,7 @@ export type PostTotals = typeof PostTotals.Type
 const Versions = Schema.optionalKey(list(Schema.Int, postsMax))
 
 /**
- * Asks how posts are now. `changes` has their announcements and polls (`encodeChanges`). A post without totals does not
+ * Asks for posts' states. `changes` has the announcements and polls (`encodeChanges`). A post without totals does not
  * exist, or the asker may not have it.
  *
  * The two lists of versions have an entry for each id, with 0 if the asker has no row or no copy of the content.
