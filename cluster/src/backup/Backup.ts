@@ -25,7 +25,7 @@ export interface Counts extends MediaScan.Findings {
 
 export const noCounts = (): Counts => ({ rows: 0, ...MediaScan.noFindings() })
 
-const contentsOf = (scan: MediaScan.MediaScan) => {
+const inlineMedia = (scan: MediaScan.MediaScan) => {
   const read = (file: MediaRecords.Known) => {
     const { key } = file
     const { bytes, checksum } = MediaFile.read(file)
@@ -41,7 +41,7 @@ const contentsOf = (scan: MediaScan.MediaScan) => {
   return Stream.flatten(Stream.mapEffect(scan.files, read, { concurrency: MediaEntries.FILES_AT_ONCE }))
 }
 
-const namesIn = (pool: Pool, scan: MediaScan.MediaScan) =>
+const poolReferences = (pool: Pool, scan: MediaScan.MediaScan) =>
   scan.files.pipe(
     Stream.mapEffect((file) => pool.add(scan, file), { concurrency: MediaEntries.FILES_AT_ONCE }),
     Stream.filter((line) => line !== undefined),
@@ -82,7 +82,7 @@ export const entriesOf = (
   })
   const pictures = Stream.unwrap(Effect.map(MediaScan.make(source, counts, onStep, accepted), (scan) => {
     const lines: Stream.Stream<BackupFile.Line, AdminError | SqlError.SqlError, MediaStore | SqlClient.SqlClient> =
-      pool === undefined ? contentsOf(scan) : namesIn(pool, scan)
+      pool === undefined ? inlineMedia(scan) : poolReferences(pool, scan)
     return Stream.onEnd(lines, scan.save)
   }))
   return Stream.succeed(header).pipe(Stream.concat(rows), Stream.concat(hasPictures ? pictures : Stream.empty))

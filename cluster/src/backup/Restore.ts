@@ -136,7 +136,7 @@ export const restore = Effect.fnUntraced(
       }),
       Stream.filter((entry) => entry.kind === "rows")
     )
-    return yield* Lineage.across(load(header.layout, rows, (share) => onStep("indexes", share)))
+    return yield* Lineage.assignIdAfter(load(header.layout, rows, (share) => onStep("indexes", share)))
   },
   Effect.scoped,
   whileStopped

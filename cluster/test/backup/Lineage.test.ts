@@ -26,7 +26,7 @@ const setUp = Effect.gen(function*() {
     return name
   }
   const restore = (names) =>
-    Lineage.across(Effect.all([
+    Lineage.assignIdAfter(Effect.all([
       sql`DELETE FROM scheduled_backups`,
       sql`DELETE FROM cluster_settings WHERE name = 'backupServer'`,
       ...names.map(ScheduledBackups.begin),
@@ -55,7 +55,7 @@ const story = Effect.gen(function*() {
   assert.notStrictEqual(server, live)
   yield* restore([first])
   assert.deepStrictEqual(yield* prepare, { server, number: 2, own: [] })
-  assert.deepStrictEqual(Lineage.notesIn(yield* destination.list), [{
+  assert.deepStrictEqual(Lineage.originsIn(yield* destination.list), [{
     server,
     restoredFrom: { server: live, number: 1 }
   }])
@@ -97,7 +97,7 @@ for (const [when, number] of [["in the same night", 5], ["later", 6]]) {
       const next = yield* prepare
       assert.notStrictEqual(next.server, live)
       assert.deepStrictEqual([next.own, yield* prepare], [[], next])
-      const notes = Lineage.notesIn(yield* destination.list)
+      const notes = Lineage.originsIn(yield* destination.list)
       assert.deepStrictEqual(notes, [{ server: next.server, restoredFrom: { server: live, number } }])
       const name = Names.format({ cell: "home", ...next }, Date.now(), false)
       const successor = Effect.map(

@@ -72,7 +72,7 @@ export const make = Effect.fnUntraced(function*(
   const save = Effect.suspend(() =>
     unsaved.length === 0 ? Effect.void : tryWriting(MediaRecords.save(unsaved.splice(0)))
   )
-  const counted = (how: "pictures" | "deleted" | "missing"): void => {
+  const countFile = (how: "pictures" | "deleted" | "missing"): void => {
     findings[how]++
     onStep("pictures", (findings.pictures + findings.missing + findings.deleted) / source.pictureCount)
   }
@@ -99,17 +99,18 @@ export const make = Effect.fnUntraced(function*(
       }),
     noteGood: Effect.sync(() => {
       unavailable = 0
-      counted("pictures")
+      countFile("pictures")
     }),
+    /** `hasCopy`: the pool has an intact copy, so the backup still includes the file. */
     noteFault: Effect.fnUntraced(function*(key: string, { kind, reason }: Fault, hasCopy: boolean) {
       unavailable = kind === "unavailable" ? unavailable + 1 : 0
       if (unavailable >= UNAVAILABLE_MAX) {
         return yield* new AdminError({ message: `the media store is unavailable: ${key} ${reason}` })
       }
       if (kind === "missing" && !(yield* dump.isObjectStored(Media.idOf(key), key))) {
-        return counted(hasCopy ? "pictures" : "deleted")
+        return countFile(hasCopy ? "pictures" : "deleted")
       }
-      counted(hasCopy ? "pictures" : "missing")
+      countFile(hasCopy ? "pictures" : "missing")
       if (!hasCopy) findings.missingKey ??= key
       if (findings.damaged.push({ key, kind, hasCopy }) > EXAMPLES_MAX) return
       const owner = yield* MediaRecords.ownerOf(key)

@@ -30,7 +30,7 @@ export const open = Effect.fnUntraced(
     yield* destination.abortBelow(pool)
     const sizes = yield* contentsOf(destination, pool)
     const due = yield* MediaRecords.dueIn(pool, backup.number, VERIFY_ROUNDS)
-    const named = new Set<string>()
+    const referenced = new Set<string>()
     const counts = { added: 0, verified: 0, repaired: 0 }
 
     const otherIndexes = Effect.map(
@@ -38,7 +38,7 @@ export const open = Effect.fnUntraced(
       (files) =>
         PoolIndex.backupsIn(files).filter(({ name, server }) => server === backup.server && name !== backup.name)
     )
-    const namedEarlier = yield* Effect.cached(Effect.gen(function*() {
+    const referencedEarlier = yield* Effect.cached(Effect.gen(function*() {
       const names = new Set<string>()
       for (const { name } of yield* otherIndexes) yield* PoolIndex.read(destination, name, names)
       return names
@@ -50,15 +50,18 @@ export const open = Effect.fnUntraced(
       return Effect.isSuccess(Verified.check(destination, PoolNames.pathOf(pool, name), sha256))
     }
 
-    const keep = Effect.fnUntraced(function*(scan: MediaScan, file: MediaRecords.Known, record: MediaRecords.Recorded) {
-      const isDue = due.has(file.key)
-      yield* Effect.matchEffect(
-        isDue || file.wasDamaged ? Stream.runDrain(MediaFile.read(file).bytes) : MediaFile.checkSize(file),
-        { onSuccess: () => scan.noteGood, onFailure: (fault) => scan.noteFault(file.key, fault, true) }
-      )
-      if (isDue) yield* scan.record(record)
-      return record
-    })
+    /** Keeps an intact copy, and checks the original in the media store so that damage there is reported. */
+    const reuseCopy = Effect.fnUntraced(
+      function*(scan: MediaScan, file: MediaRecords.Known, record: MediaRecords.Recorded) {
+        const isDue = due.has(file.key)
+        yield* Effect.matchEffect(
+          isDue || file.wasDamaged ? Stream.runDrain(MediaFile.read(file).bytes) : MediaFile.checkSize(file),
+          { onSuccess: () => scan.noteGood, onFailure: (fault) => scan.noteFault(file.key, fault, true) }
+        )
+        if (isDue) yield* scan.record(record)
+        return record
+      }
+    )
 
     /** Copies a file into the pool. A lost copy is replaced under `lostName`, which also repairs earlier backups. */
     const store = Effect.fnUntraced(function*(scan: MediaScan, file: MediaRecords.Known, lostName: string | undefined) {
@@ -88,10 +91,10 @@ export const open = Effect.fnUntraced(
       const { checksum, copy, key } = file
       if (checksum === null || copy?.pool !== pool) return yield* store(scan, file, undefined)
       if (yield* isIntact(key, copy)) {
-        return yield* keep(scan, file, { key, checksum, copy: { ...copy, verifiedIn: backup.number } })
+        return yield* reuseCopy(scan, file, { key, checksum, copy: { ...copy, verifiedIn: backup.number } })
       }
       // A copy that no index names is not lost: the copy was pruned, or BACKUP_TO has changed.
-      const isLost = sizes.has(copy.name) || (yield* namedEarlier).has(copy.name)
+      const isLost = sizes.has(copy.name) || (yield* referencedEarlier).has(copy.name)
       return yield* store(scan, file, isLost ? copy.name : undefined)
     })
 
@@ -102,15 +105,15 @@ export const open = Effect.fnUntraced(
       add: Effect.fnUntraced(function*(scan: MediaScan, file: MediaRecords.Known) {
         const record = yield* recordOf(scan, file)
         if (!record?.copy) return undefined
-        named.add(record.copy.name)
+        referenced.add(record.copy.name)
         return { kind: "pooled", key: file.key, name: record.copy.name, ...record.checksum } satisfies Pooled
       }),
       /** Writes the index. Runs before the backup's file appears, so that every backup has an index. */
       finish: Effect.gen(function*() {
-        yield* PoolIndex.finish(destination, backup.name, pool, named)
+        yield* PoolIndex.finish(destination, backup.name, pool, referenced)
         // A clone of this server may have been pruning the pool when this backup began.
         const present = yield* contentsOf(destination, pool)
-        if ([...named].every((name) => present.has(name))) return
+        if ([...referenced].every((name) => present.has(name))) return
         return yield* new AdminError({
           message: `files vanished from ${destination.address}/${pool} during the backup`
         })

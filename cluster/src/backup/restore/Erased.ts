@@ -10,7 +10,7 @@ import * as Moderation from "../../admin/Moderation.ts"
 import * as ServerText from "./ServerText.ts"
 
 /** Asks for confirmation. Returns false without a terminal, and after Ctrl-C or Ctrl-D. */
-const agrees = (question: string): Effect.Effect<boolean> =>
+const confirm = (question: string): Effect.Effect<boolean> =>
   !process.stdin.isTTY || !process.stdout.isTTY ? Effect.succeed(false) : Effect.promise(async (signal) => {
     using terminal = createInterface(process.stdin, process.stdout)
     return /^y(es)?$/i.test((await terminal.question(`${question} [y/N] `, { signal }).catch(() => "")).trim())
@@ -46,7 +46,7 @@ export const offer = Effect.fnUntraced(function*(deletions: Contents.Deletions, 
   const back = yield* reportRevived(deletions)
   if (back === undefined) return
   if (yield* mustRejoin) return yield* Console.log("do that after the rejoin, unless other datacenters know of it")
-  if (!(eraseAgain || (yield* agrees("Erase them again now?")))) return
+  if (!(eraseAgain || (yield* confirm("Erase them again now?")))) return
   yield* Effect.gen(function*() {
     for (const id of back.posts) yield* Moderation.deleteFromStore(`${id}`, "deleted before a restore")
     for (const username of back.usernames) yield* Effect.andThen(Accounts.lockOut(username), Accounts.remove(username))

@@ -30,7 +30,7 @@ export interface Options {
 const isolated: Variant = { ids: identity, front: { outgoing: { standIn: () => undefined } } }
 
 /** The only settings that the rehearsal inherits from the live server. Other settings could break the isolation. */
-const ownSettings = (live: Configuration) => ({
+const inheritedSettings = (live: Configuration) => ({
   encryptionKey: live.encryptionKey,
   encryptionOldKeys: live.encryptionOldKeys,
   instanceTitle: live.instanceTitle,
@@ -66,7 +66,7 @@ const restoreAndReport = Effect.fnUntraced(function*(checked: Restore.Checked) {
 }, (effect) => effect.pipe(AdminLayer.withMedia, AdminLayer.withAnySchema({ mustExist: false })))
 
 /** Fails once free space falls to the reserve, since the live database may be on the same disk. */
-const untilReserve = (folder: string, { diskReserveMegabytes }: Configuration): Effect.Effect<never, AdminError> =>
+const failAtDiskReserve = (folder: string, { diskReserveMegabytes }: Configuration): Effect.Effect<never, AdminError> =>
   Disk.requireRoom(folder, 0, { diskReserveMegabytes, isAlwaysReserved: true }).pipe(
     Effect.repeat(Schedule.spaced("200 millis")),
     Effect.mapError(({ message }) => new AdminError({ message: `${message}. Choose another disk with --in` })),
@@ -83,12 +83,12 @@ const requireAnswer = (url: string): Effect.Effect<void, AdminError> =>
     catch: (cause) => new AdminError({ message: `the restored server does not answer: ${String(cause)}` })
   })
 
-const serve = Effect.fnUntraced(function*(configuration: Configuration, isKept: boolean) {
+const serve = Effect.fnUntraced(function*(configuration: Configuration, keepsServing: boolean) {
   const done = yield* Deferred.make<void>()
   const onReady = Effect.fnUntraced(function*({ url }: { readonly url: string }) {
     yield* requireAnswer(url)
     yield* Console.log("a server starts on it, and answers")
-    if (!isKept) return yield* Effect.asVoid(Deferred.succeed(done, undefined))
+    if (!keepsServing) return yield* Effect.asVoid(Deferred.succeed(done, undefined))
     yield* Console.log(
       `the copy is running at ${url}. It sends nothing, and Ctrl-C deletes it. From another machine, reach it with ` +
         `"ssh -L ${new URL(url).port}:${new URL(url).host} THIS-MACHINE"`
@@ -117,7 +117,7 @@ export const run = Effect.fnUntraced(function*(checked: Restore.Checked, { folde
       ? undefined
       : `the backup lacks ${counted(media.missing, "media file")}, such as ${media.example}`
     if (lack !== undefined && port !== undefined) yield* Console.warn(`warning: ${lack}`)
-    yield* serve({ ...yield* load, ...ownSettings(live), shardsPerGroup }, port !== undefined)
+    yield* serve({ ...yield* load, ...inheritedSettings(live), shardsPerGroup }, port !== undefined)
     if (lack !== undefined) return yield* new AdminError({ message: lack })
-  }).pipe(CellFolder.withEnvironment(environment), Effect.raceFirst(untilReserve(dataDir, live)))
+  }).pipe(CellFolder.withEnvironment(environment), Effect.raceFirst(failAtDiskReserve(dataDir, live)))
 }, Effect.scoped)

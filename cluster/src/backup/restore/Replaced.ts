@@ -48,18 +48,21 @@ const saveRows = Effect.gen(function*() {
 }).pipe(orWarn("its rows are not saved, so this restore cannot be undone", undefined))
 
 /** Runs `restore`, which replaces the database. Also returns the deletions since the backup. */
-export const around = Effect.fnUntraced(function*<A, E, R>(checked: Restore.Checked, restore: Effect.Effect<A, E, R>) {
-  yield* Restore.whileStopped(Effect.void)
-  const deletions = yield* announce(checked)
-  const file = deletions === undefined ? undefined : yield* saveRows
-  // After an error of the database, such as a lost connection, the commit may have happened all the same.
-  const result = yield* Effect.tapError(
-    restore,
-    (error) =>
-      file === undefined || SqlError.isSqlError(error) ? Effect.void : Effect.andThen(
-        Effect.promise(() => rm(file, { force: true })),
-        Console.log("the database is unchanged, so that file was deleted")
-      )
-  )
-  return { result, deletions: deletions ?? noDeletions }
-})
+export const withUndoFile = Effect.fnUntraced(
+  function*<A, E, R>(checked: Restore.Checked, restore: Effect.Effect<A, E, R>) {
+    // Fails if a server is running, before anything is printed or saved.
+    yield* Restore.whileStopped(Effect.void)
+    const deletions = yield* announce(checked)
+    const file = deletions === undefined ? undefined : yield* saveRows
+    // After an error of the database, such as a lost connection, the commit may have happened all the same.
+    const result = yield* Effect.tapError(
+      restore,
+      (error) =>
+        file === undefined || SqlError.isSqlError(error) ? Effect.void : Effect.andThen(
+          Effect.promise(() => rm(file, { force: true })),
+          Console.log("the database is unchanged, so that file was deleted")
+        )
+    )
+    return { result, deletions: deletions ?? noDeletions }
+  }
+)

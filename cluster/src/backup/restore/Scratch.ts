@@ -14,7 +14,7 @@ import { lockFolder, recover } from "../../servers/PostgresFolder.ts"
  */
 const ABANDONED_MS = 3_600_000
 
-const within = (parent: string): string => resolve(parent, "rookery-rehearsal")
+const scratchFolderIn = (parent: string): string => resolve(parent, "rookery-rehearsal")
 
 const dataIn = (folder: string): string => join(folder, "data")
 
@@ -25,7 +25,7 @@ const remove = async (folder: string): Promise<void> => {
 
 /** Returns an empty data folder, which is deleted when the scope closes. Fails while another rehearsal uses `parent`. */
 export const make = Effect.fnUntraced(function*(parent: string) {
-  const folder = within(parent)
+  const folder = scratchFolderIn(parent)
   const attempt = <A>(run: () => Promise<A>) =>
     Effect.tryPromise({
       try: run,
@@ -46,7 +46,7 @@ export const make = Effect.fnUntraced(function*(parent: string) {
 
 /** Deletes what a killed rehearsal has left. */
 export const removeAbandoned = Effect.fnUntraced(function*(parent: string) {
-  const folder = within(parent)
+  const folder = scratchFolderIn(parent)
   if (!existsSync(folder)) return
   const now = yield* Clock.currentTimeMillis
   yield* Effect.tryPromise(async () => {

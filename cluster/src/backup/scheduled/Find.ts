@@ -26,7 +26,7 @@ export interface Newest {
   /** The newest backup of each server. */
   readonly backups: ReadonlyArray<Names.Stored>
   /** The origin of each server that was restored from another server's backup (Lineage.ts). */
-  readonly notes: ReadonlyArray<BackupServer>
+  readonly origins: ReadonlyArray<BackupServer>
 }
 
 /** Undefined for a path that is no folder with scheduled backups. A folder needs no settings. */
@@ -35,13 +35,13 @@ export const newestAt = Effect.fnUntraced(function*(address: string) {
   const destination = isBucket(address) ? yield* bucketAt(address) : FolderDestination.make(address)
   const files = yield* destination.list
   const backups = Names.newestOfEach(Names.backupsIn(files))
-  if (backups.length > 0) return { destination, backups, notes: Lineage.notesIn(files) } satisfies Newest
+  if (backups.length > 0) return { destination, backups, origins: Lineage.originsIn(files) } satisfies Newest
   return isBucket(address) ? yield* refuse(`${address} has no backups`) : undefined
 })
 
 /** Such as `server 0123abcd, restored from backup 7 of 4567cdef`. */
-export const serverText = (server: string, notes: Newest["notes"]): string => {
-  const from = notes.find((one) => one.server === server)?.restoredFrom
+export const serverText = (server: string, origins: Newest["origins"]): string => {
+  const from = origins.find((one) => one.server === server)?.restoredFrom
   return `server ${server}${from === undefined ? "" : `, restored from backup ${from.number} of ${from.server}`}`
 }
 
@@ -63,10 +63,10 @@ const isEmpty = (source: Source.Source): Effect.Effect<boolean> =>
  * Returns the backups that a restore may choose, and prints why other backups are skipped: a restored server has
  * replaced the backup's server, or the backup is empty while another backup of the same cell has data.
  */
-export const candidates = Effect.fnUntraced(function*({ backups, notes, destination }: Newest, decrypt: Opener) {
+export const candidates = Effect.fnUntraced(function*({ backups, origins, destination }: Newest, decrypt: Opener) {
   const current: Array<Names.Stored> = []
   for (const backup of backups) {
-    const successor = Lineage.successorOf(backup, backups, notes)
+    const successor = Lineage.successorOf(backup, backups, origins)
     if (successor === undefined) current.push(backup)
     else yield* Console.log(`passing over ${backup.name}: its server was replaced by the server ${successor}`)
   }
@@ -121,11 +121,11 @@ export const one = Effect.fnUntraced(function*(address: string, identityFile: st
   if (newest === undefined) {
     return { source: decrypt(isObject ? yield* objectAt(address, name) : Source.ofFile(address)), isChosen: false }
   }
-  const { notes, destination } = newest
+  const { origins, destination } = newest
   const all = yield* candidates(newest, decrypt)
   const backups = Map.groupBy(all, (one): string | undefined => one.cell).get(cell) ?? all
   if (backups.length === 1) return { source: decrypt(yield* sourceOf(destination, backups[0]!)), isChosen: true }
-  const lines = backups.map((one) => `${describe(destination, [one])}, ${serverText(one.server, notes)}`)
+  const lines = backups.map((one) => `${describe(destination, [one])}, ${serverText(one.server, origins)}`)
   if (backups.some(({ state }) => state === "incomplete")) {
     lines.push("An incomplete backup lacks media, for example because its server had a wrong MEDIA_FOLDER.")
   }

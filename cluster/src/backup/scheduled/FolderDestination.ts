@@ -14,7 +14,7 @@ import type { File } from "./Names.ts"
 const DRAFT = ".part"
 
 /** Ignores a missing file: another server may be deleting old backups in the same folder. */
-const unlessGone = (cause: NodeJS.ErrnoException): undefined => {
+const ignoreMissing = (cause: NodeJS.ErrnoException): undefined => {
   if (cause.code !== "ENOENT") throw cause
   return undefined
 }
@@ -23,7 +23,7 @@ const unlessGone = (cause: NodeJS.ErrnoException): undefined => {
 const IN_USE: ReadonlyArray<string | undefined> = ["ENOTEMPTY", "EEXIST", "ENOTDIR", "EBUSY"]
 
 const removeIfEmpty = (folder: string): Promise<void> =>
-  rmdir(folder).catch((cause: NodeJS.ErrnoException) => IN_USE.includes(cause.code) ? undefined : unlessGone(cause))
+  rmdir(folder).catch((cause: NodeJS.ErrnoException) => IN_USE.includes(cause.code) ? undefined : ignoreMissing(cause))
 
 const filesIn = async (folder: string): Promise<ReadonlyArray<File>> => {
   const files: Array<File> = []
@@ -37,14 +37,14 @@ const filesIn = async (folder: string): Promise<ReadonlyArray<File>> => {
 
 /** Lists the files in `folder` recursively, with paths relative to `root`. */
 async function* pathsBelow(root: string, folder: string): AsyncGenerator<string> {
-  for (const entry of await readdir(join(root, folder), { withFileTypes: true }).catch(unlessGone) ?? []) {
+  for (const entry of await readdir(join(root, folder), { withFileTypes: true }).catch(ignoreMissing) ?? []) {
     if (entry.isDirectory()) yield* pathsBelow(root, `${folder}/${entry.name}`)
     else yield `${folder}/${entry.name}`
   }
 }
 
 /** Syncs a folder, so that renames survive a power loss. Errors are ignored, since some file systems lack support. */
-const syncNames = async (folder: string): Promise<void> => {
+const syncFolder = async (folder: string): Promise<void> => {
   const handle = await open(folder, "r").catch(() => undefined)
   await handle?.sync().catch(() => {})
   await handle?.close()
@@ -78,7 +78,7 @@ export const make = (folder: string, settings: Disk.Settings = {}): Destination 
         below(name),
         (path) =>
           attempt(
-            async () => ({ name: path, size: (await stat(join(folder, path)).catch(unlessGone))?.size ?? 0 }),
+            async () => ({ name: path, size: (await stat(join(folder, path)).catch(ignoreMissing))?.size ?? 0 }),
             "read"
           )
       ),
@@ -97,7 +97,7 @@ export const make = (folder: string, settings: Disk.Settings = {}): Destination 
         )
         yield* attempt(() => file.sync())
         yield* attempt(() => rename(draft, join(folder, name)))
-        yield* attempt(() => syncNames(dirname(draft)))
+        yield* attempt(() => syncFolder(dirname(draft)))
       })),
     // The folder stays, for concurrent writes.
     abort: (name) => attempt(() => rm(join(folder, draftOf(name)), { force: true })),

@@ -38,7 +38,7 @@ const identify = Effect.gen(function*() {
 /**
  * Runs `load`, which replaces the database, and then assigns a new server id, unless the backup is of the same server.
  */
-export const across = Effect.fnUntraced(function*<A, E, R>(load: Effect.Effect<A, E, R>) {
+export const assignIdAfter = Effect.fnUntraced(function*<A, E, R>(load: Effect.Effect<A, E, R>) {
   const sql = yield* SqlClient.SqlClient
   // A damaged database must not prevent the restore. The restored server then gets a new id.
   const before = !(yield* BackupServer.isKnown) ? undefined : yield* Effect.catch(
@@ -57,11 +57,11 @@ export const across = Effect.fnUntraced(function*<A, E, R>(load: Effect.Effect<A
   return result
 })
 
-const noteFileName = (cell: string, { restoredFrom, server }: BackupServer.BackupServer): string =>
+const originFileName = (cell: string, { restoredFrom, server }: BackupServer.BackupServer): string =>
   `${cell}.${server}.restored-from.${restoredFrom.server}.${String(restoredFrom.number).padStart(6, "0")}`
 
 /** Parses the `restored-from` files of a destination. */
-export const notesIn = (files: ReadonlyArray<Names.File>): ReadonlyArray<BackupServer.BackupServer> =>
+export const originsIn = (files: ReadonlyArray<Names.File>): ReadonlyArray<BackupServer.BackupServer> =>
   files.flatMap(({ name }) => {
     const found = /^[\w-]{1,100}\.([0-9a-f]{8})\.restored-from\.([0-9a-f]{8})\.([0-9]{6,9})$/.exec(name)
     return found === null ? [] : [{ server: found[1]!, restoredFrom: { server: found[2]!, number: Number(found[3]) } }]
@@ -75,22 +75,22 @@ export const notesIn = (files: ReadonlyArray<Names.File>): ReadonlyArray<BackupS
 export const successorOf = (
   newest: Names.Name,
   backups: ReadonlyArray<Names.Stored>,
-  notes: ReadonlyArray<BackupServer.BackupServer>
+  origins: ReadonlyArray<BackupServer.BackupServer>
 ): string | undefined =>
-  notes.find(({ restoredFrom, server }) =>
+  origins.find(({ restoredFrom, server }) =>
     restoredFrom.server === newest.server && restoredFrom.number >= newest.number &&
     backups.some((one) => one.server === server && one.state === "complete")
   )?.server
 
 /** Writes or removes the `restored-from` file, which is needed while backups of the original server remain. */
-const updateNote = Effect.fnUntraced(
+const updateOriginFile = Effect.fnUntraced(
   function*(
     destination: Destination,
     files: ReadonlyArray<Names.File>,
     cell: string,
     lineage: BackupServer.BackupServer
   ) {
-    const name = noteFileName(cell, lineage)
+    const name = originFileName(cell, lineage)
     const { server } = lineage.restoredFrom
     const isNeeded = Names.backupsIn(files).some((one) => one.server === server)
     if (isNeeded === files.some((one) => one.name === name)) return
@@ -123,7 +123,7 @@ const changeIdIfDiverged = Effect.fnUntraced(
   }
 )
 
-/** Returns the server and number of the next backup, and the earlier backups that this server may delete. */
+/** Returns the server and number of the next backup, and as `own` the backups that this server may delete. */
 export const prepare = Effect.fnUntraced(
   function*(destination: Destination, files: ReadonlyArray<Names.File>, cell: string) {
     const rows = yield* ScheduledBackups.own
@@ -134,16 +134,16 @@ export const prepare = Effect.fnUntraced(
     const number = Math.max(newest?.number ?? 0, stored.find((one) => one.server === server)?.number ?? 0) + 1
     if (lineage === undefined) return { next: { server, number }, own: rows }
 
-    yield* updateNote(destination, files, cell, lineage)
+    yield* updateOriginFile(destination, files, cell, lineage)
     const weekAgo = (yield* Clock.currentTimeMillis) - TAKEOVER_MILLIS
     const original = lineage.restoredFrom.server
-    const since = Math.max(restoredAt, lineage.partedAt ?? 0)
-    if (stored.some((one) => one.server === original && Names.timeOf(one.name) > Math.max(since, weekAgo))) {
+    const divergedAt = Math.max(restoredAt, lineage.partedAt ?? 0)
+    if (stored.some((one) => one.server === original && Names.timeOf(one.name) > Math.max(divergedAt, weekAgo))) {
       yield* Console.warn(
         `warning: this server has the same origin as ${original}, which still makes backups here. ${twoServersAdvice}`
       )
     }
-    const hasWaited = since < weekAgo && (yield* DeletionPause.allows(yield* SqlClient.SqlClient, TAKEOVER_MILLIS))
+    const hasWaited = divergedAt < weekAgo && (yield* DeletionPause.allows(yield* SqlClient.SqlClient, TAKEOVER_MILLIS))
     const mayDeleteBackupsOf = (id: string | undefined) =>
       id === server || (hasWaited && !stored.some((one) => one.server === id && Names.timeOf(one.name) > weekAgo))
     return { next: { server, number }, own: rows.filter(({ name }) => mayDeleteBackupsOf(Names.parse(name)?.server)) }

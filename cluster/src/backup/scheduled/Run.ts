@@ -94,9 +94,9 @@ export const run = Effect.fnUntraced(
       )
     const files = yield* destination.list
     const { next, own } = yield* Lineage.prepare(destination, files, configuration.datacenter)
-    const names = new Set(own.map((one) => one.name))
-    const before = Names.backupsIn(files)
-    const ownBefore = before.filter((one) => names.has(one.name))
+    const deletableNames = new Set(own.map((one) => one.name))
+    const existing = Names.backupsIn(files)
+    const deletable = existing.filter((one) => deletableNames.has(one.name))
     // The row of a backup with an index stays until the pool is pruned.
     const forget = (name: string) =>
       files.some((file) => file.name === Names.indexFileOf(name)) ? Effect.void : ScheduledBackups.forget(name)
@@ -104,17 +104,17 @@ export const run = Effect.fnUntraced(
     const { backupPublicKeys, datacenter: cell } = configuration
     const name = Names.format({ cell, ...next }, beganAt, backupPublicKeys.length > 0)
     yield* ScheduledBackups.begin(name)
-    names.add(name)
+    deletableNames.add(name)
 
     // Delete the leftovers of crashed backups first: the new backup may need the space.
     for (const abandoned of own.filter(({ isStored }) => !isStored)) {
-      const isComplete = before.some((one) => one.name === abandoned.name)
+      const hasFile = existing.some((one) => one.name === abandoned.name)
       yield* collectingProblems(
-        Effect.andThen(abort(destination, abandoned.name), isComplete ? Effect.void : forget(abandoned.name))
+        Effect.andThen(abort(destination, abandoned.name), hasFile ? Effect.void : forget(abandoned.name))
       )
     }
     if (own.some(({ isStored }) => !isStored)) {
-      yield* collectingProblems(PoolPruning.afterInterruption(destination, names))
+      yield* collectingProblems(PoolPruning.afterInterruption(destination, deletableNames))
     }
     const cleanUp = Effect.all([abort(destination, name), remove(destination, name)]).pipe(
       Effect.interruptible,
@@ -122,11 +122,11 @@ export const run = Effect.fnUntraced(
       Effect.ignore
     )
     const freePool = Effect.catch(
-      PoolPruning.afterFailure(destination, names, { name, cell, ...next }),
+      PoolPruning.afterFailure(destination, deletableNames, { name, cell, ...next }),
       (error) => Effect.logWarning("the media files of the failed backup could not be removed", error)
     )
-    const known = new Set((yield* ScheduledBackups.own).map((one) => one.name))
-    const previous = before.find((one) => known.has(one.name) && one.state !== "unchecked")?.name
+    const recordedNames = new Set((yield* ScheduledBackups.own).map((one) => one.name))
+    const previous = existing.find((one) => recordedNames.has(one.name) && one.state !== "unchecked")?.name
     const written = yield* store(destination, name, previous, configuration, options).pipe(
       Effect.onError(() => cleanUp),
       Effect.tapError(() => configuration.backupMediaPool ? freePool : Effect.void)
@@ -135,11 +135,11 @@ export const run = Effect.fnUntraced(
     if (written.missing === 0) yield* LastBackup.note
 
     const state = written.missing === 0 ? "complete" : "incomplete"
-    const all = [{ ...Names.parse(name)!, size: written.size, state } as const, ...ownBefore]
+    const all = [{ ...Names.parse(name)!, size: written.size, state } as const, ...deletable]
     for (const old of Retention.surplus(all, yield* MediaRecords.heldBackups(Retention.HOLD_DAYS), configuration)) {
       yield* collectingProblems(Effect.andThen(remove(destination, old.name), forget(old.name)))
     }
-    yield* collectingProblems(PoolPruning.afterSuccess(destination, names))
+    yield* collectingProblems(PoolPruning.afterSuccess(destination, deletableNames))
     return { ...written, problems }
   }
 )

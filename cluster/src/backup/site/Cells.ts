@@ -28,7 +28,7 @@ export const within =
       (error) => new AdminError({ message: `cell ${name}: ${failureText(Cause.fail(error))}` })
     )
 
-const known = ({ environment, name, settingsFile }: SiteCells.Cell): Effect.Effect<Cell, AdminError> =>
+const loadSettings = ({ environment, name, settingsFile }: SiteCells.Cell): Effect.Effect<Cell, AdminError> =>
   environment === undefined
     ? Effect.fail(
       new AdminError({
@@ -45,8 +45,11 @@ export const allWith = Effect.fnUntraced(function*(embedded: ReadonlyArray<strin
     yield* SiteCells.list(yield* load),
     (cell) =>
       cell.standIn !== undefined && embedded.includes(cell.name)
-        ? Effect.map(known({ ...cell, environment: cell.standIn }), (found): Cell => ({ ...found, isStandIn: true }))
-        : known(cell)
+        ? Effect.map(loadSettings({ ...cell, environment: cell.standIn }), (found): Cell => ({
+          ...found,
+          isStandIn: true
+        }))
+        : loadSettings(cell)
   )
   for (const same of Map.groupBy(cells, ({ configuration, name }) => configuration.databaseUrl ?? name).values()) {
     if (same.length === 1) continue

@@ -24,7 +24,7 @@ export interface Options {
 }
 
 /** Connects to the NATS server and the Redis of a cell, until the scope closes. */
-const connect = Effect.fnUntraced(function*({ configuration }: Cells.Cell, hasOthersToAsk: boolean) {
+const connect = Effect.fnUntraced(function*({ configuration }: Cells.Cell, needsOtherSites: boolean) {
   const { redisUrl } = configuration
   const { credentials: { own, tls }, natsUrl: url } = configuration.links!
   yield* CellNats.startIfStopped(configuration)
@@ -34,7 +34,8 @@ const connect = Effect.fnUntraced(function*({ configuration }: Cells.Cell, hasOt
     ? Effect.void
     : RemotePostCacheRedis.clear({ url: Redacted.make(redisUrl), keyPrefix: PREFIX })
   return {
-    outside: hasOthersToAsk ? (yield* requireLinks).links : undefined,
+    outside: needsOtherSites ? (yield* requireLinks).links : undefined,
+    // The stream and the cache may hold changes from after the backup.
     forgetLostTime: Effect.andThen(purgeStream, clearCache)
   }
 })
@@ -61,17 +62,17 @@ const memberOf = Effect.fnUntraced(function*(cell: Cells.Open, { forgetLostTime,
 export const prepare = Effect.fnUntraced(function*(cells: ReadonlyArray<Cells.Cell>, options: Options) {
   const { datacenters, links } = cells[0]!.configuration
   const names = datacenters.map(({ name }) => name)
-  const elsewhere = names.filter((name) => !cells.some((cell) => cell.name === name))
-  const unknown = options.without.find((name) => !elsewhere.includes(name))
+  const inOtherSites = names.filter((name) => !cells.some((cell) => cell.name === name))
+  const unknown = options.without.find((name) => !inOtherSites.includes(name))
   if (unknown !== undefined) {
     return yield* new AdminError({ message: `--without: "${unknown}" is not a datacenter of another site` })
   }
-  const hasOthersToAsk = elsewhere.some((name) => !options.without.includes(name))
+  const needsOtherSites = inOtherSites.some((name) => !options.without.includes(name))
   const connected = new Map<string, Connected>()
   for (const cell of links === undefined ? [] : cells) {
-    const connecting = Cells.within(cell)(connect(cell, hasOthersToAsk))
+    const connecting = Cells.within(cell)(connect(cell, needsOtherSites))
     // A stand-in's machine may be lost, and the configuration for a new NATS server is only in the backup.
-    const mayBeUnavailable = cell.isStandIn === true && !hasOthersToAsk
+    const mayBeUnavailable = cell.isStandIn === true && !needsOtherSites
     connected.set(
       cell.name,
       yield* mayBeUnavailable

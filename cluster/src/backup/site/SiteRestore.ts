@@ -149,7 +149,7 @@ const load = Effect.fnUntraced(function*(backup: Checked, cell: Cells.Cell) {
       "it was added after the backup, and keeps what it has"
     )
   }
-  const { deletions, result: leftOut } = yield* Replaced.around(
+  const { deletions, result: leftOut } = yield* Replaced.withUndoFile(
     part,
     inTransaction(Restore.restore(part, { replace: true, onStep }))
   )

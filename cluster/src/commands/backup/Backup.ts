@@ -113,7 +113,7 @@ const restoreChecked = Effect.fnUntraced(
       yield* BackupOwner.requireDatabase(checked.owner)
       if (!replace) yield* Restore.requireEmpty
       else if (isChosen) yield* Safeguards.requireNoEmptyReplacement(checked)
-      const { deletions, result: leftOut } = yield* Replaced.around(
+      const { deletions, result: leftOut } = yield* Replaced.withUndoFile(
         checked,
         withSteps((onStep) => Restore.restore(checked, { replace, onStep }))
       )

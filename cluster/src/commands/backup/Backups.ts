@@ -71,7 +71,7 @@ const list = Command.make(
     if (backups.length === 0) return yield* Console.log(`${destination.address} has no backups`)
     for (const [server, all] of Map.groupBy(backups, (one) => one.server)) {
       yield* Console.log(
-        `${Find.serverText(server, Lineage.notesIn(files))}, newest first:\n${Find.describe(destination, all)}`
+        `${Find.serverText(server, Lineage.originsIn(files))}, newest first:\n${Find.describe(destination, all)}`
       )
     }
   })

@@ -26,7 +26,7 @@ export interface State {
   readonly poll: ReplicatedPoll | undefined
   readonly totals: ReadRequests.PostTotals
   /** The local counters at the time of the request. Later local changes are added to the owner's totals. */
-  readonly localThen: Counts
+  readonly localAtRequest: Counts
   /** Both by `performance.now()`. */
   readonly askedAt: number
   readonly answeredAt: number
@@ -34,7 +34,7 @@ export interface State {
   isChangedAtOwner: boolean
   /** The latest change of the local counters since the request, and when this front saw the change. */
   change?: { readonly to: Counts; readonly at: number }
-  /** Whether the post had a row when this front last looked. */
+  /** Whether the post had a row at the last look-up. Lets SparsePosts.ts skip storing the row again. */
   hasRow: boolean
 }
 
@@ -95,13 +95,13 @@ export const countsOf = ({ likes, quotes = 0, reactions, replies, reposts }: Pic
 })
 
 /** Replaces the post's local counters with the owner's totals plus the local changes since the request. */
-export const withTotals = (post: Post, { localThen, totals }: State): Post => {
+export const withTotals = (post: Post, { localAtRequest, totals }: State): Post => {
   const local = countsOf(post)
   const sum = (name: Exclude<keyof Counts, "reactions">): number =>
-    Math.max(0, totals[name] + local[name] - localThen[name])
+    Math.max(0, totals[name] + local[name] - localAtRequest[name])
   const { quotes: _local, reactions: own = [], ...rest } = post
-  const ownThen = (localThen.reactions ?? []).map(([name, count]) => [name, -count] as const)
-  const reactions = Reactions.sum([...totals.reactions ?? [], ...own, ...ownThen])
+  const negatedAtRequest = (localAtRequest.reactions ?? []).map(([name, count]) => [name, -count] as const)
+  const reactions = Reactions.sum([...totals.reactions ?? [], ...own, ...negatedAtRequest])
   return {
     ...rest,
     likes: sum("likes"),
@@ -114,7 +114,7 @@ export const withTotals = (post: Post, { localThen, totals }: State): Post => {
 }
 
 const noteChange = (state: State, post: Pick<Post, keyof Counts>): void => {
-  const { likes, reactions, replies, reposts } = state.change?.to ?? state.localThen
+  const { likes, reactions, replies, reposts } = state.change?.to ?? state.localAtRequest
   const isSame = likes === post.likes && reposts === post.reposts && replies === post.replies &&
     String(reactions) === String(post.reactions)
   if (!isSame) state.change = { to: countsOf(post), at: performance.now() }
@@ -166,7 +166,7 @@ export const make = (
     return state?.announced.version === version && isHeld(state)
   }
 
-  const ask = Effect.fnUntraced(
+  const fetchStates = Effect.fnUntraced(
     function*(owner: number, wanted: ReadonlyArray<Wanted>, found: Found, isCurrent: (id: PostId) => boolean) {
       const askedAt = performance.now()
       const answer = yield* guard(owner, StateRequests.ask(topology, owner, requestFor(wanted)))
@@ -187,7 +187,7 @@ export const make = (
             announced,
             totals,
             poll: polls.get(post.id),
-            localThen: countsOf(post),
+            localAtRequest: countsOf(post),
             askedAt,
             answeredAt: performance.now(),
             isChangedAtOwner: !isCurrent(post.id),
@@ -204,7 +204,7 @@ export const make = (
     const byOwner = Map.groupBy(wanted.filter((post) => !isFresh(post)), ({ id }) => ownerOf(topology.datacenters, id)!)
     const requests = [...byOwner].flatMap(([owner, own]) =>
       Arrays.chunksOf(own, ReadRequests.postsMax).map((part) =>
-        requestsUnderWay.run((isCurrent) => ask(owner, part, found, isCurrent))
+        requestsUnderWay.run((isCurrent) => fetchStates(owner, part, found, isCurrent))
       )
     )
     yield* Effect.all(requests, { concurrency: "unbounded", discard: true })

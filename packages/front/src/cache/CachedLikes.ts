@@ -60,7 +60,7 @@ export const make = (
     rose: (id, likes, since) =>
       droppedAt[slotOf(id)]! >= since - Limits.clockSkewMillisMax ? all.invalidate(id) : change(id, (cached) => {
         const { post } = cached
-        // A higher number may also be wrong, as after a repair of the counters.
+        // A higher cached count may be newer, or wrong after a repair of the counters. So drop the post.
         return post.likes > likes ? undefined : CompactPosts.withLikes(cached, { ...post, likes })
       }),
     dropUnlessEqual: (post) => change(post.id, (cached) => isEqual(cached.post, post) ? cached : undefined)

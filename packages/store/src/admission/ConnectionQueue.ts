@@ -11,7 +11,10 @@ import { Context, Effect, type Scope } from "effect"
 export interface Consumer {
   /** Lower ranks go first. Rank 0 has core routes, actors, jobs, and the loads that requests share. */
   readonly rank: number
-  /** The consumer gets another connection while it holds fewer than `timesFree` × the connections free for its rank. */
+  /**
+   * The consumer gets another connection while held < `timesFree` × the connections free for its rank. With a factor
+   * of 2, a lone consumer stops at two thirds of those connections.
+   */
   readonly timesFree: number
   /** A request that has been queued for longer is late, and may be shed. */
   readonly waitMillisMax: number

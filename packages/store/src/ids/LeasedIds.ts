@@ -55,9 +55,10 @@ const idleRounds = 10
 const idleLeaseShare = 0.4
 
 interface State {
-  readonly mint: IdGenerator.IdGenerator
+  readonly generator: IdGenerator.IdGenerator
   readonly clock: LeaseClock.LeaseClock
-  readonly wanted: Latch.Latch
+  readonly renewalRequested: Latch.Latch
+  /** Completes when the current or next attempt to acquire or renew the lease ends. */
   round: Deferred.Deferred<void>
   roundsWithoutId: number
   /** Set while renewals fail. */
@@ -84,7 +85,7 @@ const makeLeasing = (options: LeasedIdsOptions, state: State) =>
         const askedAt = state.clock.read()
         const lease = yield* Effect.timeout(call, options.callMillisMax)
         if (lease === undefined) return false
-        IdGenerator.grant(state.mint, LeaseClock.synchronize(state.clock, askedAt, lease))
+        IdGenerator.grant(state.generator, LeaseClock.synchronize(state.clock, askedAt, lease))
         state.failure = undefined
         return true
       })
@@ -93,7 +94,7 @@ const makeLeasing = (options: LeasedIdsOptions, state: State) =>
       Effect.flatMap((isLeased) =>
         isLeased
           ? Effect.logInfo(Logs.names.leaseAcquired).pipe(
-            Effect.annotateLogs({ machine: state.mint.lease?.machine, holder })
+            Effect.annotateLogs({ machine: state.generator.lease?.machine, holder })
           )
           : noteFailure(state, "blockFull")
       )
@@ -101,7 +102,7 @@ const makeLeasing = (options: LeasedIdsOptions, state: State) =>
 
     const replace = (machine: number) =>
       Effect.suspend(() => {
-        IdGenerator.revoke(state.mint)
+        IdGenerator.revoke(state.generator)
         return Effect.logWarning(Logs.names.leaseLost).pipe(Effect.annotateLogs({ machine, holder }))
       }).pipe(Effect.andThen(acquire))
 
@@ -110,14 +111,16 @@ const makeLeasing = (options: LeasedIdsOptions, state: State) =>
         Effect.flatMap((isOurs) => isOurs ? Effect.void : replace(machine))
       )
 
-    const round = Effect.suspend(() => state.mint.lease === undefined ? acquire : renew(state.mint.lease.machine)).pipe(
+    const round = Effect.suspend(() =>
+      state.generator.lease === undefined ? acquire : renew(state.generator.lease.machine)
+    ).pipe(
       Effect.catchCause((cause) => noteFailure(state, "leaseUnproven", cause))
     )
 
     const release = Effect.suspend(() => {
-      const { lastMillis, lease } = state.mint
+      const { lastMillis, lease } = state.generator
       if (lease === undefined) return Effect.void
-      IdGenerator.revoke(state.mint)
+      IdGenerator.revoke(state.generator)
       return store.release(lease.machine, holder, lastMillis === Snowflake.epochMillis ? 0 : lastMillis)
     }).pipe(
       Effect.timeout(options.callMillisMax),
@@ -129,10 +132,10 @@ const makeLeasing = (options: LeasedIdsOptions, state: State) =>
 /** Renews the lease every `renewMillis`, or on demand. */
 const keepLeased = (options: LeasedIdsOptions, state: State, round: Effect.Effect<void>) =>
   Jobs.start(
-    { name: "machine-lease", everyMillis: options.renewMillis, due: state.wanted, isQuiet: true },
+    { name: "machine-lease", everyMillis: options.renewMillis, due: state.renewalRequested, isQuiet: true },
     Effect.gen(function*() {
       yield* round
-      yield* state.wanted.close
+      yield* state.renewalRequested.close
       yield* Deferred.succeed(state.round, undefined)
       state.round = Deferred.makeUnsafe()
       yield* Effect.sleep(state.failure === undefined ? pauseMillis : failedPauseMillis)
@@ -145,7 +148,7 @@ const keepLeased = (options: LeasedIdsOptions, state: State, round: Effect.Effec
 
 /** Starts a renewal and waits for the result. */
 const awaitRound = (state: State): Effect.Effect<void> =>
-  Effect.suspend(() => Effect.andThen(state.wanted.open, Deferred.await(state.round)))
+  Effect.suspend(() => Effect.andThen(state.renewalRequested.open, Deferred.await(state.round)))
 
 const unavailable = (state: State) =>
   Effect.suspend(() => {
@@ -156,7 +159,7 @@ const unavailable = (state: State) =>
 /** Adds ids until there are `count`. Returns the reason if the generator must stop earlier. */
 const fill = (state: State, ids: Array<bigint>, count: number): IdGenerator.Refusal | undefined => {
   while (ids.length < count) {
-    const id = IdGenerator.next(state.mint, LeaseClock.now(state.clock))
+    const id = IdGenerator.next(state.generator, LeaseClock.now(state.clock))
     if (typeof id !== "bigint") return id
     ids.push(id)
   }
@@ -175,7 +178,7 @@ const makeMinting = (options: LeasedIdsOptions, state: State) => {
   const mintMany = (count: number) =>
     Effect.suspend(() => {
       if (count > idsPerCallMax) return Effect.die(new RangeError(`${count} ids at once`))
-      if (state.roundsWithoutId > idleRounds) state.wanted.openUnsafe()
+      if (state.roundsWithoutId > idleRounds) state.renewalRequested.openUnsafe()
       state.roundsWithoutId = 0
       const ids: Array<bigint> = []
       if (fill(state, ids, count) === undefined) return Effect.succeed(ids)
@@ -187,7 +190,9 @@ const makeMinting = (options: LeasedIdsOptions, state: State) => {
       })
     })
   const leadMillis = (): number =>
-    state.mint.lease === undefined ? 0 : Math.round(IdGenerator.leadAt(state.mint.lease, LeaseClock.now(state.clock)))
+    state.generator.lease === undefined
+      ? 0
+      : Math.round(IdGenerator.leadAt(state.generator.lease, LeaseClock.now(state.clock)))
   return { mint: Effect.map(mintMany(1), (ids) => ids[0]!), mintMany, leadMillis }
 }
 
@@ -196,11 +201,11 @@ const make = (
 ): Effect.Effect<IdSource["Service"], IdsUnavailable, LeaseStore | Scope.Scope> =>
   Effect.gen(function*() {
     const clock = LeaseClock.make(yield* Clock.Clock)
-    const wanted = yield* Latch.make()
+    const renewalRequested = yield* Latch.make()
     const state: State = {
-      mint: IdGenerator.make(),
+      generator: IdGenerator.make(),
       clock,
-      wanted,
+      renewalRequested,
       round: Deferred.makeUnsafe(),
       roundsWithoutId: 0,
       failure: undefined
@@ -210,7 +215,7 @@ const make = (
     yield* keepLeased(options, state, round)
     // A killed process holds its machine id until the lease expires. So if all ids look taken, wait for one lease time.
     yield* awaitRound(state).pipe(
-      Effect.repeat({ until: () => state.mint.lease !== undefined }),
+      Effect.repeat({ until: () => state.generator.lease !== undefined }),
       Effect.timeoutOrElse({
         duration: options.leaseMillis + options.callMillisMax,
         orElse: () => unavailable(state)

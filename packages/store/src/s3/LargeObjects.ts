@@ -24,7 +24,7 @@ const failure = (operation: string, reason: string) => new StoreError({ operatio
 
 const escaped = (text: string): string => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;")
 
-const uploadAt = (key: string, id: string): string => `${key}?uploadId=${encodeURIComponent(id)}`
+const uploadPath = (key: string, id: string): string => `${key}?uploadId=${encodeURIComponent(id)}`
 
 const isUploadGone = (error: StoreError): boolean => refusalOf(error).code === "NoSuchUpload"
 
@@ -68,7 +68,7 @@ const begin = Effect.fnUntraced(function*(s3: S3Client, key: string) {
     "InitiateMultipartUploadResult"
   )
   const id = textOf(xml, "UploadId")
-  return id === undefined ? yield* failure(operation, "the answer has no UploadId") : uploadAt(key, id)
+  return id === undefined ? yield* failure(operation, "the answer has no UploadId") : uploadPath(key, id)
 }, withRetries)
 
 /** Returns the ETag. */
@@ -78,8 +78,8 @@ const put = Effect.fnUntraced(function*(s3: S3Client, key: string, body: Uint8Ar
   return response.headers.get("etag") ?? ""
 }, withRetries)
 
-const complete = (s3: S3Client, upload: string, tags: ReadonlyArray<string>) => {
-  const parts = tags.map((tag, i) => `<Part><PartNumber>${i + 1}</PartNumber><ETag>${escaped(tag)}</ETag></Part>`)
+const complete = (s3: S3Client, upload: string, etags: ReadonlyArray<string>) => {
+  const parts = etags.map((tag, i) => `<Part><PartNumber>${i + 1}</PartNumber><ETag>${escaped(tag)}</ETag></Part>`)
   return withRetries(requestXml(s3, "finishing the upload", {
     method: "POST",
     key: upload,
@@ -99,32 +99,32 @@ export const write = Effect.fnUntraced(function*<E, R>(
   bytes: Stream.Stream<Uint8Array, E, R>,
   { partBytes, tooLarge }: { readonly partBytes: number; readonly tooLarge: string }
 ) {
-  const uploading = yield* Effect.cached(begin(s3, key))
-  const tags: Array<string> = []
+  const beginOnce = yield* Effect.cached(begin(s3, key))
+  const etags: Array<string> = []
   const pieces: Array<Uint8Array> = []
   let size = 0
-  const room = (): number => (tags.length + 1) * partBytes - size
-  const send = Effect.gen(function*() {
-    if (tags.length === partsMax) return yield* failure("uploading", tooLarge)
-    tags.push(yield* put(s3, `${yield* uploading}&partNumber=${tags.length + 1}`, Buffer.concat(pieces.splice(0))))
+  const bytesLeftInPart = (): number => (etags.length + 1) * partBytes - size
+  const sendPart = Effect.gen(function*() {
+    if (etags.length === partsMax) return yield* failure("uploading", tooLarge)
+    etags.push(yield* put(s3, `${yield* beginOnce}&partNumber=${etags.length + 1}`, Buffer.concat(pieces.splice(0))))
   })
   yield* Stream.runForEach(
     bytes,
     Effect.fnUntraced(function*(chunk) {
       for (let at = 0; at < chunk.length;) {
-        if (room() === 0) yield* send
-        const piece = chunk.subarray(at, at + room())
+        if (bytesLeftInPart() === 0) yield* sendPart
+        const piece = chunk.subarray(at, at + bytesLeftInPart())
         pieces.push(piece)
         size += piece.length
         at += piece.length
       }
     })
   )
-  if (tags.length === 0) return yield* Effect.asVoid(put(s3, key, Buffer.concat(pieces)))
-  yield* send
+  if (etags.length === 0) return yield* Effect.asVoid(put(s3, key, Buffer.concat(pieces)))
+  yield* sendPart
   // An attempt whose response was lost may have finished the upload.
   yield* Effect.catchIf(
-    complete(s3, yield* uploading, tags),
+    complete(s3, yield* beginOnce, etags),
     isUploadGone,
     (error) =>
       Effect.matchEffect(readRange(s3, key, 0, 1), {
@@ -142,7 +142,7 @@ export const abortUploads = Effect.fnUntraced(function*(s3: S3Client, key: strin
   for (const upload of xml.split("<Upload>").slice(1)) {
     const found = textOf(upload, "Key") ?? ""
     if (key.endsWith("/") ? !found.startsWith(key) : found !== key) continue
-    yield* s3(operation, { method: "DELETE", key: uploadAt(found, textOf(upload, "UploadId") ?? "") }).pipe(
+    yield* s3(operation, { method: "DELETE", key: uploadPath(found, textOf(upload, "UploadId") ?? "") }).pipe(
       Effect.flatMap(discard),
       Effect.catchIf(isUploadGone, () => Effect.void)
     )

@@ -27,6 +27,7 @@ export type Role =
   /** EC2, with version 2 of the metadata service. */
   | { readonly kind: "instance"; readonly url: string }
 
+/** The temporary credentials of a role. */
 export interface Temporary {
   readonly accessKeyId: string
   readonly secretAccessKey: string
