@@ -38,12 +38,44 @@ describe("a keyboard", () => {
     await isBetween(-1_000, 560, textBox(page))
     assert.isTrue(await textBox(page).evaluate((one) => one.matches(":focus")))
     await openAudience(page)
+    await isBetween(60, 604, page.getByLabel("Who can quote"))
     await openTools(page)
-    for (const one of [send(page), page.getByLabel("Who can quote"), page.locator(".main-tools")]) {
+    for (const one of [send(page), page.getByLabel("Language"), page.locator(".main-tools")]) {
       await isBetween(60, 604, one)
     }
     await press(page, "Add an emoji")
     await isBetween(60, 604, page.locator(".emoji-picker"))
+    await close()
+  })
+
+  it("leaves room for the text, since a panel closes when the writer moves on", async () => {
+    const { close, page } = await open("ada", "/write")
+    const choices = () => Promise.all(["Who can quote", "Language"].map((name) => page.getByLabel(name).count()))
+    await openAudience(page)
+    await openTools(page)
+    assert.deepStrictEqual(await choices(), [0, 1])
+    await openAudience(page)
+    await page.getByLabel("Who can reply").selectOption("followers")
+    assert.deepStrictEqual(await choices(), [1, 0])
+    await textBox(page).tap()
+    assert.deepStrictEqual(await choices(), [0, 0])
+    await openTools(page)
+    await textBox(page).pressSequentially("Hello")
+    assert.deepStrictEqual([await choices(), await textBox(page).inputValue()], [[0, 0], "Hello"])
+    await close()
+  })
+
+  it("does not hide the field that a tool adds", async () => {
+    const { close, page } = await open("ada", "/write")
+    await textBox(page).fill("A line\n".repeat(30))
+    await openKeyboard(page)
+    await press(page, "Add a poll")
+    await isBetween(100, 500, page.locator(".draft-option").first())
+    await useTool(page, "Add a content warning")
+    await isBetween(100, 500, page.getByRole("textbox", { name: "Content warning" }))
+    await useTool(page, "Post later")
+    await isBetween(100, 500, page.locator(".time-field input"))
+    assert.strictEqual(await page.locator(".time-field:focus-within").count(), 1)
     await close()
   })
 
@@ -120,6 +152,27 @@ describe("while one reads", () => {
     await isBetween(0, 740, list.getByText("At the end"))
     await close()
   })
+
+  it("a new message pushes no old one out of a long chat", async () => {
+    const message = (i: number) => write("lena", `@kenji Line ${i}.`, { visibility: "direct" })
+    const ids: Array<string> = []
+    while (ids.length < 43) ids.push(await message(ids.length))
+    const { close, page } = await open("kenji", "/conversations/@lena")
+    const line = (i: number) => page.getByRole("log").getByText(`Line ${i}.`)
+    for (const read of [line(4), line(15)]) {
+      const before = await scrollTo(read)
+      ids.push(await message(ids.length))
+      await line(ids.length - 1).waitFor()
+      assert.closeTo(await topOf(read), before, 1)
+    }
+    assert.strictEqual(await line(3).count(), 1)
+    await callAs(site(), "lena", "DELETE", `statuses/${ids[3]}`)
+    await line(3).waitFor({ state: "detached" })
+    await press(page, "Show earlier messages")
+    await line(0).waitFor()
+    assert.strictEqual(await page.getByRole("log").getByText(/Line \d/).count(), 44)
+    await close()
+  }, 120_000)
 
   it("a reply that comes or goes above moves no thread", async () => {
     const id = await write("ada", "Which bird?")

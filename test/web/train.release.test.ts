@@ -96,6 +96,14 @@ const returnAfterAWeek = async (page) => {
   await page.goto("/")
 }
 
+it("says so when logging out hangs", async () => {
+  const { page } = await open("sam", "/about")
+  await page.route("**/log-out", () => {})
+  await chooseOwn(page, "Log out")
+  await page.getByText("That didn’t work. Try again.").waitFor()
+  assert.isTrue(await button(page, /^sam: /).isVisible())
+})
+
 it("keeps two logins through a week away, and none after logging out", async () => {
   const { page } = await open("sam", "/about")
   // A login of an earlier release has no cookie.

@@ -5,6 +5,7 @@ import * as Drafts from "../write/drafts/StoredDrafts.ts"
 import { deleteCookie } from "./RenewalCookies.ts"
 
 const unauthorized = 401
+const requestMillisMax = 10_000
 
 /**
  * Forgets an account that leaves on purpose, so that the next person finds no drafts. If the server ends a log-in, its
@@ -21,9 +22,11 @@ export const removeWithDrafts = (id: string): void => {
  */
 export const logOut = async ({ id, token }: SignedIn): Promise<boolean> => {
   await stopMarkers(id)
-  const answer = await fetch("/log-out", { method: "POST", headers: { authorization: `Bearer ${token}` } }).catch(() =>
-    undefined
-  )
+  const answer = await fetch("/log-out", {
+    method: "POST",
+    headers: { authorization: `Bearer ${token}` },
+    signal: AbortSignal.timeout(requestMillisMax)
+  }).catch(() => undefined)
   if (answer === undefined || (!answer.ok && answer.status !== unauthorized)) return false
   removeWithDrafts(id)
   return true

@@ -1,5 +1,6 @@
 /** The line that says who will see a post. It opens the choices of who can see, reply and quote. */
-import { type ReactNode, useState } from "react"
+import type { ReactNode } from "react"
+import { usePanel } from "../fields/usePanel.ts"
 import { type Audience, AudienceNote } from "../groups/Audience.tsx"
 import { useQuoteChoice } from "../quotes/DraftQuote.tsx"
 import { useReplyChoice } from "../replies/ReplyChoice.tsx"
@@ -18,7 +19,7 @@ interface AudienceChoicesProps {
 export const AudienceChoices = (
   { audience, draft, isPublished, isReply, onChange }: AudienceChoicesProps
 ): ReactNode => {
-  const [isOpen, setOpen] = useState(false)
+  const [isOpen, setOpen] = usePanel(".audience-button, .audience-choices")
   const replyChoice = useReplyChoice(draft, onChange)
   const reply = isPublished || isReply || audience.isGone ? undefined : replyChoice
   const quote = useQuoteChoice(draft, onChange)

@@ -49,7 +49,7 @@ export const PartFields = (props: PartFieldsProps): ReactNode => {
       <div>
         {warning !== undefined && (
           <input
-            className="input"
+            className="input draft-warning"
             value={warning}
             dir={directionOfField(warning)}
             aria-label={words.warning}

@@ -1,6 +1,8 @@
 /** Adds things to a draft, and shows how many characters are left. Rarer tools wait behind "More" until they are in use. */
 import { type ReactNode, type RefObject, useState } from "react"
+import { flushSync } from "react-dom"
 import { EmojiButton } from "../emoji/EmojiButton.tsx"
+import { usePanel } from "../fields/usePanel.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
@@ -75,7 +77,7 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
   const { more, threads, write: words } = useWords()
   const texts = useTexts("video", video)
   const [fileInput, setFileInput] = useState<HTMLInputElement | null>(null)
-  const [isOpen, setOpen] = useState(false)
+  const [isOpen, setOpen] = usePanel(".more-tools-button, .more-tools")
   const { pictures, poll, warning } = part
   const isScheduled = draft.scheduledAt !== undefined
   const parts = partsOf(draft).length
@@ -85,6 +87,11 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
     fileInput?.setAttribute("accept", types)
     fileInput?.click()
   }
+  /** A new field may be out of sight, so it gets the focus. iOS keeps its keyboard only if that happens within the tap. */
+  const toggleField = (scope: string, selector: string, toggle: () => void): void => {
+    flushSync(toggle)
+    field.current?.closest(scope)?.querySelector<HTMLElement>(selector)?.focus()
+  }
   const candidates: ReadonlyArray<Tool | false> = [
     takesFiles(limits) && { icon: "paperclip", label: texts.files.add, isDisabled: isFull, onPress: () => choose("") },
     props.formatTool,
@@ -92,7 +99,12 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
       icon: "warning",
       label: warning === undefined ? words.addWarning : words.removeWarning,
       isOn: warning !== undefined,
-      onPress: () => onChange({ warning: warning === undefined ? "" : undefined })
+      onPress: () =>
+        toggleField(
+          ".draft-part",
+          ".draft-warning",
+          () => onChange({ warning: warning === undefined ? "" : undefined })
+        )
     },
     // A scheduled post has no id yet that the next one could answer. So threads cannot be scheduled.
     !isPublished && {
@@ -100,7 +112,8 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
       label: isScheduled ? words.removeTime : words.addTime,
       isOn: isScheduled,
       isDisabled: parts > 1,
-      onPress: () => onSchedule(isScheduled ? undefined : suggestedTime())
+      onPress: () =>
+        toggleField("form", ".time-field input", () => onSchedule(isScheduled ? undefined : suggestedTime()))
     },
     onAddPart !== undefined &&
     { icon: "thread", label: threads.add, isDisabled: isScheduled || parts >= partsMax, onPress: onAddPart }
@@ -138,13 +151,18 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
           label={poll === undefined ? words.addPoll : words.removePoll}
           isOn={poll !== undefined}
           isDisabled={hasPictures}
-          onPress={() => onChange({ poll: poll === undefined ? newPoll : undefined })}
+          onPress={() =>
+            toggleField(
+              ".draft-part",
+              ".draft-option input",
+              () => onChange({ poll: poll === undefined ? newPoll : undefined })
+            )}
         />
         <EmojiButton field={field} />
         {others.filter(isInUse).map((tool) => <ToolButton key={tool.icon} {...tool} onPress={() => press(tool)} />)}
         <button
           type="button"
-          className="button-icon tool"
+          className="button-icon tool more-tools-button"
           aria-label={more}
           title={more}
           aria-expanded={isOpen}
