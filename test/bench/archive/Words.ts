@@ -57,6 +57,13 @@ const extra = (random: Seeded.Seeded): string => {
   return kind === "name" ? ` @${rare(random.int(rareMax))}` : ` https://example.org/${random.int(2 ** 31).toString(36)}`
 }
 
+/** Makes exactly `bytes` of words, without hashtags, names or links. */
+export const plain = (random: Seeded.Seeded, bytes: number): string => {
+  let made = word(random)
+  while (made.length < bytes) made += ` ${word(random)}`
+  return made.slice(0, bytes)
+}
+
 /** Makes a text of 20 to 260 bytes, 140 on average. */
 export const text = (random: Seeded.Seeded): string => {
   const length = 20 + random.int(240)

@@ -7,6 +7,7 @@ import { isRealistic } from "../feed/Feed.ts"
 import { type Bench, type BenchOptions, partsOf, rates, whole } from "../harness/Bench.ts"
 import { otherCheckout } from "../neighbours/Server.ts"
 import * as Data from "./Data.ts"
+import * as LoneWrites from "./LoneWrites.ts"
 import { type ClientsData, clientsReport } from "./Report.ts"
 import { parts as usualParts, type Run, run, runBare } from "./Run.ts"
 import * as Wire from "./Wire.ts"
@@ -23,6 +24,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const wireParts = Wire.parts.filter((part) => chosen.includes(part))
   const connections = rates(options, "connections", full.connections)
   const warmSeconds = whole(options, "warm", full.warm)
+  const loneSeconds = whole(options, "lone", Math.ceil(LoneWrites.usualSeconds * Math.min(1, options.scale)))
   yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
   const data = yield* Data.prepare({
     accounts: Math.round(full.accounts * options.scale),
@@ -37,18 +39,18 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
     runs: [] as Array<Run>,
     wire: [] as Array<Wire.WireRun>
   }))
-  const bare = { name: "a bare server", runs: [] as Array<Run> }
+  const bare = { name: "a bare server", isBare: true, runs: [] as Array<Run> }
   for (let round = 0; round < Math.max(1, whole(options, "rounds", full.rounds)); round++) {
     // The checkouts alternate in running first, so slow changes of the machine affect both.
     for (const { checkout, name, runs, wire } of round % 2 === 0 ? all : all.toReversed()) {
       yield* say(`round ${round + 1}: ${name}`)
-      const [plan, seed] = [{ checkout, connections, parts, warmSeconds }, options.seed + round]
+      const [plan, seed] = [{ checkout, connections, loneSeconds, parts, warmSeconds }, options.seed + round]
       if (parts.length > 0) runs.push(yield* run(data, plan, options, seed))
       if (wireParts.length > 0) wire.push(yield* Wire.run(data, { ...plan, parts: wireParts }, options, seed))
     }
     if (parts.includes("bare")) {
       yield* say(`round ${round + 1}: ${bare.name}`)
-      bare.runs.push(yield* runBare(data, { connections, parts, warmSeconds }, options))
+      bare.runs.push(yield* runBare(data, { connections, loneSeconds, parts, warmSeconds }, options))
     }
   }
   const usual = clientsReport([...all, bare].filter(({ runs }) => runs.length > 0))
@@ -66,6 +68,7 @@ export const clients: Bench<ClientsData> = {
     connections: `numbers of connections that read (${full.connections.join(",")})`,
     content: "old posts: realistic, or plain: only text, and no likes (realistic)",
     warm: `seconds of warming up, before reads and before each kind of write (${full.warm})`,
+    lone: `seconds for each kind of lone write (${LoneWrites.usualSeconds}, times the scale if that is below 1)`,
     keep: "folder that keeps the loaded database for later runs with the same scale, content and checkout"
   },
   run: (options) => Effect.scoped(measure(options))

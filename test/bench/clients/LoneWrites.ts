@@ -26,6 +26,8 @@ export interface LonePhase extends Phase {
 /** Requests per second, at random times. */
 const rate = 8
 const connections = 8
+/** About 480 requests, and one round of the jobs that run every minute. A shorter time catches those by chance. */
+export const usualSeconds = 60
 /** Likes go to one of this many newest posts. */
 const targetsMax = 200
 /**
@@ -80,7 +82,7 @@ export const measure = Effect.fnUntraced(function*(phases: ReturnType<typeof pha
   const warming = [...Seeded.shuffled(random, data.people)]
   // The number of requests is random, and stays far below this.
   const silent = warming.splice(0, Math.ceil(1.25 * rate * seconds * parts.length) + 50)
-  if (warming.length < 100) return yield* Effect.fail(new Error("lone writes need more --scale, or fewer --seconds"))
+  if (warming.length < 100) return yield* Effect.fail(new Error("lone writes need more --scale, or fewer --lone"))
 
   const host = `127.0.0.1:${port}`
   const targets: Array<string> = []
@@ -147,7 +149,7 @@ export const table = (all: ReadonlyArray<Runs>): Table => ({
   )
 })
 
-/** Compares the first checkout with the second. */
+/** Compares the first checkout with the second. Pass no bare server. */
 export const goals = ([own, other]: ReadonlyArray<Runs>): ReadonlyArray<Goal> =>
   parts.flatMap((part) => {
     const share = own && other ? millisOf(own, part) / millisOf(other, part) : Number.NaN

@@ -10,6 +10,7 @@ import type { WireRun } from "./Wire.ts"
 /** The runs of one checkout. */
 export interface Runs {
   readonly name: string
+  readonly isBare?: boolean
   readonly runs: ReadonlyArray<Run>
   readonly wire?: ReadonlyArray<WireRun>
 }
@@ -119,7 +120,7 @@ export const clientsReport = (all: ClientsData): Report<ClientsData> => {
   return {
     tables: [...all.map(phaseTable), LoneWrites.table(all), idleTable(all)].filter(({ rows }) => rows.length > 0),
     charts: reading.length === 0 ? [] : chartsOf(reading),
-    goals: [...reading.slice(0, 1).map(neverFalls), ...LoneWrites.goals(all)],
+    goals: [...reading.slice(0, 1).map(neverFalls), ...LoneWrites.goals(all.filter(({ isBare }) => !isBare))],
     data: all
   }
 }

@@ -22,6 +22,8 @@ export interface RunPlan {
   /** Numbers of connections that read. */
   readonly connections: ReadonlyArray<number>
   readonly warmSeconds: number
+  /** How long each kind of lone write is measured. */
+  readonly loneSeconds: number
   /** Undefined for this one. */
   readonly checkout: string | undefined
 }
@@ -74,7 +76,7 @@ export const run = Effect.fnUntraced(function*(data: Data, plan: RunPlan, option
     yield* measure.warmUp(anyHome)
     for (const connections of plan.connections) phases.push(yield* measure.reads(connections, anyHome))
   }
-  phases.push(...yield* LoneWrites.measure(measure, data, { port, parts: plan.parts, seconds: options.seconds, seed }))
+  phases.push(...yield* LoneWrites.measure(measure, data, { port, parts: plan.parts, seconds: plan.loneSeconds, seed }))
   if (plan.parts.includes("posts")) phases.push(yield* measure.writes("posts", post))
   else if (plan.parts.includes("likes") || plan.parts.includes("quotes")) yield* measure.warmUp(post)
   if (plan.parts.includes("likes")) phases.push(yield* measure.writes("likes", like))
@@ -99,6 +101,8 @@ export const runBare = Effect.fnUntraced(function*(data: Data, plan: Omit<RunPla
     yield* measure.warmUp(anyHome)
     for (const connections of plan.connections) phases.push(yield* measure.reads(connections, anyHome))
   }
+  const lone = { port: server.port, parts: plan.parts, seconds: plan.loneSeconds, seed: options.seed }
+  phases.push(...yield* LoneWrites.measure(measure, data, lone))
   phases.push(yield* measure.writes("posts", post))
   if (plan.parts.includes("likes")) phases.push(yield* measure.writes("likes", like))
   return { phases } satisfies Run

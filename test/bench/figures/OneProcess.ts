@@ -30,13 +30,13 @@ export const clients = {
   section: "One process",
   method:
     "2,000 people each follow 100 others and have 50 posts. 32 connections read pages of 20 posts, or 64 write, " +
-    "each waiting for its response.\nLone writes come 8 a second, and their CPU time includes Postgres and all " +
+    "each waiting for its response.\nLone writes come 8 a second for a minute, and their CPU time includes Postgres and all " +
     "background work. The bare server is `node:http` with an SQL join for each timeline\nand one batched statement " +
     "for posts or likes, which writes Rookery's tables with their counters and notifications. It has no rules, search " +
     "or delivery. Memory excludes Postgres.",
   command: `clients ${clientsParts} --seconds 8 --warm 8`,
-  trial: `clients ${clientsParts} --scale 0.25 --seconds 1 --warm 1`,
-  seconds: 320,
+  trial: `clients ${clientsParts} --scale 0.25 --lone 2 --seconds 1 --warm 1`,
+  seconds: 580,
   figures: {
     reads: besideBare("home timelines per second", unit(), "reads", rate),
     posts: besideBare("posts per second, each to 100 followers", unit(), "posts", rate),
@@ -59,16 +59,8 @@ export const clients = {
       of: (data) => pagesFor(data, "browser").bodyBytes / 1_000,
       baseline: { what: "not compressed", of: (data) => pagesFor(data, "nothing").bodyBytes / 1_000 }
     },
-    lonePost: {
-      what: "CPU time of a lone post",
-      unit: unit("ms"),
-      of: ([own]) => cpuMillis(phaseOf(own, "lone-posts"))
-    },
-    loneLike: {
-      what: "CPU time of a lone like",
-      unit: unit("ms"),
-      of: ([own]) => cpuMillis(phaseOf(own, "lone-likes"))
-    }
+    lonePost: besideBare("CPU time of a lone post", unit("ms"), "lone-posts", cpuMillis),
+    loneLike: besideBare("CPU time of a lone like", unit("ms"), "lone-likes", cpuMillis)
   }
 } satisfies Run<ClientsData>
 

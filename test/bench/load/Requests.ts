@@ -1,5 +1,6 @@
 /** Makes the requests of a typical workload, and checks their answers. */
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import { make as makeSeeded, type Seeded } from "@rookery/testkit/internal/Seeded"
+import * as Words from "../archive/Words.ts"
 import * as HttpConnection from "./HttpConnection.ts"
 import type { Kind, LoadPlan } from "./Plan.ts"
 
@@ -30,9 +31,12 @@ export const homeOf = (port: number, token: string): Request => ({
   bytes: HttpConnection.request("GET", `/api/v1/timelines/home?limit=${pageLength}`, `127.0.0.1:${port}`, token)
 })
 
+/** Posts with the same words would halve the cost of the search index. */
+const wordSource = makeSeeded(1)
+
 /** A post of 140 characters that begins with `label`. `more` has further fields of the request. */
 export const newPost = (host: string, token: string, label: string, more?: object): Request => {
-  const status = `${label} `.padEnd(textBytes, "the quick brown fox jumps over the lazy dog ")
+  const status = `${label} `.padEnd(textBytes, Words.plain(wordSource, textBytes))
   const body = JSON.stringify({ status, ...more })
   return { kind: "post", bytes: HttpConnection.request("POST", "/api/v1/statuses", host, token, body) }
 }
