@@ -7,8 +7,8 @@ import * as Metrics from "@rookery/observe/internal/Metrics"
 import { leadMillis } from "@rookery/store/internal/ids/IdSource"
 import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { SearchStore } from "@rookery/store/internal/search/SearchStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import { type TrendRules, TrendStore } from "@rookery/store/internal/trends/TrendStore"
+import { type Refresh, skipWhileIdle } from "@rookery/store/internal/trends/IdleTrends"
+import { TrendStore } from "@rookery/store/internal/trends/TrendStore"
 import { Clock, Effect, Layer } from "effect"
 
 /** Times in milliseconds. */
@@ -33,10 +33,11 @@ const catchUp = Effect.gen(function*() {
   }
 })
 
-type Refresh = (now: number, rules: TrendRules) => Effect.Effect<boolean, StoreError>
-
 /** For a datacenter that has all posts. */
-const refreshAlone: Effect.Effect<Refresh, never, TrendStore> = Effect.map(TrendStore, ({ refresh }) => refresh)
+const refreshAlone: Effect.Effect<Refresh, never, TrendStore> = Effect.map(
+  TrendStore,
+  ({ refresh, sourceWrites }) => skipWhileIdle(refresh, sourceWrites)
+)
 
 const compute = (options: Options, refresh: Refresh) =>
   Effect.gen(function*() {

@@ -10,6 +10,7 @@ import * as Moments from "./db/Moments.ts"
 import { operation } from "./db/Statement.ts"
 import { unmailed } from "./health/ProblemStore.ts"
 import * as BatchRows from "./moderation/batches/BatchRows.ts"
+import { hasNewPosts } from "./search/SearchIndex.ts"
 import { hasBacklog } from "./search/SearchReindex.ts"
 
 const anyRow = (from: string): WorkCheck.Condition => ({ sql: `EXISTS (SELECT FROM ${from})` })
@@ -58,9 +59,8 @@ export const sanctions: WorkCheck.Condition = {
     OR ${anyRow("reaction_reviews").sql}`
 }
 
-/** The index passes a post only when no earlier one can still be committed. */
 export const unindexedPosts: WorkCheck.Condition = {
-  sql: `EXISTS (SELECT FROM posts WHERE id > (SELECT posts_to FROM search_progress))
+  sql: `${hasNewPosts}
     OR EXISTS (SELECT FROM post_changes WHERE arrived >= (SELECT changes_from FROM search_progress)) OR ${hasBacklog}`
 }
 

@@ -16,6 +16,7 @@ import { isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
 import { hasReplicas, heavyRead, preferReplica } from "../replicas/Routing.ts"
 import { byDiscounted, discountedAccounts, isCountedUse, sanctionedAmong } from "./Exclusions.ts"
+import { sourceWrites } from "./IdleTrends.ts"
 import type { TrendRules } from "./TrendCandidates.ts"
 import * as TrendCandidates from "./TrendCandidates.ts"
 import { mayTrend } from "./TrendReviewStore.ts"
@@ -311,6 +312,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       Effect.map(due(now, everyMillis), (rows) => rows.length > 0),
     /** Whether a datacenter was missing in the last computation. */
     isPartial: Effect.map(sql`SELECT FROM trend_progress WHERE is_partial`, (rows) => rows.length > 0),
+    sourceWrites: sourceWrites(sql),
     refresh
   })
   return { ...stored, candidates }
