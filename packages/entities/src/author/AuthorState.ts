@@ -118,22 +118,22 @@ export const learn = (state: AuthorState, row: AuthorRow, generation: number): v
 }
 
 /** Reads the row. The caller must hold `loading`. The row may be cleared at any time. */
-const readRow = (state: AuthorState): Effect.Effect<AuthorRow, StoreError | NotFound> =>
-  Effect.gen(function*() {
-    if (state.row !== undefined) return state.row
-    const loaded = yield* state.source.row(state.account)
-    if (loaded === undefined) return yield* Effect.fail(new NotFound({ what: "account" }))
-    // A commit may have returned a newer row during the load.
-    return state.row = newer(state.row, loaded)
-  })
+const readRow = Effect.fnUntraced(function*(state: AuthorState): Effect.fn.Return<AuthorRow, StoreError | NotFound> {
+  if (state.row !== undefined) return state.row
+  const loaded = yield* state.source.row(state.account)
+  if (loaded === undefined) return yield* Effect.fail(new NotFound({ what: "account" }))
+  // A commit may have returned a newer row during the load.
+  return state.row = newer(state.row, loaded)
+})
 
-const readFollowers = (state: AuthorState): Effect.Effect<FollowerSet.FollowerSet, StoreError | NotFound> =>
-  Effect.gen(function*() {
+const readFollowers = Effect.fnUntraced(
+  function*(state: AuthorState): Effect.fn.Return<FollowerSet.FollowerSet, StoreError | NotFound> {
     if (state.cachedFollowers !== undefined) return state.cachedFollowers.followers
     const loaded = yield* state.source.followers(state.account, (yield* readRow(state)).edgeSequence)
     // A set that arrived during the load may have got edges already.
     return (state.cachedFollowers ??= loaded).followers
-  })
+  }
+)
 
 /** Returns the row, and loads it if needed. */
 export const row = (state: AuthorState): Effect.Effect<AuthorRow, StoreError | NotFound> =>

@@ -76,18 +76,17 @@ export const jobOf = (
 })
 
 /** Delivers a post, or a change of one, to the followers. */
-export const deliverToFollowers = (
+export const deliverToFollowers = Effect.fnUntraced(function*(
   runner: Needs,
   state: AuthorState.AuthorState,
   progress: Uint8Array,
   postId: bigint,
   change?: "remove" | "edit"
-) =>
-  Effect.gen(function*() {
-    const author = yield* AuthorState.row(state)
-    const followers = yield* AuthorState.followers(state)
-    yield* Fanout.run(runner.deliveryQueues, jobOf(state.row ?? author, followers, progress, postId, change))
-  })
+) {
+  const author = yield* AuthorState.row(state)
+  const followers = yield* AuthorState.followers(state)
+  yield* Fanout.run(runner.deliveryQueues, jobOf(state.row ?? author, followers, progress, postId, change))
+})
 
 /** Adds a post to its public and hashtag timelines. Replication does this for remote posts. */
 const toPublicTimelines = (runner: Needs, row: Task, post: Post) =>
@@ -152,12 +151,13 @@ export const startOwnDelivery = (
 }
 
 /** Delivers a post, or a change of one, to the author's own home timeline. Fails if their shard does not accept it. */
-const toOwnWindow = (runner: Needs, state: AuthorState.AuthorState, kind: Kind, postId: PostId) =>
-  Effect.gen(function*() {
+const toOwnWindow = Effect.fnUntraced(
+  function*(runner: Needs, state: AuthorState.AuthorState, kind: Kind, postId: PostId) {
     const author = yield* AuthorState.row(state)
     const delivered = yield* startOwnDelivery(runner, kind, state.account, author.authorNo, postId)
     if (!delivered) return yield* Effect.fail(new Fanout.FanoutIncomplete())
-  })
+  }
+)
 
 /** Runs all effects at the same time and waits for all of them. Fails if one has failed. */
 const runAll = (effects: ReadonlyArray<Effect.Effect<void, DriveError>>) =>

@@ -67,8 +67,8 @@ const addPendingEvents = (
   }
 }
 
-const loadOnce = (runner: Needs, shard: ShardWindows.ShardWindows, resident: ResidentWindow) =>
-  Effect.gen(function*() {
+const loadOnce = Effect.fnUntraced(
+  function*(runner: Needs, shard: ShardWindows.ShardWindows, resident: ResidentWindow) {
     const { evictions } = runner.pulled
     const loaded = yield* runner.loader.load(
       AccountId.make(resident.reader),
@@ -86,7 +86,8 @@ const loadOnce = (runner: Needs, shard: ShardWindows.ShardWindows, resident: Res
     if (resident.tags.length > 0) runner.followedTags.isNeeded.openUnsafe()
     hideUntil(runner, resident, loaded.hiddenMillis)
     return true
-  })
+  }
+)
 
 const load = (runner: Needs, shard: ShardWindows.ShardWindows, resident: ResidentWindow) =>
   loadOnce(runner, shard, resident).pipe(

@@ -58,82 +58,80 @@ const joined = (rows: WindowRows, snapshot: WindowSnapshot | undefined): Loaded 
   }
 }
 
-export const make = (
+export const make = Effect.fnUntraced(function*(
   settings: Settings
-): Effect.Effect<WindowLoader, never, Scope.Scope | SnapshotStore | TimelineStore> =>
-  Effect.gen(function*() {
-    const snapshots = yield* SnapshotStore
-    const timelines = yield* TimelineStore
-    const recentIds = RecentIdIndex.make({
-      settings: { ...RecentIdIndex.defaults, ...settings },
-      store: timelines,
-      now: () => Date.now()
-    })
-
-    const query = (entriesMax: number, wanted: ReadonlyArray<Wanted>) =>
-      timelines.loadWindows(
-        wanted.map(({ reader, snapshot }) => ({ reader, since: snapshot?.completeBelow ?? 0n })),
-        entriesMax,
-        settings.loadPostsPerAuthorMax
-      )
-
-    const readWindows = (entriesMax: number) => (wanted: ReadonlyArray<Wanted>) =>
-      Effect.map(query(entriesMax, wanted), (rows) => {
-        for (const { followees } of rows) RecentIdIndex.noteLookups(recentIds, followees.length)
-        const byReader = new Map(rows.map((row) => [row.reader, row]))
-        return wanted.map(({ reader }) => byReader.get(reader))
-      })
-
-    const firstEntries = Math.min(settings.firstLoadEntries, settings.windowEntriesMax)
-    const readNewest = readWindows(firstEntries)
-    const online = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
-    const others = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
-    const wholeWindows = yield* Batcher.make({
-      batchMax: wholeReadersMax,
-      send: readWindows(settings.windowEntriesMax)
-    })
-
-    const indexed = yield* Batcher.make({
-      batchMax: readersMax,
-      inFlightMax: queriesMax,
-      send: (wanted: ReadonlyArray<RecentIdIndex.Wanted>) => RecentIdIndex.windowsOf(recentIds, wanted)
-    })
-    const fromIndex = (reader: AccountId, entriesMin: number): Effect.Effect<WindowRows | undefined, StoreError> => {
-      const entriesMax = Math.min(indexedFactor * entriesMin, settings.windowEntriesMax)
-      return RecentIdIndex.isFilled(recentIds) ? indexed.request({ reader, entriesMin, entriesMax }) : Effect.undefined
-    }
-
-    // If the snapshot store is unavailable, the load reads everything from the database.
-    const snapshotOf = (reader: AccountId) =>
-      Effect.catch(
-        snapshots.loadWindow(reader),
-        (error) => Effect.as(Effect.logDebug("no window snapshot", error), undefined)
-      )
-
-    const fromDatabase: WindowLoader["load"] = (reader, isOnline) =>
-      Effect.gen(function*() {
-        const windows = isOnline ? online : others
-        const snapshot = yield* snapshotOf(reader)
-        const rows = yield* windows.request({ reader, snapshot })
-        if (rows === undefined) return undefined
-        if (snapshot === undefined) return joined(rows, undefined)
-        if (snapshot.followVersion === rows.followVersion) return joined(rows, snapshot)
-        const fresh = yield* windows.request({ reader, snapshot: undefined })
-        return fresh === undefined ? undefined : joined(fresh, undefined)
-      })
-
-    return {
-      load: Effect.fnUntraced(function*(reader, isOnline) {
-        const rows = yield* fromIndex(reader, firstEntries)
-        const loaded = rows === undefined ? yield* fromDatabase(reader, isOnline) : joined(rows, undefined)
-        windowLoads.value++
-        return loaded
-      }),
-      loadWhole: Effect.fnUntraced(function*(reader) {
-        const rows = yield* fromIndex(reader, settings.windowEntriesMax)
-        return rows ?? (yield* wholeWindows.request({ reader, snapshot: undefined }))
-      }),
-      newestOf: yield* BackfillReads.make(timelines.newestOf),
-      recentIds
-    }
+): Effect.fn.Return<WindowLoader, never, Scope.Scope | SnapshotStore | TimelineStore> {
+  const snapshots = yield* SnapshotStore
+  const timelines = yield* TimelineStore
+  const recentIds = RecentIdIndex.make({
+    settings: { ...RecentIdIndex.defaults, ...settings },
+    store: timelines,
+    now: () => Date.now()
   })
+
+  const query = (entriesMax: number, wanted: ReadonlyArray<Wanted>) =>
+    timelines.loadWindows(
+      wanted.map(({ reader, snapshot }) => ({ reader, since: snapshot?.completeBelow ?? 0n })),
+      entriesMax,
+      settings.loadPostsPerAuthorMax
+    )
+
+  const readWindows = (entriesMax: number) => (wanted: ReadonlyArray<Wanted>) =>
+    Effect.map(query(entriesMax, wanted), (rows) => {
+      for (const { followees } of rows) RecentIdIndex.noteLookups(recentIds, followees.length)
+      const byReader = new Map(rows.map((row) => [row.reader, row]))
+      return wanted.map(({ reader }) => byReader.get(reader))
+    })
+
+  const firstEntries = Math.min(settings.firstLoadEntries, settings.windowEntriesMax)
+  const readNewest = readWindows(firstEntries)
+  const online = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
+  const others = yield* Batcher.make({ batchMax: readersMax, inFlightMax: queriesMax, send: readNewest })
+  const wholeWindows = yield* Batcher.make({
+    batchMax: wholeReadersMax,
+    send: readWindows(settings.windowEntriesMax)
+  })
+
+  const indexed = yield* Batcher.make({
+    batchMax: readersMax,
+    inFlightMax: queriesMax,
+    send: (wanted: ReadonlyArray<RecentIdIndex.Wanted>) => RecentIdIndex.windowsOf(recentIds, wanted)
+  })
+  const fromIndex = (reader: AccountId, entriesMin: number): Effect.Effect<WindowRows | undefined, StoreError> => {
+    const entriesMax = Math.min(indexedFactor * entriesMin, settings.windowEntriesMax)
+    return RecentIdIndex.isFilled(recentIds) ? indexed.request({ reader, entriesMin, entriesMax }) : Effect.undefined
+  }
+
+  // If the snapshot store is unavailable, the load reads everything from the database.
+  const snapshotOf = (reader: AccountId) =>
+    Effect.catch(
+      snapshots.loadWindow(reader),
+      (error) => Effect.as(Effect.logDebug("no window snapshot", error), undefined)
+    )
+
+  const fromDatabase: WindowLoader["load"] = Effect.fnUntraced(function*(reader, isOnline) {
+    const windows = isOnline ? online : others
+    const snapshot = yield* snapshotOf(reader)
+    const rows = yield* windows.request({ reader, snapshot })
+    if (rows === undefined) return undefined
+    if (snapshot === undefined) return joined(rows, undefined)
+    if (snapshot.followVersion === rows.followVersion) return joined(rows, snapshot)
+    const fresh = yield* windows.request({ reader, snapshot: undefined })
+    return fresh === undefined ? undefined : joined(fresh, undefined)
+  })
+
+  return {
+    load: Effect.fnUntraced(function*(reader, isOnline) {
+      const rows = yield* fromIndex(reader, firstEntries)
+      const loaded = rows === undefined ? yield* fromDatabase(reader, isOnline) : joined(rows, undefined)
+      windowLoads.value++
+      return loaded
+    }),
+    loadWhole: Effect.fnUntraced(function*(reader) {
+      const rows = yield* fromIndex(reader, settings.windowEntriesMax)
+      return rows ?? (yield* wholeWindows.request({ reader, snapshot: undefined }))
+    }),
+    newestOf: yield* BackfillReads.make(timelines.newestOf),
+    recentIds
+  }
+})

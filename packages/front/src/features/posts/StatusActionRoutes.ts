@@ -63,29 +63,40 @@ const favourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
 const reactionPath = "/api/x/statuses/:id/reaction"
 
 const react = (deps: Needs, popularPosts: PopularPosts.PopularPosts, reacting: ReactionInput.Needs) =>
-  personal("PUT", reactionPath, "write:favourites", (request, me) =>
-    Effect.gen(function*() {
+  personal(
+    "PUT",
+    reactionPath,
+    "write:favourites",
+    Effect.fnUntraced(function*(request, me) {
       const before = yield* popularPosts.toReactTo(request, me)
       const emoji = yield* ReactionInput.admit(reacting, request.fields, before.rendered.id)
       const done = yield* deps.calls.like(before.rendered.post, me.id, true, emoji)
       // The commit has left out a reaction for which the post has no room.
       yield* ReactionInput.checkRoom(done.post, emoji, reacting.settings)
       return yield* likedAnswer(deps, me, before, done)
-    }))
+    })
+  )
 
 const unlike = (deps: Needs, popularPosts: PopularPosts.PopularPosts, method: "DELETE" | "POST", path: string) =>
-  personal(method, path, "write:favourites", (request, me) =>
-    Effect.gen(function*() {
+  personal(
+    method,
+    path,
+    "write:favourites",
+    Effect.fnUntraced(function*(request, me) {
       const target = yield* undoTargetOf(deps, request, me, "liked", popularPosts.targetOf(request, me))
       if (target.item !== undefined) return yield* setLike(deps, me, target.item, false)
       yield* deps.calls.setLike(target.id, me.id, false)
       PostChanges.interacted(deps, me, target.id)
       return yield* undoneAnswer(deps, me, target)
-    }))
+    })
+  )
 
 const reblog = (deps: Needs) =>
-  personal("POST", "/api/v1/statuses/:id/reblog", "write:statuses", (request, me) =>
-    Effect.gen(function*() {
+  personal(
+    "POST",
+    "/api/v1/statuses/:id/reblog",
+    "write:statuses",
+    Effect.fnUntraced(function*(request, me) {
       const { visibility } = yield* decodeReblog(request.fields)
       const before = yield* targetOf(deps, request)
       yield* deps.reader.checkAct(me, before)
@@ -106,11 +117,15 @@ const reblog = (deps: Needs) =>
       })
       PostChanges.published(deps, repost)
       return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(repost, before))
-    }))
+    })
+  )
 
 const unreblog = (deps: Needs) =>
-  personal("POST", "/api/v1/statuses/:id/unreblog", "write:statuses", (request, me) =>
-    Effect.gen(function*() {
+  personal(
+    "POST",
+    "/api/v1/statuses/:id/unreblog",
+    "write:statuses",
+    Effect.fnUntraced(function*(request, me) {
       const target = yield* undoTargetOf(deps, request, me, "reposted")
       const { id } = target
       const repost = yield* deps.posts.repostBy(me.id, id)
@@ -124,7 +139,8 @@ const unreblog = (deps: Needs) =>
       } else yield* PostChanges.repostMissing(deps, me, id)
       PostChanges.repostUndone(deps, me, id, repost)
       return yield* undoneAnswer(deps, me, target)
-    }))
+    })
+  )
 
 const reactionRoutes = (deps: Needs, popularPosts: PopularPosts.PopularPosts, reacting: ReactionInput.Needs) => [
   documented(react(deps, popularPosts, reacting), {
