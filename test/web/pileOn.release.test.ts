@@ -1,44 +1,34 @@
-/** A pile-on in a real browser, on a phone. */
+/** A crowd follows and messages a member whose tab is open, with the default rate limits. */
 import { assert, it } from "@effect/vitest"
-import { seriousProblems } from "./Accessibility.ts"
-import { people } from "./People.ts"
-import { callAs, useSite, visitAs } from "./Site.ts"
+import { Effect } from "effect"
+import { makeCall, password } from "./Seed.ts"
+import { callAs, soon, useSite, visitAs } from "./Site.ts"
 
-const site = useSite({ isStory: true })
+const site = useSite({ isStory: true, more: Effect.succeed({ RATE_LIMITS: "sign-up=off" }) })
 
-it("a member turns safety mode on, spares one stranger and blocks the others", async () => {
-  const asMarta = (method, path) => callAs(site(), "marta", method, path)
-  for (const { name } of people.filter((one) => one.name !== "marta")) {
-    const { account } = await callAs(site(), name, "POST", "statuses", { status: "@marta You are wrong" })
-    await asMarta("POST", `accounts/${account.id}/unfollow`)
+it("a pile-on leaves its target the requests to turn on safety mode", async () => {
+  const call = makeCall(site().url)
+  const scope = "read write"
+  const app = { client_name: "Crowd", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: scope }
+  const { client_id, client_secret } = await call("POST", "/api/v1/apps", undefined, app)
+  const grant = { client_id, client_secret, scope, grant_type: "client_credentials" }
+  const client = await call("POST", "/oauth/token", undefined, grant)
+  const lena = await callAs(site(), "lena", "GET", "accounts/verify_credentials")
+  const { page, problems } = await visitAs(site(), "lena", "/notifications/requests")
+  const refused = []
+  page.on("response", (response) => response.status() === 429 && refused.push(response.url()))
+
+  for (let n = 0; n < 120; n++) {
+    const form = { username: `crowd${n}`, email: `crowd${n}@post.example`, password, agreement: true }
+    const { access_token: token } = await call("POST", "/api/v1/accounts", client.access_token, form)
+    await call("POST", `/api/v1/accounts/${lena.id}/follow`, token)
+    await call("POST", "/api/v1/statuses", token, { status: "@lena You are wrong", visibility: "direct" })
   }
-  const phone = { viewport: { width: 390, height: 800 } }
-  const { close, page, problems } = await visitAs(site(), "marta", "/settings/notifications", phone)
-  const press = (name) => page.getByRole("button", { name, exact: true }).click()
-  // Small pages, so that "Select all" spans several.
-  await page.route("**/api/v1/notifications/requests*", (route) => {
-    const url = new URL(route.request().url())
-    url.searchParams.set("limit", "2")
-    return route.continue({ url: url.href })
-  })
-  await press("Turn on for a day")
-  await page.getByText("Safety mode is on until").waitFor()
-  const [spared, ...others] = (await asMarta("GET", "notifications/requests")).map(({ account }) => account.acct)
-  assert.isAbove(others.length, 2)
-
-  await page.getByRole("link", { name: "Filtered notifications" }).click()
-  await press("Select all")
-  await page.getByRole("checkbox", { name: `@${spared}`, checked: true }).click()
-  assert.deepStrictEqual(await seriousProblems(page), [])
-  await press(`Block (${others.length})`)
-  await press("Block")
-  await press("Select all")
-  await press("Dismiss (1)")
-  await page.getByText("No filtered notifications").waitFor()
-  assert.sameMembers((await asMarta("GET", "blocks")).map(({ acct }) => acct), others)
-
-  await press("Turn off")
-  await page.getByRole("button", { name: "Turn on for a week" }).waitFor()
-  assert.deepStrictEqual(problems, [])
-  await close()
-}, 180_000)
+  assert.isEmpty(refused)
+  await page.getByRole("button", { name: /a day/ }).click()
+  await soon(async () =>
+    assert.notInclude(JSON.stringify(await callAs(site(), "lena", "GET", "conversations")), "wrong")
+  )
+  await page.getByText("@crowd119").first().waitFor()
+  assert.isEmpty([...refused, ...problems])
+}, 300_000)

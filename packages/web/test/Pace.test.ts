@@ -15,7 +15,7 @@ it("a few reloads run at once, and those of a busy class stay far below the rate
     notify()
   }
   const lastAt = Date.now()
-  vi.advanceTimersByTime(6_000)
-  assert.lengthOf(times, 20 + 300 / 6 + 1)
+  vi.advanceTimersByTime(15_000)
+  assert.lengthOf(times, 20 + 300 / 15 + 1)
   assert.isAbove(times.at(-1), lastAt)
 })

@@ -33,7 +33,19 @@ const reloadNotifications = (queries: QueryClient): void => {
   void queries.cancelQueries(filter).then(() => queries.invalidateQueries(filter))
 }
 
-const [paceNotifications, paceGroups] = [makePace(), makePace()]
+const paceNotifications = makePace()
+const paceGroups = makePace()
+const paceReports = makePace()
+const paceMessages = makePace()
+
+/** An open chat never waits. */
+const showMessage = (queries: QueryClient): void => {
+  const openChats = queries.getQueriesData({ queryKey: ["posts", "messages"], type: "active" })
+  if (openChats.length > 0) return void reloadMessages(queries)
+  // A chat that opens during the wait must not pass for fresh.
+  void queries.invalidateQueries({ queryKey: ["posts", "messages"] })
+  paceMessages(() => void reloadMessages(queries))
+}
 
 interface ChangedReactions {
   readonly statusId: string
@@ -42,7 +54,7 @@ interface ChangedReactions {
 }
 
 const receive = (queries: QueryClient, event: mastodon.streaming.Event): void => {
-  if (event.stream.includes("direct")) void reloadMessages(queries)
+  if (event.stream.includes("direct")) showMessage(queries)
   if (event.event === "update") {
     addWaiting(queries, home, [event.payload])
     addReply(queries, event.payload)
@@ -68,8 +80,8 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     renewAfter(queries, payload)
     if (payload.type === "mention") addReply(queries, payload.status)
     // The event for the conversation comes by another way, on which it can be lost.
-    if (payload.type === "mention" && payload.status.visibility === "direct") void reloadMessages(queries)
-    if (payload.type === "admin.report") void queries.invalidateQueries({ queryKey: ["admin"] })
+    if (payload.type === "mention" && payload.status.visibility === "direct") showMessage(queries)
+    if (payload.type === "admin.report") paceReports(() => void queries.invalidateQueries({ queryKey: ["admin"] }))
     if (payload.type.startsWith("group.") || "important" in payload) {
       paceGroups(() => void queries.invalidateQueries({ queryKey: ["groups"] }))
     }
