@@ -57,8 +57,9 @@ export const BulkActions = ({ onSelect, selected }: BulkActionsProps): ReactNode
           removeAuthor(queries, account.id)
           void queries.invalidateQueries({ queryKey: relationshipQuery(api, account.id).queryKey })
         }
+        // The buttons count down.
+        onSelect(new Set(chosen.slice(at + blocksMax).map(({ id }) => id)))
       }
-      onSelect(new Set())
     } finally {
       await Promise.all(
         ["account", "notifications", "people"].map((key) => queries.invalidateQueries({ queryKey: [key] }))
