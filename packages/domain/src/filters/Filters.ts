@@ -62,10 +62,10 @@ const separator = "\u0001"
 
 const letter = /[\p{L}\p{N}\p{M}_]/u
 const hangul = /\p{Script=Hangul}/u
-/** With Hangul fillers and the empty Braille pattern, which look like spaces. */
-const space = /[\s\u115f\u1160\u2800]/
-/** The border, soft hyphens, zero-width spaces, and selectors for the colour of emoji. */
-const invisible = /[\0\u00ad\u200b\u2060]|\ufe0e|\ufe0f/
+/** With Hangul fillers, the zero-width space and the empty Braille pattern, which can stand in for spaces. */
+const space = /[\s\u115f\u1160\u200b\u2800]/
+/** The border, soft hyphens, word joiners, and selectors for the colour of emoji. */
+const invisible = /[\0\u00ad\u2060]|\ufe0e|\ufe0f/
 const apostrophes = /[\u2018\u2019\u02bc]/g
 
 const kinds = { letter: 1, space: 2, invisible: 3, other: 4 } as const

@@ -29,12 +29,15 @@ describe("a filter", () => {
       ["cat", true, "concatenate", false],
       ["cat", false, "concatenate", true],
       ["cat", true, "cat_food", false],
-      ...Array.from("\u200c\u200d\ufeff\u200e\u202c\u2063\u180e\u3164\u0001\u{e0041}").flatMap((unseen) => [
+      ...Array.from("\u200b\u200c\u200d\ufeff\ufffc\u{13430}\u200e\u202c\u2063\u180e\u3164\u0001\u{e0041}").flatMap((
+        unseen
+      ) => [
         ["casino", true, `a ca${unseen}sino`, true],
         [`ca${unseen}sino`, true, "casino", true],
         ["casino", true, `best${unseen}casino`, true]
       ]),
       ["bad word", true, "bad\u2800word", true],
+      ["bad word", true, "bad\u200bword", true],
       ["año", true, "an\u200d\u0303o", true],
       ["کتاب", true, "کتاب\u200cها", true],
       ["می\u200cخواهم", true, "میخواهم", true],

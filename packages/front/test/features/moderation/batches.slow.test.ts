@@ -42,6 +42,8 @@ it.live("finds people by what they share, and spares established ones and owners
         [{ joined_after: joined, joined_before: "9999-01-01T00:00Z" }, [two, one]],
         [{ joined_after: "0001-01-01T00:00Z", joined_before: joined }, [host, old, mona]],
         [{ posted: "pills" }, [two, one]],
+        [{ posted: "“cheap pills”" }, [two]],
+        ...Array.from("\u0001\u061c\u180e\u3164\u{e0061}", (unseen) => [{ posted: `pi${unseen}lls` }, [two, one]]),
         [{ posted: "pills", joined_after: "2025-01-01T00:00Z" }, [two, one]],
         [{ posted: "pills.example/a" }, [one]]
       ]) assert.deepStrictEqual(idsOf(yield* search(filter)), idsOf(expected), JSON.stringify(filter))

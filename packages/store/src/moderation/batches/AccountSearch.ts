@@ -3,6 +3,7 @@ import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpelling
 import type { Role } from "@rookery/domain/internal/accounts/Roles"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as PastIds from "@rookery/domain/internal/ids/PastIds"
+import * as Invisible from "@rookery/domain/internal/text/Invisible"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow } from "../../db/Lookups.ts"
@@ -57,7 +58,7 @@ const hasStatus: Readonly<Record<(typeof statuses)[number], string>> = {
   suspended: "(a.disabled_at IS NOT NULL OR x.suspended_at IS NOT NULL) AND u.pending IS NOT TRUE"
 }
 
-const invisible = String.raw`'[\u00ad\u034f\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufe00-\ufe0f\ufeff]'`
+const invisible = `'[${Invisible.postgresClass}]'`
 
 const postText = "concat_ws(' ', nullif(spoiler, ''), text)"
 
@@ -69,7 +70,7 @@ const newestPosts = (condition: string, limit: number): string => `(
 const folded = (
   sql: SqlClient.SqlClient,
   text: Statement.Fragment
-): Statement.Fragment => sql`lower(CASE WHEN octet_length(${text}) = length(${text}) THEN ${text}
+): Statement.Fragment => sql`lower(CASE WHEN ${text} !~ '[^ -~]' THEN ${text}
     ELSE normalize(regexp_replace(${text}, ${sql.literal(invisible)}, '', 'g'), NFKC) END COLLATE pg_c_utf8)`
 
 /** A `part` without visible characters is in no text. */

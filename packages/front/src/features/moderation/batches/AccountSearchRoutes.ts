@@ -1,6 +1,7 @@
 /** Finds the accounts for a batch: page by page to look at them, and all their ids to select them. */
 import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import { accountsMax } from "@rookery/domain/internal/moderation/Batches"
+import { unquoted } from "@rookery/domain/internal/search/Punctuation"
 import { type Filter, searchStatuses, type Standing } from "@rookery/store/internal/moderation/sanctions/StaffStore"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../../http/Answer.ts"
@@ -44,7 +45,7 @@ const filterOf = (input: typeof Filters.Type): Filter => ({
   ip: given(input.ip),
   joinedAfter: Input.instantOf(input.joined_after ?? ""),
   joinedBefore: Input.instantOf(input.joined_before ?? ""),
-  posted: given(input.posted),
+  posted: given(unquoted(given(input.posted) ?? "")),
   batch: Input.idOf(input.batch_id)
 })
 
