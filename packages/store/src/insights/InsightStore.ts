@@ -47,7 +47,8 @@ const queriesFor = (
   const activityIn = (table: ActivityTable) => sql`
     SELECT account, month + n AS day FROM ${sql.literal(table)}, generate_series(0, 30) n
     WHERE month > ${dateAt(from)} - 31 AND month < ${dateAt(to)} AND (days >> n) & 1 = 1
-      AND month + n >= ${dateAt(from)} AND month + n < ${dateAt(to)}`
+      AND month + n >= ${dateAt(from)} AND month + n < ${dateAt(to)}
+      AND account NOT IN (SELECT account FROM sign_ups WHERE pending)`
   const members = sql.literal(`accounts a WHERE NOT remote AND disabled_at IS NULL AND ${isPerson("a.id")}`)
   const joined = sql`SELECT id, ${dayOfId("id")} AS day FROM ${members} AND ${isOwnAndInTime("id")}`
   const posts = sql`

@@ -87,10 +87,12 @@ const withSizes = (sizeOf: SizeOf, owner: Ranges.Owner) => (rows: ReadonlyArray<
     ))
 
 /**
- * So many notifications of a group are checked for its count and its samples. A lookup for each of a hundred thousand
- * costs too much.
+ * The check of a group's senders ends after this many allowed notifications, or after `exactMax` in all. A lookup for
+ * each of a hundred thousand costs too much.
  */
-const checkedMax = 100
+const allowedMax = 100
+
+const checkedCount = `CASE WHEN count(*) = ${allowedMax} THEN max(position) ELSE least(whole.size, ${exactMax}) END`
 
 /**
  * Describes the group of each row in `reps (id, key, kind, object, from_account, created_at)`, which must be visible.
@@ -109,13 +111,18 @@ const described = (sql: SqlClient.SqlClient, owner: Ranges.Owner, from: Statemen
     FROM reps
     CROSS JOIN LATERAL (${Ranges.count(sql, owner, inGroup, exactMax + 1)}) whole
     CROSS JOIN LATERAL (
-      SELECT coalesce(max(id), reps.id) AS "newestId", count(*) FILTER (WHERE NOT is_allowed)::int AS hidden, coalesce(
-        (array_agg(from_account ORDER BY id DESC) FILTER (WHERE is_allowed))${sql.literal(`[1:${samplesMax}]`)},
-        ARRAY[reps.from_account]) AS sample
+      SELECT coalesce(max(first_id), reps.id) AS "newestId", (${
+        sql.literal(checkedCount)
+      } - count(*))::int AS hidden, coalesce(
+        (array_agg(from_account ORDER BY id DESC))${
+          sql.literal(`[1:${samplesMax}]`)
+        }, ARRAY[reps.from_account]) AS sample
       FROM (
-        SELECT n.id, n.from_account, n.id = reps.id OR ${sql.literal(senderAllowedForOwner)} AS is_allowed
-        FROM ${Ranges.read(sql, owner, withOthers, { limit: checkedMax })} n OFFSET 0
-      ) checked
+        SELECT n.id, n.from_account, n.position, n.first_id FROM (
+          SELECT *, row_number() OVER so_far AS position, first_value(id) OVER so_far AS first_id
+          FROM ${Ranges.read(sql, owner, withOthers, { limit: exactMax })} n WINDOW so_far AS (ROWS UNBOUNDED PRECEDING)
+        ) n WHERE n.id = reps.id OR ${sql.literal(senderAllowedForOwner)} LIMIT ${sql.literal(String(allowedMax))}
+      ) allowed
     ) newest
     ORDER BY reps.id DESC`
 }

@@ -113,6 +113,10 @@ it.live("figures add up the datacenters, and name one that is unavailable", () =
       const json = { keys: ["members", "active_users"], end_at: dayAt(1) }
       const ask = east.client.call("POST", "/api/v1/admin/measures", { token, json })
       assert.deepStrictEqual((yield* ask).body.map(({ total }) => total), ["2", "2"])
+      yield* west.sql`UPDATE sign_ups SET approved = false WHERE username = 'ann'`
+      const later = { token, json: { keys: ["active_users"], end_at: dayAt(2) } }
+      const [active] = yield* east.client.ok("POST", "/api/v1/admin/measures", later)
+      assert.strictEqual(active.total, "1", "an applicant is not active")
       cutOff(fixture, 1)
       assert.include((yield* ask).body.error, "The datacenter west")
     })

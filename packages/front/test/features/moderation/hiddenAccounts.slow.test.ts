@@ -114,3 +114,22 @@ it.live("a display name that shows nothing is empty", () =>
       assert.strictEqual(shown.display_name, kept.includes(name) ? name : "")
     }
   })))
+
+it.live("a group of notifications counts and names the people behind a suspended wave", () =>
+  withFront((client) => Effect.gen(function*() {
+    const sql = yield* SqlClient.SqlClient
+    const [ann, bob, cat] = yield* Effect.forEach(["ann", "bob", "cat"], (name) => client.signUp(name))
+    const { id } = yield* client.post(ann, "hello")
+    const like = ({ token }) => client.ok("POST", `/api/v1/statuses/${id}/favourite`, { token })
+    yield* like(bob)
+    const wave = yield* Wave.make(200)
+    yield* sql`
+      INSERT INTO notifications (account, kind, object, from_account, group_key)
+      SELECT account, kind, object, sender::bigint, group_key
+      FROM notifications, string_to_table(${wave.ids.join()}, ',') sender`
+    yield* like(cat)
+    const group = Effect.map(client.ok("GET", "/api/v2/notifications", ann), (page) => page.notification_groups[0])
+    assert.include(yield* group, { notifications_count: 202 })
+    yield* wave.suspend
+    assert.deepInclude(yield* group, { notifications_count: 2, sample_account_ids: [cat.id, bob.id] })
+  })))
