@@ -42,6 +42,7 @@ const scenario = Effect.fnUntraced(function*(databaseUrl) {
   // This lock stops the batch in the middle of a slice.
   const holder = yield* sql.reserve
   yield* holder.executeValues("BEGIN", [])
+  yield* holder.executeValues("SET LOCAL idle_in_transaction_session_timeout = 0", [])
   yield* holder.executeValues(`SELECT FROM authors WHERE account = ${ids[size / 2]} FOR UPDATE`, [])
   const { id } = yield* call(mona, "x/admin/batches", { action: "suspend", account_ids: ids.join() })
   const batch = Effect.suspend(() => call(mona, `x/admin/batches/${id}`))

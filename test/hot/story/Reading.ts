@@ -1,5 +1,7 @@
 /** Reads of the hot objects, and of the lists in which they appear. */
 import { assert } from "@effect/vitest"
+import { likedMax } from "@rookery/domain/internal/replies/TopOrder"
+import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { emoji, hashtag } from "@rookery/testkit/internal/hot/Names"
 import { soon } from "@rookery/testkit/internal/runner/Waiting"
 import type { Cast } from "../Cast.ts"
@@ -7,7 +9,20 @@ import type { Cast } from "../Cast.ts"
 export const below = (path: string, ...parts: ReadonlyArray<string>): ReadonlyArray<string> =>
   parts.map((part) => path + part)
 
-export const posts = async ({ fan, middle, moderator, names, star, visitor }: Cast) => {
+/** The front caches the option, so this calls the store. The old sign-up makes the server old enough to discount. */
+const topWithSpamProtection = async ({ names, query, server }: Cast) => {
+  await query("INSERT INTO server_options VALUES ('spam_protection', 'true')")
+  await query(`INSERT INTO sign_ups (account, approved, confirmed, username, created_at)
+    SELECT min(id), true, true, '', now() - interval '1 year' FROM accounts`)
+  assert.isNotEmpty(await query("SELECT WHERE discounts_newcomers()"))
+  await server.run(
+    PostStore.use((store) => store.topReplies(BigInt(names.viral), BigInt(names.cast.star.id), likedMax))
+  )
+  await query("DELETE FROM server_options WHERE name = 'spam_protection'")
+}
+
+export const posts = async (cast: Cast) => {
+  const { fan, middle, moderator, names, star, visitor } = cast
   const { viral } = names
   assert.include(await fan(`GET v1/statuses/${viral}`), { favourites_count: names.sizes.likes, favourited: true })
   for (const person of [fan, star, moderator, visitor]) {
@@ -24,6 +39,7 @@ export const posts = async ({ fan, middle, moderator, names, star, visitor }: Ca
   }
   await fan.reads(...below(`v1/statuses/${viral}`, "/quotes", "/context"), "v1/favourites", "v1/bookmarks")
   await star.reads(...below(`v1/statuses/${viral}`, "/quotes", "/source"))
+  await topWithSpamProtection(cast)
 }
 
 export const timelines = async ({ fan, names, newcomer, star, visitor }: Cast) => {
