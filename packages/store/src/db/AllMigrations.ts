@@ -115,6 +115,7 @@ import newcomers from "./migrations/0141_newcomers.ts"
 import strangers from "./migrations/0142_strangers.ts"
 import discountedAccounts from "./migrations/0143_discounted_accounts.ts"
 import batchesAndHolds from "./migrations/0144_batches_and_holds.ts"
+import strangerExceptions from "./migrations/0145_stranger_exceptions.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -232,5 +233,6 @@ export const migrations = {
   "0141_newcomers": newcomers,
   "0142_strangers": strangers,
   "0143_discounted_accounts": discountedAccounts,
-  "0144_batches_and_holds": batchesAndHolds
+  "0144_batches_and_holds": batchesAndHolds,
+  "0145_stranger_exceptions": strangerExceptions
 }

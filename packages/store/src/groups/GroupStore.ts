@@ -7,11 +7,13 @@ import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Limits from "@rookery/domain/internal/Limits"
+import { numberOf } from "@rookery/domain/internal/notifications/Notification"
 import * as SearchText from "@rookery/domain/internal/search/SearchText"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"
 import { allFollowers } from "../accounts/FollowerSql.ts"
+import { hasRow } from "../db/Lookups.ts"
 import { newestFirst, peopleBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
@@ -82,6 +84,25 @@ const columns =
 /** The row of a deleted group stays, so that every datacenter finds its posts (GroupSweep.ts). */
 const existing = "groups g JOIN accounts a ON a.id = g.account AND NOT a.gone"
 
+/** With spam protection, a group leaves the directory when all its owners are suspended or deleted. */
+const isInDirectory = `a.discoverable AND a.disabled_at IS NULL AND NOT ${isLimited("a.id")}
+  AND (NOT (SELECT spam_protection()) OR ${
+    hasRow(
+      "group_roles r JOIN accounts o ON o.id = r.account",
+      "r.group_id = a.id AND r.role = 'owner' AND o.disabled_at IS NULL"
+    )
+  })`
+
+const isFromSuspended = hasRow("authors", "account = i.inviter AND disabled")
+const isHeld = hasRow(
+  "notifications",
+  `account = i.account AND kind = ${numberOf("group.invitation")} AND from_account = i.inviter AND filtered`
+)
+
+/** Condition for `group_invitations i`. A group's name would otherwise carry a stranger's message. */
+const isWelcome = `keeps_out(i.account, i.inviter) IS NOT TRUE
+  AND NOT (spam_protection() AND (${isFromSuspended} OR ${isHeld}))`
+
 const isAny = (rows: ReadonlyArray<unknown>): boolean => rows.length > 0
 const idsOf = <A>(rows: ReadonlyArray<{ readonly id: A }>): ReadonlyArray<A> => rows.map(({ id }) => id)
 
@@ -95,7 +116,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const isListedFor = (account: AccountId) => sql`a.disabled_at IS NULL AND g.account IN (
         SELECT followee FROM follows WHERE follower = ${account} AND active
         UNION ALL SELECT target FROM follow_requests WHERE account = ${account}
-        UNION ALL SELECT group_id FROM group_invitations WHERE account = ${account})`
+        UNION ALL SELECT group_id FROM group_invitations i WHERE account = ${account} AND ${sql.literal(isWelcome)})`
 
   const memberships = (account: AccountId, groups: ReadonlyArray<AccountId>) => sql<Membership>`
     SELECT i.id AS "group", CASE WHEN f.active THEN 'member'
@@ -142,7 +163,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   const directory = ({ limit, offset, text, withHidden }: DirectoryQuery) => sql<Group>`
     SELECT ${sql.literal(columns)} FROM ${sql.literal(existing)} JOIN authors w ON w.account = a.id
-    WHERE (${withHidden} OR (a.discoverable AND a.disabled_at IS NULL AND NOT ${sql.literal(isLimited("a.id"))}))
+    WHERE (${withHidden} OR ${sql.literal(isInDirectory)})
       AND ${matches(text)}
     ORDER BY ${sql.literal(allFollowers("a"))} DESC, a.id DESC
     LIMIT ${limit} OFFSET ${offset}`

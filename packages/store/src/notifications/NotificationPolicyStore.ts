@@ -79,7 +79,11 @@ const heldBy = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragmen
 
 /** Condition for `notification_requests r`: the request waits for a decision, and holds something back. */
 const pending = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment =>
-  sql`r.account = ${account} AND NOT r.accepted AND NOT r.dismissed AND EXISTS (${heldBy(sql, account)} OFFSET 0)`
+  sql`r.account = ${account} AND NOT r.dismissed AND EXISTS (${heldBy(sql, account)} OFFSET 0)`
+
+/** Condition for `notification_requests r`. An accepted sender needs a new decision only after safety mode held them. */
+const undecided = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment =>
+  sql`(NOT r.accepted OR ${pending(sql, account)})`
 
 /** Counts end here: of the requests in a summary, and of the notifications in a request. */
 export const summaryMax = 100
@@ -174,8 +178,8 @@ const makeRequests = (sql: SqlClient.SqlClient) => {
     return Effect.map(
       sql`
         WITH settled AS (
-          UPDATE notification_requests SET ${sql(column)} = true
-          WHERE account = ${account} AND id = ANY(${int8s(ids)}) AND NOT accepted RETURNING from_account
+          UPDATE notification_requests r SET ${sql(column)} = true
+          WHERE account = ${account} AND id = ANY(${int8s(ids)}) AND ${undecided(sql, account)} RETURNING from_account
         ), moved AS (
           UPDATE notifications n SET ${shown} FROM settled
           WHERE n.account = ${account} AND n.from_account = settled.from_account AND n.filtered
@@ -201,7 +205,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       policy,
       setPolicy: (account: AccountId, change: Partial<NotificationPolicy>): Sql<PolicySummary> =>
         Effect.andThen(choose(account, change), policy(account)),
-      /** Returns the newest first, without dismissed and accepted requests. */
+      /** Returns the requests that hold something back, newest first. */
       requests: (account: AccountId, query: CursorQuery): Sql<ReadonlyArray<NotificationRequest>> =>
         requests(account, query),
       request: (account: AccountId, id: bigint): Sql<NotificationRequest | undefined> =>
@@ -209,12 +213,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** Returns what these requests hold back, newest first, at most `limit` notifications of each. */
       held: (account: AccountId, ids: ReadonlyArray<bigint>, limit: number): Sql<ReadonlyArray<NotificationRow>> =>
         held(account, ids, limit),
-      /** The people behind those of the requests that are not accepted. */
+      /** The people behind those of the requests that are undecided. */
       senders: (account: AccountId, ids: ReadonlyArray<bigint>): Sql<ReadonlyArray<AccountId>> =>
         Effect.map(
           sql<{ id: AccountId }>`
             SELECT a.id FROM notification_requests r JOIN accounts a ON a.id = r.from_account AND NOT a.gone
-            WHERE r.account = ${account} AND r.id = ANY(${int8s(ids)}) AND NOT r.accepted
+            WHERE r.account = ${account} AND r.id = ANY(${int8s(ids)}) AND ${undecided(sql, account)}
               AND ${sql.literal(isPerson("a.id"))}`,
           (rows) => rows.map(({ id }) => id)
         ),

@@ -19,14 +19,12 @@ const filterable =
     .map(numberOf)
 
 const followOfSender = uniqueLookup("follows", { follower: "n.account", followee: "n.from_account" })
-const requestOfSender = uniqueLookup("notification_requests", { account: "n.account", from_account: "n.from_account" })
 
 /** Has the conditions of `keeps_out` inline: a call would run two statements for each of up to 20,000 rows. */
 const isFromStranger = `n.kind IN (${filterable.join()}) AND NOT n.filtered AND NOT n.dismissed
   AND (${numberOf("status")} = ANY(n.merged)) IS NOT TRUE AND n.from_account <> n.account
   AND NOT ${hasRow("account_roles", "account = n.from_account")}
-  AND NOT ${hasRow(`${followOfSender} f`, "f.active")}
-  AND NOT ${hasRow(`${requestOfSender} r`, "r.accepted")}`
+  AND NOT ${hasRow(`${followOfSender} f`, "f.active")}`
 
 /** The conversation of the owner of `n`, if `n` tells of a message. */
 const conversationOf = `(

@@ -34,7 +34,7 @@ BEGIN
   END IF;
   SELECT * INTO policy FROM notification_policies WHERE account = hearer;
   IF EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted) THEN
-    RETURN 0;
+    RETURN keeps_out(hearer, other)::int;
   END IF;
   followed := EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active);
   IF NOT followed THEN
@@ -175,6 +175,7 @@ BEGIN
   IF NEW.kind = 13 AND hears(NEW.account, NEW.sender) THEN
     verdict := greatest(notice_verdict(NEW.account, NEW.sender, NEW.kind, false),
       (SELECT limited_verdict(NEW.account, NEW.sender) FROM restrictions WHERE account = NEW.sender AND limited));
+    IF verdict = 0 THEN verdict := newcomer_verdict(NEW.account, NEW.sender, -NEW.id); END IF;
   END IF;
   IF verdict = 0 THEN
     PERFORM notify_about(people, NEW.kind, NEW.id, NEW.sender, CASE WHEN NEW.kind = 14 THEN
@@ -371,6 +372,7 @@ DECLARE
   sent record;
   is_in_crowd boolean;
   is_held boolean;
+  is_of_intake boolean;
 BEGIN
   IF NOT spam_protection() OR NOT is_newcomer(other) THEN RETURN 0; END IF;
   IF EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active)
@@ -387,9 +389,10 @@ BEGIN
   INTO sent FROM newcomer_mentions WHERE sender = other;
   IF sent.was_held IS NOT NULL THEN RETURN sent.was_held::int; END IF;
   is_held := sent.posts >= allowance OR sent.other_people >= allowance;
-  IF is_held AND NOT is_newcomer(hearer) THEN RETURN 1; END IF;
+  is_of_intake := is_newcomer(hearer) OR EXISTS (SELECT FROM account_roles WHERE account = hearer);
+  IF is_held AND NOT is_of_intake THEN RETURN 1; END IF;
   is_in_crowd := sent.in_crowd IS TRUE OR joined_in_crowd(other);
-  IF NOT is_in_crowd AND is_newcomer(hearer) THEN RETURN 0; END IF;
+  IF NOT is_in_crowd AND is_of_intake THEN RETURN 0; END IF;
   IF is_held THEN RETURN 1; END IF;
   is_held := is_in_crowd AND EXISTS (
     SELECT FROM newcomer_mentions WHERE recipient = hearer AND NOT held AND created_at > since OFFSET allowance - 1);

@@ -17,12 +17,18 @@ END $function$;
 CREATE TRIGGER mail_surge AFTER INSERT OR UPDATE ON sign_up_hold FOR EACH ROW WHEN (new.actor IS NULL AND new.ends_at > now()) EXECUTE FUNCTION mail_surge();
 
 -- Queues a mail to the staff when an application arrives and no other one waits. A surge has its own mail.
+-- Another cell's hold may arrive after the application, so with cells and open sign-up a crowd counts as a surge.
 CREATE FUNCTION sign_up_applied()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
   BEGIN
     IF EXISTS (SELECT FROM sign_up_hold WHERE surge_began_at IS NOT NULL AND ends_at > now()) AND spam_protection() THEN
+      RETURN NULL;
+    END IF;
+    IF EXISTS (SELECT FROM gossip_datacenters WHERE NOT own) AND spam_protection() AND joined_in_crowd(NEW.account)
+        AND NOT EXISTS (SELECT FROM sign_up_hold WHERE ends_at > now())
+        AND NOT EXISTS (SELECT FROM server_options WHERE name = 'sign_up' AND value <> '"open"') THEN
       RETURN NULL;
     END IF;
     IF (TG_OP = 'INSERT' OR NOT OLD.confirmed) AND NOT EXISTS (

@@ -3,6 +3,7 @@ import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { withFront } from "../../fixtures/FrontFixture.ts"
+import * as Groups from "../../fixtures/Groups.ts"
 import * as Staff from "../../fixtures/Staff.ts"
 import * as Streams from "../../fixtures/Streams.ts"
 import { stepsOf } from "./Strangers.ts"
@@ -91,9 +92,44 @@ test("safety mode keeps strangers away until it ends", function*({ ann, bob, cli
   assert.isEmpty(yield* ann.requestIds)
 })
 
+test("safety mode also holds an accepted sender, who stays accepted", function*({ ann, eve }) {
+  const accept = Effect.flatMap(ann.requestIds, (id) => ann.send("POST", "v1/notifications/requests/accept", { id }))
+  yield* ann.send("PUT", "v2/notifications/policy", { for_not_following: "filter" })
+  yield* eve.message("@ann before")
+  yield* accept
+  yield* ann.send("PUT", "x/safety_mode", { duration: "day" })
+  yield* eve.message("@ann during")
+  assert.deepStrictEqual(yield* ann.inbox, { notified: "", held: "eve", messages: "" })
+  yield* ann.send("DELETE", "x/safety_mode")
+  yield* eve.message("@ann after")
+  assert.deepStrictEqual(yield* ann.inbox, { notified: "eve", held: "eve", messages: "eve" })
+  yield* accept
+  assert.deepStrictEqual(yield* ann.inbox, { notified: "eve eve eve", held: "", messages: "eve eve eve" })
+})
+
+test("a stranger's group is no way around safety mode or a suspension", function*({ ann, client, eve, olga }) {
+  const { id } = yield* Groups.make(client, eve, "insult", { visibility: "public" })
+  yield* ann.send("PUT", "x/safety_mode", { duration: "day" })
+  yield* eve.send("POST", `x/groups/${id}/invitations`, { account_id: ann.id })
+  assert.isEmpty(yield* ann.send("GET", "x/groups/mine"))
+  yield* ann.send("DELETE", "x/safety_mode")
+  assert.lengthOf(yield* ann.send("GET", "x/groups/mine"), 1)
+
+  const directory = (isProtected) =>
+    Effect.andThen(
+      olga.send("PATCH", "x/admin/settings", { spam_protection: isProtected }),
+      ann.send("GET", "x/groups")
+    )
+  assert.lengthOf(yield* directory(true), 1)
+  yield* olga.act(eve, "action", { type: "suspend" })
+  assert.isEmpty(yield* directory(true))
+  assert.isEmpty(yield* ann.send("GET", "x/groups/mine"))
+  assert.lengthOf(yield* directory(false), 1)
+})
+
 test(
   "a newcomer reaches a few strangers, a class everybody, and a crowd a few",
-  function*({ ann, bob, eve, join, olga, sql }) {
+  function*({ ann, bob, client, eve, join, olga, sql }) {
     const names = ["a", "b", "c", "d", "e", "f", "g"].map((letter) => `pupil_${letter}`)
     const pupils = yield* Effect.forEach(names, join)
     const toAll = names.map((name) => `@${name}`).join(" ")
@@ -121,6 +157,9 @@ test(
       yield* reach(eve.send("PUT", `v1/statuses/${(yield* eve.post("Hi")).id}`, { status: "@ann" })),
       0
     )
+    const group = yield* Groups.make(client, eve, "deals", { visibility: "public" })
+    yield* eve.send("POST", `x/groups/${group.id}/invitations`, { account_id: bob.id })
+    assert.isEmpty(yield* bob.send("GET", "x/groups/mine"))
     yield* ann.post("Welcome, @eve")
     yield* bob.send("POST", `v1/accounts/${eve.id}/follow`)
     assert.strictEqual(yield* reach(eve.post("@ann @bob")), 2)
@@ -128,9 +167,11 @@ test(
     yield* setAge("pupil", 0)
     yield* addSignUps(1, 22)
     for (const pupil of pupils) assert.strictEqual(yield* reach(pupil.post(`@ann ${toAll}`)), 7, "a class of thirty")
-    const repeated = yield* Effect.replicateEffect(reach(pupils[0].post("@olga")), 7)
-    assert.deepStrictEqual(repeated, [1, 1, 1, 1, 1, 0, 0])
+    const repeated = (text) => Effect.replicateEffect(reach(pupils[0].post(text)), 7)
+    assert.deepStrictEqual(yield* repeated("@ann"), [1, 1, 1, 1, 0, 0, 0])
+    assert.deepStrictEqual(yield* repeated("@olga"), [1, 1, 1, 1, 1, 1, 1], "the teacher is of the staff")
     yield* addSignUps(23, 200)
+    assert.deepStrictEqual(yield* repeated("@olga"), [1, 1, 1, 1, 1, 0, 0])
     assert.deepStrictEqual(yield* Effect.forEach(pupils, (pupil) => reach(pupil.post("@bob"))), [1, 1, 1, 1, 1, 0, 0])
   }
 )
