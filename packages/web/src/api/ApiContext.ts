@@ -8,7 +8,7 @@ export const ApiContext = createContext<Api | undefined>(undefined)
 /** Returns the API, with the token of the account in use. Without one, it reads what anybody may see. */
 export const useApi = (): Api => useContext(ApiContext)!
 
-const requestMillisMax = 20_000
+export const requestMillisMax = 20_000
 
 /** Makes an API client for this server. `token` is undefined if nobody is logged in. */
 export const makeApi = (token: string | undefined, requestInit: RequestInit = {}): Api =>

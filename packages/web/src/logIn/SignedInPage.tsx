@@ -1,7 +1,7 @@
 /** The page after the log-in: gets a token for the person, and opens the page that they wanted. */
 import { statusPath } from "@rookery/domain/internal/moderation/Sanctions"
 import { type ReactNode, useEffect, useState } from "react"
-import { makeApi } from "../api/ApiContext.ts"
+import { makeApi, requestMillisMax } from "../api/ApiContext.ts"
 import { add } from "../auth/Accounts.ts"
 import { navigate } from "../navigation/History.ts"
 import type { PageProps } from "../navigation/Page.ts"
@@ -27,7 +27,7 @@ class TooManyLogIns extends Error {
 
 /** Exchanges the cookie of the log-in page for a token, and then opens the page that the person wanted. */
 const finish = async (next: string): Promise<void> => {
-  const answer = await fetch("/log-in/token", { method: "POST" })
+  const answer = await fetch("/log-in/token", { method: "POST", signal: AbortSignal.timeout(requestMillisMax) })
   if (answer.status === locked) return location.replace(statusPath)
   if (answer.status === 429) throw new TooManyLogIns(answer)
   if (!answer.ok) throw new Error(`the server answered ${answer.status}`)
