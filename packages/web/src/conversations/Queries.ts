@@ -1,38 +1,11 @@
 /** What the pages for messages read from the API, and how they stay current. */
-import { type InfiniteData, infiniteQueryOptions, type QueryClient, useInfiniteQuery } from "@tanstack/react-query"
-import type { Account, Api, Post } from "../api/Api.ts"
+import { type QueryClient, useInfiniteQuery } from "@tanstack/react-query"
+import type { Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { unlessMissing } from "../api/Errors.ts"
 import { conversationsQuery } from "../api/ListQueries.ts"
-import { type Cursor, itemsOf, type Page, readPage } from "../api/Pages.ts"
-import { type Chat, chatsOf, keyOf } from "./Chats.ts"
-
-const pageSize = 40
-const firstPageSizeMax = 1_000
-
-/** New messages push old ones off the first page. They stay on it, since somebody may be reading them. */
-const withOlder = (page: Page<Post>, shown: Page<Post> | undefined): Page<Post> => {
-  if (shown === undefined || shown.isPartial || shown.items.length >= firstPageSizeMax) return page
-  const end = shown.items.findIndex(({ id }) => id === page.items.at(-1)?.id)
-  return end < 0 ? page : { ...page, items: [...page.items, ...shown.items.slice(end + 1)], next: shown.next }
-}
-
-/** The messages with these people, newest first. The key begins with `posts`, so that `Cache.ts` finds them. */
-export const historyQuery = (api: Api, people: ReadonlyArray<Account>) =>
-  infiniteQueryOptions({
-    queryKey: ["posts", "messages", keyOf(people)],
-    queryFn: async ({ client, pageParam, queryKey }) => {
-      const accountIds = people.map(({ id }) => id)
-      const read = api.x.conversations.statuses.list.$raw
-      const page = await readPage<Post>((params) => read({ accountIds, ...params }), pageParam, pageSize)
-      // A short page is the end, although it has a link.
-      if (page.items.length < pageSize) return { ...page, next: undefined }
-      if (pageParam !== undefined) return page
-      return withOlder(page, client.getQueryData<InfiniteData<Page<Post>>>(queryKey)?.pages[0])
-    },
-    initialPageParam: undefined as Cursor | undefined,
-    getNextPageParam: (page) => page.next
-  })
+import { itemsOf } from "../api/Pages.ts"
+import { type Chat, chatsOf } from "./Chats.ts"
 
 /** Loads the list of conversations and the open chat again. Other chats load when they are next shown. */
 export const reloadMessages = async (queries: QueryClient): Promise<void> => {

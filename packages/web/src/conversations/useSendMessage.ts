@@ -10,7 +10,8 @@ import type { Draft } from "../write/drafts/Draft.ts"
 import * as Drafts from "../write/drafts/StoredDrafts.ts"
 import { attemptFor, create, explainUnsent } from "../write/Send.ts"
 import { addressed } from "./Chats.ts"
-import { historyQuery, reloadMessages } from "./Queries.ts"
+import { historyQuery } from "./History.ts"
+import { reloadMessages } from "./Queries.ts"
 import { unexpectedOf } from "./Recipients.ts"
 
 export interface Outgoing {
