@@ -13,10 +13,10 @@ import { catchUp, postAt } from "../search/SearchFixture.ts"
 const minute = 60_000
 const rules = { halfLifeMillis: 360 * minute, accountsMin: 3, everyMillis: minute }
 
-/** Returns the minutes in which trends were computed. `isTaken` says that another runner was first. */
-const computedMinutes = (writesAt, isTaken = (_) => false) => {
+/** Returns the minutes in which trends were computed. In `takenMinute`, another runner was first. */
+const computedMinutes = (writesAt, takenMinute = -1) => {
   let current = 0
-  const refresh = skipWhileIdle(() => Effect.succeed(!isTaken(current)), Effect.sync(() => writesAt(current)))
+  const refresh = skipWhileIdle(() => Effect.succeed(current !== takenMinute), Effect.sync(() => writesAt(current)))
   return Effect.filter(Array.from({ length: 25 }, (_, n) => n), (n) => refresh((current = n) * minute, rules))
 }
 
@@ -42,7 +42,7 @@ layer(Database.layer, { excludeTestServices: true })("an idle server", (it) => {
     Effect.gen(function*() {
       const oneWrite = (n) => n < 13 ? "1" : "2"
       assert.deepStrictEqual(yield* computedMinutes(oneWrite), [0, 10, 13, 23])
-      assert.deepStrictEqual(yield* computedMinutes(oneWrite, (n) => n === 13), [0, 10, 14, 24])
+      assert.deepStrictEqual(yield* computedMinutes(oneWrite, 13), [0, 10, 14, 24])
       assert.lengthOf(yield* computedMinutes(() => null), 25)
     }))
 
