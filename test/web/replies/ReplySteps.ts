@@ -66,6 +66,7 @@ export const locksThread = async (site: Site) => {
   await inMenu(page, postWith(page, "Crows or ravens?"), "Lock thread")
   await sees(page, "Locked by the moderators")
   await page.goto(`/write?group=${group.id}`)
+  await openAudience(page)
   for (const name of ["Members can reply", "Only my followers can reply"]) {
     await page.getByRole("option", { name }).waitFor({ state: "attached" })
   }
