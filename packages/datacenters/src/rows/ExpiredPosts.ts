@@ -3,11 +3,12 @@
  * announcement arrives late if a link failed before the acknowledgement, or if repair fetched the post first. Without
  * this record the post would look new, and streams would repeat the post (I9).
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import { hasRow } from "@rookery/store/internal/db/Lookups"
 import { int8s, type Sql } from "@rookery/store/internal/db/Statement"
 import { Clock, Effect } from "effect"
-import type { SqlClient } from "effect/sql"
+import type { SqlClient, SqlError } from "effect/sql"
 
 /**
  * The age at which a post is forgotten. An announcement can take three days to enter the owner's stream (OwnStream.ts),
@@ -35,3 +36,27 @@ export const among = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>): Sql
     sql<{ id: PostId }>`SELECT id FROM unnest(${int8s(ids)}) AS i (id) WHERE ${sql.literal(has("i.id"))}`,
     (rows) => new Set(rows.map(({ id }) => id))
   )
+
+const wasFollowed = hasRow(
+  "follows",
+  `followee = i.source AND active AND millis_of(created_at) < (i.id >> 22) + ${Snowflake.epochMillis}`
+)
+
+/**
+ * Returns the posts that never had a row, although somebody here followed their source when they were written. Leaves
+ * out posts that are too old to be remembered.
+ */
+export const neverArrived = Effect.fnUntraced(function*(
+  sql: SqlClient.SqlClient,
+  posts: ReadonlyArray<{ readonly id: PostId; readonly source: AccountId }>
+): Effect.fn.Return<ReadonlySet<PostId>, SqlError.SqlError> {
+  const oldest = Snowflake.floorAt((yield* Clock.currentTimeMillis) - ageMillisMax)
+  const recent = posts.filter(({ id }) => id >= oldest)
+  if (recent.length === 0) return new Set()
+  const ids = int8s(recent.map(({ id }) => id))
+  const sources = int8s(recent.map(({ source }) => source))
+  const rows = yield* sql<{ id: PostId }>`
+    SELECT id FROM unnest(${ids}, ${sources}) AS i (id, source)
+    WHERE ${sql.literal(`NOT ${has("i.id")} AND NOT ${hasRow("posts p", "p.id = i.id")} AND ${wasFollowed}`)}`
+  return new Set(rows.map(({ id }) => id))
+})

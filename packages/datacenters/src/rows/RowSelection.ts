@@ -11,6 +11,7 @@ import type { SqlClient, SqlError } from "effect/sql"
 import { type Datacenters, isOwn } from "../Datacenters.ts"
 import { audienceOf, type ReplicatedPost, sourceOf } from "../messages/ReplicatedChange.ts"
 import type { ChangeSet } from "../postgres/ChangeSet.ts"
+import * as ExpiredPosts from "./ExpiredPosts.ts"
 import * as Retention from "./Retention.ts"
 
 /**
@@ -101,12 +102,18 @@ export const find = Effect.fnUntraced(function*(
   const authors = yield* followedAuthors(sql, set)
   const tags = yield* followedTags(sql, set, arrival)
   const tagsOf = (post: ReplicatedPost) => publicTagsOf(post).filter((tag) => tags.has(tag))
+  // An announcement has the version at the time of sending, so a post may first arrive as an edit.
+  const oldEdits = set.Post.filter(({ id, version }) => !arrival.confirmed && version > 1 && id < retention.rowsFrom)
+  const unseen = yield* ExpiredPosts.neverArrived(
+    sql,
+    oldEdits.map((post) => ({ id: post.id, source: sourceOf(post) }))
+  )
 
   const of = (post: ReplicatedPost): Treatment => {
     if (concernsUs(datacenters, retention, post)) return "deliver"
     const follows = [authors.get(sourceOf(post)) ?? [], tagsOf(post).map((tag) => tags.get(tag)!)].flat()
     // A new post is delivered however long its link was down.
-    const isNew = !arrival.confirmed && post.version === 1
+    const isNew = (!arrival.confirmed && post.version === 1) || unseen.has(post.id)
     if (follows.length === 0 || (post.id < retention.rowsFrom && !isNew)) {
       return arrival.wanted.includes(post.id) ? "store" : "skip"
     }

@@ -1,6 +1,6 @@
 /** A remote post comes once on a resumable stream (I9), also if it arrives again after its row has expired. */
 import { assert, it } from "@effect/vitest"
-import { StreamEventStore } from "@rookery/store/internal/streaming/StreamEventStore"
+import { streamEventKinds, StreamEventStore } from "@rookery/store/internal/streaming/StreamEventStore"
 import { eventually } from "@rookery/testkit/internal/runner/Waiting"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -16,8 +16,9 @@ const day = 86_400_000
 it.live.each([
   { name: "its announcement comes again", isRepaired: false, isWanted: false },
   { name: "its announcement comes after repair has brought it", isRepaired: true, isWanted: false },
+  { name: "it is edited, like a post that has never arrived", isRepaired: false, isWanted: false, version: 2 },
   { name: "somebody acts on it", isRepaired: false, isWanted: true }
-])("an expired post is not repeated if $name", ({ isRepaired, isWanted }) =>
+])("an expired post is not repeated if $name", ({ isRepaired, isWanted, version = 1 }) =>
   Effect.gen(function*() {
     const [north, south] = yield* makeDatacenters(2)
     const [sql, gossip, events] = yield* south.run(Effect.all([SqlClient.SqlClient, GossipStore, StreamEventStore]))
@@ -42,9 +43,19 @@ it.live.each([
     yield* Expiry.expireNow(sql, Date.now() - millis + 5_000)
     assert.isEmpty(yield* sql`SELECT FROM posts`)
 
-    yield* gossip.apply(0, [delayed, known], isWanted, isWanted ? [delayed.id, known.id] : [])
+    const changes = [delayed, known].map((change) => ({ ...change, version }))
+    if (version > 1) {
+      yield* sql`UPDATE follows SET created_at = now()`
+      yield* apply(south, 0, changes, false)
+      assert.isEmpty(yield* sql`SELECT FROM posts`, "an edit does not deliver a post from before the follow")
+      yield* sql`UPDATE follows SET created_at = now() - interval '1 hour'`
+    }
+    yield* gossip.apply(0, changes, isWanted, isWanted ? [delayed.id, known.id] : [])
     const second = yield* pageAfter(first.position)
-    assert.deepStrictEqual([...first.events, ...second.events].map(({ id }) => id), [known.id, delayed.id])
+    const updates = [...first.events, ...second.events].filter(({ kind }) =>
+      version === 1 || kind !== streamEventKinds.edit
+    )
+    assert.deepStrictEqual(updates.map(({ id }) => id), [known.id, delayed.id])
     assert.lengthOf(yield* sql`SELECT FROM posts`, isWanted ? 2 : 1)
   }))
 
