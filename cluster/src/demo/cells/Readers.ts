@@ -1,7 +1,7 @@
 /** The crowd of the demo with cells. Its accounts follow each other, and all follow one author, who is therefore pulled. */
 import type { OnStep } from "../../admin/ProgressBar.ts"
 import type { Call } from "../Client.ts"
-import { type Name, people, spammer } from "../Community.ts"
+import { type Name, owner, people, spammer } from "../Community.ts"
 import type { Town } from "../Town.ts"
 
 /** Followers in one cell from which an author is pulled. The sample people alone stay below it, also in two cells. */
@@ -33,6 +33,8 @@ export const join = async (
   cellOf: (account: string) => string,
   onStep: OnStep
 ): Promise<ReadonlyArray<Reader>> => {
+  // The readers would count as a surge of sign-ups, and wait for approval.
+  await town.as(owner, "PATCH", "/api/x/admin/settings", { spam_protection: false })
   const readers: Array<Reader> = []
   const wanted = cells * readersPerCell
   const placed = (): number =>
