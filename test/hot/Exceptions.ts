@@ -77,6 +77,7 @@ const growing = [
     'ONLY "public"."notification_requests"',
     "\nBitmap Index Scan"
   ),
+  allow("the same with a plain index scan", 100, "without rows", 'ONLY "public"."notification_requests"'),
   allow("the size of a large group of notifications is cached", Infinity, "\nSELECT count(*)::int AS size"),
   allow(
     "no index has the notifications from one sender",
