@@ -69,7 +69,10 @@ const checkOrder = (registers: Registers, { events, person, stream }: Connection
   return events.filter(({ key, name }) => postEvents.has(name) && registers.has(key)).flatMap((event) => {
     const version = versionsOf(registers.get(event.key)!, event.value, event.at).at(-1) ?? 0
     if (version === 0) return [{ promise: promises.written, person, stream, event }]
-    if (version < (newest.get(event.key) ?? 0)) return [{ promise: promises.monotonic, person, stream, event }]
+    if (version < (newest.get(event.key) ?? 0)) {
+      const ofPost = events.filter(({ key }) => key === event.key)
+      return [{ promise: promises.monotonic, person, stream, event, ofPost }]
+    }
     newest.set(event.key, version)
     return []
   })
