@@ -86,11 +86,15 @@ export const make = (bus: Bus["Service"], publicTimelines: Pick<PublicTimelineDe
         yield* Effect.forEach(messages, (one) => toStreams(bus, one, now), { discard: true })
         const selected = chosen(events.filter(({ recipients }) => recipients.length === 0))
         const cacheable = selected.filter((one) => one.kind !== "delete" && one.timelines.length > 0)
-        yield* Effect.forEach(cacheable, (one) => publicTimelines.toCaches(one.id, one.timelines), {
+        const caching = Effect.forEach(cacheable, (one) => publicTimelines.toCaches(one.id, one.timelines), {
           concurrency: postsAtOnce,
           discard: true
         })
-        yield* Effect.forEach(selected, (one) => toStreams(bus, one, now), { discard: true })
+        const streaming = Effect.forEach(selected, (one) => toStreams(bus, one, now), { discard: true })
+        // Nothing repeats these events, so streams must get them even if a timeline's shard is unavailable (I9).
+        const cached = yield* Effect.exit(caching)
+        yield* streaming
+        yield* cached
       })
     const failure = "remote posts were not delivered to public timelines"
     yield* Jobs.start(

@@ -1,8 +1,11 @@
 import { assert, it } from "@effect/vitest"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { StoreError } from "@rookery/store/internal/StoreError"
+import { eventually } from "@rookery/testkit/internal/runner/Waiting"
 import { Effect } from "effect"
 import * as Applier from "../../src/gossip/Applier.ts"
 import * as ApplyListener from "../../src/gossip/ApplyListener.ts"
+import * as RemotePostDelivery from "../../src/gossip/RemotePostDelivery.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as GossipMessage from "../../src/messages/GossipMessage.ts"
 import * as Fixture from "./GossipFixture.ts"
@@ -50,3 +53,14 @@ it.live("a post that is edited before its first arrival is invalidated (I9)", ()
     assert.include(invalidations, String(edited.id))
     assert.notInclude(invalidations, String(plain.id))
   }))
+
+it.live("hashtag streams get remote posts while the cached timeline is unavailable (I9)", () =>
+  Effect.scoped(Effect.gen(function*() {
+    const sent = []
+    const bus = { publish: (_, data) => Effect.sync(() => sent.push(JSON.parse(Buffer.from(data).toString()).postId)) }
+    const deliver = yield* RemotePostDelivery.make(bus, { toCaches: () => Effect.fail(new Error("no runner")) })
+    const ids = [1, 2].map((sequence) => Snowflake.make(Date.now(), 0, sequence))
+    deliver(ids.map((id) => ({ id, kind: "update", timelines: ["#birds"], recipients: [] })))
+    yield* eventually(Effect.sync(() => sent.length), (count) => count === ids.length)
+    assert.deepStrictEqual(sent, ids.map(String))
+  })))
