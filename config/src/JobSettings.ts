@@ -13,7 +13,8 @@ export const searchAndTrends = {
   }),
   trendsMillis: integer("TRENDS_MILLIS", 1_000, 86_400_000, {
     fallback: 60_000,
-    doc: "How often trends are computed, in milliseconds. While nobody writes, up to nine of ten rounds are skipped"
+    doc:
+      "How often trends are computed, in milliseconds. While nothing trends and nobody writes, up to nine of ten rounds are skipped"
   }),
   trendsHalfLifeMillis: integer("TRENDS_HALF_LIFE_MILLIS", 60_000, 604_800_000, {
     fallback: 21_600_000,

@@ -1,4 +1,4 @@
-/** Skips computations of trends while nobody writes. All scores then decay together, so the lists hardly change. */
+/** Skips computations of trends while nothing trends and nobody writes. */
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { type Sql, type Stored, texts } from "../db/Statement.ts"
@@ -10,16 +10,19 @@ const sourceTables = [
   "accounts",
   "authors",
   "graph_runs",
-  "instance_settings",
   "post_counts",
   "post_links",
   "post_tags",
   "posts",
   "restrictions",
+  "server_options",
   "sign_ups"
 ]
 
-/** Postgres' count of the rows written to the source tables and their partitions. Null if it does not count. */
+/**
+ * Postgres' count of the rows written to the source tables and their partitions. Null if Postgres does not count, or
+ * if there is a trend, which can fade without a write.
+ */
 export const sourceWrites = (sql: SqlClient.SqlClient): Sql<string | null> =>
   Effect.map(
     sql<{ writes: string | null }>`
@@ -27,14 +30,15 @@ export const sourceWrites = (sql: SqlClient.SqlClient): Sql<string | null> =>
         AS writes
       FROM unnest(${texts(sourceTables)}::regclass[]) AS source,
         LATERAL (SELECT source::oid UNION ALL SELECT inhrelid FROM pg_inherits WHERE inhparent = source) AS tables (id)
-      WHERE current_setting('track_counts')::boolean`,
+      WHERE current_setting('track_counts')::boolean AND NOT EXISTS (
+        SELECT FROM trending_tags UNION ALL SELECT FROM trending_posts UNION ALL SELECT FROM trending_links)`,
     ([row]) => row!.writes
   )
 
 /** A connection may report its writes 10 s late, so a shorter silence proves nothing. */
 const silenceMillisMin = 30_000
 
-/** A faded trend leaves its list at most 10 intervals late, and before its weight has fallen by another 2 %. */
+/** Time alone can make a trend, as when newcomers begin to count. Weights fall by 2 % in a 36th of a half-life. */
 const pauseMillisMax = (rules: TrendRules): number => Math.min(10 * rules.everyMillis, rules.halfLifeMillis / 36)
 
 /** Returns whether it has computed the trends. `now` is in milliseconds since 1970. */

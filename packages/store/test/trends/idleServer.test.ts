@@ -44,9 +44,12 @@ layer(Database.layer, { excludeTestServices: true })("an idle server", (it) => {
       assert.deepStrictEqual(yield* computedMinutes(oneWrite), [0, 10, 13, 23])
       assert.deepStrictEqual(yield* computedMinutes(oneWrite, 13), [0, 10, 14, 24])
       assert.lengthOf(yield* computedMinutes(() => null), 25)
+      const refresh = skipWhileIdle(() => Effect.succeed(true), Effect.succeed("1"))
+      const early = yield* Effect.forEach([0, 29_000, 30_000], (now) => refresh(now, rules))
+      assert.deepStrictEqual(early, [true, true, false], "Postgres may report a write late")
     }))
 
-  it.effect("notices a post and a like", () =>
+  it.effect("notices a post, a like and an option, and skips nothing while a trend can fade", () =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
       const { sourceWrites } = yield* TrendStore
@@ -59,5 +62,8 @@ layer(Database.layer, { excludeTestServices: true })("an idle server", (it) => {
       const [ann, bob] = yield* Database.people(2)
       const { id } = yield* noticed(postAt(ann, Date.now(), "#news"))
       yield* noticed((yield* PostStore).setLikes([{ postId: id, account: bob.id, liked: true }]))
+      yield* noticed(sql`INSERT INTO server_options VALUES ('spam_protection', 'true')`)
+      yield* sql`INSERT INTO trending_tags (tag, score, accounts) VALUES ('news', 1, 3)`
+      assert.isNull(yield* sourceWrites)
     }))
 })
