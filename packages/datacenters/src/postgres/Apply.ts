@@ -14,9 +14,10 @@ import * as ApplyAccounts from "./ApplyAccounts.ts"
 import { countLikes, counts } from "./ApplyCounts.ts"
 import { edges } from "./ApplyEdges.ts"
 import { polls } from "./ApplyPolls.ts"
-import { nothing, posts } from "./ApplyPosts.ts"
+import { type AppliedPosts, nothing, posts } from "./ApplyPosts.ts"
 import { references } from "./ApplyReferences.ts"
 import * as ChangeSet from "./ChangeSet.ts"
+import * as FanoutRows from "./FanoutRows.ts"
 import * as LocalNotifications from "./LocalNotifications.ts"
 import type { Settings } from "./Settings.ts"
 
@@ -55,7 +56,7 @@ const within = (
   origin: number,
   changes: ReadonlyArray<ReplicatedChange>,
   arrival: RowSelection.Arrival
-): Effect.Effect<AppliedChanges, SqlError.SqlError> =>
+): Effect.Effect<AppliedChanges & Pick<AppliedPosts, "withoutFanout">, SqlError.SqlError> =>
   Effect.gen(function*() {
     yield* begin(sql, origin)
     const retention = yield* Retention.read(sql)
@@ -94,6 +95,7 @@ const within = (
     ) => post as PostId)
     return {
       unknownOldPosts: posted.unknownOldPosts,
+      withoutFanout: posted.withoutFanout ?? [],
       unknownAccounts: missing.filter((id) => !named.has(id)),
       changedPosts: [...posted.changedPosts, ...counted],
       liveEvents: posted.liveEvents,
@@ -113,4 +115,9 @@ export const apply = (
   confirmed: boolean,
   wanted: ReadonlyArray<PostId> = []
 ): Effect.Effect<AppliedChanges, SqlError.SqlError> =>
-  sql.withTransaction(within(sql, settings, origin, changes, { confirmed, wanted }))
+  Effect.gen(function*() {
+    const transaction = within(sql, settings, origin, changes, { confirmed, wanted })
+    const { withoutFanout = [], ...applied } = yield* sql.withTransaction(transaction)
+    const hasQueued = yield* FanoutRows.forFirstFollowers(sql, withoutFanout)
+    return { ...applied, hasOutboxRows: applied.hasOutboxRows || hasQueued }
+  })

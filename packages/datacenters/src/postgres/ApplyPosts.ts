@@ -10,8 +10,8 @@ import * as IdLead from "@rookery/store/internal/clock/IdLead"
 import { bools, int8s } from "@rookery/store/internal/db/Statement"
 import * as Fanouts from "@rookery/store/internal/notifications/Fanouts"
 import { notificationKind, withdrawNotifications } from "@rookery/store/internal/notifications/NotificationWrites"
-import { followUpClaimMillis, taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
-import { groupOf, reachesFollowers, stored } from "@rookery/store/internal/posts/AudienceSql"
+import { taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
+import { reachesFollowers, stored } from "@rookery/store/internal/posts/AudienceSql"
 import { changeKinds, tagsOfChanged } from "@rookery/store/internal/posts/PostChanges"
 import { deleteFromConversations, deleteReferences } from "@rookery/store/internal/posts/PostReferences"
 import { unprunedMatch } from "@rookery/store/internal/posts/PostRows"
@@ -24,6 +24,7 @@ import * as ExpiredPosts from "../rows/ExpiredPosts.ts"
 import { everything, type RowSelection } from "../rows/RowSelection.ts"
 import * as ApplyTags from "./ApplyTags.ts"
 import type { ChangeSet } from "./ChangeSet.ts"
+import { rowForEach, sharedRow, source } from "./FanoutRows.ts"
 import { inputOf } from "./PostInput.ts"
 import { editedAt, media, rowsOfInput, storedRows } from "./RemoteRows.ts"
 import { ageMarginMillis, type Settings } from "./Settings.ts"
@@ -51,6 +52,8 @@ export interface AppliedPosts {
   readonly notifiable: ReadonlyArray<PostId>
   readonly hasOutboxRows: boolean
   readonly fanout?: ClaimedFanout
+  /** New posts that `FanoutRows.forFirstFollowers` must check after the commit. */
+  readonly withoutFanout?: ReadonlyArray<ReplicatedPost>
 }
 
 const classify = (
@@ -116,23 +119,6 @@ const withoutRepeated = (
   const late = changes.filter(({ id, version }) => version === 1 && id < below).map(({ id }) => id)
   return Effect.map(ExpiredPosts.among(sql, late), (repeated) => changes.filter(({ id }) => !repeated.has(id)))
 }
-
-const fanoutPayload =
-  "jsonb_build_object('replyTo', reply_to::text, 'repostOf', repost_of::text, 'visibility', visibility)"
-
-/** The account that delivers the post `i`. */
-const source = `coalesce(${groupOf("i")}, i.author)`
-
-/** An outbox row for each of these posts, which any runner may claim at once. */
-const rowForEach = (posts: string): string => `
-  SELECT ${source}, ${taskKinds.Fanout}, id, ${fanoutPayload}, clock_timestamp() FROM ${posts} ORDER BY id`
-
-/** One row for all, as for the posts of one commit (migration `0073_shared_fanouts`). The writer has its claim. */
-const sharedRow = `
-  SELECT author, ${taskKinds.Fanout}, id, jsonb_strip_nulls(${fanoutPayload}
-      || jsonb_build_object('more', (SELECT jsonb_agg(f.id::text) FROM fanned f WHERE f.id <> oldest.id))),
-    clock_timestamp() + interval '${followUpClaimMillis} ms'
-  FROM (SELECT * FROM fanned ORDER BY id LIMIT 1) oldest`
 
 /**
  * Inserts new posts. Only authors with followers here need a fan-out. Returns the posts that have one. A post in a group
@@ -379,6 +365,7 @@ export const posts = (
     const isClaimed = selection.isSparse && fanned.length > 0
     return {
       unknownOldPosts: unknownOld,
+      withoutFanout: selection.isSparse ? [] : fresh.filter(({ id }) => !fannedIds.has(id)),
       changedPosts: [...edited, ...ended, ...withoutRows].map((change) => change.id),
       liveEvents,
       notifiable: [...new Set([...fannedIds, ...mentioning, ...reposting, ...inGroups])].filter((id) =>
