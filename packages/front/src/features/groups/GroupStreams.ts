@@ -64,8 +64,10 @@ const send = Effect.fnUntraced(
     attempt: EventRetries.Attempt
   ): Effect.fn.Return<EventRetries.Outcome, StoreError> {
     const stream = StreamNames.ofGroup(group)
-    const sendTo = (clients: ReadonlyArray<Client.Client>, frame: Frames.Frame): void => {
-      for (const client of clients) if (attempt.claim(client, post)) Client.send(client, frame, stream, deps.bufferMax)
+    const sendTo = (clients: ReadonlyArray<Client.Client>, frame: Frames.Frame, version?: number): void => {
+      for (const client of clients) {
+        if (attempt.claim(client, post, version)) Client.send(client, frame, stream, deps.bufferMax)
+      }
     }
     const [item] = event === "delete" ? [] : yield* deps.hydration.posts([post])
     if (event !== "delete" && item === undefined) return EventRetries.ofMissing(deps.hydration, post)
@@ -74,6 +76,7 @@ const send = Effect.fnUntraced(
       sendTo(clients, Frames.deleted(post))
       return "done"
     }
+    const { version } = item.rendered.post
     const shared = Frames.status(event, item, new Map())
     const follows = new Set([group])
     const sendToPerson = Effect.fnUntraced(function*(own: ReadonlyArray<Client.Client>) {
@@ -82,7 +85,7 @@ const send = Effect.fnUntraced(
       const viewpoint = { viewer: visiting(viewer, group), follows, blocksAndMutes, readsRepliesTo: () => true }
       if (!Rules.isShown("profile", yield* withRoles(deps, viewpoint, [item]), item)) return
       const states = yield* deps.viewerStates.of(viewer, [item])
-      sendTo(own, states.size === 0 ? shared : Frames.status(event, item, states))
+      sendTo(own, states.size === 0 ? shared : Frames.status(event, item, states), version)
     })
     const people = Map.groupBy(clients, ({ account }) => account.id).values()
     yield* Effect.forEach(people, sendToPerson, { concurrency: peopleAtOnce, discard: true })

@@ -4,6 +4,7 @@
  * are closed.
  */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
@@ -75,9 +76,9 @@ export const make = (deps: ListStreamDeps): ListStreams => {
   const clientsOf = ({ owner, stream }: WatchedList): ReadonlyArray<Client.Client> =>
     [...deps.subscriptions.get(stream) ?? []].filter(({ account }) => account.id === owner)
 
-  const send = (list: WatchedList, frame: Frames.Frame, { claim }: EventRetries.Attempt, post?: bigint): void => {
+  const send = (list: WatchedList, frame: Frames.Frame, { claim }: EventRetries.Attempt, post?: Post): void => {
     for (const client of clientsOf(list)) {
-      if (claim(client, post)) Client.send(client, frame, list.stream, deps.bufferMax)
+      if (claim(client, post?.id, post?.version)) Client.send(client, frame, list.stream, deps.bufferMax)
     }
   }
 
@@ -114,7 +115,8 @@ export const make = (deps: ListStreamDeps): ListStreams => {
       const item = loaded && (yield* ListTimeline.find(deps, client.account, cached, post))
       if (item === undefined) return EventRetries.ofMissing(deps.hydration, post)
       if (isRepostedAgain(item)) return "done"
-      send(list, Frames.status(event, item, yield* deps.viewerStates.of(client.account, [item])), attempt, post)
+      const states = yield* deps.viewerStates.of(client.account, [item])
+      send(list, Frames.status(event, item, states), attempt, item.rendered.post)
       return "done"
     })
 
@@ -162,7 +164,7 @@ export const make = (deps: ListStreamDeps): ListStreams => {
       forLists(author, sendStatus("update", post))
     },
     changed: (kind, author, post) => {
-      deps.retries.postChanged(post)
+      deps.retries.postChanged(post, kind !== "edit")
       forLists(author, kind === "edit" ? sendStatus("status.update", post) : sendDeletion(author, post))
     },
     reload: (only) => {

@@ -8,12 +8,13 @@ import * as Logs from "@rookery/observe/internal/Logs"
 import { Clock, Effect, Iterable as Iterables, type Scope } from "effect"
 import type { Hydration } from "../../read/Hydration.ts"
 import * as Client from "./Client.ts"
+import * as VersionGuard from "./VersionGuard.ts"
 
 export interface Attempt {
   /** The clients that still lack the event. */
   readonly clients: ReadonlyArray<Client.Client>
-  /** Call it just before the write to a client, with the post that the frame shows. If it returns false, do not write. */
-  readonly claim: (client: Client.Client, post?: bigint) => boolean
+  /** Call just before the write to a client, with the post and version that the frame shows. False: do not write. */
+  readonly claim: (client: Client.Client, post?: bigint, version?: number) => boolean
 }
 
 /** `done` also if the post is deleted, or nobody may see it. */
@@ -27,7 +28,9 @@ export interface EventRetries {
   /** Keeps an event whose first attempt was part of a batch. Events with the same key share their retries. */
   readonly keep: (key: string, clients: ReadonlyArray<Client.Client>, send: Send) => void
   /** Reports an edit or a deletion. A running retry must not send the older state after it (I3, I6). */
-  readonly postChanged: (post: bigint) => void
+  readonly postChanged: (post: bigint, isDeleted?: boolean) => void
+  /** Guards first attempts that are part of a batch. Programs of an earlier release may leave the guard out. */
+  readonly beginLoad?: VersionGuard.VersionGuard["begin"]
   /** Closes streams that may have lost an event, a few at a time. */
   readonly close: (clients: Iterable<Client.Client>) => void
 }
@@ -58,12 +61,14 @@ const roundMillisMax = 10_000
 const attempt = (
   clients: Set<Client.Client>,
   send: Send,
+  versions: VersionGuard.VersionGuard,
   isOutdated: (post: bigint) => boolean
 ): Effect.Effect<void, unknown> =>
   Effect.suspend(() => {
     let mustRepeat = false
-    const claim: Attempt["claim"] = (client, post) => {
-      mustRepeat ||= post !== undefined && isOutdated(post)
+    const admit = versions.begin()
+    const claim: Attempt["claim"] = (client, post, version) => {
+      if (post !== undefined) mustRepeat ||= isOutdated(post) || (version !== undefined && !admit(post, version))
       return !mustRepeat && clients.delete(client)
     }
     return Effect.map(send({ clients: [...clients], claim }), (outcome) => {
@@ -80,6 +85,7 @@ export const make: Effect.Effect<EventRetries, never, Scope.Scope> = Effect.gen(
   /** An upper bound, which each round makes exact. */
   let clientCount = 0
   let changedInRound: Set<bigint> | undefined
+  const versions = VersionGuard.make()
   const closing = new Set<Client.Client>()
 
   const close: EventRetries["close"] = (clients) => {
@@ -115,7 +121,7 @@ export const make: Effect.Effect<EventRetries, never, Scope.Scope> = Effect.gen(
     waiting.delete(event)
     waiting.add(event)
     for (const client of clients) if (!Client.isOpen(client.socket)) clients.delete(client)
-    if (clients.size > 0) yield* attempt(clients, send, (post) => changedInRound?.has(post) === true)
+    if (clients.size > 0) yield* attempt(clients, send, versions, (post) => changedInRound?.has(post) === true)
     if (clients.size === 0) waiting.delete(event)
   }, Effect.catchCause((cause) => Effect.logDebug(Logs.names.liveEventDelayed, cause)))
 
@@ -142,11 +148,15 @@ export const make: Effect.Effect<EventRetries, never, Scope.Scope> = Effect.gen(
   return {
     keep,
     close,
-    postChanged: (post) => void changedInRound?.add(post),
+    beginLoad: versions.begin,
+    postChanged: (post, isDeleted = false) => {
+      changedInRound?.add(post)
+      if (isDeleted) versions.noteDeletion(post)
+    },
     send: (clients, send) =>
       clients.length === 0 ? Effect.void : Effect.suspend(() => {
         const lacking = new Set(clients)
-        return attempt(lacking, send, () => false).pipe(
+        return attempt(lacking, send, versions, () => false).pipe(
           Effect.catchCause((cause) => Effect.logWarning(Logs.names.liveEventDelayed, cause)),
           Effect.map(() => keep(undefined, [...lacking], send))
         )

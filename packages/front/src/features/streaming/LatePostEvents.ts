@@ -32,9 +32,9 @@ const sendLate = Effect.fnUntraced(function*(
   { claim, clients }: EventRetries.Attempt
 ): Effect.fn.Return<EventRetries.Outcome, unknown> {
   const shown = kind === EventBatch.kinds.delete ? undefined : postId
-  const sendTo = (own: ReadonlyArray<Client.Client>, frame: Frames.Frame): void => {
+  const sendTo = (own: ReadonlyArray<Client.Client>, frame: Frames.Frame, version?: number): void => {
     for (const client of own) {
-      if (claim(client, shown) && listens(client)) Client.send(client, frame, "user", deps.bufferMax)
+      if (claim(client, shown, version) && listens(client)) Client.send(client, frame, "user", deps.bufferMax)
     }
   }
   if (kind === EventBatch.kinds.delete) {
@@ -46,6 +46,7 @@ const sendLate = Effect.fnUntraced(function*(
   if (deps.isRepostedAgain(item)) return "done"
   const isEdit = kind === EventBatch.kinds.edit
   const name = isEdit ? "status.update" : "update"
+  const { version } = item.rendered.post
   const shared = Frames.status(name, item, new Map())
   const sendToPerson = Effect.fnUntraced(function*(own: ReadonlyArray<Client.Client>) {
     const { account } = own[0]!
@@ -54,7 +55,7 @@ const sendLate = Effect.fnUntraced(function*(
       return own.forEach((client) => claim(client))
     }
     const states = yield* deps.viewerStates.of(account, [item])
-    sendTo(own, states.size === 0 ? shared : Frames.status(name, item, states))
+    sendTo(own, states.size === 0 ? shared : Frames.status(name, item, states), version)
   })
   // The shard of one person may be unavailable. The others must not wait for it.
   const people = Map.groupBy(clients, ({ account }) => account.no).values()

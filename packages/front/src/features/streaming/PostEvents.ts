@@ -14,6 +14,7 @@ import * as Frames from "./Frames.ts"
 import * as LatePostEvents from "./LatePostEvents.ts"
 import * as People from "./People.ts"
 import * as Subscriptions from "./Subscriptions.ts"
+import type { Admit } from "./VersionGuard.ts"
 
 export type PostEventDeps = LatePostEvents.Needs
 
@@ -26,6 +27,8 @@ interface Prepared {
   readonly decide: HomeEvents.Decide | undefined
   /** The frame for people without a viewer state. */
   readonly frame: Frames.Frame
+  /** Call just before a write (`VersionGuard.ts`). */
+  readonly admit: () => boolean
 }
 
 interface Delivery {
@@ -43,10 +46,15 @@ const deliveriesPerTurn = 256
 /** People for whom rules and viewer states are loaded at the same time. */
 const peopleAtOnce = 256
 
-const sendTo = ({ bufferMax }: PostEventDeps, person: People.Person, frame: Frames.Frame): void => {
-  for (const client of People.clientsOf(person)) {
+const always = (): boolean => true
+
+/** Ends a delivery, with a frame if the person gets the event. An outdated frame leaves the delivery for a retry. */
+const finish = ({ bufferMax }: PostEventDeps, delivery: Delivery, frame?: Frames.Frame): void => {
+  delivery.isDone = frame === undefined || delivery.event.admit()
+  if (frame === undefined) return
+  for (const client of People.clientsOf(delivery.person)) {
     if (client.wake !== undefined) client.wake()
-    else if (Subscriptions.listens(client, "user")) Client.send(client, frame, "user", bufferMax)
+    else if (delivery.isDone && Subscriptions.listens(client, "user")) Client.send(client, frame, "user", bufferMax)
   }
 }
 
@@ -57,28 +65,31 @@ const statusFrame = (item: Hydrated, isEdit: boolean, viewerStates: ViewerStateB
 const prepare = (
   deps: PostEventDeps,
   { kind, postId }: EventBatch.LiveEvent,
-  item: Hydrated | undefined
+  item: Hydrated | undefined,
+  admit: Admit
 ): Prepared | undefined => {
   const isEdit = kind === EventBatch.kinds.edit
   if (kind === EventBatch.kinds.delete) {
-    return { item: undefined, isEdit, decide: undefined, frame: Frames.deleted(postId) }
+    return { item: undefined, isEdit, decide: undefined, frame: Frames.deleted(postId), admit: always }
   }
   if (item === undefined || deps.isRepostedAgain(item)) return undefined
   const decide = ReplyStates.hasRules(deps.reader.threads, item) ? undefined : HomeEvents.decideAtOnce(item)
-  return { item, isEdit, decide, frame: statusFrame(item, isEdit, noViewerStates) }
+  const { version } = item.rendered.post
+  return { item, isEdit, decide, frame: statusFrame(item, isEdit, noViewerStates), admit: () => admit(postId, version) }
 }
 
 const deliveriesOf = (
   deps: PostEventDeps,
   events: ReadonlyArray<EventBatch.LiveEvent>,
-  items: ReadonlyMap<bigint, Hydrated | undefined>
+  items: ReadonlyMap<bigint, Hydrated | undefined>,
+  admit: Admit
 ): Array<Delivery> => {
   // Each shard has its own event for the same post.
   const prepared = new Map<string, Prepared | undefined>()
   const deliveries: Array<Delivery> = []
   for (const one of events) {
     const key = `${one.kind} ${one.postId}`
-    if (!prepared.has(key)) prepared.set(key, prepare(deps, one, items.get(one.postId)))
+    if (!prepared.has(key)) prepared.set(key, prepare(deps, one, items.get(one.postId), admit))
     const event = prepared.get(key)
     if (event === undefined) continue
     const onlyFor = event.item && HomeEvents.isOnlyForAuthor(event.item, one.authorNo) ? one.authorNo : undefined
@@ -107,10 +118,7 @@ const sendAtOnce = (
       const before = later.get(person)
       if (before !== undefined) before.push(delivery)
       else if (isWanted === undefined) later.set(person, [delivery])
-      else {
-        if (isWanted) sendTo(deps, person, event.frame)
-        delivery.isDone = true
-      }
+      else finish(deps, delivery, isWanted ? event.frame : undefined)
     }
   })
 }
@@ -120,16 +128,12 @@ const sendAfterLoading = (
   delivery: Delivery
 ): Effect.Effect<void, StoreError> => {
   const { event: { frame, isEdit, item }, person } = delivery
-  const finish = (own?: Frames.Frame): void => {
-    if (own !== undefined) sendTo(deps, person, own)
-    delivery.isDone = true
-  }
-  return item === undefined ? Effect.sync(() => finish(frame)) : Effect.flatMap(
+  return item === undefined ? Effect.sync(() => finish(deps, delivery, frame)) : Effect.flatMap(
     HomeEvents.isInHome(deps, person.account, item, isEdit),
     (isWanted) =>
-      !isWanted ? Effect.sync(() => finish()) : Effect.map(
+      !isWanted ? Effect.sync(() => finish(deps, delivery)) : Effect.map(
         deps.viewerStates.of(person.account, [item]),
-        (states) => finish(states.size === 0 ? frame : statusFrame(item, isEdit, states))
+        (states) => finish(deps, delivery, states.size === 0 ? frame : statusFrame(item, isEdit, states))
       )
   )
 }
@@ -166,10 +170,11 @@ export const send: (
     if (kind !== EventBatch.kinds.delete) wanted.add(postId)
     if (kind === EventBatch.kinds.update) continue
     deps.hydration.dropPost(postId)
-    deps.retries.postChanged(postId)
+    deps.retries.postChanged(postId, kind === EventBatch.kinds.delete)
   }
   const ids = [...wanted]
   const keep = (event: EventBatch.LiveEvent): void => LatePostEvents.keep(deps, event)
+  const admit = deps.retries.beginLoad?.() ?? always
   const loaded = yield* Effect.onError(deps.hydration.posts(ids), () => Effect.sync(() => events.forEach(keep)))
   const items = new Map(ids.map((id, i) => [id, loaded[i]]))
   // After a large or slow load, hydration may have forgotten why a post is missing. The retry finds out.
@@ -178,6 +183,6 @@ export const send: (
       keep
     )
   }
-  const deliveries = deliveriesOf(deps, events, items)
-  yield* Effect.onError(sendAll(deps, deliveries), () => Effect.sync(() => keepUnsent(deps, deliveries)))
+  const deliveries = deliveriesOf(deps, events, items, admit)
+  yield* Effect.ensuring(sendAll(deps, deliveries), Effect.sync(() => keepUnsent(deps, deliveries)))
 })

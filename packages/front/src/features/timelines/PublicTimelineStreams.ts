@@ -105,6 +105,7 @@ const sendStatus = (
 ) => {
   const name = kind === "edit" ? "status.update" : "update"
   const byAccount = Map.groupBy(found, ([client]) => client.account.id)
+  const { id, version } = item.rendered.post
   let plain: Frames.Frame | undefined
   return Effect.forEach(byAccount.values(), (own) => {
     const viewer: Account = own[0]![0].account
@@ -118,7 +119,7 @@ const sendStatus = (
             (viewerStates) =>
               send(
                 deps,
-                own.filter(([client]) => claim(client, item.rendered.id)),
+                own.filter(([client]) => claim(client, id, version)),
                 viewerStates.size === 0
                   ? plain ??= Frames.status(name, item, viewerStates)
                   : Frames.status(name, item, viewerStates)
@@ -144,7 +145,7 @@ const sendConversations = Effect.fnUntraced(function*(
         const own = listening.get(row.account)!
         return Effect.map(ConversationJson.entities(deps.conversationDeps, own[0]!.account, [row]), ([entity]) => {
           if (entity === undefined) return EventRetries.ofMissing(deps.hydration, row.lastPost)
-          const claimed = own.filter((client) => claim(client, row.lastPost))
+          const claimed = own.filter((client) => claim(client, row.lastPost, last.rendered.post.version))
           send(deps, claimed.map((client) => [client, ["direct"]]), Frames.make("conversation", JSON.stringify(entity)))
           return "done" as const
         })
@@ -166,7 +167,7 @@ const apply = (deps: PublicTimelineDeps, event: PublicTimelineEvent): Effect.Eff
   const id = BigInt(event.postId)
   if (kind !== "update") {
     deps.hydration.dropPost(id)
-    deps.retries.postChanged(id)
+    deps.retries.postChanged(id, kind === "delete")
   } else if (people.length > 0) {
     const clients = people.flatMap((account) => directClients(deps, account))
     return deps.retries.send(clients, (attempt) => sendConversations(deps, id, attempt))
