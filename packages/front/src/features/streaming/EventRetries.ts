@@ -7,8 +7,8 @@ import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Logs from "@rookery/observe/internal/Logs"
 import { Clock, Effect, Iterable as Iterables, type Scope } from "effect"
 import type { Hydration } from "../../read/Hydration.ts"
+import * as VersionGuard from "./channels/VersionGuard.ts"
 import * as Client from "./Client.ts"
-import * as VersionGuard from "./VersionGuard.ts"
 
 export interface Attempt {
   /** The clients that still lack the event. */

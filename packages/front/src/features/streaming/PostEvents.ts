@@ -9,12 +9,12 @@ import type { Hydrated } from "../../read/Hydration.ts"
 import type { ViewerStateByPost } from "../../read/ViewerState.ts"
 import * as ReplyStates from "../replies/ReplyStates.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
+import type { Admit } from "./channels/VersionGuard.ts"
 import * as Client from "./Client.ts"
 import * as Frames from "./Frames.ts"
 import * as LatePostEvents from "./LatePostEvents.ts"
 import * as People from "./People.ts"
 import * as Subscriptions from "./Subscriptions.ts"
-import type { Admit } from "./VersionGuard.ts"
 
 export type PostEventDeps = LatePostEvents.Needs
 
