@@ -118,6 +118,10 @@ export const apply = (
   Effect.gen(function*() {
     const transaction = within(sql, settings, origin, changes, { confirmed, wanted })
     const { withoutFanout = [], ...applied } = yield* sql.withTransaction(transaction)
-    const hasQueued = yield* FanoutRows.forFirstFollowers(sql, withoutFanout)
+    // The changes are committed, so the caller must get them even if the check fails.
+    const hasQueued = yield* Effect.catch(
+      FanoutRows.forFirstFollowers(sql, withoutFanout),
+      (error) => Effect.as(Effect.logWarning("remote posts were not checked for new followers", error), false)
+    )
     return { ...applied, hasOutboxRows: applied.hasOutboxRows || hasQueued }
   })

@@ -13,11 +13,11 @@ const fanoutPayload =
 /** The account that delivers the post `i`. */
 export const source = `coalesce(${groupOf("i")}, i.author)`
 
-/** An outbox row for each of these posts, which any runner may claim at once. */
+/** An outbox row for each post, which any runner may claim at once. `posts` is a FROM clause with the alias `i`. */
 export const rowForEach = (posts: string): string => `
   SELECT ${source}, ${taskKinds.Fanout}, id, ${fanoutPayload}, clock_timestamp() FROM ${posts} ORDER BY id`
 
-/** One row for all, as for the posts of one commit (migration `0073_shared_fanouts`). The writer has its claim. */
+/** One row for all, as for the posts of one commit (migration `0073_shared_fanouts`). This runner claims the row. */
 export const sharedRow = `
   SELECT author, ${taskKinds.Fanout}, id, jsonb_strip_nulls(${fanoutPayload}
       || jsonb_build_object('more', (SELECT jsonb_agg(f.id::text) FROM fanned f WHERE f.id <> oldest.id))),
@@ -27,9 +27,9 @@ export const sharedRow = `
 /**
  * Queues committed posts whose author got the first local follower during the posts' transaction. That transaction saw
  * no follower, and the follower's timeline saw no post. Locking the authors instead would write to every author's row,
- * and delay follows. A sparse datacenter needs no such check, since `Backfill.ts` reloads the timeline.
+ * and delay follows. Sparse rows need no such check, since `Backfill.ts` reloads the timeline.
  *
- * Returns whether a row was written. After a crash before this call, the post appears when the timeline is rebuilt.
+ * Returns whether a row was written. If the check is lost to a failure, the post appears when the timeline is rebuilt.
  */
 export const forFirstFollowers = Effect.fnUntraced(function*(
   sql: SqlClient.SqlClient,
