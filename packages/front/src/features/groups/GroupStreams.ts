@@ -13,6 +13,7 @@ import { visiting, withRoles } from "../../read/Relationships.ts"
 import * as Rules from "../../read/Rules.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { ListStreams } from "../lists/ListStreams.ts"
+import { type Versions, versionsOf } from "../streaming/channels/VersionGuard.ts"
 import * as Client from "../streaming/Client.ts"
 import * as EventRetries from "../streaming/EventRetries.ts"
 import * as Frames from "../streaming/Frames.ts"
@@ -64,9 +65,9 @@ const send = Effect.fnUntraced(
     attempt: EventRetries.Attempt
   ): Effect.fn.Return<EventRetries.Outcome, StoreError> {
     const stream = StreamNames.ofGroup(group)
-    const sendTo = (clients: ReadonlyArray<Client.Client>, frame: Frames.Frame, version?: number): void => {
+    const sendTo = (clients: ReadonlyArray<Client.Client>, frame: Frames.Frame, versions?: Versions): void => {
       for (const client of clients) {
-        if (attempt.claim(client, post, version)) Client.send(client, frame, stream, deps.bufferMax)
+        if (attempt.claim(client, post, versions)) Client.send(client, frame, stream, deps.bufferMax)
       }
     }
     const [item] = event === "delete" ? [] : yield* deps.hydration.posts([post])
@@ -76,7 +77,7 @@ const send = Effect.fnUntraced(
       sendTo(clients, Frames.deleted(post))
       return "done"
     }
-    const { version } = item.rendered.post
+    const versions = versionsOf(item)
     const shared = Frames.status(event, item, new Map())
     const follows = new Set([group])
     const sendToPerson = Effect.fnUntraced(function*(own: ReadonlyArray<Client.Client>) {
@@ -85,7 +86,7 @@ const send = Effect.fnUntraced(
       const viewpoint = { viewer: visiting(viewer, group), follows, blocksAndMutes, readsRepliesTo: () => true }
       if (!Rules.isShown("profile", yield* withRoles(deps, viewpoint, [item]), item)) return
       const states = yield* deps.viewerStates.of(viewer, [item])
-      sendTo(own, states.size === 0 ? shared : Frames.status(event, item, states), version)
+      sendTo(own, states.size === 0 ? shared : Frames.status(event, item, states), versions)
     })
     const people = Map.groupBy(clients, ({ account }) => account.id).values()
     yield* Effect.forEach(people, sendToPerson, { concurrency: peopleAtOnce, discard: true })

@@ -4,14 +4,15 @@
  * are closed.
  */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { Account } from "../auth/Identity.ts"
+import { versionsOf } from "../streaming/channels/VersionGuard.ts"
 import * as Client from "../streaming/Client.ts"
 import * as EventRetries from "../streaming/EventRetries.ts"
 import * as Frames from "../streaming/Frames.ts"
@@ -76,9 +77,10 @@ export const make = (deps: ListStreamDeps): ListStreams => {
   const clientsOf = ({ owner, stream }: WatchedList): ReadonlyArray<Client.Client> =>
     [...deps.subscriptions.get(stream) ?? []].filter(({ account }) => account.id === owner)
 
-  const send = (list: WatchedList, frame: Frames.Frame, { claim }: EventRetries.Attempt, post?: Post): void => {
+  const send = (list: WatchedList, frame: Frames.Frame, { claim }: EventRetries.Attempt, item?: Hydrated): void => {
+    const versions = versionsOf(item)
     for (const client of clientsOf(list)) {
-      if (claim(client, post?.id, post?.version)) Client.send(client, frame, list.stream, deps.bufferMax)
+      if (claim(client, item?.rendered.id, versions)) Client.send(client, frame, list.stream, deps.bufferMax)
     }
   }
 
@@ -116,7 +118,7 @@ export const make = (deps: ListStreamDeps): ListStreams => {
       if (item === undefined) return EventRetries.ofMissing(deps.hydration, post)
       if (isRepostedAgain(item)) return "done"
       const states = yield* deps.viewerStates.of(client.account, [item])
-      send(list, Frames.status(event, item, states), attempt, item.rendered.post)
+      send(list, Frames.status(event, item, states), attempt, item)
       return "done"
     })
 

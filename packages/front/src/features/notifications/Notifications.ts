@@ -32,6 +32,8 @@ export interface VisibleNotification {
   readonly from: RenderedAccount
   /** The `Status` entity, as JSON. */
   readonly status: Buffer | undefined
+  /** The post that `status` shows. */
+  readonly item?: Hydrated | undefined
   /** The `report`, `moderation_warning`, `group` or `app_message`. */
   readonly fields?: object
 }
@@ -112,7 +114,7 @@ export const show = (
   Effect.gen(function*() {
     const found = yield* listed(deps, viewer, rows, filterContext)
     const posts = yield* presented(deps, viewer, [...new Set(found.flatMap(({ post }) => post ?? []))])
-    return found.map(({ post, ...rest }) => ({ ...rest, status: post && posts.get(post.rendered.id) }))
+    return found.map(({ post, ...rest }) => ({ ...rest, item: post, status: post && posts.get(post.rendered.id) }))
   })
 
 /** Counts what a list shows above the viewer's marker, up to `limit`. `read` gives one row for each entry. */

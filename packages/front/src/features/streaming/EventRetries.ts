@@ -13,8 +13,8 @@ import * as Client from "./Client.ts"
 export interface Attempt {
   /** The clients that still lack the event. */
   readonly clients: ReadonlyArray<Client.Client>
-  /** Call just before the write to a client, with the post and version that the frame shows. False: do not write. */
-  readonly claim: (client: Client.Client, post?: bigint, version?: number) => boolean
+  /** Call just before the write to a client, with the post and versions that the frame shows. False: do not write. */
+  readonly claim: (client: Client.Client, post?: bigint, versions?: VersionGuard.Versions) => boolean
 }
 
 /** `done` also if the post is deleted, or nobody may see it. */
@@ -61,14 +61,14 @@ const roundMillisMax = 10_000
 const attempt = (
   clients: Set<Client.Client>,
   send: Send,
-  versions: VersionGuard.VersionGuard,
+  guard: VersionGuard.VersionGuard,
   isOutdated: (post: bigint) => boolean
 ): Effect.Effect<void, unknown> =>
   Effect.suspend(() => {
     let mustRepeat = false
-    const admit = versions.begin()
-    const claim: Attempt["claim"] = (client, post, version) => {
-      if (post !== undefined) mustRepeat ||= isOutdated(post) || (version !== undefined && !admit(post, version))
+    const admit = guard.begin()
+    const claim: Attempt["claim"] = (client, post, versions = []) => {
+      mustRepeat ||= (post !== undefined && isOutdated(post)) || !admit(versions)
       return !mustRepeat && clients.delete(client)
     }
     return Effect.map(send({ clients: [...clients], claim }), (outcome) => {
@@ -85,7 +85,7 @@ export const make: Effect.Effect<EventRetries, never, Scope.Scope> = Effect.gen(
   /** An upper bound, which each round makes exact. */
   let clientCount = 0
   let changedInRound: Set<bigint> | undefined
-  const versions = VersionGuard.make()
+  const guard = VersionGuard.make()
   const closing = new Set<Client.Client>()
 
   const close: EventRetries["close"] = (clients) => {
@@ -121,7 +121,7 @@ export const make: Effect.Effect<EventRetries, never, Scope.Scope> = Effect.gen(
     waiting.delete(event)
     waiting.add(event)
     for (const client of clients) if (!Client.isOpen(client.socket)) clients.delete(client)
-    if (clients.size > 0) yield* attempt(clients, send, versions, (post) => changedInRound?.has(post) === true)
+    if (clients.size > 0) yield* attempt(clients, send, guard, (post) => changedInRound?.has(post) === true)
     if (clients.size === 0) waiting.delete(event)
   }, Effect.catchCause((cause) => Effect.logDebug(Logs.names.liveEventDelayed, cause)))
 
@@ -148,15 +148,15 @@ export const make: Effect.Effect<EventRetries, never, Scope.Scope> = Effect.gen(
   return {
     keep,
     close,
-    beginLoad: versions.begin,
+    beginLoad: guard.begin,
     postChanged: (post, isDeleted = false) => {
       changedInRound?.add(post)
-      if (isDeleted) versions.noteDeletion(post)
+      if (isDeleted) guard.noteDeletion(post)
     },
     send: (clients, send) =>
       clients.length === 0 ? Effect.void : Effect.suspend(() => {
         const lacking = new Set(clients)
-        return attempt(lacking, send, versions, () => false).pipe(
+        return attempt(lacking, send, guard, () => false).pipe(
           Effect.catchCause((cause) => Effect.logWarning(Logs.names.liveEventDelayed, cause)),
           Effect.map(() => keep(undefined, [...lacking], send))
         )

@@ -4,6 +4,7 @@ import { Effect } from "effect"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
+import { type Versions, versionsOf } from "./channels/VersionGuard.ts"
 import * as Client from "./Client.ts"
 import * as EventRetries from "./EventRetries.ts"
 import * as Frames from "./Frames.ts"
@@ -32,9 +33,9 @@ const sendLate = Effect.fnUntraced(function*(
   { claim, clients }: EventRetries.Attempt
 ): Effect.fn.Return<EventRetries.Outcome, unknown> {
   const shown = kind === EventBatch.kinds.delete ? undefined : postId
-  const sendTo = (own: ReadonlyArray<Client.Client>, frame: Frames.Frame, version?: number): void => {
+  const sendTo = (own: ReadonlyArray<Client.Client>, frame: Frames.Frame, versions?: Versions): void => {
     for (const client of own) {
-      if (claim(client, shown, version) && listens(client)) Client.send(client, frame, "user", deps.bufferMax)
+      if (claim(client, shown, versions) && listens(client)) Client.send(client, frame, "user", deps.bufferMax)
     }
   }
   if (kind === EventBatch.kinds.delete) {
@@ -46,7 +47,7 @@ const sendLate = Effect.fnUntraced(function*(
   if (deps.isRepostedAgain(item)) return "done"
   const isEdit = kind === EventBatch.kinds.edit
   const name = isEdit ? "status.update" : "update"
-  const { version } = item.rendered.post
+  const versions = versionsOf(item)
   const shared = Frames.status(name, item, new Map())
   const sendToPerson = Effect.fnUntraced(function*(own: ReadonlyArray<Client.Client>) {
     const { account } = own[0]!
@@ -55,7 +56,7 @@ const sendLate = Effect.fnUntraced(function*(
       return own.forEach((client) => claim(client))
     }
     const states = yield* deps.viewerStates.of(account, [item])
-    sendTo(own, states.size === 0 ? shared : Frames.status(name, item, states), version)
+    sendTo(own, states.size === 0 ? shared : Frames.status(name, item, states), versions)
   })
   // The shard of one person may be unavailable. The others must not wait for it.
   const people = Map.groupBy(clients, ({ account }) => account.no).values()

@@ -6,6 +6,7 @@ import { Effect } from "effect"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
 import * as Notifications from "../notifications/Notifications.ts"
 import * as OwnKinds from "../notifications/OwnKinds.ts"
+import { admitAll, versionsOf } from "./channels/VersionGuard.ts"
 import * as Client from "./Client.ts"
 import * as EventRetries from "./EventRetries.ts"
 import * as Frames from "./Frames.ts"
@@ -62,7 +63,8 @@ const sendLate = Effect.fnUntraced(function*(
   }
   const [notification] = yield* Notifications.show(deps, delivery.person.account, [row])
   if (notification === undefined) return post === undefined ? "done" : EventRetries.ofMissing(deps.hydration, post)
-  sendTo(deps, clients.filter((client) => claim(client, post)), notification)
+  const versions = versionsOf(notification.item)
+  sendTo(deps, clients.filter((client) => claim(client, post, versions)), notification)
   return "done"
 })
 
@@ -81,17 +83,20 @@ const sendAll = Effect.fnUntraced(function*(deps: Needs, unsent: Map<bigint, Del
   // The notification must show the counters after the like, repost or edit. The invalidation of the cached post may
   // arrive later than this.
   for (const { object } of rows) if (object !== null) deps.hydration.dropPost(object)
+  const admit = deps.retries.beginLoad?.() ?? admitAll
   const byPerson = Map.groupBy(rows.toSorted((a, b) => a.id < b.id ? -1 : 1), ({ id }) => unsent.get(id)!.person)
   yield* Effect.forEach(
     byPerson,
     ([person, own]) =>
       Effect.map(Notifications.show(deps, person.account, own), (notifications) => {
-        for (const notification of notifications) {
+        const current = notifications.filter(({ item }) => admit(versionsOf(item)))
+        for (const notification of current) {
           sendTo(deps, People.clientsOf(person), notification)
           unsent.delete(notification.row.id)
         }
-        // The others are hidden, unless their post is unavailable. The retry finds out.
-        for (const { id, object } of own) if (object === null || !deps.hydration.hasRemotePosts) unsent.delete(id)
+        // The others are hidden, unless their post is unavailable or outdated. The retry finds out.
+        const mayFollow = deps.hydration.hasRemotePosts || current.length < notifications.length
+        for (const { id, object } of own) if (object === null || !mayFollow) unsent.delete(id)
       }),
     { concurrency: peopleAtOnce, discard: true }
   )

@@ -9,7 +9,7 @@ import type { Hydrated } from "../../read/Hydration.ts"
 import type { ViewerStateByPost } from "../../read/ViewerState.ts"
 import * as ReplyStates from "../replies/ReplyStates.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
-import type { Admit } from "./channels/VersionGuard.ts"
+import { type Admit, admitAll, versionsOf } from "./channels/VersionGuard.ts"
 import * as Client from "./Client.ts"
 import * as Frames from "./Frames.ts"
 import * as LatePostEvents from "./LatePostEvents.ts"
@@ -46,8 +46,6 @@ const deliveriesPerTurn = 256
 /** People for whom rules and viewer states are loaded at the same time. */
 const peopleAtOnce = 256
 
-const always = (): boolean => true
-
 /** Ends a delivery, with a frame if the person gets the event. An outdated frame leaves the delivery for a retry. */
 const finish = ({ bufferMax }: PostEventDeps, delivery: Delivery, frame?: Frames.Frame): void => {
   delivery.isDone = frame === undefined || delivery.event.admit()
@@ -70,12 +68,12 @@ const prepare = (
 ): Prepared | undefined => {
   const isEdit = kind === EventBatch.kinds.edit
   if (kind === EventBatch.kinds.delete) {
-    return { item: undefined, isEdit, decide: undefined, frame: Frames.deleted(postId), admit: always }
+    return { item: undefined, isEdit, decide: undefined, frame: Frames.deleted(postId), admit: () => true }
   }
   if (item === undefined || deps.isRepostedAgain(item)) return undefined
   const decide = ReplyStates.hasRules(deps.reader.threads, item) ? undefined : HomeEvents.decideAtOnce(item)
-  const { version } = item.rendered.post
-  return { item, isEdit, decide, frame: statusFrame(item, isEdit, noViewerStates), admit: () => admit(postId, version) }
+  const versions = versionsOf(item)
+  return { item, isEdit, decide, frame: statusFrame(item, isEdit, noViewerStates), admit: () => admit(versions) }
 }
 
 const deliveriesOf = (
@@ -174,7 +172,7 @@ export const send: (
   }
   const ids = [...wanted]
   const keep = (event: EventBatch.LiveEvent): void => LatePostEvents.keep(deps, event)
-  const admit = deps.retries.beginLoad?.() ?? always
+  const admit = deps.retries.beginLoad?.() ?? admitAll
   const loaded = yield* Effect.onError(deps.hydration.posts(ids), () => Effect.sync(() => events.forEach(keep)))
   const items = new Map(ids.map((id, i) => [id, loaded[i]]))
   // After a large or slow load, hydration may have forgotten why a post is missing. The retry finds out.

@@ -20,6 +20,7 @@ import * as Rules from "../../read/Rules.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as ConversationJson from "../conversations/ConversationJson.ts"
+import { versionsOf } from "../streaming/channels/VersionGuard.ts"
 import * as Client from "../streaming/Client.ts"
 import * as EventRetries from "../streaming/EventRetries.ts"
 import * as Frames from "../streaming/Frames.ts"
@@ -105,7 +106,7 @@ const sendStatus = (
 ) => {
   const name = kind === "edit" ? "status.update" : "update"
   const byAccount = Map.groupBy(found, ([client]) => client.account.id)
-  const { id, version } = item.rendered.post
+  const versions = versionsOf(item)
   let plain: Frames.Frame | undefined
   return Effect.forEach(byAccount.values(), (own) => {
     const viewer: Account = own[0]![0].account
@@ -119,7 +120,7 @@ const sendStatus = (
             (viewerStates) =>
               send(
                 deps,
-                own.filter(([client]) => claim(client, id, version)),
+                own.filter(([client]) => claim(client, item.rendered.id, versions)),
                 viewerStates.size === 0
                   ? plain ??= Frames.status(name, item, viewerStates)
                   : Frames.status(name, item, viewerStates)
@@ -145,7 +146,7 @@ const sendConversations = Effect.fnUntraced(function*(
         const own = listening.get(row.account)!
         return Effect.map(ConversationJson.entities(deps.conversationDeps, own[0]!.account, [row]), ([entity]) => {
           if (entity === undefined) return EventRetries.ofMissing(deps.hydration, row.lastPost)
-          const claimed = own.filter((client) => claim(client, row.lastPost, last.rendered.post.version))
+          const claimed = own.filter((client) => claim(client, row.lastPost, versionsOf(last)))
           send(deps, claimed.map((client) => [client, ["direct"]]), Frames.make("conversation", JSON.stringify(entity)))
           return "done" as const
         })

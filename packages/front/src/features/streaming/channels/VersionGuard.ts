@@ -1,11 +1,25 @@
 /**
- * Keeps a stream from getting an older version of a post after an edit or a deletion (I3, I6). Catch-ups, retries and
- * the events of lists and groups load their posts concurrently, so a later event can finish first.
+ * Keeps a front from streaming an older version of a post after an edit or a deletion (I3, I6). Catch-ups, retries and
+ * the events of lists and groups load their posts concurrently, so a later event can finish first. All streams of the
+ * front share one guard.
  */
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import type { Hydrated } from "../../../read/Hydration.ts"
 
-/** Call just before a write. False means that a newer version has overtaken the load, which must be repeated. */
-export type Admit = (post: bigint, version: number) => boolean
+/** The posts that a frame shows. */
+export type Versions = ReadonlyArray<{ readonly id: bigint; readonly version: number }>
+
+/** Unpacks cached posts, so call it once for all recipients. */
+export const versionsOf = (item: Hydrated | undefined): Versions =>
+  item === undefined ? [] : [item.rendered.post, ...versionsOf(item.inner)]
+
+/**
+ * Call just before a write. Records the versions as sent, or returns false if a newer version has overtaken the load,
+ * which must then be repeated.
+ */
+export type Admit = (versions: Versions) => boolean
+
+export const admitAll: Admit = () => true
 
 export interface VersionGuard {
   /** Call before loading posts. Earlier events do not count, since the load sees their changes. */
@@ -13,30 +27,32 @@ export interface VersionGuard {
   readonly noteDeletion: (post: bigint) => void
 }
 
-interface Sent {
+interface Newest {
+  /** Infinity for a deleted post. */
   readonly version: number
-  /** The number of loads that had begun when the version was last sent. */
-  readonly loads: number
+  /** Loads up to this sequence number began before the version was recorded. */
+  readonly lastLoad: number
 }
 
 /** Edited or deleted posts that are remembered. An entry matters only while an earlier load runs. */
 const postsMax = 10_000
 
 export const make = (): VersionGuard => {
-  const newest = new Map<bigint, Sent>()
-  let loads = 0
-  const note = (post: bigint, version: number): void => RecentKeys.put(newest, post, { version, loads }, postsMax)
+  const byPost = new Map<bigint, Newest>()
+  let lastLoad = 0
+  const record = (id: bigint, version: number): void => RecentKeys.put(byPost, id, { version, lastLoad }, postsMax)
 
   const begin = (): Admit => {
-    const load = ++loads
-    return (post, version) => {
-      const sent = newest.get(post)
-      if (sent !== undefined && sent.version > version) return sent.loads < load
-      const isNoted = sent?.version === version && sent.loads === loads
-      if (version > 1 && !isNoted) note(post, version)
+    const thisLoad = ++lastLoad
+    const admitOne = ({ id, version }: Versions[number]): boolean => {
+      const newest = byPost.get(id)
+      if (newest !== undefined && newest.version > version) return thisLoad > newest.lastLoad
+      const isRecorded = newest?.version === version && newest.lastLoad === lastLoad
+      if (version > 1 && !isRecorded) record(id, version)
       return true
     }
+    return (versions) => versions.every(admitOne)
   }
 
-  return { begin, noteDeletion: (post) => note(post, Infinity) }
+  return { begin, noteDeletion: (post) => record(post, Infinity) }
 }
