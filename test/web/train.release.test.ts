@@ -130,3 +130,13 @@ it("keeps two logins through a week away, and none after logging out", async () 
   await page.waitForLoadState("networkidle")
   assert.deepStrictEqual(writes, [])
 }, 180_000)
+
+it("keeps copies for a page that has loaded without the active worker", async () => {
+  const { page } = await openWithCopies("/about")
+  // A hard reload bypasses the worker, as does a navigation during the worker's first activation.
+  const tools = await page.context().newCDPSession(page)
+  await Promise.all([page.waitForEvent("load"), tools.send("Page.reload", { ignoreCache: true })])
+  await until(page, "navigator.serviceWorker.controller !== null")
+  await page.getByRole("link", { name: "Notifications" }).first().click()
+  await hasCopy(page, "answers", "notifications?")
+})

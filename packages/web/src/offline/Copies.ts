@@ -31,6 +31,9 @@ export const keepCopies = async (): Promise<void> => {
     copyLoadedFiles()
   }, { once: true })
   await navigator.serviceWorker.register("/worker.js")
+  const { active } = await navigator.serviceWorker.ready
+  // A page has no worker after a hard reload, or if it was still loading when the worker claimed the open pages.
+  if (navigator.serviceWorker.controller === null) active?.postMessage("claim", [])
 }
 
 /** Deletes the copies of posts and pictures, so that the next person at this browser finds none. */

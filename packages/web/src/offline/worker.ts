@@ -145,6 +145,10 @@ worker.addEventListener("install", (event) => {
 
 worker.addEventListener("activate", (event) => event.waitUntil(worker.clients.claim()))
 
+worker.addEventListener("message", (event) => {
+  if (event.data === "claim") event.waitUntil(worker.clients.claim())
+})
+
 worker.addEventListener("fetch", (event) => {
   const answer = answerTo(event)
   if (answer !== undefined) event.respondWith(answer)
