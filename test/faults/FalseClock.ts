@@ -5,6 +5,9 @@ import { chmodSync, copyFileSync, globSync, renameSync, writeFileSync } from "no
 import { dirname, join } from "node:path"
 import * as Program from "../cluster/Program.ts"
 
+/** Each process caches the offset for a second, counted in whole seconds. Nothing shows when all caches have expired. */
+export const cacheMillisMax = 2_000
+
 export const make = Effect.gen(function*() {
   const { file } = yield* requireServer("faketime")
   const [library] = globSync(join(dirname(file), "../lib{,64}/{,*/}faketime/libfaketimeMT.so.1"))
@@ -14,7 +17,7 @@ export const make = Effect.gen(function*() {
   chmodSync(folder, 0o755)
   const [copy, offset] = [join(folder, "libfaketime.so"), join(folder, "offset")]
   copyFileSync(library, copy)
-  /** Running programs follow within a second. */
+  /** Running programs follow within `cacheMillisMax`, each at its own time. */
   const setAhead = (days: number) => {
     writeFileSync(`${offset}.new`, `+${days}d\n`, { mode: 0o644 })
     renameSync(`${offset}.new`, offset)

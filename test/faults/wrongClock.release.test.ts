@@ -105,6 +105,7 @@ it.live.skipIf(process.platform !== "linux")(
 
       // As a time service does it, while the server runs.
       clock.setAhead(0)
+      yield* Effect.sleep(FalseClock.cacheMillisMax)
       yield* server.one.says(/The clock was set back/, 60_000)
       yield* followsIn("damson", farAhead)
       yield* rookery(["clock", "status"], 0, /is running\nit was set back .*\nnew ids are ahead/)
