@@ -136,7 +136,7 @@ it("keeps copies for a page that has loaded without the active worker", async ()
   // A hard reload bypasses the worker, as does a navigation during the worker's first activation.
   const tools = await page.context().newCDPSession(page)
   await Promise.all([page.waitForEvent("load"), tools.send("Page.reload", { ignoreCache: true })])
-  await until(page, "navigator.serviceWorker.controller !== null")
+  await soon(async () => assert.isTrue(await page.evaluate("navigator.serviceWorker.controller !== null")))
   await page.getByRole("link", { name: "Notifications" }).first().click()
   await hasCopy(page, "answers", "notifications?")
 })
