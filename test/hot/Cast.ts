@@ -48,9 +48,11 @@ export const make = (names: Names, server: Server, sql: SqlClient.SqlClient, jud
       listens: async (path: string, wanted: string, cause?: () => Promise<unknown>): Promise<string> => {
         begin(person, `GET ${path}`)
         const { body } = await HotClient.open(server.url, person, `GET ${path}`)
+        // Lock the body at once: Node cancels an unlocked body when its response is garbage-collected.
+        const parts = body!.pipeThrough(new TextDecoderStream())
         await cause?.()
         let text = ""
-        for await (const part of body!.pipeThrough(new TextDecoderStream())) {
+        for await (const part of parts) {
           if ((text += part).includes(wanted)) return text
         }
         throw new Error(`${path} ended without ${wanted}`)
