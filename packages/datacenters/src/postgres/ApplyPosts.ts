@@ -207,6 +207,8 @@ const addGroups = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPo
 
 const isInGroup = ({ group }: ReplicatedPost): boolean => group !== undefined
 
+const isForFollowers = (post: ReplicatedPost): boolean => Audience.reachesFollowers(audienceOf(post))
+
 /** Stores mentions of this datacenter's people. If an edit removes a mention, withdraws its notification too. */
 const updateMentions = (
   sql: SqlClient.SqlClient,
@@ -365,7 +367,7 @@ export const posts = (
     const isClaimed = selection.isSparse && fanned.length > 0
     return {
       unknownOldPosts: unknownOld,
-      withoutFanout: selection.isSparse ? [] : fresh.filter(({ id }) => !fannedIds.has(id)),
+      withoutFanout: selection.isSparse ? [] : fresh.filter((post) => isForFollowers(post) && !fannedIds.has(post.id)),
       changedPosts: [...edited, ...ended, ...withoutRows].map((change) => change.id),
       liveEvents,
       notifiable: [...new Set([...fannedIds, ...mentioning, ...reposting, ...inGroups])].filter((id) =>

@@ -1,7 +1,7 @@
 /** Outbox rows for the fan-out of remote posts. The SQL reads the CTEs of `PostInput.ts` and `ApplyPosts.ts`. */
 import { int8s } from "@rookery/store/internal/db/Statement"
 import { followUpClaimMillis, taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
-import { groupOf, reachesFollowers } from "@rookery/store/internal/posts/AudienceSql"
+import { groupOf } from "@rookery/store/internal/posts/AudienceSql"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { ReplicatedPost } from "../messages/ReplicatedChange.ts"
@@ -29,7 +29,8 @@ export const sharedRow = `
  * no follower, and the follower's timeline saw no post. Locking the authors instead would write to every author's row,
  * and delay follows. Sparse rows need no such check, since `Backfill.ts` reloads the timeline.
  *
- * Returns whether a row was written. If the check is lost to a failure, the post appears when the timeline is rebuilt.
+ * All `posts` must have an audience that reaches followers. Returns whether a row was written. If the check is lost to
+ * a failure, the post appears when the timeline is rebuilt.
  */
 export const forFirstFollowers = Effect.fnUntraced(function*(
   sql: SqlClient.SqlClient,
@@ -45,6 +46,6 @@ export const forFirstFollowers = Effect.fnUntraced(function*(
   const queued = yield* sql`
     WITH ${inputOf(sql, posts.filter(({ author }) => followed.has(author)))}
     INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
-    ${sql.literal(rowForEach(`input i WHERE ${reachesFollowers("i")}`))} RETURNING id`
+    ${sql.literal(rowForEach("input i"))} RETURNING id`
   return queued.length > 0
 })

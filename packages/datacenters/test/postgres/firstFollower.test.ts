@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
+import { taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
 import { Effect, Fiber, Latch, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import {
@@ -33,27 +34,45 @@ const lockMentions = Effect.gen(function*() {
   }
 })
 
+/** Applies three posts in the south, while the author of `racing` gets the first follower there. */
+const race = Effect.fnUntraced(function*(north, south) {
+  const ann = yield* account(north, "ann")
+  const unfollowed = yield* account(north, "cat")
+  const bob = yield* account(south, "bob")
+  yield* replicateAll([north, south])
+  const racing = yield* post(north, ann)
+  yield* post(north, ann, { visibility: "direct" })
+  yield* post(north, unfollowed, { text: "@bob", mentions: ["bob"] })
+  const changes = (yield* takeOutgoing(north)).map(({ change }) => change).filter(({ _tag }) => _tag === "Post")
+
+  const lock = yield* south.run(lockMentions)
+  const applying = yield* Effect.forkChild(apply(south, north.number, changes))
+  yield* lock.writerWaits
+  yield* follow(south, bob, yield* accountAt(south, ann))
+  yield* lock.release
+  return { racing, applied: yield* Fiber.join(applying) }
+})
+
+const queuedPosts = Effect.map(
+  OutboxStore.use((outbox) => outbox.claim(500, 60_000)),
+  (rows) => rows.flatMap(({ task }) => task._tag === "Fanout" ? [task.postId] : [])
+)
+
 describe("a remote author's first follower in a datacenter", () => {
   it.live("gets a post that is being stored while the follow commits (I1)", () =>
     Effect.scoped(Effect.gen(function*() {
       const [north, south] = yield* makeDatacenters(2)
-      const ann = yield* account(north, "ann")
-      const unfollowed = yield* account(north, "cat")
-      const bob = yield* account(south, "bob")
-      yield* replicateAll([north, south])
-      const racing = yield* post(north, ann)
-      yield* post(north, ann, { visibility: "direct" })
-      yield* post(north, unfollowed, { text: "@bob", mentions: ["bob"] })
-      const changes = (yield* takeOutgoing(north)).map(({ change }) => change).filter(({ _tag }) => _tag === "Post")
+      const { racing } = yield* race(north, south)
+      assert.deepStrictEqual(yield* south.run(queuedPosts), [racing.id])
+    })))
 
-      const lock = yield* south.run(lockMentions)
-      const applying = yield* Effect.forkChild(apply(south, north.number, changes))
-      yield* lock.writerWaits
-      yield* follow(south, bob, yield* accountAt(south, ann))
-      yield* lock.release
-      yield* Fiber.join(applying)
-
-      const rows = yield* south.run(OutboxStore.use((outbox) => outbox.claim(500, 60_000)))
-      assert.deepStrictEqual(rows.flatMap(({ task }) => task._tag === "Fanout" ? [task.postId] : []), [racing.id])
+  it.live("does not cost the batch its live events if the post cannot be queued", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const [north, south] = yield* makeDatacenters(2)
+      const sql = yield* south.run(SqlClient.SqlClient)
+      yield* sql.unsafe(`ALTER TABLE outbox ADD CHECK (kind <> ${taskKinds.Fanout})`)
+      const { applied, racing } = yield* race(north, south)
+      assert.include(applied.liveEvents.map(({ id }) => id), racing.id)
+      assert.isEmpty(yield* south.run(queuedPosts))
     })))
 })
