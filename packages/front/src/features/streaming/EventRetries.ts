@@ -84,6 +84,7 @@ export const make: Effect.Effect<EventRetries, never, Scope.Scope> = Effect.gen(
   const joinable = new Map<string, Waiting>()
   /** An upper bound, which each round makes exact. */
   let clientCount = 0
+  /** Retries are slow, so any reported edit outdates them. The guard knows an edit only once a stream has sent it. */
   let changedInRound: Set<bigint> | undefined
   const guard = VersionGuard.make()
   const closing = new Set<Client.Client>()

@@ -146,7 +146,8 @@ const sendConversations = Effect.fnUntraced(function*(
         const own = listening.get(row.account)!
         return Effect.map(ConversationJson.entities(deps.conversationDeps, own[0]!.account, [row]), ([entity]) => {
           if (entity === undefined) return EventRetries.ofMissing(deps.hydration, row.lastPost)
-          const claimed = own.filter((client) => claim(client, row.lastPost, versionsOf(last)))
+          const versions = versionsOf(last)
+          const claimed = own.filter((client) => claim(client, row.lastPost, versions))
           send(deps, claimed.map((client) => [client, ["direct"]]), Frames.make("conversation", JSON.stringify(entity)))
           return "done" as const
         })
