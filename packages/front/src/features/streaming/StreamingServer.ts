@@ -9,9 +9,10 @@ import type { PollStore } from "@rookery/store/internal/polls/PollStore"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { StreamEventStore } from "@rookery/store/internal/streaming/StreamEventStore"
 import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
-import { Effect, type Scope } from "effect"
+import { Effect, Exit, type Scope } from "effect"
 import type { IncomingMessage, Server, ServerResponse } from "node:http"
 import type { Deps } from "../../Deps.ts"
+import * as Failures from "../../http/Failures.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
 import * as ViewerStates from "../../read/ViewerStates.ts"
 import * as GroupMedia from "../groups/GroupMedia.ts"
@@ -133,6 +134,19 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
     return { clients, check, reactions, retries }
   })
 
+/** Runs the requests of streams, and logs the same failures as for other requests. */
+const makeRun = Effect.map(Effect.context<never>(), (context): EventStreams.EventStreamDeps["run"] => {
+  const run = Effect.runCallbackWith(context)
+  const log = Failures.makeLog(run)
+  return (effect, { onExit }) =>
+    run(effect, {
+      onExit: (exit) => {
+        if (Exit.isFailure(exit)) Failures.toApiError(exit, log)
+        onExit(exit)
+      }
+    })
+})
+
 /**
  * A front that stops spreads the closing of its streams over this many milliseconds for each stream, and at most
  * `spreadMillisMax`.
@@ -201,7 +215,7 @@ export const make = (
     )
     const viewerStates = QuoteStates.addTo(withRules, deps.hydration, deps)
     const { check, clients, reactions, retries } = yield* makeClients(deps, viewerStates)
-    const run = Effect.runCallbackWith(yield* Effect.context<never>())
+    const run = yield* makeRun
     yield* PublicTimelineStreams.listen(deps.bus, {
       people: clients.people,
       retries,
@@ -235,7 +249,7 @@ export const make = (
         authorize,
         forwarder,
         resume,
-        run: (effect, options) => run(effect, options)
+        run
       }),
       attach: attach(clients, WebSockets.onUpgrade({ clients, authorize, forwarder, isDoctorKey, run })),
       check,
