@@ -6,12 +6,13 @@ import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { streamEventKinds } from "@rookery/store/internal/streaming/StreamEventStore"
 import { Effect } from "effect"
-import type { Hydration } from "../../../read/Hydration.ts"
+import type { Hydrated, Hydration } from "../../../read/Hydration.ts"
 import type { ViewerStates } from "../../../read/ViewerStates.ts"
 import type { Account } from "../../auth/Identity.ts"
 import * as Notifications from "../../notifications/Notifications.ts"
 import * as OwnKinds from "../../notifications/OwnKinds.ts"
 import * as HomeEvents from "../../timelines/HomeEvents.ts"
+import { versionsOf } from "../channels/VersionGuard.ts"
 import type * as Cursor from "../Cursor.ts"
 import * as Frames from "../Frames.ts"
 
@@ -27,6 +28,11 @@ export interface Needs extends HomeEvents.HomeEventDeps {
 export interface Shown {
   readonly frames: ReadonlyMap<Cursor.PendingEvent, Frames.Frame>
   readonly absent: ReadonlySet<Cursor.PendingEvent>
+}
+
+interface Batch extends Shown {
+  /** The posts in the frames, as they were first loaded. */
+  readonly loaded: ReadonlyArray<Hydrated | undefined>
 }
 
 /**
@@ -50,7 +56,7 @@ const posts = (
   deps: Needs,
   viewer: Account,
   events: ReadonlyArray<Cursor.PendingEvent>
-): Effect.Effect<Shown, StoreError> =>
+): Effect.Effect<Batch, StoreError> =>
   Effect.gen(function*() {
     const frames = new Map<Cursor.PendingEvent, Frames.Frame>()
     const wanted = events.filter(({ kind }) => kind === streamEventKinds.update || kind === streamEventKinds.edit)
@@ -58,6 +64,7 @@ const posts = (
     const items = yield* deps.hydration.posts(wanted.map(({ id }) => id))
     const missing = wanted.filter((_, i) => items[i] === undefined)
     const stored = yield* existing(deps, missing.map(({ id }) => id))
+    const quoted = yield* deps.hydration.posts(items.flatMap((item) => (item?.inner ?? item)?.rendered.quoteOf ?? []))
     for (const [i, event] of wanted.entries()) {
       const item = items[i]
       if (
@@ -69,17 +76,17 @@ const posts = (
         Frames.status(event.kind === streamEventKinds.edit ? "status.update" : "update", item, viewerStates)
       )
     }
-    return { frames, absent: new Set(missing.filter(({ id }) => stored.has(id))) }
+    return { frames, absent: new Set(missing.filter(({ id }) => stored.has(id))), loaded: [...items, ...quoted] }
   })
 
-const nothing: Shown = { frames: new Map(), absent: new Set() }
+const nothing: Batch = { frames: new Map(), absent: new Set(), loaded: [] }
 
 const notifications = (
   deps: Needs,
   viewer: Account,
   events: ReadonlyArray<Cursor.PendingEvent>,
   ownKinds: ReadonlyArray<OwnKind> | undefined
-): Effect.Effect<Shown, StoreError> =>
+): Effect.Effect<Batch, StoreError> =>
   Effect.gen(function*() {
     const wanted = events.filter(({ kind }) => kind === streamEventKinds.notification)
     if (wanted.length === 0) return nothing
@@ -100,25 +107,55 @@ const notifications = (
           ? []
           : [[event, Frames.make("notification", Notifications.json(notification))]]
       })),
-      absent: new Set(wanted.filter(({ id }) => absent.has(id)))
+      absent: new Set(wanted.filter(({ id }) => absent.has(id))),
+      loaded: shown.map(({ item }) => item)
     }
   })
 
-export const show = (
+const merge = (batches: ReadonlyArray<Batch>): Batch => ({
+  frames: new Map(batches.flatMap(({ frames }) => [...frames])),
+  absent: new Set(batches.flatMap(({ absent }) => [...absent])),
+  loaded: batches.flatMap(({ loaded }) => loaded)
+})
+
+const loadBatch = (
   deps: Needs,
   viewer: Account,
   events: ReadonlyArray<Cursor.PendingEvent>,
   withNotifications: boolean,
   ownKinds: ReadonlyArray<OwnKind> | undefined
-): Effect.Effect<Shown, StoreError> =>
+): Effect.Effect<Batch, StoreError> =>
   Effect.gen(function*() {
     const ofPosts = yield* posts(deps, viewer, events)
     const ofNotifications = withNotifications ? yield* notifications(deps, viewer, events, ownKinds) : nothing
     const deletions = events.filter(({ kind }) => kind === streamEventKinds.delete).map((event) =>
       [event, Frames.deleted(event.id)] as const
     )
-    return {
-      frames: new Map([...ofPosts.frames, ...ofNotifications.frames, ...deletions]),
-      absent: new Set([...ofPosts.absent, ...ofNotifications.absent])
-    }
+    return merge([ofPosts, ofNotifications, { ...nothing, frames: new Map(deletions) }])
   })
+
+const isCurrent = ({ hydration }: Needs, { loaded }: Batch): Effect.Effect<boolean, StoreError> => {
+  const versions = [...new Set(loaded)].flatMap(versionsOf)
+  return Effect.map(
+    hydration.posts(versions.map(({ id }) => id)),
+    (items) => versions.every(({ version }, i) => items[i]?.rendered.post.version === version)
+  )
+}
+
+/**
+ * A batch loads posts, quoted posts and notifications at different moments. If a post changes meanwhile, an older text
+ * could follow a newer text (I6), so the events are loaded again, one by one and in order.
+ */
+export const show = Effect.fnUntraced(function*(
+  deps: Needs,
+  viewer: Account,
+  events: ReadonlyArray<Cursor.PendingEvent>,
+  withNotifications: boolean,
+  ownKinds: ReadonlyArray<OwnKind> | undefined
+): Effect.fn.Return<Shown, StoreError> {
+  const load = (some: typeof events) => loadBatch(deps, viewer, some, withNotifications, ownKinds)
+  const batch = yield* load(events)
+  if (batch.frames.size < 2 || (yield* isCurrent(deps, batch))) return batch
+  const singles = yield* Effect.forEach(events.filter((event) => batch.frames.has(event)), (event) => load([event]))
+  return merge([{ ...nothing, absent: batch.absent }, ...singles])
+})
