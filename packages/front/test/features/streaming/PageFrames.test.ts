@@ -21,16 +21,20 @@ const events = {
   mention: { kind: streamEventKinds.notification, id: mention.id }
 }
 
+const hydrationOf = (stored) => {
+  const stores = {
+    posts: { byIds: (ids) => Effect.sync(() => stored().filter(({ id }) => ids.includes(id))) },
+    accounts: { byNos: (nos) => Effect.succeed(nos.map(rowOf)) }
+  }
+  return Hydration.make(stores, { publicUrl: "http://localhost" }, defaultLimits, RemotePosts.none)
+}
+
 /** With `isEdited`, the post gets a new version before and after each load of viewer states. */
 const showPage = Effect.fnUntraced(function*(names, isEdited) {
   let version = 1
   let notificationReads = 0
   const stored = () => [{ ...plain, version, text: `version${version}` }, quote]
-  const stores = {
-    posts: { byIds: (ids) => Effect.sync(() => stored().filter(({ id }) => ids.includes(id))) },
-    accounts: { byNos: (nos) => Effect.succeed(nos.map(rowOf)) }
-  }
-  const hydration = yield* Hydration.make(stores, { publicUrl: "http://localhost" }, defaultLimits, RemotePosts.none)
+  const hydration = yield* hydrationOf(stored)
   const edit = () => {
     if (isEdited) version++
     hydration.dropPost(plain.id)
@@ -68,6 +72,16 @@ describe("a page of the resumable stream", () => {
     "shows no older text after a newer text: $names (I6)",
     ({ names }) => Effect.map(showPage(names, true), ({ versions: [first, second] }) => assert.isAtLeast(second, first))
   )
+
+  it.effect("evicts a deleted post ahead of the invalidation, so that no later quote shows the text (I3)", () =>
+    Effect.gen(function*() {
+      const stored = [plain]
+      const hydration = yield* hydrationOf(() => stored)
+      yield* hydration.posts([plain.id])
+      stored.pop()
+      yield* PageFrames.show({ hydration }, viewer, [{ kind: streamEventKinds.delete, id: plain.id }], true, undefined)
+      assert.isUndefined((yield* hydration.posts([plain.id]))[0])
+    }))
 
   it.effect("is loaded as one batch if no post changes", () =>
     Effect.map(

@@ -60,7 +60,10 @@ const posts = (
   Effect.gen(function*() {
     const frames = new Map<Cursor.PendingEvent, Frames.Frame>()
     const wanted = events.filter(({ kind }) => kind === streamEventKinds.update || kind === streamEventKinds.edit)
-    for (const { id, kind } of wanted) if (kind === streamEventKinds.edit) deps.hydration.dropPost(id)
+    // The store can report a change before the cache's invalidation arrives.
+    for (const { id, kind } of events) {
+      if (kind === streamEventKinds.edit || kind === streamEventKinds.delete) deps.hydration.dropPost(id)
+    }
     const items = yield* deps.hydration.posts(wanted.map(({ id }) => id))
     const missing = wanted.filter((_, i) => items[i] === undefined)
     const stored = yield* existing(deps, missing.map(({ id }) => id))
