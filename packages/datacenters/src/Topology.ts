@@ -28,6 +28,10 @@ type Known = Pick<Topology, "datacenters">
 
 export const nameOf = ({ datacenters }: Known, datacenter: number): string => datacenters.names[datacenter]!
 
+/** For numbers from Postgres, which can list a new cell before this process has its name and link. */
+export const knownAmong = ({ datacenters }: Known, numbers: Iterable<number>): ReadonlyArray<number> =>
+  [...numbers].filter((datacenter) => datacenters.names[datacenter] !== undefined)
+
 /** Returns the number of the other datacenter that owns this id; undefined if this one owns it, or none. */
 export const remoteOwnerOf = ({ datacenters }: Known, id: bigint): number | undefined => {
   const owner = Datacenters.ownerOf(datacenters, id)

@@ -9,7 +9,7 @@ import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as OwnerGuard from "../rows/OwnerGuard.ts"
 import type { RetentionWatch } from "../rows/RetentionWatch.ts"
-import { type Linked, nameOf } from "../Topology.ts"
+import { knownAmong, type Linked, nameOf } from "../Topology.ts"
 
 export interface Gathered<A> {
   /** Empty unless this datacenter is sparse. */
@@ -41,7 +41,7 @@ const requestsAtOnce = 256
 
 /** Quick requests share the guard `shared`, so a reader waits only once for a silent datacenter. */
 export const make = (topology: Linked, retention: RetentionWatch, shared = OwnerGuard.make(topology)) => {
-  const asked = Effect.map(retention.current, ({ askedOwners }) => [...askedOwners])
+  const asked = Effect.map(retention.current, ({ askedOwners }) => knownAmong(topology, askedOwners))
 
   const of = Effect.fnUntraced(function*<Q, A>(kind: JsonMessage.RequestKind<Q, A>, times: Times) {
     const { cacheMillis, waitMillis = OwnerGuard.waitMillis } = times

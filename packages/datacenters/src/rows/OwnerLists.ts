@@ -17,7 +17,7 @@ import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import type { RequestKind } from "../messages/JsonMessage.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 import * as ReplyList from "../messages/requests/ReplyList.ts"
-import { type Linked, others, remoteOwnerOf } from "../Topology.ts"
+import { knownAmong, type Linked, others, remoteOwnerOf } from "../Topology.ts"
 import type { OwnerBreaker } from "./OwnerBreaker.ts"
 import type { OwnerGuard } from "./OwnerGuard.ts"
 import type { PostStates } from "./PostStates.ts"
@@ -161,7 +161,7 @@ export const make = Effect.fnUntraced(
           author !== null && (isGroup || ownerOf(topology.datacenters, author) === owner) ? [author] : []
         )
       const tags = Arrays.chunksOf(rows.flatMap(({ tag }) => tag ?? []), ReadRequests.tagsMax)
-      const requests = [...askedOwners].flatMap((owner) => {
+      const requests = knownAmong(topology, askedOwners).flatMap((owner) => {
         const authors = Arrays.chunksOf(sourcesAt(owner), ReadRequests.accountsMax)
         return Array.from(
           { length: Math.max(authors.length, tags.length) },

@@ -42,7 +42,7 @@ const setUp = Effect.gen(function*() {
       complete(query, pageOf(own, query)),
       ({ value }) => assert.strictEqual(value.join(), pageOf(all, query).join(), Object.entries(query).join(" "))
     )
-  return { asked, check }
+  return { asked, check, retention }
 })
 
 describe("the public timeline of a sparse datacenter", () => {
@@ -64,6 +64,14 @@ describe("the public timeline of a sparse datacenter", () => {
         assert.isNotEmpty(times)
         assert.isTrue(times.every((at, i) => i === 0 || at - times[i - 1]! >= 1_000), times.join())
       }
+    }))
+
+  it.live("leaves out a new cell that Postgres lists before this process knows the cell", () =>
+    Effect.gen(function*() {
+      const { asked, check, retention } = yield* setUp
+      retention.askedOwners.add(names.length)
+      yield* check({ maxId: 9_999n, minId: 0n, sinceId: 0n, limit: 20 })
+      assert.sameMembers(asked.map(({ to }) => to), ["west", "south"])
     }))
 
   it.live("has the right pages within, across and below the cached lists", () =>
