@@ -12,6 +12,7 @@ import * as RemotePostCache from "@rookery/datacenters/internal/posts/RemotePost
 import * as RemotePosts from "@rookery/datacenters/internal/posts/RemotePosts"
 import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
 import type { Settings } from "@rookery/entities/internal/Settings"
+import { none as noRemotePosts } from "@rookery/front/internal/read/RemotePosts"
 import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import * as SnapshotStoreMemory from "@rookery/store/internal/timelines/SnapshotStoreMemory"
 import * as Client from "@rookery/testkit/internal/Client"
@@ -172,7 +173,8 @@ const begin = (plan: Plan, databaseUrl: string, of: Known, machine: number) =>
     )
     const remotePosts = isSparse(plan.options)
       ? RemotePosts.make({ ...context!, fronts: [], media: [] })
-      : Effect.undefined
+      // Whole rows need no remote reads. But the reader allows for clock skew only with a port other than `none`.
+      : Effect.succeed({ ...noRemotePosts })
     const client = yield* Effect.flatMap(remotePosts, (port) => Client.make(patience, port)).pipe(
       Scope.provide(scope),
       Effect.provideContext(cluster)
