@@ -23,6 +23,11 @@ const folder = Effect.acquireRelease(
   (path) => Effect.promise(() => rm(path, { recursive: true, force: true }))
 )
 
+const rawConnection = Effect.acquireRelease(
+  Effect.promise(() => connect({ servers: inject("natsUrl") })),
+  (connection) => Effect.promise(() => connection.close())
+)
+
 const next = (stream: Stream.Stream<Delivery>, count: number) =>
   stream.pipe(Stream.take(count), Stream.runCollect, Effect.timeout("10 seconds"))
 
@@ -132,13 +137,35 @@ describe("The bus over NATS", () => {
       yield* Effect.promise(() => connection.closed())
     }).pipe(Effect.scoped))
 
-  it.live("reports gaps in a sender's numbers, a first message with a higher number than 1, and invalid messages", () =>
+  it.live("reports no gap for messages that were sent before the subscription", () =>
+    Effect.gen(function*() {
+      const older = yield* open(inject("natsUrl"), "older")
+      yield* Effect.andThen(older.publish("s", new Uint8Array(1)), older.ping)
+      // A subscriber assumes a loss if the next message is in transit for longer than this.
+      yield* Effect.sleep("1 second")
+      const inbox = yield* (yield* open(inject("natsUrl"), "older")).subscribe("s")
+      yield* older.publish("s", new Uint8Array(1))
+      assert.deepStrictEqual(tags(yield* next(inbox, 1)), ["Message"])
+    }).pipe(Effect.scoped))
+
+  it.live("reports a gap if the server silently loses a sender's first message after the subscription", () =>
+    Effect.gen(function*() {
+      const route = yield* rawConnection
+      const forward = (_, { data, headers }) => {
+        if (Envelope.decode(data)!.number > 1) route.publish("after.s", data, { headers })
+      }
+      route.subscribe("before.s", { callback: forward })
+      yield* Effect.promise(() => route.flush())
+      const inbox = yield* (yield* open(inject("natsUrl"), "after")).subscribe("s")
+      const sender = yield* open(inject("natsUrl"), "before")
+      yield* Effect.replicateEffect(sender.publish("s", new Uint8Array(1)), 2)
+      assert.deepStrictEqual(tags(yield* next(inbox, 2)), ["gap", "Message"])
+    }).pipe(Effect.scoped))
+
+  it.live("reports gaps in the numbers of a sender of 0.8, its heartbeats, and invalid messages", () =>
     Effect.gen(function*() {
       const bus = yield* open(inject("natsUrl"), "gaps")
-      const raw = yield* Effect.acquireRelease(
-        Effect.promise(() => connect({ servers: inject("natsUrl") })),
-        (connection) => Effect.promise(() => connection.close())
-      )
+      const raw = yield* rawConnection
       const stream = yield* bus.subscribe("s")
       const publish = (sender: bigint, number: number, kind: "message" | "heartbeat" = "message") =>
         raw.publish("gaps.s", Envelope.encode({ kind, sender, number, data: new Uint8Array([number]) }))
@@ -149,6 +176,10 @@ describe("The bus over NATS", () => {
       publish(1n, 3)
       assert.deepStrictEqual(yield* receive(2), ["gap", "Message"])
       publish(2n, 9)
+      assert.deepStrictEqual(yield* receive(1), ["Message"])
+      publish(3n, 9, "heartbeat")
+      assert.deepStrictEqual(yield* receive(1), ["gap"])
+      publish(2n, 11)
       assert.deepStrictEqual(yield* receive(2), ["gap", "Message"])
       publish(1n, 5, "heartbeat")
       assert.deepStrictEqual(yield* receive(1), ["gap"])

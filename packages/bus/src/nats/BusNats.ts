@@ -2,7 +2,7 @@
  * The bus over NATS core publish and subscribe. NATS may lose messages when either side reconnects, or when a reader is
  * slow. Each message has a sequence number of its sender, so a reader notices gaps and gets `MaybeLost`.
  */
-import type { Msg, NatsConnection, Status } from "@nats-io/transport-node"
+import { headers, type Msg, type NatsConnection, type Status } from "@nats-io/transport-node"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Logs from "@rookery/observe/internal/Logs"
 import { busMessages } from "@rookery/observe/internal/Metrics"
@@ -34,6 +34,12 @@ const unflushedBytesMax = 8 * 1_024 * 1_024
 /** The server is asked to confirm this many bytes at a time. Each confirmation costs both sides a write and a read. */
 const flushBytesMin = 64 * 1_024
 
+/**
+ * Milliseconds since the sender's previous message on the subject. A header, since the envelope cannot grow: releases
+ * take all further bytes for data.
+ */
+const pauseHeader = "Pause"
+
 const sent = busMessages.at("out")
 const fail = (cause: unknown) => new BusError({ cause })
 const refuse = (reason: string) => Effect.fail(fail(new Error(reason)))
@@ -41,8 +47,8 @@ const refuse = (reason: string) => Effect.fail(fail(new Error(reason)))
 interface State {
   readonly connection: NatsConnection
   readonly sender: bigint
-  /** Last sequence number by full subject. Rookery uses only a few subjects. */
-  readonly numbers: Map<string, number>
+  /** The last sequence number and its `performance.now()`, by full subject. Rookery uses only a few subjects. */
+  readonly numbers: Map<string, { readonly number: number; readonly takenAt: number }>
   readonly inboxes: Set<Inbox.Inbox>
   isConnected: boolean
   unflushedBytes: number
@@ -70,16 +76,20 @@ const flushIfDue = (state: State): void => {
   state.connection.flush().then(done, done)
 }
 
-const takeNumber = (state: State, subject: string): number => {
-  const number = (state.numbers.get(subject) ?? 0) + 1
-  state.numbers.set(subject, number)
-  return number
+const takeNumber = (state: State, subject: string): { number: number; pauseMillis: number } => {
+  const takenAt = performance.now()
+  const last = state.numbers.get(subject) ?? { number: 0, takenAt }
+  const number = last.number + 1
+  state.numbers.set(subject, { number, takenAt })
+  return { number, pauseMillis: Math.floor(takenAt - last.takenAt) }
 }
 
 const send = (state: State, kind: Envelope.Envelope["kind"], subject: string, data: Uint8Array): void => {
-  const number = takeNumber(state, subject)
+  const { number, pauseMillis } = takeNumber(state, subject)
   const bytes = Envelope.encode({ kind, sender: state.sender, number, data })
-  state.connection.publish(subject, bytes)
+  const options = { headers: headers() }
+  options.headers.set(pauseHeader, String(pauseMillis))
+  state.connection.publish(subject, bytes, options)
   state.unflushedBytes += bytes.length
   flushIfDue(state)
 }
@@ -97,13 +107,22 @@ const makePublish = (state: State, prefix: string) => (subject: string, data: Ui
     sent.value++
   })
 
+/**
+ * Whether the sender's previous message is older than the subscription, and so was not lost. Time in transit errs
+ * towards a loss. Senders up to 0.8 state no pause, so only their heartbeats show the loss of a first message.
+ */
+const isFirstSince = (subscribedAt: number, envelope: Envelope.Envelope, message: Msg): boolean =>
+  envelope.kind === "message" &&
+  Number(message.headers?.get(pauseHeader) || Infinity) > performance.now() - subscribedAt
+
 /** Returns the callback that receives the messages of one subscription. */
-const receiver = (subject: string, inbox: Inbox.Inbox) => {
+const receiver = (subject: string, inbox: Inbox.Inbox, subscribedAt: () => number) => {
   const numbers = SequenceNumbers.make()
   return (error: Error | null, message: Msg): void => {
     const envelope = error === null ? Envelope.decode(message.data) : undefined
     if (envelope === undefined) return inbox.maybeLost("broken")
-    if (SequenceNumbers.hasGap(numbers, envelope.sender, envelope.number)) inbox.maybeLost("gap")
+    const isFirst = !numbers.last.has(envelope.sender) && isFirstSince(subscribedAt(), envelope, message)
+    if (SequenceNumbers.hasGap(numbers, envelope.sender, envelope.number) && !isFirst) inbox.maybeLost("gap")
     if (envelope.kind === "message") inbox.message(subject, envelope.data)
   }
 }
@@ -112,9 +131,11 @@ const makeSubscribe = (state: State, prefix: string) => (subject: string, option
   Effect.gen(function*() {
     yield* Subject.checkSubject(subject)
     const inbox = yield* Inbox.make(options?.bufferMax ?? Inbox.bufferMaxDefault, options?.onDelivery)
+    let subscribedAt = Infinity
+    const callback = receiver(subject, inbox, () => subscribedAt)
     const join = Effect.try({
       try: () => {
-        const subscription = state.connection.subscribe(`${prefix}.${subject}`, { callback: receiver(subject, inbox) })
+        const subscription = state.connection.subscribe(`${prefix}.${subject}`, { callback })
         state.inboxes.add(inbox)
         return subscription
       },
@@ -126,6 +147,7 @@ const makeSubscribe = (state: State, prefix: string) => (subject: string, option
         if (!state.connection.isClosed()) subscription.unsubscribe()
       }))
     yield* flush(state)
+    subscribedAt = performance.now()
     return inbox.deliveries
   })
 
@@ -140,8 +162,8 @@ const recover = (state: State) =>
     state.isFlushing = false
     yield* flush(state)
     for (const inbox of state.inboxes) inbox.maybeLost("reconnect")
-    for (const [subject, number] of state.numbers) {
-      state.numbers.set(subject, number + 1)
+    for (const subject of state.numbers.keys()) {
+      takeNumber(state, subject)
       send(state, "heartbeat", subject, new Uint8Array())
     }
     state.isConnected = true
