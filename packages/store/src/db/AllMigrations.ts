@@ -116,6 +116,7 @@ import strangers from "./migrations/0142_strangers.ts"
 import discountedAccounts from "./migrations/0143_discounted_accounts.ts"
 import batchesAndHolds from "./migrations/0144_batches_and_holds.ts"
 import strangerExceptions from "./migrations/0145_stranger_exceptions.ts"
+import heldMessages from "./migrations/0146_held_messages.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -234,5 +235,6 @@ export const migrations = {
   "0142_strangers": strangers,
   "0143_discounted_accounts": discountedAccounts,
   "0144_batches_and_holds": batchesAndHolds,
-  "0145_stranger_exceptions": strangerExceptions
+  "0145_stranger_exceptions": strangerExceptions,
+  "0146_held_messages": heldMessages
 }

@@ -22,6 +22,7 @@ import { sweepMails } from "../mail/MailStore.ts"
 import * as BatchRows from "../moderation/batches/BatchRows.ts"
 import { sweepLeftovers } from "../moderation/Leftovers.ts"
 import { eraseEvidence, releaseCopies } from "../moderation/reports/EvidenceSweep.ts"
+import { holdsMessage } from "../notifications/Holds.ts"
 import { hasLocalReposts, removeReposts, repostsPerStep } from "../posts/PostChanges.ts"
 import { sweepRefused } from "../posts/ScheduledPostStore.ts"
 import * as AppDevices from "../push/AppDevices.ts"
@@ -153,24 +154,33 @@ const sweepMutes = (sql: SqlClient.SqlClient) =>
     )
   )
 
-/** Deletes old notifications. Also deletes the notification requests of senders who have done nothing since. */
+/**
+ * Deletes old notifications, and the requests of senders who have done nothing since. A notification that holds a
+ * message is dismissed instead, and gets a new date so that later sweeps need not read it.
+ */
 const sweepNotifications = (sql: SqlClient.SqlClient, days: number) =>
   operation(
     "sweep.notifications",
     Effect.map(
       sql`
         WITH old AS MATERIALIZED (
-          SELECT account, id FROM notifications WHERE created_at < now() - ${days}::int * interval '1 day'
+          SELECT account, id, ${sql.literal(holdsMessage)} AS must_stay FROM notifications n
+          WHERE created_at < now() - ${days}::int * interval '1 day'
           ORDER BY created_at LIMIT ${rowsPerStep} FOR UPDATE SKIP LOCKED
+        ), renewed AS (
+          UPDATE notifications n SET dismissed = true, created_at = now() FROM old
+          WHERE n.account = old.account AND n.id = old.id AND old.must_stay
         ), gone AS (
-          DELETE FROM notifications n USING old WHERE n.account = old.account AND n.id = old.id
+          DELETE FROM notifications n USING old WHERE n.account = old.account AND n.id = old.id AND NOT old.must_stay
           RETURNING n.account, n.from_account, n.filtered
         ), unasked AS (
           DELETE FROM notification_requests r USING (SELECT DISTINCT account, from_account FROM gone WHERE filtered) g
           WHERE r.account = g.account AND r.from_account = g.from_account AND NOT r.accepted
-            AND r.updated_at < now() - ${days}::int * interval '1 day'
+            AND r.updated_at < now() - ${days}::int * interval '1 day' AND NOT EXISTS (
+              SELECT FROM notifications n
+              WHERE n.account = r.account AND n.from_account = r.from_account AND ${sql.literal(holdsMessage)} OFFSET 0)
         )
-        SELECT 1 AS one FROM gone`,
+        SELECT 1 AS one FROM old`,
       (rows) => rows.length
     )
   )

@@ -1482,7 +1482,8 @@ CREATE TABLE notifications (
   created_at timestamp with time zone DEFAULT now() NOT NULL,
   arrived xid8 DEFAULT pg_current_xact_id() NOT NULL,
   withdrawn boolean DEFAULT false NOT NULL,
-  merged smallint[]
+  merged smallint[],
+  discarded boolean DEFAULT false NOT NULL
 );
 ALTER TABLE notifications ADD CONSTRAINT notifications_once UNIQUE (account, kind, object, from_account);
 ALTER TABLE notifications ADD CONSTRAINT notifications_pkey PRIMARY KEY (account, id);

@@ -8,8 +8,8 @@ import { SqlClient, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { isPerson } from "../groups/GroupSql.ts"
-import { insertConversations, storedAsAccepted } from "../posts/PublishMentionsAndTags.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import * as Holds from "./Holds.ts"
 import * as Markers from "./Markers.ts"
 import {
   hasVisiblePost,
@@ -72,10 +72,13 @@ const requestOf = (row: RequestRow): NotificationRequest => ({
   updatedAt: row.updatedAt.getTime()
 })
 
+/** Clearing notifications or muting a thread hides no message in a conversation, so it hides no held message either. */
+const isWaiting = `CASE WHEN ${Holds.holdsMessage} THEN hears(n.account, n.from_account) ELSE ${visibleCondition} END`
+
 /** Selects the notifications that the request `r` holds back, without those that the database knows to be hidden. */
 const heldBy = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment => sql`
     SELECT n.* FROM notifications n WHERE n.account = r.account AND n.from_account = r.from_account AND n.filtered
-      AND ${sql.literal(visibleCondition)} AND ${hasVisiblePost(sql, { viewer: account, context: "named" })}`
+      AND ${sql.literal(isWaiting)} AND ${hasVisiblePost(sql, { viewer: account, context: "named" })}`
 
 /** Condition for `notification_requests r`: the request waits for a decision, and holds something back. */
 const pending = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment =>
@@ -148,12 +151,6 @@ const makePolicy = (sql: SqlClient.SqlClient) => {
   return { choices, choose, policy }
 }
 
-/** CTEs that add the messages of the notifications in `moved` to the account's conversations. */
-const releaseMessages = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment => {
-  const mentions = sql`ARRAY(SELECT object FROM moved WHERE kind = ${notificationKind.mention}::int AND NOT dismissed)`
-  return sql`, ${storedAsAccepted(sql, mentions)}, ${insertConversations(sql, sql`who.account = ${account}`)}`
-}
-
 const makeRequests = (sql: SqlClient.SqlClient) => {
   const select = (account: AccountId, where: Statement.Fragment) => sql<RequestRow>`
     SELECT r.id, r.from_account AS "from", r.created_at AS "createdAt", r.updated_at AS "updatedAt",
@@ -174,17 +171,16 @@ const makeRequests = (sql: SqlClient.SqlClient) => {
     Effect.map(select(account, pageBy(sql, "r.id", query)), (rows) => newestFirst(query, rows).map(requestOf))
 
   const settle = (account: AccountId, ids: ReadonlyArray<bigint>, column: "accepted" | "dismissed") => {
-    const shown = sql.literal(column === "accepted" ? "filtered = false" : "dismissed = true")
+    const isSettled = sql`n.account = ${account} AND n.from_account = ANY(ARRAY(SELECT from_account FROM settled))`
+    const consequence = column === "accepted" ? Holds.releaseWhere(sql, isSettled) : sql`hidden AS (
+      UPDATE notifications n SET dismissed = true, discarded = n.kind = ${notificationKind.mention}::int
+      WHERE ${isSettled} AND n.filtered)`
     return Effect.map(
       sql`
         WITH settled AS (
           UPDATE notification_requests r SET ${sql(column)} = true
           WHERE account = ${account} AND id = ANY(${int8s(ids)}) AND ${undecided(sql, account)} RETURNING from_account
-        ), moved AS (
-          UPDATE notifications n SET ${shown} FROM settled
-          WHERE n.account = ${account} AND n.from_account = settled.from_account AND n.filtered
-          RETURNING n.kind, n.object, n.dismissed
-        ) ${column === "accepted" ? releaseMessages(sql, account) : sql.literal("")}
+        ), ${consequence}
         SELECT FROM settled`,
       (rows) => rows.length
     )

@@ -3,70 +3,66 @@
  * A part of `NotificationPolicyStore`.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { markerTimelines, numberOf } from "@rookery/domain/internal/notifications/Notification"
+import { markerTimelines } from "@rookery/domain/internal/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { idMax } from "../db/Paging.ts"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
+import * as Holds from "./Holds.ts"
 
 const rowsPerStep = 500
 const stepsMax = 40
 
-/** The kinds to which a notification policy applies. */
-const filterable =
-  (["favourite", "reblog", "follow", "follow_request", "mention", "quote", "group.invitation"] as const)
-    .map(numberOf)
-
 const followOfSender = uniqueLookup("follows", { follower: "n.account", followee: "n.from_account" })
 
 /** Has the conditions of `keeps_out` inline: a call would run two statements for each of up to 20,000 rows. */
-const isFromStranger = `n.kind IN (${filterable.join()}) AND NOT n.filtered AND NOT n.dismissed
-  AND (${numberOf("status")} = ANY(n.merged)) IS NOT TRUE AND n.from_account <> n.account
-  AND NOT ${hasRow("account_roles", "account = n.from_account")}
+const isFromStranger = `NOT ${hasRow("account_roles", "account = n.from_account")}
   AND NOT ${hasRow(`${followOfSender} f`, "f.active")}`
 
-/** The conversation of the owner of `n`, if `n` tells of a message. */
-const conversationOf = `(
-  SELECT v.id, v.unread FROM conversation_posts t, LATERAL (SELECT * FROM conversations WHERE id = t.conversation OFFSET 0) v
-  WHERE n.kind = ${numberOf("mention")} AND t.post_id = n.object AND v.account = n.account LIMIT 1)`
+/** The notifications to hold: those above an id that meet a condition. */
+interface Selection {
+  readonly above: Statement.Fragment
+  readonly condition: string
+}
 
-/** CTEs that take the messages of `chosen` out of their conversations. Other participants' messages may still be unread. */
-const holdMessages = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
-    taken AS (
-      DELETE FROM conversation_posts WHERE ctid = ANY(ARRAY(
-        SELECT (SELECT ctid FROM conversation_posts WHERE conversation = c.conversation AND post_id = c.object)
-        FROM chosen c WHERE c.conversation IS NOT NULL))
-    ), shortened AS (
-      UPDATE conversations v SET unread = cardinality(v.people) > 1, last_post = (
-        SELECT post_id FROM conversation_posts
-        WHERE conversation = ANY(ARRAY[v.id]) AND post_id NOT IN (SELECT object FROM chosen WHERE conversation IS NOT NULL)
-        ORDER BY conversation DESC, post_id DESC LIMIT 1)
-      WHERE v.id = ANY(ARRAY(SELECT conversation FROM chosen))
-    )`
+/** Reading a conversation does not move the marker of notifications, so both must say that a message is unread. */
+const unread = (sql: SqlClient.SqlClient, account: AccountId): Selection => ({
+  above: sql`coalesce((
+    SELECT last_read_id FROM markers
+    WHERE account = ${account} AND timeline = ${markerTimelines.indexOf("notifications")}::smallint), 0)`,
+  condition: `NOT n.dismissed AND ${Holds.ofConversation("unread")} IS NOT FALSE`
+})
 
-/**
- * Returns a row with the next cursor if the slice was full. Reading a conversation does not move the marker of
- * notifications, so both must say that a message is unread.
- */
-const holdSlice = (sql: SqlClient.SqlClient, account: AccountId, before: bigint) => sql<{ next: bigint }>`
+const requestOfSender = uniqueLookup("notification_requests", { account: "n.account", from_account: "n.from_account" })
+
+const recent = (sql: SqlClient.SqlClient): Selection => ({
+  above: sql`0`,
+  condition: `CASE WHEN n.created_at > now() - interval '24 hours'
+    THEN NOT ${hasRow(`${requestOfSender} r`, "r.accepted")} AND NOT ${Holds.isInAnsweredChat} END`
+})
+
+/** Returns a row with the next cursor if the slice was full. */
+const holdSlice = (sql: SqlClient.SqlClient, account: AccountId, { above, condition }: Selection, before: bigint) => {
+  const chosen = sql`SELECT n.account, n.id FROM slice n WHERE ${sql.literal(`${condition} AND ${isFromStranger}`)}`
+  return sql<{ next: bigint }>`
     WITH slice AS MATERIALIZED (
-      SELECT ctid AS address, * FROM notifications WHERE account = ${account} AND id < ${before} AND id > coalesce((
-        SELECT last_read_id FROM markers
-        WHERE account = ${account} AND timeline = ${markerTimelines.indexOf("notifications")}::smallint), 0)
+      SELECT * FROM notifications WHERE account = ${account} AND id < ${before} AND id > ${above}
       ORDER BY id DESC LIMIT ${rowsPerStep}
-    ), chosen AS MATERIALIZED (
-      SELECT n.address, n.id, n.from_account, n.object, v.id AS conversation
-      FROM slice n LEFT JOIN LATERAL ${sql.literal(conversationOf)} v ON true
-      WHERE ${sql.literal(isFromStranger)} AND v.unread IS NOT FALSE
-    ), held AS (
-      UPDATE notifications SET filtered = true WHERE ctid = ANY(ARRAY(SELECT address FROM chosen))
-    ), requested AS (
-      INSERT INTO notification_requests (account, from_account)
-      SELECT ${account}::bigint, from_account FROM chosen GROUP BY from_account ORDER BY max(id)
-      ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false
-    ), ${holdMessages(sql)}
+    ), ${Holds.hold(sql, chosen)}
     SELECT min(id) AS next FROM slice HAVING count(*) = ${rowsPerStep}::int`
+}
+
+const holdAll = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, name: string, account: AccountId, which: Selection) {
+    let before: bigint = idMax
+    for (let step = 0; step < stepsMax; step++) {
+      const [full] = yield* operation(name, holdSlice(sql, account, which, before))
+      if (full === undefined) return
+      before = full.next
+    }
+  }
+)
 
 export const make = (sql: SqlClient.SqlClient) => ({
   ...operations("NotificationPolicyStore", {
@@ -85,12 +81,8 @@ export const make = (sql: SqlClient.SqlClient) => ({
   }),
   /** Moves the unread notifications and messages of those whom safety mode keeps out to the requests, newest first. */
   holdUnread: (account: AccountId): Stored<void> =>
-    Effect.gen(function*() {
-      let before: bigint = idMax
-      for (let step = 0; step < stepsMax; step++) {
-        const [full] = yield* operation("NotificationPolicyStore.holdUnread", holdSlice(sql, account, before))
-        if (full === undefined) return
-        before = full.next
-      }
-    })
+    holdAll(sql, "NotificationPolicyStore.holdUnread", account, unread(sql, account)),
+  /** The same for all that they sent in the last day. Accepted senders and answered chats stay. */
+  holdRecent: (account: AccountId): Stored<void> =>
+    holdAll(sql, "NotificationPolicyStore.holdRecent", account, recent(sql))
 })

@@ -1,0 +1,88 @@
+/**
+ * Moves notifications into the requests and out of them, with their messages. The filtered mention of a message is the
+ * only record that the message is held. Dismissing that notification therefore does not end the hold: only a release
+ * or the column `discarded` does. The conditions here are about `notifications n`.
+ */
+import { numberOf } from "@rookery/domain/internal/notifications/Notification"
+import type { SqlClient, Statement } from "effect/sql"
+import { uniqueLookup } from "../db/Lookups.ts"
+import { isMessage } from "../posts/AudienceSql.ts"
+import { insertConversations, storedAsAccepted } from "../posts/PublishMentionsAndTags.ts"
+
+const mention = numberOf("mention")
+
+/** The kinds to which a notification policy applies. */
+const filterable =
+  (["favourite", "reblog", "follow", "follow_request", "mention", "quote", "group.invitation"] as const)
+    .map(numberOf)
+
+/** A column of the recipient's conversation that has the message of `n`, or null. */
+export const ofConversation = (column: "id" | "thread" | "unread"): string => `(
+  SELECT v.${column} FROM conversation_posts t, LATERAL (SELECT * FROM conversations WHERE id = t.conversation OFFSET 0) v
+  WHERE n.kind = ${mention} AND t.post_id = n.object AND v.account = n.account LIMIT 1)`
+
+/** `n` is about a message that its recipient neither has in a conversation nor has discarded. */
+export const lacksMessage = `(n.kind = ${mention} AND NOT n.discarded AND NOT n.withdrawn AND EXISTS (
+  SELECT FROM post_by_id(n.object) p
+  WHERE p.deleted_at IS NULL AND ${isMessage("p")} AND ${ofConversation("id")} IS NULL OFFSET 0))`
+
+export const holdsMessage = `(n.filtered AND ${lacksMessage})`
+
+/** Posts that the recipient has subscribed to are never held. */
+export const isHoldable = `(n.kind IN (${filterable.join()}) AND NOT n.filtered AND NOT n.withdrawn
+  AND (${numberOf("status")} = ANY(n.merged)) IS NOT TRUE AND n.from_account <> n.account
+  AND (NOT n.dismissed OR ${ofConversation("id")} IS NOT NULL))`
+
+/** A dismissed request's message stays filtered, or replication would deliver it when it applies the post again. */
+export const isReleasable = "(n.filtered AND NOT (n.dismissed AND n.discarded))"
+
+export const isInAnsweredChat = `has_messaged(n.account, n.from_account, ${ofConversation("thread")})`
+
+/** Finds each row through the primary key under any plan. A row that another transaction changes meanwhile is skipped. */
+const isAmong = (sql: SqlClient.SqlClient, chosen: Statement.Fragment): Statement.Fragment => sql`n.ctid = ANY(ARRAY(
+    SELECT k.place FROM (${chosen}) AS c (account, id),
+      LATERAL ${sql.literal(uniqueLookup("notifications", { account: "c.account", id: "c.id" }))} k))`
+
+/**
+ * CTEs that move notifications to the requests, and their messages out of the conversations. `chosen` selects
+ * `(account, id)`, and `held` has the rows that moved. The message of a deleted conversation is discarded, so that
+ * accepting does not restore it. A conversation with several people may still have unread messages.
+ */
+export const hold = (sql: SqlClient.SqlClient, chosen: Statement.Fragment): Statement.Fragment => sql`
+    held AS (
+      UPDATE notifications n SET filtered = true, discarded = n.discarded OR ${sql.literal(lacksMessage)}
+      WHERE ${isAmong(sql, chosen)} AND ${sql.literal(isHoldable)}
+      RETURNING n.id, n.account, n.from_account, n.object, ${sql.literal(ofConversation("id"))} AS conversation
+    ), requested AS (
+      INSERT INTO notification_requests (account, from_account)
+      SELECT account, from_account FROM held GROUP BY account, from_account ORDER BY account, max(id)
+      ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false
+    ), taken AS (
+      DELETE FROM conversation_posts WHERE ctid = ANY(ARRAY(
+        SELECT (SELECT ctid FROM conversation_posts WHERE conversation = h.conversation AND post_id = h.object)
+        FROM held h WHERE h.conversation IS NOT NULL))
+    ), shortened AS (
+      UPDATE conversations v SET unread = v.unread AND cardinality(v.people) > 1, last_post = (
+        SELECT post_id FROM conversation_posts
+        WHERE conversation = ANY(ARRAY[v.id]) AND post_id <> ALL(ARRAY(SELECT object FROM held WHERE conversation = v.id))
+        ORDER BY conversation DESC, post_id DESC LIMIT 1)
+      WHERE v.id = ANY(ARRAY(SELECT conversation FROM held))
+        AND (v.id, v.last_post) IN (SELECT conversation, object FROM held)
+    )`
+
+/** CTEs that show the held notifications that match, and deliver their messages. They cause no live event or push. */
+export const releaseWhere = (sql: SqlClient.SqlClient, condition: Statement.Fragment): Statement.Fragment => sql`
+    released AS (
+      UPDATE notifications n SET filtered = false WHERE ${condition} AND ${sql.literal(isReleasable)}
+      RETURNING n.id, n.account, n.from_account, n.object, ${sql.literal(lacksMessage)} AS has_message
+    ), ${storedAsAccepted(sql, sql`ARRAY(SELECT object FROM released WHERE has_message)`)},
+    ${
+      insertConversations(
+        sql,
+        sql`(who.account, t.post_id) IN (SELECT account, object FROM released WHERE has_message)`
+      )
+    }`
+
+/** The reverse of `hold`. `released` has the rows that moved. */
+export const release = (sql: SqlClient.SqlClient, chosen: Statement.Fragment): Statement.Fragment =>
+  releaseWhere(sql, isAmong(sql, chosen))
