@@ -8,6 +8,13 @@ export const hasRow = (table: string, condition: string): string =>
   `EXISTS (SELECT FROM ${table} WHERE ${condition} OFFSET 0)`
 
 /**
+ * For statements that test many rows: the planner hashes the table if it fits in `work_mem`, and otherwise uses its index.
+ * Beyond that size, `NOT IN` would read the whole table for each row. `IS FALSE` prevents an anti-join, which cannot hash.
+ */
+export const lacksRowInBulk = (table: string, condition: string): string =>
+  `EXISTS (SELECT FROM ${table} WHERE ${condition}) IS FALSE`
+
+/**
  * A subquery for `LATERAL` or `EXISTS` that finds a row by a unique key, with its `ctid` as `place`. `key` maps the
  * columns of the index, in its order, to SQL expressions. For plain equalities the planner may take any index that has
  * one of the columns, and then read all likes of a post to find one. Only the unique index has the order used here.

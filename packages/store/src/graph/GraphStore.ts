@@ -3,9 +3,10 @@ import { facts } from "@rookery/domain/internal/graph/FollowVisibility"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
+import { lacksRowInBulk } from "../db/Lookups.ts"
 import { int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { isPerson } from "../groups/GroupSql.ts"
-import { isLimited, suspendedAccounts } from "../moderation/sanctions/Restrictions.ts"
+import { isLimited, isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { byDiscounted } from "../trends/Exclusions.ts"
@@ -109,7 +110,7 @@ const scannedPerTag = 500
  */
 const mostFollowed = (sql: SqlClient.SqlClient, condition: string, limit: number): Statement.Fragment => sql`
     WITH counts AS NOT MATERIALIZED (
-      SELECT account, followers + followers_elsewhere AS followers FROM authors
+      SELECT account, disabled, followers + followers_elsewhere AS followers FROM authors
       WHERE followers + followers_elsewhere > 0 AND ${sql.literal(condition)}
     ), discounted AS MATERIALIZED (
       SELECT followee, count(*) AS followers
@@ -120,8 +121,8 @@ const mostFollowed = (sql: SqlClient.SqlClient, condition: string, limit: number
       SELECT account, followers::float8 FROM (
         SELECT account, counts.followers - coalesce(d.followers, 0) AS followers
         FROM counts LEFT JOIN discounted d ON d.followee = account
-        WHERE counts.followers > coalesce(d.followers, 0) AND account NOT IN (${sql.literal(suspendedAccounts)})
-          AND account NOT IN (SELECT account FROM restrictions WHERE limited)
+        WHERE counts.followers > coalesce(d.followers, 0) AND NOT disabled
+          AND ${sql.literal(lacksRowInBulk("restrictions r", "r.account = counts.account AND r.limited"))}
         ORDER BY 2 DESC LIMIT ${2 * limit}::int + (SELECT count(*) FROM groups)
       ) c WHERE ${sql.literal(isPerson("c.account"))} ORDER BY c.followers DESC LIMIT ${2 * limit}
     ), total AS MATERIALIZED (
@@ -214,9 +215,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             SELECT author FROM post_tags t
             WHERE t.tag = i.tag AND ${sql.literal(isPublic("t"))} ORDER BY post_id DESC LIMIT ${scannedPerTag}
           ) latest
-          WHERE author NOT IN (${
-            sql.literal(suspendedAccounts)
-          }) AND NOT ((SELECT discounts_newcomers()) AND is_newcomer(author))
+          WHERE NOT ${sql.literal(isSuspended("author"))}
+            AND NOT ((SELECT discounts_newcomers()) AND is_newcomer(author))
           LIMIT ${postsPerTag}
         ) p JOIN accounts a ON a.id = p.author
         GROUP BY a.no ORDER BY count(*) DESC, a.no LIMIT ${limit}`,

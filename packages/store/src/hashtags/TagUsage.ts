@@ -3,6 +3,7 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { texts } from "../db/Statement.ts"
+import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
 
@@ -62,7 +63,7 @@ export const dailyUsages = (
     FROM unnest(${texts(tags)}) AS w (tag) CROSS JOIN LATERAL (
       SELECT post_id, author FROM ${sql.literal(uses)} AND t.post_id >= ${floor}
         AND ${sql.literal(Share.isIn(share, "t.post_id"))}
-        AND t.author NOT IN (SELECT account FROM authors WHERE disabled)
+        AND NOT ${sql.literal(isSuspended("t.author"))}
       ORDER BY post_id DESC LIMIT ${usageMax}
     ) u GROUP BY 1, 2`
   return Effect.map(rows, (found) => {

@@ -8,6 +8,7 @@ import type { Counts, Question } from "@rookery/domain/internal/insights/Insight
 import * as Insights from "@rookery/domain/internal/insights/Insights"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
+import { lacksRowInBulk } from "../db/Lookups.ts"
 import { operations, type Stored } from "../db/Statement.ts"
 import { isPerson } from "../groups/GroupSql.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
@@ -45,10 +46,10 @@ const queriesFor = (
     SELECT bucket, count(*)::float8 AS count FROM (${rows}) r GROUP BY bucket ORDER BY 2 DESC LIMIT ${bucketsMax}`
 
   const activityIn = (table: ActivityTable) => sql`
-    SELECT account, month + n AS day FROM ${sql.literal(table)}, generate_series(0, 30) n
+    SELECT account, month + n AS day FROM ${sql.literal(table)} activity, generate_series(0, 30) n
     WHERE month > ${dateAt(from)} - 31 AND month < ${dateAt(to)} AND (days >> n) & 1 = 1
       AND month + n >= ${dateAt(from)} AND month + n < ${dateAt(to)}
-      AND account NOT IN (SELECT account FROM sign_ups WHERE pending)`
+      AND ${sql.literal(lacksRowInBulk("sign_ups u", "u.account = activity.account AND u.pending"))}`
   const members = sql.literal(`accounts a WHERE NOT remote AND disabled_at IS NULL AND ${isPerson("a.id")}`)
   const joined = sql`SELECT id, ${dayOfId("id")} AS day FROM ${members} AND ${isOwnAndInTime("id")}`
   const posts = sql`

@@ -6,7 +6,7 @@
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { type DisplayContext, isOwnTimeline } from "@rookery/domain/internal/posts/VisibilityRules"
 import type { SqlClient, Statement } from "effect/sql"
-import { isLimited } from "../moderation/sanctions/Restrictions.ts"
+import { isLimited, isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { isMuteActive } from "../relations/RelationRules.ts"
 import {
   groupOf,
@@ -28,8 +28,7 @@ const mutedBy = (sql: SqlClient.SqlClient, viewer: AccountId, column: "target" |
 const blockedWith = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment => sql`
     SELECT target_no FROM blocks WHERE account = ${viewer} UNION ALL SELECT account_no FROM blocks WHERE target = ${viewer}`
 
-const enabled = (post: string) =>
-  `${post}.deleted_at IS NULL AND ${post}.author NOT IN (SELECT account FROM authors WHERE disabled)`
+const enabled = (post: string) => `${post}.deleted_at IS NULL AND NOT ${isSuspended(`${post}.author`)}`
 
 /** Condition: the viewer reads the row `post` inside its group. */
 const isVisited = ({ visits }: ShownTo, post: string): string =>

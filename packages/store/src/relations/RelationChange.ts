@@ -10,11 +10,12 @@ import type { SqlClient, SqlError } from "effect/sql"
 import { notRevoked } from "../cluster/WriteFence.ts"
 import { int8s } from "../db/Statement.ts"
 import * as GroupEvents from "../groups/GroupEvents.ts"
+import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { deleteNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { type ChangedRow, edgeChange, edgeOf, flagColumns } from "./EdgeChange.ts"
 import type { EdgeRow, FollowFlags } from "./FollowStore.ts"
-import { countedFollows, isSuspended } from "./RelationLimits.ts"
+import { countedFollows } from "./RelationLimits.ts"
 import { blockedBetween, inExclusiveListText, isMuteActive } from "./RelationRules.ts"
 import {
   blocksAndMutesMax,

@@ -1,9 +1,6 @@
 /** Lists of people leave out suspended accounts, so these count towards no limit. */
 import * as Limits from "@rookery/domain/internal/Limits"
-
-/** Condition: the account in this column is suspended, or is being deleted. */
-export const isSuspended = (account: string): string =>
-  `EXISTS (SELECT FROM authors suspended WHERE suspended.account = ${account} AND suspended.disabled)`
+import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 
 /** The follows of a row of `readers` that count towards `followeesMax`. They are only read once the limit is reached. */
 export const countedFollows = (

@@ -4,7 +4,7 @@ import { type Candidate, candidatesMax } from "@rookery/domain/internal/replies/
 import type { SqlClient } from "effect/sql"
 import type * as TableFill from "../db/online/TableFill.ts"
 import type { Sql } from "../db/Statement.ts"
-import { isLimited, suspendedAccounts } from "../moderation/sanctions/Restrictions.ts"
+import { isLimited, isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { floorOf } from "../posts/EarlyReplies.ts"
 import { repliesBy, repliesTo } from "./ReplyLookups.ts"
 
@@ -36,10 +36,10 @@ const sampleSize = 50
 const answers = (sql: SqlClient.SqlClient, post: PostId, author: AccountId) => sql`
   SELECT id, 'answer' AS reason, 0 AS likes FROM (
     SELECT id, reply_to_author ${repliesBy(sql, author, post, sql`id >= ${floorOf(post)}`)} LIMIT ${writtenMax}
-  ) written WHERE reply_to_author <> ${author} AND reply_to_author NOT IN (${sql.literal(suspendedAccounts)})
+  ) written WHERE reply_to_author <> ${author} AND NOT ${sql.literal(isSuspended("reply_to_author"))}
   LIMIT ${candidatesMax.answer}`
 
-const isShown = `deleted_at IS NULL AND author NOT IN (${suspendedAccounts})`
+const isShown = `deleted_at IS NULL AND NOT ${isSuspended("author")}`
 
 const firstReplies = (sql: SqlClient.SqlClient, post: PostId) => sql`
   SELECT id, author FROM (SELECT id, author, deleted_at ${
@@ -131,6 +131,6 @@ export const forViewer = (
     UNION ALL
     (SELECT id, 'followed', 0 FROM (
       SELECT id, author, reply_to ${repliesBy(sql, followees, post, isLater)} LIMIT ${writtenMax}
-    ) written WHERE reply_to = ${post} AND author NOT IN (${sql.literal(suspendedAccounts)})
+    ) written WHERE reply_to = ${post} AND NOT ${sql.literal(isSuspended("author"))}
     LIMIT ${candidatesMax.followed})`
 }

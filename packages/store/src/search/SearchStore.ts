@@ -12,7 +12,7 @@ import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { allFollowers } from "../accounts/FollowerSql.ts"
 import { operation, operations, storable, type Stored } from "../db/Statement.ts"
-import { suspendedAccounts } from "../moderation/sanctions/Restrictions.ts"
+import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { index } from "./SearchIndex.ts"
@@ -132,7 +132,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     )
     SELECT h.post_id AS id, h.version FROM h
     WHERE h.post_id > ${above} AND h.post_id < ${below} AND ${findable(search, above, below)}
-      AND h.author NOT IN (${sql.literal(suspendedAccounts)})
+      AND NOT ${sql.literal(isSuspended("h.author"))}
     ORDER BY h.post_id ${sql.literal(search.upwards ? "ASC" : "DESC")} LIMIT ${limit}`
 
   /** Searches slice after slice and adds the results to `found`. Ends when the page is full or no slice is left. */

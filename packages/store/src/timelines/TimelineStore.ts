@@ -9,6 +9,7 @@ import { SqlClient, type Statement } from "effect/sql"
 import { boundsOf, idMax } from "../db/Paging.ts"
 import { bools, int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { deliveredBy } from "../groups/GroupSql.ts"
+import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
 import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
@@ -56,7 +57,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     return sql`
       WITH f AS MATERIALIZED (
         SELECT followee AS author, follower AS reader FROM follows
-        WHERE follower = ${reader} AND active AND followee NOT IN (SELECT account FROM authors WHERE disabled)
+        WHERE follower = ${reader} AND active AND NOT ${sql.literal(isSuspended("followee"))}
           AND NOT ${sql.literal(mutedText("follower", "followee"))} AND NOT ${
             sql.literal(inExclusiveListText("follower", "followee"))
           }

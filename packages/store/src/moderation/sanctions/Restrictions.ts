@@ -1,12 +1,14 @@
 /** SQL conditions about the sanctions that are in force. `account` is an expression with an account's id. */
+import { hasRow } from "../../db/Lookups.ts"
 
 const has = (column: string) => (account: string): string =>
   `EXISTS (SELECT FROM restrictions restricted WHERE restricted.account = ${account} AND restricted.${column})`
 
 export const isLimited = has("limited")
 
-/** For `NOT IN`, which reads them once for a statement. */
-export const suspendedAccounts = "SELECT account FROM authors WHERE disabled"
+/** Suspended, or being deleted. `account` must name its table if `authors` has a column of that name. */
+export const isSuspended = (account: string): string =>
+  hasRow("authors suspended", `suspended.account = ${account} AND suspended.disabled`)
 
 export const isFrozen = has("frozen")
 
