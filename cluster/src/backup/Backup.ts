@@ -83,7 +83,8 @@ export const entriesOf = (
   const pictures = Stream.unwrap(Effect.map(MediaScan.make(source, counts, onStep, accepted), (scan) => {
     const lines: Stream.Stream<BackupFile.Line, AdminError | SqlError.SqlError, MediaStore | SqlClient.SqlClient> =
       pool === undefined ? inlineMedia(scan) : poolReferences(pool, scan)
-    return Stream.onEnd(lines, scan.save)
+    // The next backup reuses only recorded copies, so a failed backup saves its records too.
+    return lines.pipe(Stream.tapError(() => scan.save), Stream.onEnd(scan.save))
   }))
   return Stream.succeed(header).pipe(Stream.concat(rows), Stream.concat(hasPictures ? pictures : Stream.empty))
 }

@@ -6,6 +6,7 @@ import { readdirSync, rmSync, truncateSync, writeFileSync } from "node:fs"
 import { basename, join } from "node:path"
 import { AdminError } from "../../src/admin/AdminError.ts"
 import * as Backup from "../../src/backup/Backup.ts"
+import { FILES_AT_ONCE } from "../../src/backup/media/MediaEntries.ts"
 import * as Restore from "../../src/backup/Restore.ts"
 import * as Find from "../../src/backup/scheduled/Find.ts"
 import { findAndCheck } from "../../src/commands/backup/Backup.ts"
@@ -55,8 +56,27 @@ it.live("a backup that does not fit frees its space, and succeeds once there is 
     assert.deepStrictEqual(yield* server.filesIn(address), server.files)
   }), LIMIT_MS)
 
+it.live("a backup keeps its uploads through outages, unless the bucket is full", () =>
+  Effect.gen(function*() {
+    const server = yield* makeServer(pooled)
+    yield* Effect.replicateEffect(server.add(), 36)
+    const failAfter30 = (message) =>
+      Effect.flip(server.night(withRoomFor(server, 30, Effect.fail(new AdminError({ message })))))
+    for (const refusal of ["507: XMinioStorageFull", "403: QuotaExceeded"]) {
+      yield* failAfter30(`PUT failed with status ${refusal}: `)
+      assert.isEmpty(server.pooled())
+    }
+    yield* failAfter30("the object store did not answer")
+    yield* failAfter30("PUT failed with status 503: SlowDown: ")
+    const { address, pool } = yield* server.night()
+    assert.isAtMost(pool.added, 6 + FILES_AT_ONCE, "only the rest, and the uploads that were under way")
+    assert.strictEqual(pool.repaired, 0)
+    assert.lengthOf(server.pooled(), 36)
+    assert.deepStrictEqual(yield* server.filesIn(address), server.files)
+  }), LIMIT_MS)
+
 it.live(
-  "a failed backup deletes only the files that it added, and a killed backup is resumed",
+  "a backup without space deletes only the files that it added, and a killed backup is resumed",
   () =>
     Effect.gen(function*() {
       const server = yield* makeServer(pooled)

@@ -89,7 +89,7 @@ export const make = Effect.fnUntraced(function*(
   )
   return {
     files: accepted === "none" ? files : Stream.mapEffect(files, acceptIfChanged, { concurrency: FILES_AT_ONCE }),
-    /** Saves the remaining records. Run after the last file. */
+    /** Saves the remaining records. Run after the last file, or after a failure. */
     save,
     record: (record: MediaRecords.Recorded) =>
       Effect.suspend(() => {

@@ -107,14 +107,14 @@ export const afterSuccess = Effect.fnUntraced(function*(destination: Destination
   }
 })
 
-/** Deletes what interrupted backups have added, except for the recorded copies, which the next backup reuses. */
+/** Deletes what unfinished backups have added, except for the recorded copies, which the next backup reuses. */
 export const afterInterruption = Effect.fnUntraced(function*(destination: Destination, own: ReadonlySet<string>) {
   const copies = yield* MediaRecords.copies
   yield* prune(destination, own, copies.map(({ name }) => name))
 })
 
-/** Deletes all that the failed backup has added, since the files may have filled the database's disk. */
-export const afterFailure = Effect.fnUntraced(
+/** Deletes all that a backup added before its space ran out, since the database may be on the same disk. */
+export const afterLackOfSpace = Effect.fnUntraced(
   function*(destination: Destination, own: ReadonlySet<string>, failed: Names.Name) {
     const copies = yield* MediaRecords.copies
     const earlier = copies.filter(({ key, name }) => name !== PoolNames.nameOf(key, failed))

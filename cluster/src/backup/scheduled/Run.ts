@@ -17,6 +17,7 @@ import type { Destination } from "./Destination.ts"
 import * as Due from "./Due.ts"
 import * as Lineage from "./Lineage.ts"
 import * as Names from "./Names.ts"
+import { isOutOfSpace } from "./OutOfSpace.ts"
 import * as Retention from "./Retention.ts"
 import * as Verified from "./Verified.ts"
 
@@ -106,7 +107,7 @@ export const run = Effect.fnUntraced(
     yield* ScheduledBackups.begin(name)
     deletableNames.add(name)
 
-    // Delete the leftovers of crashed backups first: the new backup may need the space.
+    // Delete the leftovers of unfinished backups first: the new backup may need the space.
     for (const abandoned of own.filter(({ isStored }) => !isStored)) {
       const hasFile = existing.some((one) => one.name === abandoned.name)
       yield* collectingProblems(
@@ -122,14 +123,15 @@ export const run = Effect.fnUntraced(
       Effect.ignore
     )
     const freePool = Effect.catch(
-      PoolPruning.afterFailure(destination, deletableNames, { name, cell, ...next }),
+      PoolPruning.afterLackOfSpace(destination, deletableNames, { name, cell, ...next }),
       (error) => Effect.logWarning("the media files of the failed backup could not be removed", error)
     )
     const recordedNames = new Set((yield* ScheduledBackups.own).map((one) => one.name))
     const previous = existing.find((one) => recordedNames.has(one.name) && one.state !== "unchecked")?.name
     const written = yield* store(destination, name, previous, configuration, options).pipe(
       Effect.onError(() => cleanUp),
-      Effect.tapError(() => configuration.backupMediaPool ? freePool : Effect.void)
+      // After any other failure, the next backup reuses the uploads.
+      Effect.tapError((error) => configuration.backupMediaPool && isOutOfSpace(error) ? freePool : Effect.void)
     )
     yield* ScheduledBackups.noteStored(name, { beganAt, setup: Due.setupOf(destination, configuration) })
     if (written.missing === 0) yield* LastBackup.note
