@@ -27,6 +27,8 @@ interface Context extends Server {
   readonly joe: string
   readonly owner: string
   readonly receiver: Receiver
+  /** Returns the token of one more member. */
+  readonly signUp: (name: string) => Promise<string>
   readonly upload: (token: string, path: string, form: Record<string, string | Blob>) => ReturnType<Send>
 }
 
@@ -238,6 +240,22 @@ const features: Record<string, { since: Version; store: (context: Context) => Pr
       const refusal: Probe = ({ send }) => send(joe, `POST ${path}`).then(assert.fail, (error) => error.actual)
       return [...get(joe, `${path}/invitee`), refusal]
     }
+  },
+  "safety mode, a held message, a batch and a hold on sign-ups": {
+    since: "0.8",
+    store: async ({ joe, owner, send, signUp }) => {
+      const sue = await signUp("sue")
+      await send(sue, "PUT x/safety_mode", { duration: "week" })
+      await send(joe, "POST v1/statuses", { status: "@sue Hello", visibility: "direct" })
+      const { id } = await send(sue, "GET v1/accounts/verify_credentials")
+      const batch = await send(owner, "POST x/admin/batches", { action: "approve", account_ids: [id] })
+      await send(owner, "PUT x/admin/sign_up_hold", { hours: 6 })
+      return [
+        ...get(sue, "x/safety_mode", "v1/notifications/requests"),
+        async ({ send }) => (await send(owner, `GET x/admin/batches/${batch.id}`)).action,
+        async ({ send }) => (await send(owner, "GET v2/instance")).registrations.approval_required
+      ]
+    }
   }
 }
 
@@ -272,7 +290,7 @@ export const fill = (version: Version, url: string, databaseUrl: string, receive
       assert.strictEqual(response.status, 200, await response.clone().text())
       return response.json()
     }
-    const context = { ...serverAt(url), ivy, joe, owner, receiver, upload }
+    const context = { ...serverAt(url), ivy, joe, owner, receiver, signUp, upload }
     const probes: Record<string, ReadonlyArray<Probe>> = {}
     for (const [name, feature] of known) probes[name] = await feature.store(context)
     return probes

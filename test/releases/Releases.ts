@@ -10,7 +10,15 @@ export const releases = [
   { version: "0.4", commit: "c3778bd2", schema: "0097_webhooks", level: 1, start: single, hasBackup: true },
   { version: "0.5", commit: "c8e74767", schema: "0119_for_you_less_wal", level: 2, start: single, hasBackup: true },
   { version: "0.6", commit: "db56c24a", schema: "0130_personal_invitations", level: 3, start: single, hasBackup: true },
-  { version: "0.7", commit: "434dc926", schema: "0139_exclusive_invitations", level: 3, start: single, hasBackup: true }
+  {
+    version: "0.7",
+    commit: "434dc926",
+    schema: "0139_exclusive_invitations",
+    level: 3,
+    start: single,
+    hasBackup: true
+  },
+  { version: "0.8", commit: "f5803c4e", schema: "0145_stranger_exceptions", level: 4, start: single, hasBackup: true }
 ] as const
 
 export type Release = typeof releases[number]

@@ -4,6 +4,7 @@ import * as CommunityRequests from "./CommunityRequests.ts"
 import * as CrowdRequests from "./CrowdRequests.ts"
 import * as MemberRequests from "./MemberRequests.ts"
 import * as PostRequests from "./PostRequests.ts"
+import * as ProtectionRequests from "./ProtectionRequests.ts"
 import type { Scenario } from "./Replay.ts"
 
 const poll = { options: ["yes", "no"], expires_in: 3_600 }
@@ -94,5 +95,6 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   ...AppRequests.scenarios,
   ...PostRequests.scenarios,
   ...MemberRequests.scenarios,
-  ...CrowdRequests.scenarios
+  ...CrowdRequests.scenarios,
+  ...ProtectionRequests.scenarios
 }
