@@ -14,7 +14,12 @@ const story = async (cast: Cast.Cast) => {
   await setup(cast)
   await olga("PATCH x/admin/settings", { spam_protection: true })
   // Eight people have signed up in the setup.
-  for (let n = 0; n < 48; n++) await apply(actor(`wave${n}`, n), n % 3)
+  for (let n = 0; n < 48; n++) {
+    const one = actor(`wave${n}`, n)
+    await apply(one, n % 3)
+    if (n < 12) await one("POST v1/statuses", { status: "@max Buy", visibility: "direct" })
+  }
+  assert.lengthOf(await max("GET v1/conversations"), 5)
   for (const person of [olga, mona, max]) {
     assert.nestedInclude(await person("GET x/admin/overview"), { applications: 6, "sign_up_hold.active": true })
   }
@@ -34,6 +39,8 @@ const story = async (cast: Cast.Cast) => {
   assert.deepStrictEqual(await disabled(), [42, 42, 42])
   await olga(`POST x/admin/batches/${id}/undo`)
   assert.deepStrictEqual(await disabled(), [0, 0, 0])
+  await mona("POST x/admin/batches", { action: "vouch", account_ids: wave })
+  assert.lengthOf(await max("GET v1/conversations"), 12)
   assert.isEmpty(mails.filter(({ to }) => to.startsWith("wave")))
 }
 

@@ -15,6 +15,7 @@ import * as BulkImports from "./graph/BulkImports.ts"
 import * as FollowedTags from "./hashtags/FollowedTags.ts"
 import * as Invalidations from "./Invalidations.ts"
 import * as BatchWork from "./moderation/BatchWork.ts"
+import * as NewcomerWork from "./moderation/NewcomerWork.ts"
 import * as SanctionWork from "./moderation/SanctionWork.ts"
 import * as NotificationDelivery from "./notifications/NotificationDelivery.ts"
 import * as NotificationFanouts from "./notifications/NotificationFanouts.ts"
@@ -78,6 +79,7 @@ export const layer = <R = never>(
       yield* PollEndings.start(runner)
       yield* AccountRemovals.start
       yield* BatchWork.start
+      yield* NewcomerWork.start
       yield* SanctionWork.start(runner)
       yield* SnapshotSaver.start(runner)
       yield* RecentIdIndex.start(runner.loader.recentIds)

@@ -78,6 +78,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "notification-fanouts": "notifies large audiences of a post or an edit",
     "poll-endings": "notifies of ended polls",
     "account-batches": "carries out the staff's batches",
+    "newcomer-reviews": "holds the posts of a surge, and releases posts after vouching",
     "account-removals": "deletes accounts on request",
     "sanctions": "ends sanctions, withholds and restores reactions, and deletes posts for other datacenters' staff",
     "graph-job": "computes influence and communities",

@@ -22,6 +22,7 @@ const settling: ReadonlyArray<readonly [Condition, ...Array<string>]> = [
   [PendingWork.backfills, "remote-backfill"],
   [PendingWork.sanctions, "sanctions"],
   [PendingWork.accountBatches, "account-batches"],
+  [PendingWork.newcomerReviews, "newcomer-reviews"],
   [PendingWork.accountRemovals, "account-removals"],
   [PendingWork.inviterFollows, "inviter-follows"],
   [PendingWork.groupJoins, "group-joins"],

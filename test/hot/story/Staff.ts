@@ -41,5 +41,8 @@ export const batches = async ({ moderator, runJobs, star }: Cast) => {
   await runJobs("account-batches")
   await moderator(`POST x/admin/batches/${id}/undo`)
   await runJobs("account-batches")
+  await moderator("POST x/admin/batches", { action: "vouch", account_ids: [star.id] })
+  await runJobs("account-batches")
+  await runJobs("newcomer-reviews")
   await moderator.reads(...below("x/admin/", "batches", `batches/${id}`, `accounts/search?batch_id=${id}`))
 }

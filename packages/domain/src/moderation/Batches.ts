@@ -1,7 +1,7 @@
 /** Batches: one decision of the staff about many accounts. */
 
-/** `approve` and `reject` are for pending accounts. */
-export const firstActions = ["suspend", "approve", "reject"] as const
+/** `approve` and `reject` are for pending accounts, and `vouch` is for newcomers. */
+export const firstActions = ["suspend", "approve", "reject", "vouch"] as const
 export type FirstAction = (typeof firstActions)[number]
 
 /** What can follow a suspension. */

@@ -72,6 +72,7 @@ export const actions = [
   "undo_batch",
   "delete_batch",
   "approve_batch",
+  "vouch_batch",
   "reject_batch",
   "hold_sign_ups",
   "end_sign_up_hold"

@@ -47,13 +47,15 @@ export const features = {
   /** Refuses the replies and quotes, and holds the messages, of those whom a safety mode keeps out. */
   safetyMode: 4,
   /** Stores the reading positions and the accepted senders of an account that moves here. */
-  movesReadingState: 4
+  movesReadingState: 4,
+  /** Carries out batches that vouch for newcomers, and releases their held posts. */
+  vouching: 5
 } as const
 
 export type Feature = keyof typeof features
 
 /** The first release with each level. */
-const releases: ReadonlyArray<string> = ["0.3 or earlier", "0.4", "0.5", "0.6 or 0.7", "0.8"]
+const releases: ReadonlyArray<string> = ["0.3 or earlier", "0.4", "0.5", "0.6 or 0.7", "0.8", "0.9"]
 
 /** The level of this program. */
 export const current: number = Math.max(...Object.values(features))

@@ -34,6 +34,9 @@ export const expirySecondsMax = 315_360_000
 export const unconfirmedDays = 7
 export const ipDays = 90
 
+/** The staff can vouch for an account, and release its held posts, for this many days after the sign-up. */
+export const vouchingDays = 7
+
 export const admitsStrangers = (mode: Mode): boolean => mode === "open" || mode === "approval"
 
 /** `registrationsOpen` is the operator's setting. If it is false, the owner can only invite people. */

@@ -83,6 +83,7 @@ export const de: Texts = {
   failed: () => "Das geht gerade nicht. Versuche es später noch einmal.",
   refusals: {
     tooMany: "Aus deinem Netz kamen zu viele Anfragen.",
+    invitationPasses: "Mit einem Einladungslink des Teams kannst du dich sofort registrieren.",
     busy: "Der Server ist gerade ausgelastet oder nicht erreichbar.",
     retry: (when) => `Du kannst es ${when} noch einmal versuchen.`,
     reload: "Lade dann diese Seite neu, um das Formular noch einmal zu senden.",

@@ -96,6 +96,7 @@ export const en = {
   failed: (reason: string) => `${reason}.`,
   refusals: {
     tooMany: "There have been too many requests from your network.",
+    invitationPasses: "With an invitation link from the staff, you can sign up right away.",
     busy: "The server is busy or unavailable right now.",
     /** `when` is like "in 5 minutes". */
     retry: (when: string) => `You can try again ${when}.`,

@@ -83,6 +83,7 @@ export const es: Texts = {
   failed: () => "Ahora no es posible. Inténtalo más tarde.",
   refusals: {
     tooMany: "Han llegado demasiadas solicitudes desde tu red.",
+    invitationPasses: "Con un enlace de invitación del equipo puedes registrarte ahora mismo.",
     busy: "El servidor está ocupado o no está disponible en este momento.",
     retry: (when) => `Puedes volver a intentarlo ${when}.`,
     reload: "Recarga entonces esta página para enviar el formulario de nuevo.",

@@ -68,6 +68,7 @@ export const zh: Texts = {
   failed: () => "暂时无法完成，请稍后再试。",
   refusals: {
     tooMany: "来自你所在网络的请求过多。",
+    invitationPasses: "使用管理团队的邀请链接可以立即注册。",
     busy: "服务器正忙或暂时不可用。",
     retry: (when) => `你可以在${when}重试。`,
     reload: "届时刷新此页面即可重新提交表单。",

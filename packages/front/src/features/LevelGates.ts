@@ -68,6 +68,10 @@ export const gates = {
   safetyMode: {
     feature: "safetyMode",
     refusal: invalid("Safety mode works once all processes and datacenters run version 0.8 or later")
+  },
+  vouching: {
+    feature: "vouching",
+    refusal: invalid("Vouching works once all processes and datacenters run version 0.9 or later")
   }
 } satisfies Record<string, Gate>
 

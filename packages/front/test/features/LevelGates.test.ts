@@ -24,6 +24,7 @@ const expected = {
   postCustomMerge: [503, 200, 200],
   reactions: [422, 422, 200],
   safetyMode: [422, 422, 200],
+  vouching: [422, 422, 200],
   replyRules: [422, 422, 200]
 }
 
@@ -62,6 +63,7 @@ const prepare = Effect.fnUntraced(function*(client, sql) {
     postCustomMerge: send(ann, "PATCH", `/api/x/statuses/${post.id}/custom`, { custom }),
     reactions: send(ann, "PUT", `/api/x/statuses/${post.id}/reaction`, { emoji: "🎉" }),
     safetyMode: send(ann, "PUT", "/api/x/safety_mode", { duration: "day" }),
+    vouching: send(owner, "POST", "/api/x/admin/batches", { action: "vouch", account_ids: [ann.id] }),
     replyRules: send(ann, "POST", "/api/v1/statuses", { status: "Stew", reply_policy: "mentioned" })
   }
 })

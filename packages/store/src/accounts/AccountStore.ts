@@ -52,10 +52,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const insert = ({ email, ofApp, signUp, ...account }: NewAccount) => {
     const isPending = signUp !== undefined && !(signUp.isApproved && signUp.isConfirmed)
     const signedUp = signUp === undefined ? sql.literal("") : sql`, signed_up AS (
-        INSERT INTO sign_ups (account, approved, confirmed, username, email, reason, invited_by, ip, locale, vouched)
+        INSERT INTO sign_ups (account, approved, confirmed, username, email, reason, invited_by, ip, locale, vouched, group_only)
         SELECT id, ${signUp.isApproved}, ${signUp.isConfirmed}, username, CASE WHEN ${isPending} THEN email END,
           ${storable(signUp.reason)}, ${signUp.invitedBy}::bigint, ${signUp.ip}::text::inet, ${signUp.locale},
-          ${signUp.isVouchedFor === true} FROM made
+          ${signUp.isVouchedFor === true}, ${signUp.isGroupOnly === true} FROM made
       ), queued AS (
         INSERT INTO inviter_follows (account, inviter)
         SELECT id, ${signUp.invitedBy}::bigint FROM made WHERE ${signUp.followsInviter === true}

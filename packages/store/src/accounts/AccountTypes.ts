@@ -115,6 +115,8 @@ export interface SignUpFacts {
   readonly followsInviter?: boolean
   /** Whether the person came through a single sign-on whose users the owner admits. */
   readonly isVouchedFor?: boolean
+  /** Whether `invitedBy` has invited the person only to a group, and may not invite to the server. */
+  readonly isGroupOnly?: boolean
   readonly ip: string | null
   readonly locale: string
 }

@@ -117,6 +117,7 @@ import discountedAccounts from "./migrations/0143_discounted_accounts.ts"
 import batchesAndHolds from "./migrations/0144_batches_and_holds.ts"
 import strangerExceptions from "./migrations/0145_stranger_exceptions.ts"
 import heldMessages from "./migrations/0146_held_messages.ts"
+import crowdsAndVouching from "./migrations/0147_crowds_and_vouching.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -236,5 +237,6 @@ export const migrations = {
   "0143_discounted_accounts": discountedAccounts,
   "0144_batches_and_holds": batchesAndHolds,
   "0145_stranger_exceptions": strangerExceptions,
-  "0146_held_messages": heldMessages
+  "0146_held_messages": heldMessages,
+  "0147_crowds_and_vouching": crowdsAndVouching
 }

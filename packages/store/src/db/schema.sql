@@ -1424,11 +1424,21 @@ CREATE TABLE newcomer_mentions (
   post_id bigint NOT NULL,
   held boolean NOT NULL,
   in_crowd boolean NOT NULL,
-  created_at timestamp with time zone DEFAULT now() NOT NULL
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  counted boolean DEFAULT true NOT NULL,
+  is_message boolean DEFAULT false NOT NULL
 );
 ALTER TABLE newcomer_mentions ADD CONSTRAINT newcomer_mentions_pkey PRIMARY KEY (sender, recipient, post_id);
 CREATE INDEX newcomer_mentions_age ON newcomer_mentions USING btree (created_at);
+CREATE INDEX newcomer_mentions_counted ON newcomer_mentions USING btree (sender, created_at) WHERE counted;
 CREATE INDEX newcomer_mentions_shown ON newcomer_mentions USING btree (recipient, created_at) WHERE NOT held;
+CREATE INDEX newcomer_mentions_unreviewed ON newcomer_mentions USING btree (sender) WHERE NOT held AND NOT in_crowd;
+
+-- Accounts for which the staff has vouched, and whose held posts have yet to be released.
+CREATE TABLE newcomer_releases (
+  sender bigint NOT NULL
+);
+ALTER TABLE newcomer_releases ADD CONSTRAINT newcomer_releases_pkey PRIMARY KEY (sender);
 
 -- Large audiences that are still being notified.
 CREATE TABLE notification_fanouts (
@@ -2302,7 +2312,7 @@ CREATE TABLE setup_links (
 );
 ALTER TABLE setup_links ADD CONSTRAINT setup_links_pkey PRIMARY KEY (key_hash);
 
--- Approvals and rejections of sign-ups by the staff.
+-- Approvals and rejections of sign-ups by the staff. Vouching approves an open account.
 CREATE TABLE sign_up_decisions (
   account bigint NOT NULL,
   approved boolean NOT NULL,
@@ -2311,6 +2321,7 @@ CREATE TABLE sign_up_decisions (
 ALTER TABLE sign_up_decisions ADD CONSTRAINT sign_up_decisions_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sign_up_decisions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER decided AFTER INSERT OR UPDATE ON sign_up_decisions FOR EACH ROW EXECUTE FUNCTION sign_up_decided();
+CREATE TRIGGER queue_newcomer_release AFTER INSERT ON sign_up_decisions FOR EACH ROW WHEN (new.approved AND NOT new.mail) EXECUTE FUNCTION queue_newcomer_release();
 
 -- The hold that makes sign-ups wait for approval during a surge.
 CREATE TABLE sign_up_hold (
@@ -2338,7 +2349,8 @@ CREATE TABLE sign_ups (
   ip inet,
   locale text DEFAULT 'en'::text NOT NULL,
   created_at timestamp with time zone DEFAULT now() NOT NULL,
-  vouched boolean DEFAULT false NOT NULL
+  vouched boolean DEFAULT false NOT NULL,
+  group_only boolean DEFAULT false NOT NULL
 );
 ALTER TABLE sign_ups ADD CONSTRAINT sign_ups_pkey PRIMARY KEY (account);
 CREATE INDEX sign_ups_pending ON sign_ups USING btree (account) WHERE pending;

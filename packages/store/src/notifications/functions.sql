@@ -360,43 +360,48 @@ BEGIN
     AND NOT EXISTS (SELECT FROM follows WHERE follower = person AND followee = other AND active);
 END $function$;
 
--- Counts a mention against the daily allowances of newcomers (docs/community/strangers.md). It is volatile, so that it sees
+-- Counts a mention against the allowances of newcomers (docs/community/strangers.md). It is volatile, so that it sees
 -- what its own statement has counted: one batch can have hundreds of mentions. A repeated call gives the same result.
-CREATE FUNCTION newcomer_verdict(hearer bigint, other bigint, post bigint)
+-- In its record, "counted" means that the mention has used the sender's allowance, and "in_crowd" that the crowd's applied.
+CREATE FUNCTION newcomer_verdict(hearer bigint, other bigint, post bigint, private boolean DEFAULT false)
  RETURNS smallint
  LANGUAGE plpgsql
 AS $function$
 DECLARE
-  allowance CONSTANT integer := 5;
-  since CONSTANT timestamptz := now() - interval '24 hours';
-  sent record;
-  is_in_crowd boolean;
+  is_to_staff boolean;
+  is_exempt boolean := false;
+  is_counted boolean := false;
+  is_in_crowd boolean := false;
   is_held boolean;
-  is_of_intake boolean;
 BEGIN
   IF NOT spam_protection() OR NOT is_newcomer(other) THEN RETURN 0; END IF;
-  IF EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active)
-      OR EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted)
-      OR EXISTS (
-        SELECT FROM (
-          SELECT post_id FROM post_mentions WHERE account = ANY (ARRAY[other]) ORDER BY account DESC, post_id DESC LIMIT 20
-        ) m, post_by_id(m.post_id) p WHERE p.author = hearer AND p.deleted_at IS NULL) THEN
-    RETURN 0;
+  IF knows_newcomer(hearer, other) THEN RETURN 0; END IF;
+  SELECT held INTO is_held FROM newcomer_mentions WHERE sender = other AND recipient = hearer AND post_id = post;
+  IF FOUND THEN RETURN is_held::int; END IF;
+
+  is_to_staff := EXISTS (SELECT FROM account_roles WHERE account = hearer);
+  IF is_to_staff AND private
+      AND NOT EXISTS (SELECT FROM newcomer_mentions WHERE sender = other AND recipient = hearer AND is_message) THEN
+    is_exempt := (other >= surge_first_id()) IS NOT TRUE;
   END IF;
-  SELECT bool_or(held) FILTER (WHERE recipient = hearer AND post_id = post) AS was_held, bool_or(in_crowd) AS in_crowd,
-    count(*) FILTER (WHERE created_at > since AND recipient = hearer) AS posts,
-    count(DISTINCT recipient) FILTER (WHERE created_at > since AND recipient <> hearer) AS other_people
-  INTO sent FROM newcomer_mentions WHERE sender = other;
-  IF sent.was_held IS NOT NULL THEN RETURN sent.was_held::int; END IF;
-  is_held := sent.posts >= allowance OR sent.other_people >= allowance;
-  is_of_intake := is_newcomer(hearer) OR EXISTS (SELECT FROM account_roles WHERE account = hearer);
-  IF is_held AND NOT is_of_intake THEN RETURN 1; END IF;
-  is_in_crowd := sent.in_crowd IS TRUE OR joined_in_crowd(other);
-  IF NOT is_in_crowd AND is_of_intake THEN RETURN 0; END IF;
-  IF is_held THEN RETURN 1; END IF;
-  is_held := is_in_crowd AND EXISTS (
-    SELECT FROM newcomer_mentions WHERE recipient = hearer AND NOT held AND created_at > since OFFSET allowance - 1);
-  INSERT INTO newcomer_mentions VALUES (other, hearer, post, is_held, is_in_crowd) ON CONFLICT DO NOTHING;
+  IF NOT is_exempt AND (is_to_staff OR is_newcomer(hearer)) THEN
+    is_in_crowd := joined_in_crowd(other);
+    is_exempt := NOT is_in_crowd;
+  END IF;
+  IF NOT is_exempt THEN
+    SELECT count(*) FILTER (WHERE recipient = hearer) < 5
+      AND count(DISTINCT recipient) FILTER (WHERE recipient <> hearer) < 5
+    INTO is_counted FROM newcomer_mentions m WHERE sender = other AND counted AND created_at > now() - interval '6 hours'
+      AND NOT EXISTS (SELECT FROM accounts WHERE id = m.recipient AND disabled_at IS NOT NULL OFFSET 0);
+  END IF;
+  IF is_counted THEN
+    is_in_crowd := is_in_crowd OR joined_in_crowd(other);
+    is_held := is_in_crowd AND crowd_allowance(hearer) = 0;
+  ELSE
+    is_held := NOT is_exempt;
+  END IF;
+  INSERT INTO newcomer_mentions (sender, recipient, post_id, held, in_crowd, counted, is_message)
+  VALUES (other, hearer, post, is_held, is_in_crowd, is_counted, private IS TRUE) ON CONFLICT DO NOTHING;
   RETURN is_held::int;
 END $function$;
 
@@ -436,11 +441,38 @@ BEGIN
       AND from_account BETWEEN other AND other ORDER BY from_account LIMIT 1;
     IF FOUND THEN RETURN was_held::int; END IF;
   END IF;
-  IF result = 0 THEN result := newcomer_verdict(hearer, other, post); END IF;
+  IF result = 0 THEN result := newcomer_verdict(hearer, other, post, private); END IF;
   IF result = 0 OR NOT private THEN RETURN result; END IF;
   IF EXISTS (SELECT FROM account_roles WHERE account = other) AND NOT EXISTS (SELECT FROM groups WHERE account = hearer)
       OR has_messaged(hearer, other, thread) THEN
     RETURN keeps_out(hearer, other)::int;
   END IF;
   RETURN result;
+END $function$;
+
+-- Whether a person follows a newcomer, has accepted them, or has recently mentioned them.
+CREATE FUNCTION knows_newcomer(hearer bigint, other bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active)
+    OR EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted)
+    OR EXISTS (
+      SELECT FROM (
+        SELECT post_id FROM post_mentions WHERE account = ANY (ARRAY[other]) ORDER BY account DESC, post_id DESC LIMIT 20
+      ) m, post_by_id(m.post_id) p WHERE p.author = hearer AND p.deleted_at IS NULL);
+END $function$;
+
+-- How many more posts of a crowd of newcomers may notify a person now.
+CREATE FUNCTION crowd_allowance(hearer bigint)
+ RETURNS integer
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN 5 - count(*) FROM (
+    SELECT FROM newcomer_mentions WHERE recipient = hearer AND NOT held AND in_crowd AND created_at > now() - interval '6 hours'
+      AND is_active_newcomer(sender) LIMIT 5) shown;
 END $function$;

@@ -5,6 +5,7 @@ import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s, texts } from "../db/Statement.ts"
+import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 
 export interface CountedTag {
@@ -86,6 +87,22 @@ export const countTags = (sql: SqlClient.SqlClient, posts: ReadonlyArray<TaggedP
       spelled_in = CASE WHEN ${sql.literal(isRespelled)} THEN excluded.spelled_in ELSE t.spelled_in END`)
 }
 
+/** Limits of one search: tags of suspended accounts that it skips, and uses that it checks at each end of a tag. */
+const skippedTagsMax = 200
+const checkedUsesMax = 200
+
+const firstUses = (order: "ASC" | "DESC"): string => `(
+  SELECT author FROM post_tags WHERE tag = ANY(ARRAY[f.tag COLLATE "default"]) AND ${isPublic()}
+  ORDER BY tag ${order === "ASC" ? "DESC" : "ASC"}, post_id ${order} LIMIT ${checkedUsesMax})`
+
+/**
+ * Whether the tag `f` is not only that of suspended accounts. The oldest uses keep a tag that a wave has flooded. A tag
+ * whose uses this datacenter no longer stores stays too.
+ */
+const isOffered = `(EXISTS (
+    SELECT FROM (${firstUses("DESC")} UNION ALL ${firstUses("ASC")}) used WHERE NOT ${isSuspended("used.author")})
+  OR NOT EXISTS (SELECT FROM ${firstUses("DESC")} used))`
+
 export const tagsBeginning = (
   sql: SqlClient.SqlClient,
   prefix: string,
@@ -99,7 +116,10 @@ export const tagsBeginning = (
       ), found AS (
         SELECT * FROM top WHERE starts_with(tag, ${prefix}) UNION SELECT * FROM begun
       )
-      SELECT tag, posts::float8 FROM found WHERE posts > 0 ORDER BY tag = ${prefix} DESC, posts DESC, tag LIMIT ${limit}`
+      SELECT tag, posts::float8 FROM (
+        SELECT *, tag = ${prefix} AS is_exact FROM found WHERE posts > 0
+        ORDER BY is_exact DESC, posts DESC, tag LIMIT ${limit + skippedTagsMax}
+      ) f WHERE ${sql.literal(isOffered)} ORDER BY is_exact DESC, f.posts DESC, tag LIMIT ${limit}`
 
 /**
  * `posts_to` stays `Limits.overlapMillis` behind the clock, so this also covers results of `tagsBeginning` that fronts
@@ -109,15 +129,17 @@ export const recentTags = (sql: SqlClient.SqlClient, prefix: string, limit: numb
   Effect.map(
     sql<{ tag: string; text: string | null; parts: string | null }>`
       WITH used AS MATERIALIZED (
-        (SELECT post_id, tag, visibility FROM post_tags WHERE post_id > (SELECT posts_to FROM search_progress)
+        (SELECT post_id, tag, visibility, author FROM post_tags WHERE post_id > (SELECT posts_to FROM search_progress)
           ORDER BY post_id DESC LIMIT ${recentUsesMax})
         UNION ALL
-        SELECT post_id, tag, visibility FROM post_tags WHERE post_id = ANY(ARRAY(
+        SELECT post_id, tag, visibility, author FROM post_tags WHERE post_id = ANY(ARRAY(
           SELECT post_id FROM post_changes ORDER BY id DESC LIMIT ${recentChangesMax}))
       ), found AS MATERIALIZED (
         SELECT tag, min(post_id) AS first, count(DISTINCT post_id) AS posts FROM used
-        WHERE ${sql.literal(isPublic())} AND starts_with(tag, ${prefix}) GROUP BY tag ORDER BY posts DESC, tag
-          LIMIT ${limit}
+        WHERE ${sql.literal(isPublic())} AND starts_with(tag, ${prefix}) AND NOT ${
+          sql.literal(isSuspended("used.author"))
+        }
+        GROUP BY tag ORDER BY posts DESC, tag LIMIT ${limit}
       )
       SELECT f.tag, (SELECT text FROM posts WHERE id = f.first) AS text,
         (SELECT parts::text FROM posts WHERE id = f.first) AS parts

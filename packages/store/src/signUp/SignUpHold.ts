@@ -46,14 +46,15 @@ const countRecent = (
         AND created_at > greatest(now() - interval '1 hour', (SELECT ends_at FROM sign_up_hold WHERE ends_at <= now()))
       ORDER BY created_at DESC LIMIT ${countedMax}
     ) u
-    WHERE approved AND NOT vouched AND NOT ip <<= ANY(${texts(held)}::cidr[]) AND is_newcomer(invited_by) IS NOT FALSE
+    WHERE approved AND NOT vouched AND NOT ip <<= ANY(${texts(held)}::cidr[])
+      AND (group_only OR is_newcomer(invited_by) IS NOT FALSE)
       AND NOT EXISTS (SELECT FROM sign_up_decisions d WHERE d.account = u.account OFFSET 0)
     GROUP BY 1 ORDER BY 1`
 
 const isUsual = (sql: SqlClient.SqlClient, perHour: number): Sql<boolean> =>
   Effect.map(
     sql`
-      SELECT 1 FROM sign_ups WHERE ip IS NOT NULL AND approved AND NOT vouched AND invited_by IS NULL
+      SELECT 1 FROM sign_ups WHERE ip IS NOT NULL AND approved AND NOT vouched AND (group_only OR invited_by IS NULL)
         AND created_at BETWEEN now() - interval '25 hours' AND now() - interval '1 hour'
       OFFSET ${Math.ceil(perHour / Surges.shareOfDayMin)} LIMIT 1`,
     (rows) => rows.length > 0

@@ -57,7 +57,7 @@ export const sweepSignUps = (sql: SqlClient.SqlClient, rows: number): Effect.Eff
         )) RETURNING 1`,
       sql`
         DELETE FROM newcomer_mentions WHERE ctid = ANY(ARRAY(
-          SELECT ctid FROM newcomer_mentions WHERE created_at < now() - interval '24 hours'
+          SELECT ctid FROM newcomer_mentions WHERE created_at < now() - ${SignUp.vouchingDays}::int * interval '1 day'
           ORDER BY created_at LIMIT ${rows} FOR UPDATE SKIP LOCKED
         )) RETURNING 1`,
       PersonalInvitations.closeNeedless(sql, rows),

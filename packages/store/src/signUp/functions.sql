@@ -23,7 +23,7 @@ CREATE FUNCTION sign_up_applied()
  LANGUAGE plpgsql
 AS $function$
   BEGIN
-    IF EXISTS (SELECT FROM sign_up_hold WHERE surge_began_at IS NOT NULL AND ends_at > now()) AND spam_protection() THEN
+    IF EXISTS (SELECT FROM sign_up_hold WHERE actor IS NULL AND ends_at > now()) AND spam_protection() THEN
       RETURN NULL;
     END IF;
     IF EXISTS (SELECT FROM gossip_datacenters WHERE NOT own) AND spam_protection() AND joined_in_crowd(NEW.account)
@@ -168,7 +168,7 @@ BEGIN
       OR EXISTS (SELECT FROM sign_up_decisions WHERE account = who AND approved) THEN
     RETURN false;
   END IF;
-  IF joined.invited_by IS NULL THEN RETURN true; END IF;
+  IF joined.invited_by IS NULL OR joined.group_only THEN RETURN true; END IF;
   RETURN NOT EXISTS (SELECT FROM account_roles WHERE account = joined.invited_by) AND (
     least(to_timestamp(((joined.invited_by >> 22) + 1735689600000) / 1000.0), (SELECT created_at FROM sign_ups WHERE account = joined.invited_by)) > joined.created_at - span
     OR EXISTS (SELECT FROM restrictions WHERE account = joined.invited_by AND (limited OR suspended_at IS NOT NULL)));
@@ -195,10 +195,64 @@ AS $function$
 DECLARE
   six_hours CONSTANT bigint := 21600000::bigint << 22;
 BEGIN
-  RETURN EXISTS (
-    SELECT FROM (
-      (SELECT account FROM sign_ups WHERE account BETWEEN who - six_hours AND who ORDER BY account DESC LIMIT 200)
-      UNION ALL
-      (SELECT account FROM sign_ups WHERE account BETWEEN who + 1 AND who + six_hours ORDER BY account LIMIT 200)
-    ) near WHERE is_newcomer(account) OFFSET 40);
+  RETURN is_crowd(ARRAY(
+    SELECT account FROM (
+      SELECT account, pending FROM sign_ups WHERE account BETWEEN who - six_hours AND who ORDER BY account DESC LIMIT 1000
+    ) near WHERE NOT pending LIMIT 200)
+    || ARRAY(
+    SELECT account FROM (
+      SELECT account, pending FROM sign_ups WHERE account BETWEEN who + 1 AND who + six_hours ORDER BY account ASC LIMIT 1000
+    ) near WHERE NOT pending LIMIT 200));
 END $function$;
+
+-- Whether a newcomer is neither pending nor suspended.
+CREATE FUNCTION is_active_newcomer(who bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE STRICT
+AS $function$
+BEGIN
+  RETURN NOT EXISTS (SELECT FROM accounts WHERE id = who AND disabled_at IS NOT NULL) AND is_newcomer(who);
+END $function$;
+
+-- Whether these accounts include more active newcomers than a school class. The threshold is below that of a surge,
+-- whose hold admits no further accounts.
+CREATE FUNCTION is_crowd(people bigint[])
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE STRICT
+AS $function$
+DECLARE
+  class_size CONSTANT integer := 40;
+BEGIN
+  IF cardinality(people) <= class_size THEN RETURN false; END IF;
+  RETURN EXISTS (SELECT FROM unnest(people) who WHERE is_active_newcomer(who) OFFSET class_size);
+END $function$;
+
+-- The lowest account id of the current surge. Null without a surge, or if its admitted accounts are no crowd.
+CREATE FUNCTION surge_first_id()
+ RETURNS bigint
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+DECLARE
+  lowest bigint := (
+    SELECT (extract(epoch FROM surge_began_at) * 1000 - 1735689600000)::bigint << 22 FROM sign_up_hold WHERE ends_at > now());
+BEGIN
+  IF lowest IS NULL OR NOT spam_protection() THEN RETURN NULL; END IF;
+  RETURN CASE WHEN is_crowd(ARRAY(
+    SELECT account FROM (
+      SELECT account, pending FROM sign_ups WHERE account >= lowest ORDER BY account ASC LIMIT 1000
+    ) near WHERE NOT pending LIMIT 200)) THEN lowest END;
+END $function$;
+
+-- Vouching is an approval without a mail. Each datacenter releases the posts that it holds for its own members.
+CREATE FUNCTION queue_newcomer_release()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO newcomer_releases VALUES (NEW.account) ON CONFLICT DO NOTHING;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER queue_newcomer_release AFTER INSERT ON sign_up_decisions FOR EACH ROW WHEN (new.approved AND NOT new.mail) EXECUTE FUNCTION queue_newcomer_release();

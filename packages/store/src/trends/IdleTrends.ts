@@ -16,6 +16,7 @@ const sourceTables = [
   "posts",
   "restrictions",
   "server_options",
+  "sign_up_decisions",
   "sign_ups"
 ]
 

@@ -21,8 +21,10 @@ BEGIN
   ELSIF established >= 3 THEN
     RETURN true;
   END IF;
-  RETURN EXISTS (
-    SELECT FROM (SELECT account FROM sign_ups ORDER BY account DESC LIMIT 200) newest WHERE is_newcomer(account) OFFSET 40);
+  RETURN is_crowd(ARRAY(
+    SELECT account FROM (
+      SELECT account, pending FROM sign_ups WHERE true ORDER BY account DESC LIMIT 1000
+    ) near WHERE NOT pending LIMIT 200));
 END $function$;
 
 -- The newcomers whom rankings leave out. It checks all new accounts, so call it in jobs, not for each request.

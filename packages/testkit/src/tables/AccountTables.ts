@@ -130,10 +130,10 @@ export const tables: Readonly<Record<string, Table>> = {
       { columns: "ip", move: "staysAsRecord", download: "staffOnly" },
       { columns: "invited_by", move: "staysAsRecord", download: "aboutOthers" }
     ],
-    technical: "account approved confirmed pending username email vouched"
+    technical: "account approved confirmed pending username email vouched group_only"
   },
   sign_up_decisions: {
-    purpose: "Approvals and rejections of sign-ups by the staff.",
+    purpose: "Approvals and rejections of sign-ups by the staff. Vouching approves an open account.",
     erasure: { deletedBy: "account" },
     technical: "account approved mail"
   },

@@ -153,7 +153,12 @@ export const tables: Readonly<Record<string, Table>> = {
   newcomer_mentions: {
     purpose: "Recent mentions of strangers by new accounts, and whether each was held.",
     erasure: "temporary",
-    technical: "sender recipient post_id held in_crowd created_at"
+    technical: "sender recipient post_id held in_crowd created_at counted is_message"
+  },
+  newcomer_releases: {
+    purpose: "Accounts for which the staff has vouched, and whose held posts have yet to be released.",
+    erasure: "temporary",
+    technical: "sender"
   },
   notification_fanouts: {
     purpose: "Large audiences that are still being notified.",

@@ -25,6 +25,7 @@ const SignUpFacts = Schema.Struct({
   invitedBy: Schema.NullOr(Account),
   invitation: Schema.optional(Schema.BigIntFromString),
   isVouchedFor: Schema.optionalKey(Schema.Boolean),
+  isGroupOnly: Schema.optionalKey(Schema.Boolean),
   followsInviter: Schema.optionalKey(Schema.Boolean),
   ip: Schema.NullOr(Schema.String),
   locale: Schema.String

@@ -1,4 +1,5 @@
 /** Says in the reader's language why a page or a form was refused, and how long to wait. */
+import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
 import { type Words, wordsIn } from "@rookery/domain/internal/words/Words"
 import type { IncomingMessage } from "node:http"
 import { Unreachable } from "../../datacenters/Unreachable.ts"
@@ -6,6 +7,7 @@ import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, noAccess } from "../../http/Errors.ts"
 import * as Output from "../../http/Output.ts"
 import type { Route } from "../../http/Route.ts"
+import type { FrontSettings } from "../../Settings.ts"
 import { problemLine } from "../auth/AuthorizePages.ts"
 import { acceptsPage, html, page } from "./Html.ts"
 
@@ -37,15 +39,23 @@ export const explain = (words: Words, error: ApiError): string => {
 const isPage = ({ doc, rateClass }: Route): boolean =>
   doc === undefined ? rateClass === "read" : Array.isArray(doc.answer) && doc.answer.includes(Output.page[0])
 
+/** A limit that the operator has set also counts people whom the staff has invited. */
+export const invitationsPass = ({ rateLimits = RequestLimits.defaults }: Pick<FrontSettings, "rateLimits">): boolean =>
+  RequestLimits.isDefault(rateLimits, "sign-up") && RequestLimits.isDefault(rateLimits, "log-in")
+
 /** Returns the page that a browser gets for an error that no route has explained, such as that of a rate limit. */
 export const pageFor =
-  (server: { readonly title: string }) =>
-  ({ headers, method }: IncomingMessage, error: ApiError, route?: Route): Answer | undefined => {
+  (server: Pick<FrontSettings, "rateLimits" | "title">) =>
+  ({ headers, method, url }: IncomingMessage, error: ApiError, route?: Route): Answer | undefined => {
     const isForPeople = error instanceof Unreachable || (route !== undefined && isPage(route))
     if (!isForPeople || !acceptsPage(headers.accept) || error.status < 400) return undefined
     const words = wordsIn(headers["accept-language"])
     const { close, retryAfter, status } = error
     const hint = method === "POST" && retryAfter !== undefined ? html`<p>${words.refusals.reload}</p>` : undefined
+    const isSignUpLimit = status === 429 && route?.rateClass === "sign-up" && url !== route.rateException?.url
+    const advice = isSignUpLimit && invitationsPass(server)
+      ? html`<p>${words.refusals.invitationPasses}</p>`
+      : undefined
     return page({
       server: server.title,
       language: words.language,
@@ -56,7 +66,7 @@ export const pageFor =
         ...close === true ? ["connection", "close"] : [],
         ...error.headers ?? []
       ],
-      body: html`<h1>${words.steps.stopped}</h1>${problemLine(explain(words, error))}${hint}
+      body: html`<h1>${words.steps.stopped}</h1>${problemLine(explain(words, error))}${hint}${advice}
 <p><a href="/">${words.backTo(server.title)}</a></p>`
     })
   }

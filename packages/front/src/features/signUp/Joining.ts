@@ -95,12 +95,16 @@ export const ipOf = (address: string): string | null => {
 
 const isHeld = (
   joining: Joining | undefined,
+  settings: FrontSettings,
   { address, isVouchedFor }: Visitor,
   invitation: Invitation | undefined
 ): Effect.Effect<boolean, StoreError> =>
   joining === undefined || isVouchedFor === true
     ? Effect.succeed(false)
-    : joining.store.hold.covers(ipOf(address), invitation?.account ?? null)
+    : joining.store.hold.covers(
+      ipOf(address),
+      invitation && invitesToServer(settings, invitation) ? invitation.account : null
+    )
 
 /** Adds approval to the terms during a surge. Call it just before the account is made, to count concurrent sign-ups. */
 export const withSurgeCheck = (
@@ -111,7 +115,7 @@ export const withSurgeCheck = (
   Effect.gen(function*() {
     if (joining === undefined || terms.needsApproval || !optionsOf(settings).spam_protection) return terms
     yield* joining.store.hold.detectSurge
-    return { ...terms, needsApproval: yield* isHeld(joining, visitor, terms.invitation) }
+    return { ...terms, needsApproval: yield* isHeld(joining, settings, visitor, terms.invitation) }
   })
 
 /** Fails with one of the `refusals`. Without `joining` there are no invitations and no blocks. */
@@ -127,7 +131,8 @@ export const termsFor = (
     const verdict = SignUp.verdictOf(modeOf(settings), { isInvited, isVouchedFor, network })
     if (verdict !== "Admitted" && verdict !== "NeedsApproval") return yield* Effect.fail(refusals[verdict])
     if (hasCode && invitation?.state !== "valid") return yield* Effect.fail(refusals.BadInvitation)
-    const needsApproval = verdict === "NeedsApproval" || (yield* isHeld(joining, { address, isVouchedFor }, invitation))
+    const needsApproval = verdict === "NeedsApproval" ||
+      (yield* isHeld(joining, settings, { address, isVouchedFor }, invitation))
     return { needsApproval, invitation }
   })
 

@@ -1,5 +1,4 @@
 /** The sign-up page, in each mode. */
-import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import type { Words } from "@rookery/domain/internal/words/Words"
 import type { InvitedGroup } from "@rookery/store/internal/signUp/SignUpStore"
@@ -29,7 +28,7 @@ import * as AccountPages from "../logIn/AccountPages.ts"
 import * as BrowserSession from "../logIn/BrowserSession.ts"
 import * as Places from "../logIn/Places.ts"
 import { html, inSentence, type Markup } from "../pages/Html.ts"
-import { explain } from "../pages/Refusals.ts"
+import { explain, invitationsPass } from "../pages/Refusals.ts"
 import * as Cells from "./Cells.ts"
 import { problemsOf } from "./FieldProblems.ts"
 import * as InvitationLink from "./invitations/InvitationLink.ts"
@@ -116,10 +115,8 @@ const crowdQuery = "together"
 const crowdUrl = `${AccountPages.signUpPath}?${crowdQuery}`
 
 /** Where the operator has set one of the two limits, only a group's join link changes the class. */
-const isForCrowd = ({ rateLimits = RequestLimits.defaults }: FrontSettings, { invitation }: Joining.Terms): boolean =>
-  Proofs.isOfStaff(invitation) &&
-  (invitation.group !== null ||
-    (RequestLimits.isDefault(rateLimits, "sign-up") && RequestLimits.isDefault(rateLimits, "log-in")))
+const isForCrowd = (settings: FrontSettings, { invitation }: Joining.Terms): boolean =>
+  Proofs.isOfStaff(invitation) && (invitation.group !== null || invitationsPass(settings))
 
 type Refusal = Pick<AccountPages.SignUpPage, "headers" | "problem" | "problems" | "status">
 

@@ -178,6 +178,7 @@ const factsOf = (deps: Needs, request: Request, input: SignUp, terms: Joining.Te
   invitation: terms.invitation?.id,
   followsInviter: terms.invitation !== undefined && input.followsInviter === true,
   isVouchedFor: input.isVouchedFor === true,
+  isGroupOnly: terms.invitation !== undefined && !Joining.invitesToServer(deps.settings, terms.invitation),
   ip: Joining.ipOf(request.address()),
   locale: Input.languageOf(input.locale ?? "") ?? wordsFor(request).language.code
 })

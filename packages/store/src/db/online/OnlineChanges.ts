@@ -43,7 +43,17 @@ const all: ReadonlyArray<Change> = [
     replaces: "follows_notifying"
   }),
   ...NotificationRanges.indexes.map(IndexBuild.of),
-  TableFill.of(EarlyReplies.table)
+  TableFill.of(EarlyReplies.table),
+  IndexBuild.of({
+    name: "newcomer_mentions_counted",
+    table: "newcomer_mentions",
+    shape: "USING btree (sender, created_at) WHERE counted"
+  }),
+  IndexBuild.of({
+    name: "newcomer_mentions_unreviewed",
+    table: "newcomer_mentions",
+    shape: "USING btree (sender) WHERE ((NOT held) AND (NOT in_crowd))"
+  })
 ]
 
 /** Between two steps, so that they never keep a server busy. */

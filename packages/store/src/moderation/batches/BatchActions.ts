@@ -2,6 +2,7 @@
 import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type * as Batches from "@rookery/domain/internal/moderation/Batches"
+import { vouchingDays } from "@rookery/domain/internal/signUp/SignUp"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { hasRow } from "../../db/Lookups.ts"
@@ -65,12 +66,22 @@ const decide = (isApproved: boolean): Action => (sql, { accounts }) => sql<Chang
   WHERE account = ANY(${int8s(accounts)}) AND pending AND NOT (approved AND ${isApproved}) ORDER BY account FOR UPDATE
   ON CONFLICT DO NOTHING RETURNING account`
 
+/** An approved account is no newcomer. A trigger queues the release of its held posts in each datacenter. */
+const vouch: Action = (sql, { accounts }) => sql<Changed>`
+  INSERT INTO sign_up_decisions (account, approved, mail) SELECT account, true, false FROM sign_ups u
+  WHERE account = ANY(${
+    int8s(accounts)
+  }) AND NOT pending AND created_at > now() - ${vouchingDays}::int * interval '1 day'
+    AND ${sql.literal(hasRow("accounts", "id = u.account AND disabled_at IS NULL"))} ORDER BY account
+  ON CONFLICT DO NOTHING RETURNING account`
+
 const actions: Readonly<Record<Batches.Action, Action>> = {
   suspend,
   undo,
   delete: remove,
   approve: decide(true),
-  reject: decide(false)
+  reject: decide(false),
+  vouch
 }
 
 /** Skips unknown accounts, groups, and roles that are out of reach. Returns the accounts that changed. */

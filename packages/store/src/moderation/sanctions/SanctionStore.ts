@@ -11,6 +11,7 @@ import { newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operation, operations, type Sql, storable, type Stored, texts } from "../../db/Statement.ts"
 import * as ReactionReviews from "../../reactions/ReactionReviews.ts"
 import type { CursorQuery } from "../../relations/FollowStore.ts"
+import * as NewcomerReviews from "../../signUp/NewcomerReviews.ts"
 import * as BatchRows from "../batches/BatchRows.ts"
 import type { AuditInfo } from "../ModerationLog.ts"
 import * as ModerationLog from "../ModerationLog.ts"
@@ -121,6 +122,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         )
     }),
     batches: BatchRows.make(sql),
+    newcomers: NewcomerReviews.make(sql),
     /** Also resolves the report. An account may have several sanctions of one kind; it is restricted until all end. */
     impose: (sanction: NewSanction, audit: AuditInfo): Stored<Sanction> => atomic("impose", impose(sanction, audit)),
     /** Lifts all sanctions of this kind. Returns whether there was one. */

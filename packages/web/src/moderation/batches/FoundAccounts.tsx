@@ -17,7 +17,7 @@ import { ActionButton } from "../Actions.tsx"
 import { type Filter, type FoundAccount, foundQuery, type Matches, readMatches } from "./Queries.ts"
 
 const actionsByStatus: Readonly<Record<string, ReadonlyArray<FirstAction>>> = {
-  active: ["suspend"],
+  active: ["vouch", "suspend"],
   pending: ["approve", "reject"],
   unconfirmed: ["reject"],
   suspended: []
@@ -74,7 +74,7 @@ const Tools = ({ actions, onChange, readAll, selection }: ToolsProps): ReactNode
               hint: texts.hints[action],
               path: "batches",
               fields: { action, accountIds: [...ids].join() },
-              isDangerous: action !== "approve",
+              isDangerous: action === "suspend" || action === "reject",
               onDone
             }}
           />

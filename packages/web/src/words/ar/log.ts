@@ -50,6 +50,7 @@ export const log = {
   delete_batch: (who: string) => `${isolated(who)} حذف مجموعة حسابات:`,
   approve_batch: (who: string) => `${isolated(who)} قبل مجموعة طلبات:`,
   reject_batch: (who: string) => `${isolated(who)} رفض مجموعة طلبات:`,
+  vouch_batch: (who: string) => `${isolated(who)} زكّى مجموعة حسابات:`,
   hold_sign_ups: (who: string) => `${isolated(who)} اشترط الموافقة على التسجيل لمدة`,
   end_sign_up_hold: (who: string) => `${isolated(who)} أنهى اشتراط الموافقة على التسجيل`,
   reject_sign_up: (who: string) => `${who} رفض طلب`,

@@ -48,6 +48,7 @@ export const log = {
   delete_batch: (who: string) => `${who} löschte mehrere Konten:`,
   approve_batch: (who: string) => `${who} gab mehrere Anfragen frei:`,
   reject_batch: (who: string) => `${who} lehnte mehrere Anfragen ab:`,
+  vouch_batch: (who: string) => `${who} bürgte für mehrere Konten:`,
   hold_sign_ups: (who: string) => `${who} verlangte Freigaben für`,
   end_sign_up_hold: (who: string) => `${who} beendete die Freigabepflicht`,
   reject_sign_up: (who: string) => `${who} lehnte eine Anfrage ab:`,

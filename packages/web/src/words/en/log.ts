@@ -48,6 +48,7 @@ export const log = {
   delete_batch: (who: string) => `${who} deleted a batch of accounts:`,
   approve_batch: (who: string) => `${who} approved a batch of applications:`,
   reject_batch: (who: string) => `${who} rejected a batch of applications:`,
+  vouch_batch: (who: string) => `${who} vouched for a batch of accounts:`,
   hold_sign_ups: (who: string) => `${who} held sign-ups for`,
   end_sign_up_hold: (who: string) => `${who} ended the hold on sign-ups`,
   reject_sign_up: (who: string) => `${who} rejected the application of`,

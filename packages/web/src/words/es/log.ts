@@ -48,6 +48,7 @@ export const log = {
   delete_batch: (who: string) => `${who} eliminó un lote de cuentas:`,
   approve_batch: (who: string) => `${who} aprobó un lote de solicitudes:`,
   reject_batch: (who: string) => `${who} rechazó un lote de solicitudes:`,
+  vouch_batch: (who: string) => `${who} avaló un lote de cuentas:`,
   hold_sign_ups: (who: string) => `${who} retuvo los registros durante`,
   end_sign_up_hold: (who: string) => `${who} dejó de retener los registros`,
   reject_sign_up: (who: string) => `${who} rechazó la solicitud de`,

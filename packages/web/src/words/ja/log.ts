@@ -48,6 +48,7 @@ export const log = {
   delete_batch: (who: string) => `${who} がアカウントを一括削除：`,
   approve_batch: (who: string) => `${who} が申請を一括承認：`,
   reject_batch: (who: string) => `${who} が申請を一括却下：`,
+  vouch_batch: (who: string) => `${who} がアカウントを一括で信頼済みに変更：`,
   hold_sign_ups: (who: string) => `${who} が登録を保留：`,
   end_sign_up_hold: (who: string) => `${who} が登録の保留を終了`,
   reject_sign_up: (who: string) => `${who} が申請を却下しました：`,

@@ -48,6 +48,7 @@ export const log = {
   delete_batch: (who: string) => `${who} 批量删除了账号：`,
   approve_batch: (who: string) => `${who} 批量批准了申请：`,
   reject_batch: (who: string) => `${who} 批量拒绝了申请：`,
+  vouch_batch: (who: string) => `${who} 批量担保了账号：`,
   hold_sign_ups: (who: string) => `${who} 暂缓了注册：`,
   end_sign_up_hold: (who: string) => `${who} 结束了暂缓注册`,
   reject_sign_up: (who: string) => `${who} 拒绝了申请：`,

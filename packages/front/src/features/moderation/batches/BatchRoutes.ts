@@ -3,6 +3,7 @@ import type { Role } from "@rookery/domain/internal/accounts/Roles"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Batches from "@rookery/domain/internal/moderation/Batches"
 import type { Batch, SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
@@ -11,12 +12,14 @@ import { refuse } from "../../../http/input/Checks.ts"
 import * as Input from "../../../http/input/Input.ts"
 import * as Output from "../../../http/Output.ts"
 import type { Route } from "../../../http/Route.ts"
+import * as LevelGates from "../../LevelGates.ts"
 import { found, idIn } from "../../RouteSteps.ts"
 import * as Lists from "../../signUp/Lists.ts"
 import { actOf, decodeReason, forRole, moderating } from "../AdminAccess.ts"
 import { AccountBatch } from "./BatchSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
+  readonly levels: FeatureLevelStore["Service"]
   readonly sanctions: SanctionStore["Service"]
 }
 
@@ -48,7 +51,7 @@ const idsIn = (values: ReadonlyArray<string>): Effect.Effect<ReadonlyArray<bigin
 
 const create = (deps: Needs): Route =>
   moderating(deps, "POST", "batches", "admin:write:accounts", {
-    summary: "Suspend, approve or reject many people of lower roles, in the background. Other accounts are skipped",
+    summary: "Suspend, approve, reject or vouch for many people of lower roles, in the background. Others are skipped",
     input: [decodeNew, decodeReason],
     fields: { account_ids: `At most ${Batches.accountsMax}. Send more than 900 as one text, separated by commas` },
     answer: AccountBatch
@@ -56,6 +59,7 @@ const create = (deps: Needs): Route =>
     Effect.gen(function*() {
       const input = yield* decodeNew(request.fields)
       const ids = yield* idsIn(Input.asList<string>(input.account_ids))
+      if (input.action === "vouch") yield* LevelGates.check(deps.levels, "vouching")
       const batch = yield* deps.sanctions.batches.create(input.action, ids, { ...yield* actOf(request, me), role })
       return Answer.json(entityOf(batch))
     }))

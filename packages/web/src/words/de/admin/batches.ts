@@ -28,12 +28,15 @@ export const batches = {
   actions: {
     suspend: counted("de", { one: "# Konto sperren", other: "# Konten sperren" }),
     approve: counted("de", { one: "# Konto freigeben", other: "# Konten freigeben" }),
+    vouch: counted("de", { one: "Für # Konto bürgen", other: "Für # Konten bürgen" }),
     reject: counted("de", { one: "# Konto ablehnen", other: "# Konten ablehnen" })
   },
   hints: {
     suspend:
       "Ihre Beiträge werden verborgen und Meldungen über sie erledigt. Sie erhalten keine E-Mail. Du kannst das rückgängig machen.",
     approve: "Die Grenzen für neue Konten gelten dann nicht für sie.",
+    vouch:
+      "Die Grenzen für neue Konten enden für sie, und deshalb zurückgehaltene Beiträge kommen an. Blockierungen und Filter der Mitglieder gelten weiter. Das lässt sich nicht rückgängig machen.",
     reject: "Die Konten werden gelöscht und erhalten keine E-Mail. Das lässt sich nicht rückgängig machen.",
     undo:
       "Die Sperren dieser Sammelaktion werden aufgehoben und ihre Meldungen wieder geöffnet. Andere Maßnahmen bleiben.",
@@ -43,6 +46,7 @@ export const batches = {
   results: {
     suspend: counted("de", { one: "# Konto gesperrt", other: "# Konten gesperrt" }),
     approve: counted("de", { one: "# Konto freigegeben", other: "# Konten freigegeben" }),
+    vouch: counted("de", { one: "Für # Konto gebürgt", other: "Für # Konten gebürgt" }),
     reject: counted("de", { one: "# Konto abgelehnt", other: "# Konten abgelehnt" }),
     undo: counted("de", { one: "# Sperre aufgehoben", other: "# Sperren aufgehoben" }),
     delete: counted("de", { one: "# Konto gelöscht", other: "# Konten gelöscht" })

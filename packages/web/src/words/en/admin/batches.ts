@@ -28,11 +28,14 @@ export const batches = {
   actions: {
     suspend: counted("en", { one: "Suspend # account", other: "Suspend # accounts" }),
     approve: counted("en", { one: "Approve # account", other: "Approve # accounts" }),
+    vouch: counted("en", { one: "Vouch for # account", other: "Vouch for # accounts" }),
     reject: counted("en", { one: "Reject # account", other: "Reject # accounts" })
   },
   hints: {
     suspend: "Their posts are hidden, and reports about them are resolved. They get no email. You can undo this.",
     approve: "The limits for new accounts will not apply to them.",
+    vouch:
+      "The limits for new accounts end for them, and posts held by these limits arrive. Members’ blocks and filters still apply. This can’t be undone.",
     reject: "The accounts are deleted, and get no email. This can’t be undone.",
     undo: "This batch’s suspensions are lifted, and its reports reopened. Other sanctions stay.",
     delete: "The accounts that this batch still suspends are deleted with all their content. This can’t be undone."
@@ -40,6 +43,7 @@ export const batches = {
   results: {
     suspend: counted("en", { one: "# account suspended", other: "# accounts suspended" }),
     approve: counted("en", { one: "# account approved", other: "# accounts approved" }),
+    vouch: counted("en", { one: "Vouched for # account", other: "Vouched for # accounts" }),
     reject: counted("en", { one: "# account rejected", other: "# accounts rejected" }),
     undo: counted("en", { one: "# suspension lifted", other: "# suspensions lifted" }),
     delete: counted("en", { one: "# account deleted", other: "# accounts deleted" })

@@ -28,12 +28,15 @@ export const batches = {
   actions: {
     suspend: counted("es", { one: "Suspender # cuenta", other: "Suspender # cuentas" }),
     approve: counted("es", { one: "Aprobar # cuenta", other: "Aprobar # cuentas" }),
+    vouch: counted("es", { one: "Avalar # cuenta", other: "Avalar # cuentas" }),
     reject: counted("es", { one: "Rechazar # cuenta", other: "Rechazar # cuentas" })
   },
   hints: {
     suspend:
       "Sus publicaciones se ocultan y las denuncias sobre ellas se resuelven. No reciben correo. Puedes deshacerlo.",
     approve: "No se les aplicarán los límites de las cuentas nuevas.",
+    vouch:
+      "Dejan de tener los límites de las cuentas nuevas y llegan las publicaciones retenidas por ellos. Los bloqueos y filtros de los miembros se mantienen. No se puede deshacer.",
     reject: "Las cuentas se eliminan y no reciben correo. No se puede deshacer.",
     undo: "Se levantan las suspensiones de este lote y se reabren sus denuncias. Las demás sanciones se mantienen.",
     delete: "Las cuentas que este lote mantiene suspendidas se eliminan con todo su contenido. No se puede deshacer."
@@ -41,6 +44,7 @@ export const batches = {
   results: {
     suspend: counted("es", { one: "# cuenta suspendida", other: "# cuentas suspendidas" }),
     approve: counted("es", { one: "# cuenta aprobada", other: "# cuentas aprobadas" }),
+    vouch: counted("es", { one: "# cuenta avalada", other: "# cuentas avaladas" }),
     reject: counted("es", { one: "# cuenta rechazada", other: "# cuentas rechazadas" }),
     undo: counted("es", { one: "# suspensión levantada", other: "# suspensiones levantadas" }),
     delete: counted("es", { one: "# cuenta eliminada", other: "# cuentas eliminadas" })

@@ -28,11 +28,14 @@ export const batches = {
   actions: {
     suspend: counted("ja", { other: "#件を凍結" }),
     approve: counted("ja", { other: "#件を承認" }),
+    vouch: counted("ja", { other: "#件を信頼済みにする" }),
     reject: counted("ja", { other: "#件を却下" })
   },
   hints: {
     suspend: "投稿は非表示になり、通報は解決済みになります。メールは送られません。後で取り消せます。",
     approve: "新規アカウント向けの制限は適用されなくなります。",
+    vouch:
+      "新規アカウント向けの制限がなくなり、その制限で保留された投稿が届きます。メンバーのブロックやフィルターは引き続き適用されます。元に戻せません。",
     reject: "アカウントは削除され、メールは送られません。元に戻せません。",
     undo: "この操作による凍結を解除し、通報を未解決に戻します。他の措置は残ります。",
     delete: "この操作で凍結中のアカウントを、すべての内容とともに削除します。元に戻せません。"
@@ -40,6 +43,7 @@ export const batches = {
   results: {
     suspend: counted("ja", { other: "#件を凍結しました" }),
     approve: counted("ja", { other: "#件を承認しました" }),
+    vouch: counted("ja", { other: "#件を信頼済みにしました" }),
     reject: counted("ja", { other: "#件を却下しました" }),
     undo: counted("ja", { other: "#件の凍結を解除しました" }),
     delete: counted("ja", { other: "#件を削除しました" })

@@ -28,11 +28,13 @@ export const batches = {
   actions: {
     suspend: counted("zh", { other: "封禁 # 个账号" }),
     approve: counted("zh", { other: "批准 # 个账号" }),
+    vouch: counted("zh", { other: "为 # 个账号担保" }),
     reject: counted("zh", { other: "拒绝 # 个账号" })
   },
   hints: {
     suspend: "其帖子将被隐藏，相关举报将标为已处理。不会发送邮件。此操作可撤销。",
     approve: "这些账号将不受新账号的限制。",
+    vouch: "这些账号将不再受新账号的限制，因此被暂扣的帖子会送达。成员的屏蔽和过滤仍然有效。此操作无法撤销。",
     reject: "账号将被删除，不会发送邮件。此操作无法撤销。",
     undo: "将解除本次操作的封禁并重新打开相关举报。其他处罚保持不变。",
     delete: "仍被本次操作封禁的账号及其全部内容将被删除。此操作无法撤销。"
@@ -40,6 +42,7 @@ export const batches = {
   results: {
     suspend: counted("zh", { other: "已封禁 # 个账号" }),
     approve: counted("zh", { other: "已批准 # 个账号" }),
+    vouch: counted("zh", { other: "已为 # 个账号担保" }),
     reject: counted("zh", { other: "已拒绝 # 个账号" }),
     undo: counted("zh", { other: "已解除 # 个封禁" }),
     delete: counted("zh", { other: "已删除 # 个账号" })

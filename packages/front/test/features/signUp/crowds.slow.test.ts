@@ -1,0 +1,209 @@
+/** Whom a class, a launch and a wave of newcomers reach, and what the staff's vouching changes. */
+import { assert, it } from "@effect/vitest"
+import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
+import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { eventually, noPages, withFront } from "../../fixtures/FrontFixture.ts"
+import * as Groups from "../../fixtures/Groups.ts"
+import { index, limits } from "../../fixtures/SearchAndTrends.ts"
+import { makeApply, verify } from "../../fixtures/SignUps.ts"
+import * as Staff from "../../fixtures/Staff.ts"
+import * as Wave from "../../fixtures/Wave.ts"
+import { stepsOf } from "../notifications/Strangers.ts"
+
+const prepare = Effect.fnUntraced(function*(client) {
+  const sql = yield* SqlClient.SqlClient
+  const { batches, newcomers } = yield* SanctionStore
+  const apply = yield* makeApply(client)
+  const olga = stepsOf(client, yield* Staff.member(client, sql, "olga", "owner"))
+  /** Returns undefined if the account has to wait. */
+  const join = Effect.fnUntraced(function*(name, more = {}) {
+    const token = (yield* apply(name, more)).body.access_token
+    const { body, status } = yield* verify(client, token)
+    assert.oneOf(status, [200, 403])
+    return status === 200 ? stepsOf(client, { id: body.id, token }) : undefined
+  })
+  const joinMany = (size, name) => Effect.forEach(Array.from({ length: size }, (_, n) => name + n), (one) => join(one))
+  const establish = sql`UPDATE sign_ups SET created_at = now() - interval '7 days' WHERE username <> 'olga'`
+  const ann = yield* join("ann")
+  yield* establish
+  yield* olga.send("PATCH", "x/admin/settings", { spam_protection: true })
+  const review = Effect.suspend(() => Effect.repeat(newcomers.reviewSlice(30), { while: (hadWork) => hadWork }))
+  return {
+    ann,
+    client,
+    establish,
+    join,
+    joinMany,
+    olga,
+    review,
+    sql,
+    vouch: Effect.fnUntraced(function*(people) {
+      const json = { action: "vouch", account_ids: people.map(({ id }) => id) }
+      const { id } = yield* olga.send("POST", "x/admin/batches", json)
+      yield* batches.processSlice(100)
+      return (yield* olga.send("GET", `x/admin/batches/${id}`)).changed
+    }),
+    addUnconfirmed: (size, name) =>
+      Effect.andThen(
+        Wave.make(size, name),
+        sql`UPDATE sign_ups SET confirmed = false, ip = '127.0.0.1' WHERE starts_with(username, ${name})`
+      )
+  }
+})
+
+const test = (name, story) =>
+  it.live(
+    name,
+    () => withFront((client) => Effect.flatMap(prepare(client), (parts) => Effect.gen(() => story(parts))), { limits }),
+    240_000
+  )
+
+const countOf = (person, path) => Effect.map(person.send("GET", path), ({ length }) => length)
+const mentions = (person) => countOf(person, "v1/notifications?types[]=mention&limit=80")
+const chats = (person) => countOf(person, "v1/conversations?limit=40")
+
+test("a surge moves the posts of a wave, but not accepted or answered chats", function*(parts) {
+  const { ann, join, joinMany, olga, review, vouch } = parts
+  const [accepted, answered] = yield* joinMany(2, "friend")
+  for (let n = 0; n < 6; n++) yield* accepted.message(`@ann Hello ${n}`)
+  yield* ann.send("POST", "v1/notifications/requests/accept", { id: yield* ann.requestIds })
+  yield* ann.message("@friend1 Yes", { in_reply_to_id: (yield* answered.message("@ann Tea?")).id })
+  const { id } = yield* ann.post("An opinion")
+  const wave = []
+  for (let n = 0; n < 120; n++) {
+    const one = yield* join(`wave${n}`)
+    if (one === undefined) continue
+    wave.push(one)
+    yield* Effect.all([one.post("@ann Buy"), one.post("@ann No", { in_reply_to_id: id }), one.message("@ann Now")])
+    if (n < 20) yield* one.message("@olga Buy")
+  }
+  yield* eventually(mentions(ann), (count) => count <= 20)
+  yield* review
+  const { messages, notified } = yield* ann.inbox
+  assert.deepStrictEqual([notified.match(/wave/g).length, notified.match(/friend/g).length], [5, 7])
+  assert.deepStrictEqual([messages.match(/wave/g).length, messages.match(/friend/g).length], [1, 7])
+  yield* wave.at(-1).message("@olga A first message")
+  assert.strictEqual(yield* chats(olga), 5)
+
+  yield* Effect.andThen(vouch([wave[10]]), review)
+  assert.deepStrictEqual([yield* mentions(ann), yield* chats(olga)], [15, 6])
+})
+
+test("at a launch, a first message reaches the staff, and vouching releases the rest", function*(parts) {
+  const { ann, joinMany, olga, vouch } = parts
+  const { id } = yield* olga.post("Welcome")
+  const people = yield* joinMany(44, "person")
+  for (const one of people.slice(0, 20)) yield* one.post("@olga Thanks", { in_reply_to_id: id })
+  for (const text of ["Help", "Please"]) yield* people[19].message(`@olga ${text}`)
+  assert.deepStrictEqual([yield* mentions(olga), (yield* olga.inbox).messages], [6, "person19"])
+
+  yield* olga.send("POST", `v1/accounts/${people[20].id}/block`)
+  yield* people[20].message("@olga Blocked")
+  yield* olga.send("PUT", "v2/notifications/policy", { for_private_mentions: "filter" })
+  yield* people[21].message("@olga Filtered")
+  yield* olga.send("PUT", "v2/notifications/policy", { for_private_mentions: "accept" })
+  yield* parts.sql`INSERT INTO safety_modes VALUES (${BigInt(olga.id)}, now() + interval '1 day')`
+  yield* people[22].message("@olga Kept out")
+  yield* olga.send("DELETE", "x/safety_mode")
+
+  assert.strictEqual(yield* vouch([...people, ann, olga]), 44)
+  yield* eventually(mentions(olga), (count) => count === 22)
+  assert.include(yield* olga.inbox, { held: "person21 person22", messages: "person19 person19" })
+  assert.isEmpty((yield* olga.send("GET", "x/admin/accounts/selection")).account_ids)
+  assert.strictEqual(yield* vouch(people), 0)
+})
+
+test("vouching lifts no block, policy, safety mode or dismissal that came after the hold", function*(parts) {
+  const { ann, client, establish, join, joinMany, review, vouch } = parts
+  const members = yield* joinMany(5, "member")
+  yield* establish
+  const eve = yield* join("eve")
+  const toAll = members.map((_, n) => `@member${n}`).join(" ")
+  for (let n = 0; n < 5; n++) yield* eve.post(`${toAll} ${n}`)
+  yield* eve.message(toAll)
+  yield* eve.post("Look", { quoted_status_id: (yield* ann.post("Tea")).id })
+  const group = yield* Groups.make(client, eve, "club", { visibility: "public" })
+  yield* eve.send("POST", `x/groups/${group.id}/invitations`, { account_id: ann.id })
+  assert.include(yield* ann.inbox, { notified: "", held: "eve" })
+
+  yield* members[0].send("POST", `v1/accounts/${eve.id}/block`)
+  yield* members[1].send("PUT", "v2/notifications/policy", { for_private_mentions: "filter" })
+  yield* members[2].send("PUT", "x/safety_mode", { duration: "day" })
+  yield* members[3].send("POST", "v1/notifications/requests/dismiss", { id: yield* members[3].requestIds })
+  yield* Effect.andThen(vouch([eve]), review)
+  assert.deepStrictEqual(yield* Effect.forEach(members, chats), [0, 0, 0, 0, 1])
+  assert.include(yield* ann.inbox, { notified: "eve", held: "" })
+  assert.strictEqual(yield* countOf(ann, "x/groups/mine"), 1)
+})
+
+test("pending and suspended accounts make no crowd, and their surge moves nothing", function*(parts) {
+  const { addUnconfirmed, join, joinMany, olga, review } = parts
+  yield* addUnconfirmed(11, "early")
+  yield* (yield* Wave.make(11)).suspend
+  for (const pupil of yield* joinMany(30, "pupil")) {
+    yield* Effect.andThen(pupil.message("@olga Here"), pupil.post("@olga Done"))
+  }
+  assert.deepStrictEqual([yield* chats(olga), yield* mentions(olga)], [30, 60])
+  yield* addUnconfirmed(50, "late")
+  assert.isUndefined(yield* join("held"))
+  yield* review
+  assert.deepStrictEqual([yield* chats(olga), yield* mentions(olga)], [30, 60])
+})
+
+test("a suspended account uses up no allowance", function*({ ann, joinMany, olga }) {
+  yield* Wave.make(45)
+  const [spammer, honest] = yield* joinMany(2, "new")
+  for (let n = 0; n < 5; n++) yield* spammer.post(`@ann Buy ${n}`)
+  yield* olga.act(spammer, "action", { type: "suspend" })
+  yield* honest.message("@ann Hello")
+  assert.include(yield* ann.inbox, { held: "", messages: "new1" })
+})
+
+test("the group link of a member who may not invite brings ordinary newcomers", function*({ ann, client, join, olga }) {
+  const group = yield* Groups.make(client, ann, "club")
+  const { body } = yield* eventually(group.call(ann, "POST", "/link"), ({ status }) => status === 200)
+  const link = { invite_code: body.link.code }
+  for (let n = 0; n < 60; n++) yield* join(`guest${n}`, link)
+  const newcomers = Effect.map(olga.send("GET", "x/admin/accounts/selection"), (found) => found.account_ids.length)
+  assert.strictEqual(yield* newcomers, 49, "with the owner's sign-up, they are a surge")
+  yield* olga.send("PUT", "x/admin/sign_up_hold", { hours: 1 })
+  assert.isUndefined(yield* join("held", link))
+  yield* olga.send("PATCH", "x/admin/settings", { invitations_by: "member" })
+  assert.isDefined(yield* join("invited", link))
+  assert.strictEqual(yield* newcomers, 49)
+})
+
+test("an application is mailed after the staff has prolonged a surge's hold", function*(parts) {
+  const { addUnconfirmed, join, olga, sql } = parts
+  yield* Effect.andThen(addUnconfirmed(50, "wave"), join("first"))
+  const { account_ids: [id] } = yield* olga.send("GET", "x/admin/accounts/selection?status=pending")
+  yield* olga.act({ id }, "reject")
+  yield* olga.send("PUT", "x/admin/sign_up_hold", { hours: 48 })
+  yield* join("second")
+  assert.lengthOf(yield* sql`SELECT FROM mails WHERE kind = 'applied'`, 1)
+})
+
+test("search offers no hashtag that only suspended accounts used", function*({ ann, join, olga }) {
+  const eve = yield* join("eve")
+  yield* Effect.all([ann.post("#pillow"), eve.post("#pills #pillow"), index, eve.post("#pillage")])
+  const offered = Effect.map(ann.send("GET", "v2/search?q=pill"), ({ hashtags }) => hashtags.map(({ name }) => name))
+  yield* olga.act(eve, "action", { type: "suspend" })
+  assert.deepStrictEqual(yield* offered, ["pillow"])
+  yield* olga.act(eve, "unsuspend")
+  assert.sameMembers(yield* offered, ["pillow", "pills", "pillage"])
+})
+
+it.live("the sixth pupil on a network reads that the staff's invitation passes the limit", () =>
+  withFront((client) => Effect.gen(function*() {
+    const apply = yield* makeApply(client)
+    for (let n = 0; n < 5; n++) yield* apply(`pupil${n}`)
+    const form = { method: "POST", headers: { accept: "text/html" }, body: new URLSearchParams({ username: "sixth" }) }
+    const response = yield* Effect.promise(() => fetch(`${client.base}/sign-up`, form))
+    assert.strictEqual(response.status, 429)
+    assert.include(yield* Effect.promise(() => response.text()), "invitation link from the staff")
+  }), {
+    web: noPages,
+    settings: { rateLimits: RequestLimits.defaults }
+  }))
