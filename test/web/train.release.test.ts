@@ -89,6 +89,19 @@ const hasCookies = (page, count) =>
     assert.lengthOf((await page.context().cookies()).filter(({ name }) => name.includes("renewal")), count)
   )
 
+/** Gives the browser the cookies of 0.8, with which every path gets the token. */
+const replacesUnboundCookie = async (page) => {
+  const [context, url] = [page.context(), new URL("/", page.url()).href]
+  const { name, value } = (await context.cookies()).find((cookie) => cookie.name.includes("renewal"))
+  await context.clearCookies()
+  await context.addCookies([
+    { url, name: name.replace("bound_", ""), value, httpOnly: true },
+    { url, name: name.replace("bound_renewal", "account"), value: String(Date.now()) }
+  ])
+  await page.reload()
+  await soon(async () => assert.notInclude((await context.cookies(url)).map((cookie) => cookie.value), value))
+}
+
 const returnAfterAWeek = async (page) => {
   await page.goto("/robots.txt")
   await page.evaluate("localStorage.clear()")
@@ -110,6 +123,7 @@ it("keeps two logins through a week away, and none after logging out", async () 
   await page.context().clearCookies()
   await page.reload()
   await hasCookies(page, 1)
+  await replacesUnboundCookie(page)
   await chooseOwn(page, "Add an account")
   await logIn(page, "noor")
   await returnAfterAWeek(page)

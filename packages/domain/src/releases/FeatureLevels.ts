@@ -49,7 +49,11 @@ export const features = {
   /** Stores the reading positions and the accepted senders of an account that moves here. */
   movesReadingState: 4,
   /** Carries out batches that vouch for newcomers, and releases their held posts. */
-  vouching: 5
+  vouching: 5,
+  /** Reads login cookies that are limited to the renewal's path. */
+  boundCookies: 5,
+  /** Indexes words that only an invisible character separates. */
+  invisibleSeparators: 5
 } as const
 
 export type Feature = keyof typeof features

@@ -7,9 +7,10 @@ const refreshMillis = 30 * 86_400_000
 
 const markerOf = (id: string) => markersIn(document.cookie).find(({ account }) => account === id)
 
-/** Also gives a cookie to a login from a release that had none. After a failure, the next start tries again. */
+/** Also has missing cookies set, and unbound ones replaced. After a failure, the next start tries again. */
 export const refreshCookie = async (id: string, token: string): Promise<void> => {
-  if ((markerOf(id)?.setAt ?? 0) > Date.now() - refreshMillis) return
+  const areBound = markersIn(document.cookie).every(({ isBound }) => isBound)
+  if (areBound && (markerOf(id)?.setAt ?? 0) > Date.now() - refreshMillis) return
   await fetch("/log-in/remember", { method: "POST", headers: { authorization: `Bearer ${token}` } })
 }
 

@@ -3,6 +3,7 @@ import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
 import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import type { Provider } from "@rookery/store/internal/logIn/LogInStore"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import type { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
 import { Effect, type Scope } from "effect"
 import * as FairQueue from "../../admission/FairQueue.ts"
@@ -38,7 +39,7 @@ export const make = (
 ): Effect.Effect<
   Feature & { readonly shared: Shared },
   never,
-  IdSource | OAuthStore | RateLimits | Scope.Scope | SignUpStore
+  FeatureLevelStore | IdSource | OAuthStore | RateLimits | Scope.Scope | SignUpStore
 > =>
   Effect.gen(function*() {
     const { limits } = deps.settings
@@ -53,7 +54,7 @@ export const make = (
       signUpHashes: FairQueue.make({ ...hashes, atOnce: limits.signUpHashesAtOnce }),
       loginThrottle: LoginThrottle.make(rateLimits, limits)
     }
-    const needs = { ...deps, ...shared, ids: yield* IdSource, rateLimits }
+    const needs = { ...deps, ...shared, ids: yield* IdSource, levels: yield* FeatureLevelStore, rateLimits }
     return {
       routes: [
         ...AppRoutes.routes(needs),

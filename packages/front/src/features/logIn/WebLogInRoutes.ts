@@ -49,7 +49,9 @@ import * as Steps from "./Steps.ts"
 
 const readForm = Input.texts("next", "username", "password")
 
-interface Needs extends Pick<Deps, "accounts" | "bus" | "directory" | "registry" | "settings">, OtherWays.Needs {
+interface Needs
+  extends Pick<Deps, "accounts" | "bus" | "directory" | "registry" | "settings">, OtherWays.Needs, RenewalCookies.Needs
+{
   readonly ids: IdSource["Service"]
   readonly joining: Joining | undefined
   readonly loginHashes: FairQueue

@@ -1,9 +1,14 @@
 /** The cookie from which the web app gets its token back. */
 import { assert, it } from "@effect/vitest"
+import { markersIn } from "@rookery/domain/internal/accounts/LoginMarkers"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { makeBrowser } from "@rookery/testkit/internal/Browser"
 import { Effect } from "effect"
-import { noPages, withFront } from "../../fixtures/FrontFixture.ts"
+import { SqlClient } from "effect/sql"
+import { eventually, noPages, withFront } from "../../fixtures/FrontFixture.ts"
 import { makeVisitor, password } from "./LogIns.ts"
+
+const options = { web: noPages, settings: { publicUrl: "https://rookery.example" } }
 
 const makePhone = ({ base }) => {
   const browser = makeBrowser(base, { origin: base, accept: "*/*" })
@@ -60,7 +65,7 @@ it.live("each account's cookie renews its token, and opens nothing else", () =>
       // Another app's token, and another account's.
       assert.strictEqual((yield* phone.post("/log-in/remember", { access_token: ann.token })).status, 403)
       for (const token of [ann.token, tokens[1]]) {
-        phone.jar.set(name, value.replace(tokens[0], token))
+        phone.jar.set(`__Host-rookery_renewal_${ann.id}`, value.replace(tokens[0], token))
         assert.strictEqual(yield* phone.renew(ann.id), 401)
       }
 
@@ -71,7 +76,59 @@ it.live("each account's cookie renews its token, and opens nothing else", () =>
       assert.strictEqual(yield* phone.renew(ann.id), tokens[0])
       assert.deepStrictEqual([phone.names("account_").length, phone.jar.has(`${marker}1`)], [10, false])
     }),
-    { web: noPages }
+    options
+  ))
+
+it.live("only the renewal's path gets the token, and a sibling domain can neither plant nor displace it", () =>
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const { id } = yield* client.signUp("ann")
+      const [phone, other] = [makePhone(client), makePhone(client)]
+      const token = yield* phone.logIn("ann")
+      const { headers } = yield* phone.post("/log-in/remember", { access_token: token })
+      const withToken = headers.getSetCookie().filter((cookie) => cookie.includes(token))
+      assert.deepStrictEqual(withToken.map((cookie) => cookie.split("; ")[1]), ["Path=/log-in/renew"])
+
+      yield* other.logIn("ann")
+      const own = [...phone.jar].map((pair) => pair.join("="))
+      const planted = [...other.jar].map((pair) => pair.join("=").replace("__Host-", ""))
+      const renewWith = (cookies) => {
+        phone.headers.cookie = cookies.join("; ")
+        return phone.renew(id)
+      }
+      assert.strictEqual(yield* renewWith(own.filter((cookie) => !cookie.includes(token))), 401)
+      assert.strictEqual(yield* renewWith(planted), 401)
+      assert.strictEqual(yield* renewWith([...planted, ...own]), token)
+    }),
+    options
+  ))
+
+it.live("the cookies of 0.8 are replaced once it has stopped, and every account stays logged in", () =>
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const [sql, levels] = [yield* SqlClient.SqlClient, yield* FeatureLevelStore]
+      const names = ["ann", "bob", "cy", "dee"]
+      const ids = (yield* Effect.forEach(names, (name) => client.signUp(name))).map(({ id }) => id)
+      yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'earlier', false, '{}')`
+      yield* levels.saveOther(9, 4)
+      yield* eventually(levels.allEverywhere("boundCookies"), (all) => !all)
+      const phone = makePhone(client)
+      const tokens = yield* Effect.forEach(names, (name) => phone.logIn(name))
+      const unbound = () => phone.names("__Host-rookery_renewal_").map((name) => phone.jar.get(name))
+      const markers = () => markersIn([...phone.jar].map((pair) => pair.join("=")).join("; "))
+      assert.deepStrictEqual(unbound(), tokens.map((token) => `${token}.renewal`))
+
+      yield* sql`DELETE FROM gossip_datacenters WHERE number = 9`
+      yield* eventually(levels.allEverywhere("boundCookies"), (all) => all)
+      for (const left of [1, 0]) {
+        yield* phone.post("/log-in/remember", { access_token: tokens[3] })
+        assert.lengthOf(unbound(), left)
+        assert.lengthOf(markers().filter(({ isBound }) => !isBound), left)
+        assert.deepStrictEqual(yield* Effect.forEach(ids, phone.renew), tokens)
+      }
+      assert.deepStrictEqual(markers().map(({ account }) => account), ids.toReversed())
+    }),
+    options
   ))
 
 it.live("whatever ends the token ends the cookie", () =>
@@ -103,5 +160,5 @@ it.live("whatever ends the token ends the cookie", () =>
         assert.isEmpty(phone.names(id), name)
       }
     }),
-    { web: noPages }
+    options
   ))

@@ -2,59 +2,120 @@
  * Safari may delete what scripts have stored after a week without a visit, but keeps the cookies that a server has set.
  * So an HttpOnly cookie for each account holds the web app's token too. The server stores nothing else: the cookie ends
  * with the token, names the token's datacenter, and leaves its push subscription in place.
+ *
+ * Browsers send cookies to every port of a host, so the token's cookie is limited to `renewPath`. A sibling domain can
+ * set such a cookie too. It therefore counts only with its binding: a `__Host-` cookie with a hash of the token.
+ * Release 0.8 knows only the unbound cookie, which holds the token for all paths.
  */
 import * as LoginMarkers from "@rookery/domain/internal/accounts/LoginMarkers"
+import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Clock, Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
 import type { Deps } from "../../../Deps.ts"
 import * as Secrets from "../../auth/Secrets.ts"
 import * as Cookies from "../Cookies.ts"
 
-type Needs = Pick<Deps, "settings">
+export interface Needs extends Pick<Deps, "settings"> {
+  /** Without it, cookies are unbound. */
+  readonly levels?: Pick<FeatureLevelStore["Service"], "allEverywhere"> | undefined
+}
+
+type SetCookies = ReadonlyArray<string>
 
 export const renewPath = "/log-in/renew"
 
 /** The longest time that browsers allow. The app has the cookies set again while it is in use. */
 const seconds = 400 * 86_400
 
-/** Every request carries the cookies, about 150 bytes for each account. The oldest are deleted first. */
+/** Every request carries about 170 bytes of cookies for each account. The oldest are deleted first. */
 const accountsMax = 10
+
+/** Other accounts whose cookies one response binds. Each takes 650 bytes, and nginx allows 4 kB of headers by default. */
+const boundAtOnce = 2
 
 /** With this ending, the value has the format of no other secret. */
 const ending = ".renewal"
 
-const nameOf = (account: string): string => `rookery_renewal_${account}`
+const namesOf = (account: string) => ({
+  bound: `rookery_bound_renewal_${account}`,
+  binding: `rookery_binding_${account}`,
+  unbound: `rookery_renewal_${account}`
+})
 
-const tokenUnder = (headers: IncomingHttpHeaders, fullName: string): string | undefined =>
+/** Differs from the digest under which the token is stored. */
+const bindingOf = (token: string): string => Secrets.digest(token + ending)
+
+const tokensUnder = (headers: IncomingHttpHeaders, fullName: string): ReadonlyArray<string> =>
   Cookies.valuesIn(headers, fullName).filter((value) => value.endsWith(ending))
-    .map((value) => value.slice(0, -ending.length)).find(Secrets.isSecret)
+    .map((value) => value.slice(0, -ending.length)).filter(Secrets.isSecret)
 
-/** The token in an account's cookie, unchecked. */
+/** Binding deletes the unbound cookie, so where both exist, the unbound cookie is newer. */
+const tokenWithPrefix = (headers: IncomingHttpHeaders, account: string, prefix: string): string | undefined => {
+  const { binding, bound, unbound } = namesOf(account)
+  const bindings = Cookies.valuesIn(headers, prefix + binding)
+  return tokensUnder(headers, prefix + unbound)[0] ??
+    tokensUnder(headers, bound).find((token) => bindings.includes(bindingOf(token)))
+}
+
+/** The token in an account's cookie, which may have ended. */
 export const tokenIn = (deps: Needs, headers: IncomingHttpHeaders, account: string): string | undefined =>
-  tokenUnder(headers, Cookies.fullName(deps, nameOf(account)))
+  tokenWithPrefix(headers, account, Cookies.prefixOf(deps))
 
-/** The same under either name. Only for finding the datacenter that checks the token. */
+/** The same with or without TLS. Only for finding the datacenter that checks the token. */
 export const secretIn = (headers: IncomingHttpHeaders, account: string): string | undefined =>
-  tokenUnder(headers, Cookies.securePrefix + nameOf(account)) ?? tokenUnder(headers, nameOf(account))
+  tokenWithPrefix(headers, account, Cookies.securePrefix) ?? tokenWithPrefix(headers, account, "")
 
-/** Returns the headers that delete an account's cookie and its marker. */
-export const clear = (deps: Needs, account: string): ReadonlyArray<string> => [
-  ...Cookies.set(deps, nameOf(account), "", 0),
-  ...Cookies.setForScripts(deps, LoginMarkers.nameOf(account), "", 0)
-]
+/** Returns the headers that delete an account's cookies and its marker. */
+export const clear = (deps: Needs, account: string): SetCookies => {
+  const { binding, bound, unbound } = namesOf(account)
+  return [
+    ...Cookies.setForPath(renewPath)(deps, bound, "", 0),
+    ...Cookies.set(deps, binding, "", 0),
+    ...Cookies.set(deps, unbound, "", 0),
+    ...Cookies.setForScripts(deps, LoginMarkers.nameOf(account), "", 0)
+  ]
+}
 
-/** Returns the headers that set an account's cookie and its marker. `headers` are those of the request. */
-export const set = (
+const cookiesOf = (deps: Needs, marker: LoginMarkers.Marker, token: string): SetCookies => {
+  const { binding, bound, unbound } = namesOf(marker.account)
+  const forScripts = Cookies.setForScripts(
+    deps,
+    LoginMarkers.nameOf(marker.account),
+    LoginMarkers.textOf(marker),
+    seconds
+  )
+  if (!marker.isBound) return [...Cookies.set(deps, unbound, token + ending, seconds), ...forScripts]
+  return [
+    ...Cookies.setForPath(renewPath)(deps, bound, token + ending, seconds),
+    ...Cookies.set(deps, binding, bindingOf(token), seconds),
+    ...Cookies.set(deps, unbound, "", 0),
+    ...forScripts
+  ]
+}
+
+const bindSome = (deps: Needs, headers: IncomingHttpHeaders, markers: ReadonlyArray<LoginMarkers.Marker>): SetCookies =>
+  markers.flatMap((marker) => {
+    const token = marker.isBound ? undefined : tokenIn(deps, headers, marker.account)
+    return token === undefined ? [] : [cookiesOf(deps, { ...marker, isBound: true }, token)]
+  }).slice(0, boundAtOnce).flat()
+
+/**
+ * Returns the headers that set an account's cookies and its marker, and replace unbound cookies of the browser's other
+ * accounts. `headers` are those of the request.
+ */
+export const set = Effect.fnUntraced(function*(
   deps: Needs,
   headers: IncomingHttpHeaders,
   account: string,
   token: string
-): Effect.Effect<ReadonlyArray<string>> =>
-  Effect.map(Clock.currentTimeMillis, (now) => {
-    const others = LoginMarkers.markersIn(headers.cookie).filter((marker) => marker.account !== account)
-    return [
-      ...Cookies.set(deps, nameOf(account), token + ending, seconds),
-      ...Cookies.setForScripts(deps, LoginMarkers.nameOf(account), String(now), seconds),
-      ...others.length >= accountsMax ? clear(deps, others.at(-1)!.account) : []
-    ]
-  })
+): Effect.fn.Return<SetCookies, StoreError> {
+  const isBound = deps.levels !== undefined && (yield* deps.levels.allEverywhere("boundCookies"))
+  const setAt = yield* Clock.currentTimeMillis
+  const others = LoginMarkers.markersIn(headers.cookie).filter((marker) => marker.account !== account)
+  return [
+    ...cookiesOf(deps, { account, setAt, isBound }, token),
+    ...isBound ? bindSome(deps, headers, others.slice(0, accountsMax - 1)) : [],
+    ...others.length >= accountsMax ? clear(deps, others.at(-1)!.account) : []
+  ]
+})

@@ -25,7 +25,7 @@ import { anyAccount } from "../../RouteSteps.ts"
 import { isFromOwnPage } from "../Cookies.ts"
 import * as RenewalCookies from "./RenewalCookies.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "settings"> {
+interface Needs extends Pick<Deps, "accounts" | "settings">, RenewalCookies.Needs {
   readonly oauth: OAuthStore["Service"]
 }
 
