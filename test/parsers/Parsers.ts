@@ -109,7 +109,11 @@ export const parsers: ReadonlyArray<Parser> = [
   { name: "the length check of a post", lengthMax: body, read: (text) => TextLength.fitsInPost(text, 5_000) },
   { name: "a post as plain text, for pages and feeds", lengthMax: body, read: (text) => excerpt(text, 300) },
   { name: "the name of a device", lengthMax: headers, read: (text) => deviceName(text) },
-  { name: "words of a post", lengthMax: post, read: (text) => SearchText.wordsOf(text) },
+  {
+    name: "words of a post",
+    lengthMax: post,
+    read: (text) => [SearchText.wordsOf(text), SearchText.separatedWordsOf(text)]
+  },
   {
     name: "a post that filters read",
     lengthMax: post,

@@ -19,6 +19,8 @@ export type Condition =
     readonly kind: "words"
     readonly words: Words
     readonly outdated?: Words
+    /** The reading in which invisible characters separate words, if it differs. It matches too. */
+    readonly separated?: Words
     /** Other forms of a single word match too. */
     readonly anyForm?: boolean
     readonly isNot: boolean
@@ -123,7 +125,14 @@ const wordsTerm = (written: string, isNot: boolean): Term | undefined => {
   if (words.length === 0) return undefined
   // Outdated rows have no emoji, so none of them is known to match.
   const outdated = Letters.isAscii(text) || SearchText.hasEmoji(text) ? [] : needed(OutdatedText.wordsOf(text))
-  return { kind: "words", words, ...(outdated.length === 0 ? {} : { outdated }), isNot }
+  const separated = needed(SearchText.separatedWordsOf(text))
+  return {
+    kind: "words",
+    words,
+    ...(outdated.length === 0 ? {} : { outdated }),
+    ...(separated.length === 0 ? {} : { separated }),
+    isNot
+  }
 }
 
 const tagTerm = ({ tag, written }: HashtagScanner.ScannedTag, isNot: boolean): Term => {

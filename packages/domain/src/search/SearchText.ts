@@ -55,6 +55,14 @@ const skipped = new RegExp(
   "gu"
 )
 
+/** What separates words in no reading: skin tones, joiners, and the invisible spaces that Thai has for line breaks. */
+const neverSeparating = new RegExp(
+  `\\p{Emoji_Modifier}|(?<=[\\p{L}\\p{M}])\u200d|(?<=[${Scripts.stacking}])\u200b`,
+  "gu"
+)
+
+const invisibleCharacter = new RegExp(`[${Invisible.characters}]`, "u")
+
 const letters = /.\p{M}*/gu
 const unspacedCharacter = new RegExp(`[${Scripts.unspaced}]`, "u")
 const stackingCharacter = new RegExp(`[${Scripts.stacking}]`, "u")
@@ -83,20 +91,32 @@ const addWord = (words: Array<Word>, marked: string, place: number): number => {
   return place + 1
 }
 
-/** Returns the words of a text. The first one has the position `start`. */
-export const wordsOf = (text: string, start = 1): ReadonlyArray<Word> => {
+const split = (text: string, start: number, ignored: RegExp): ReadonlyArray<Word> => {
   if (Letters.isAscii(text)) {
     const plain = text.toLowerCase().match(/[a-z0-9]+/g) ?? []
     return plain.map((word, i) => ({ word: word.slice(0, lengthMax), place: start + i, isTail: false }))
   }
   const words: Array<Word> = []
   let place = start
-  for (const [found, paired, symbol] of Letters.markedForm(text).replaceAll(skipped, "").matchAll(run)) {
+  for (const [found, paired, symbol] of Letters.markedForm(text).replaceAll(ignored, "").matchAll(run)) {
     if (paired !== undefined) place = addPairs(words, paired, place)
     else if (symbol === undefined) place = addWord(words, found, place)
     else words.push({ word: symbol.slice(0, lengthMax), place: place++, isTail: false })
   }
   return words
+}
+
+/** Returns the words of a text. The first one has the position `start`. */
+export const wordsOf = (text: string, start = 1): ReadonlyArray<Word> => split(text, start, skipped)
+
+/**
+ * A character such as U+200B may stand inside a word, as `wordsOf` reads it, or between two words. Returns the second
+ * reading, or no words if both are the same.
+ */
+export const separatedWordsOf = (text: string, start = 1): ReadonlyArray<Word> => {
+  if (!invisibleCharacter.test(text)) return []
+  const [joined, separated] = [wordsOf(text), split(text, start, neverSeparating)]
+  return separated.every(({ word }, i) => word === joined[i]?.word) ? [] : separated
 }
 
 /** Returns the words of a query. OutdatedText.ts has their forms in older rows of the index. */

@@ -92,7 +92,9 @@ const initialOf = (word: string): string => word[0]! >= "\u0621" ? "" : Letters.
 /** The words of a text that may be forms of the searched ones. Only these need to be stemmed. */
 export const candidatesIn = (text: string, searched: ReadonlyArray<string>): ReadonlyArray<string> => {
   const initials = new Set(searched.map(initialOf))
-  return SearchText.wordsOf(text).map(spellingOf).filter((word) => initials.has(initialOf(word)))
+  return [...SearchText.wordsOf(text), ...SearchText.separatedWordsOf(text)].map(spellingOf).filter((word) =>
+    initials.has(initialOf(word))
+  )
 }
 
 /** The forms of a word in a post that it has found. If the post's language gives none, another one has matched. */

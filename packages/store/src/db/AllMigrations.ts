@@ -118,6 +118,7 @@ import batchesAndHolds from "./migrations/0144_batches_and_holds.ts"
 import strangerExceptions from "./migrations/0145_stranger_exceptions.ts"
 import heldMessages from "./migrations/0146_held_messages.ts"
 import crowdsAndVouching from "./migrations/0147_crowds_and_vouching.ts"
+import searchSeparators from "./migrations/0148_search_separators.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -238,5 +239,6 @@ export const migrations = {
   "0144_batches_and_holds": batchesAndHolds,
   "0145_stranger_exceptions": strangerExceptions,
   "0146_held_messages": heldMessages,
-  "0147_crowds_and_vouching": crowdsAndVouching
+  "0147_crowds_and_vouching": crowdsAndVouching,
+  "0148_search_separators": searchSeparators
 }

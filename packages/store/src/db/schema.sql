@@ -2278,6 +2278,14 @@ CREATE TABLE search_reindex (
 );
 ALTER TABLE search_reindex ADD CONSTRAINT search_reindex_pkey PRIMARY KEY (subject);
 
+-- The progress of indexing words between invisible characters after an upgrade.
+CREATE TABLE search_unseparated (
+  below bigint NOT NULL,
+  single boolean DEFAULT true NOT NULL
+);
+ALTER TABLE search_unseparated ADD CONSTRAINT search_unseparated_pkey PRIMARY KEY (single);
+ALTER TABLE search_unseparated ADD CONSTRAINT search_unseparated_single_check CHECK (single);
+
 -- The range of posts whose index entries still lack word stems.
 CREATE TABLE search_unstemmed (
   above bigint NOT NULL,

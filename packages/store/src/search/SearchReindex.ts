@@ -1,18 +1,20 @@
 /**
  * Indexes again what an earlier version indexed (db/migrations/0054_scripts.ts): names first, then posts from the
- * newest to the oldest, then their stems. Each step commits together with its progress, so any runner can continue after
- * a crash.
+ * newest to the oldest, then their stems, then words between invisible characters. Each step commits together with its
+ * progress, so any runner can continue after a crash.
  */
 import * as PostText from "@rookery/domain/internal/formatting/PostText"
+import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
 import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
+import * as SearchText from "@rookery/domain/internal/search/SearchText"
 import { tagsMax } from "@rookery/domain/internal/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
 import { int2s, int8s, texts } from "../db/Statement.ts"
 import { followSplitTag } from "./SearchRetag.ts"
-import { replace, rowsOf } from "./SearchRows.ts"
-import { isCurrent, vectorOfTerms } from "./SearchWords.ts"
+import { replace, rowsOf, searched } from "./SearchRows.ts"
+import { isCurrent, textsOf, vectorOfTerms } from "./SearchWords.ts"
 import * as Stemmers from "./Stemmers.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
@@ -27,9 +29,13 @@ interface Range {
   readonly below: bigint
 }
 
+/** Waits for the last process of 0.8, whose rows cannot be told from current ones. */
+const unseparated =
+  `SELECT below FROM search_unseparated WHERE processes_have_level(${FeatureLevels.features.invisibleSeparators})`
+
 /** Condition: `reindexStep` has work. */
 export const hasBacklog = `(EXISTS (SELECT FROM search_reindex) OR EXISTS (SELECT FROM search_unstemmed)
-  OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL))`
+  OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL) OR EXISTS (${unseparated}))`
 
 /**
  * Computes the stored column `name_words` again. This is not replicated, since other datacenters do the same. Returns
@@ -114,6 +120,25 @@ const addStems = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   return true
 })
 
+const hasSeparatedWords = (text: string): boolean => SearchText.separatedWordsOf(text).length > 0
+
+/** Rewrites only the posts with two readings. A row whose text is not here keeps its words. Returns false if none was left. */
+const addSeparatedWords = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
+  const [range] = yield* sql<Pick<Range, "below">>`${sql.literal(unseparated)}`
+  if (range === undefined) return false
+  const part = yield* sql<{ id: bigint }>`
+    SELECT post_id AS id FROM post_search WHERE post_id < ${range.below} ORDER BY post_id DESC LIMIT ${stepMax}`
+  const rows = yield* rowsOf(sql, part.map(({ id }) => id))
+  yield* replace(
+    sql,
+    rows.filter((row) => row.content !== textLocations.remote && textsOf(searched(row)).some(hasSeparatedWords))
+  )
+  yield* part.length < stepMax
+    ? sql`DELETE FROM search_unseparated`
+    : sql`UPDATE search_unseparated SET below = ${part.at(-1)!.id}`
+  return true
+})
+
 /** Runs one step. Returns false if there was nothing to do, or if another process is indexing. */
 export const reindexStep = (sql: SqlClient.SqlClient): Sql<boolean> =>
   sql.withTransaction(Effect.gen(function*() {
@@ -121,7 +146,7 @@ export const reindexStep = (sql: SqlClient.SqlClient): Sql<boolean> =>
     if (locked.length === 0) return false
     if (yield* followSplitTag(sql)) return true
     const [range] = yield* sql<Range>`SELECT subject, above, below FROM search_reindex ORDER BY subject LIMIT 1`
-    if (range === undefined) return yield* addStems(sql)
+    if (range === undefined) return (yield* addStems(sql)) || (yield* addSeparatedWords(sql))
     const checked: ReadonlyArray<{ readonly id: bigint }> = range.subject === "accounts"
       ? yield* reindexNames(sql, range)
       : range.subject === "tags"

@@ -73,6 +73,12 @@ const termsOf = (post: SearchedPost): ReadonlyArray<string> => [
 
 export const vectorOfTerms = (terms: ReadonlyArray<string>): string => [...new Set(terms)].map(quoted).join(" ")
 
+export const textsOf = (post: SearchedPost): ReadonlyArray<string> => [
+  post.spoiler,
+  PostText.wordsOf(post),
+  ...post.otherTexts
+]
+
 /** Returns the vector without stems, and the words to stem. */
 export const split = (post: SearchedPost): Stems.Words & { readonly vector: string } => {
   const places = new Map<string, Array<number>>()
@@ -87,8 +93,7 @@ export const split = (post: SearchedPost): Stems.Words & { readonly vector: stri
   }
   const language = languagesOf(post.language).at(-1)?.toLowerCase() ?? ""
   let start = 1
-  for (const text of [post.spoiler, PostText.wordsOf(post), ...post.otherTexts]) {
-    const found = SearchText.wordsOf(text, start)
+  const addAll = (found: ReadonlyArray<SearchText.Word>): void => {
     for (const { isTail, letter, marked, place, word } of found) {
       if (marked === undefined) add(word, place)
       else for (const form of Alphabets.formsOf(marked, language)) add(form, place)
@@ -96,6 +101,9 @@ export const split = (post: SearchedPost): Stems.Words & { readonly vector: stri
     }
     start = found.length === 0 ? start : found[found.length - 1]!.place + gap
   }
+  const texts = textsOf(post)
+  for (const text of texts) addAll(SearchText.wordsOf(text, start))
+  for (const text of texts) addAll(SearchText.separatedWordsOf(text, start))
   const words = [...places].map(([word, at]) => `${quoted(word)}:${at.join(",")}`)
   return { vector: [...words, vectorOfTerms(termsOf(post))].join(" "), words: [...places.keys()], language }
 }
@@ -131,7 +139,9 @@ const matching = (one: Condition): string => {
     const term = orUnless(either(one.term, one.earlier), one.outdated && quoted(one.outdated), [IndexTerms.current])
     return one.unless === undefined ? term : `(${term}) & !${quoted(one.unless)}`
   }
-  const present = orUnless(phrase(one.words), phrase(one.words, Letters.letterForm), markedLanguages)
+  const reading = (words: ReadonlyArray<SearchText.Word>): string =>
+    orUnless(phrase(words), phrase(words, Letters.letterForm), markedLanguages)
+  const present = one.separated ? `(${reading(one.words)}) | (${reading(one.separated)})` : reading(one.words)
   return orUnless(present, one.outdated && phrase(one.outdated), [IndexTerms.current])
 }
 

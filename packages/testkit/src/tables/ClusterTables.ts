@@ -64,6 +64,10 @@ export const tables: Readonly<Record<string, Table>> = {
     purpose: "Ranges of ids that must be indexed again after an upgrade.",
     technical: "subject above below"
   },
+  search_unseparated: {
+    purpose: "The progress of indexing words between invisible characters after an upgrade.",
+    technical: "below single"
+  },
   search_unstemmed: {
     purpose: "The range of posts whose index entries still lack word stems.",
     technical: "above below single"

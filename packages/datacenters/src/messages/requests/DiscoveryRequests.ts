@@ -27,6 +27,7 @@ const Condition = Schema.Union([
     kind: Schema.Literal("words"),
     words: List(Word),
     outdated: maybe(List(Word)),
+    separated: maybe(List(Word)),
     anyForm: maybe(Flag),
     isNot: Flag
   }),

@@ -1,0 +1,53 @@
+/** An invisible character may separate two words, or stand inside one. */
+import { assert, layer } from "@effect/vitest"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import migration from "../../src/db/migrations/0148_search_separators.ts"
+import { hasBacklog } from "../../src/search/SearchReindex.ts"
+import * as Database from "../Database.ts"
+import { catchUp, findAll, postAt } from "./SearchFixture.ts"
+
+layer(Database.layer, { excludeTestServices: true })("invisible characters in search", (it) => {
+  it.effect("posts and queries have both readings", () =>
+    Effect.gen(function*() {
+      const ann = yield* Database.account()
+      const ids = []
+      for (const sign of "\u200b\u200c\u200e\u200f\u061c\u202c\u2063\u2069\ufeff\u0085") {
+        ids.unshift((yield* postAt(ann, Date.now(), `ripe plums${sign}pears today, мир${sign}труд`)).id)
+      }
+      const spaced = yield* postAt(ann, Date.now(), "red wine")
+      yield* catchUp
+      for (const query of ["plums", "pears", "труд", '"ripe plums pears today"', '"ripe plumspears today"']) {
+        assert.deepStrictEqual(yield* findAll(ann.id, query), ids, query)
+      }
+      assert.isEmpty(yield* findAll(ann.id, '"миртруд ripe"'))
+      assert.deepStrictEqual(yield* findAll(ann.id, "red\u200bwine"), [spaced.id])
+      assert.deepStrictEqual(yield* findAll(ann.id, "wi\u200bne"), [spaced.id])
+    }))
+
+  it.effect("what 0.8 has indexed, also during the upgrade, is indexed again once it has stopped", () =>
+    Effect.gen(function*() {
+      const [sql, ann] = [yield* SqlClient.SqlClient, yield* Database.account()]
+      const indexJoined = Effect.gen(function*() {
+        const { id } = yield* postAt(ann, Date.now(), "kiwimango")
+        yield* catchUp
+        yield* sql`UPDATE posts SET text = ${"kiwi\u200bmango"} WHERE id = ${id}`
+        return id
+      })
+      const before = yield* indexJoined
+      // More than one step takes.
+      yield* sql`
+        INSERT INTO post_search (post_id, author, visibility, version, words)
+        SELECT ${before}::bigint + 5000 + n, ${ann.id}, 0, 1, '=2 ~en' FROM generate_series(1, 600) n`
+      yield* sql`INSERT INTO machine_leases (machine, holder, marked_holder, expires_at)
+        VALUES (900, 'earlier', 'earlier', millis_of(now()) + 600000)`
+      yield* Effect.andThen(sql`DROP TABLE search_unseparated`, migration)
+      const during = yield* indexJoined
+      const state = Effect.all([findAll(ann.id, "mango"), sql`SELECT ${sql.literal(hasBacklog)} AS busy`])
+      assert.deepStrictEqual(yield* state, [[], [{ busy: false }]])
+
+      yield* sql`DELETE FROM machine_leases WHERE machine = 900`
+      yield* catchUp
+      assert.deepStrictEqual(yield* state, [[during, before], [{ busy: false }]])
+    }))
+})
