@@ -29,7 +29,7 @@ const story = async ({ ann, bob, cat, eve, fay, mona, settle }: Cast.Cast) => {
   await ann("PUT v2/notifications/policy", { for_private_mentions: "filter" })
   await message(bob, "@ann Yes", { in_reply_to_id: (await message(ann, "@bob Tea?")).id })
   await message(mona, "@ann About your report")
-  await message(fay, "@ann Hello")
+  const hello = await message(fay, "@ann Hello")
   assert.deepStrictEqual(await inbox(), ["bob mona", "fay", "ann bob mona"])
   await ann("POST v1/notifications/requests/accept", await requests())
 
@@ -46,6 +46,13 @@ const story = async ({ ann, bob, cat, eve, fay, mona, settle }: Cast.Cast) => {
   assert.deepStrictEqual(await inbox(), ["bob mona", "cat fay", "ann bob mona"])
   await ann("DELETE x/safety_mode")
   await post(cat, "Sorry", { in_reply_to_id: id })
+
+  await ann("POST v1/notifications/clear")
+  await ann("POST v1/notifications/requests/accept", await requests())
+  await ann("PUT x/safety_mode", { duration: "day" })
+  assert.deepStrictEqual(await inbox(), ["", "", "ann bob fay mona"])
+  await fay(`PUT v1/statuses/${hello.id}`, { status: "@ann @cat An insult" })
+  assert.deepStrictEqual(await inbox(), ["", "fay", "ann bob mona"])
   await settle()
 }
 

@@ -10,6 +10,7 @@ import * as IdLead from "@rookery/store/internal/clock/IdLead"
 import { bools, int8s } from "@rookery/store/internal/db/Statement"
 import * as Fanouts from "@rookery/store/internal/notifications/Fanouts"
 import { notificationKind, withdrawNotifications } from "@rookery/store/internal/notifications/NotificationWrites"
+import { holdEdited } from "@rookery/store/internal/notifications/SafetyModes"
 import { taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
 import { reachesFollowers, stored } from "@rookery/store/internal/posts/AudienceSql"
 import { changeKinds, tagsOfChanged } from "@rookery/store/internal/posts/PostChanges"
@@ -180,12 +181,15 @@ const leaveConversations = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Rep
     ), ${deleteFromConversations(sql)} SELECT`
 }
 
-/** Call it before `update`. A new version with the same time of its edit, as for a link's card, notifies nobody. */
-const notifyReposters = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => sql`
-    WITH ${inputOf(sql, changes)}, changed AS MATERIALIZED (
+/** The CTE `changed`, for use before `update`. A version with the same time of its edit, as for a link's card, is no edit. */
+const editedByAuthors = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => sql`
+    ${inputOf(sql, changes)}, changed AS MATERIALIZED (
       SELECT p.id, p.author, p.parts FROM input i JOIN posts p ON ${sql.literal(unprunedMatch("p.id", "i.id"))}
       WHERE ${sql.literal(editedAt)} > coalesce(p.edited_at, '-infinity')
-    ) ${sql.literal(Fanouts.notifyReposters)}`
+    )`
+
+const notifyReposters = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) =>
+  sql`WITH ${editedByAuthors(sql, changes)} ${sql.literal(Fanouts.notifyReposters)}`
 
 const update = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => sql`
     WITH ${inputOf(sql, changes)}, changed AS (
@@ -335,6 +339,7 @@ export const posts = (
     const fanned = fresh.length > 0
       ? yield* insert(sql, fresh, now, selection.isSparse ? sharedRow : rowForEach("fanned i"))
       : []
+    if (edited.length > 0) yield* holdEdited(sql, sql`WITH ${editedByAuthors(sql, edited)} SELECT id FROM changed`)
     yield* leaveConversations(sql, edited)
     if (edited.length > 0) yield* Effect.andThen(notifyReposters(sql, edited), update(sql, edited))
     const known = set.Post.filter((change) => isInGroup(change) && standing.has(change.id))

@@ -70,6 +70,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     ofPost: (post: PostId, accounts: ReadonlyArray<AccountId>) => sql<Conversation>`
       ${from} JOIN conversation_posts t ON t.conversation = v.id
       WHERE t.post_id = ${post} AND v.account = ANY(${int8s(accounts)}) AND v.last_post IS NOT NULL`,
+    /** Returns those of the accounts who have the message, unless their safety mode keeps its author out. */
+    recipientsOfEdit: (post: PostId, accounts: ReadonlyArray<AccountId>): Sql<ReadonlySet<AccountId>> =>
+      Effect.map(
+        sql<{ account: AccountId }>`
+          SELECT v.account FROM post_by_id(${post}) p, conversations v JOIN conversation_posts t ON t.conversation = v.id
+          WHERE t.post_id = ${post} AND v.account = ANY(${int8s(accounts)}) AND NOT keeps_out(v.account, p.author)`,
+        (rows) => new Set(rows.map(({ account }) => account))
+      ),
     /** Returns undefined if the account has no such conversation. */
     setUnread: (account: AccountId, id: bigint, unread: boolean): Sql<Conversation | undefined> =>
       Effect.map(
@@ -82,8 +90,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     remove: (account: AccountId, id: bigint) =>
       Effect.map(
         sql`
-          WITH gone AS (DELETE FROM conversations WHERE id = ${id} AND account = ${account} RETURNING id), posts AS (
-            DELETE FROM conversation_posts t USING gone WHERE t.conversation = gone.id
+          WITH gone AS (DELETE FROM conversations WHERE id = ${id} AND account = ${account} RETURNING id, people), posts AS (
+            DELETE FROM conversation_posts t USING gone WHERE t.conversation = gone.id RETURNING t.post_id
+          ), discarded AS (
+            -- A message with a filtered notification would otherwise count as held.
+            UPDATE notifications SET discarded = true
+            WHERE account = ${account} AND from_account = ANY(ARRAY(SELECT unnest(people) FROM gone)) AND filtered
+              AND object IN (SELECT post_id FROM posts)
           )
           SELECT 1 FROM gone`,
         (rows) => rows.length > 0

@@ -75,14 +75,16 @@ const requestOf = (row: RequestRow): NotificationRequest => ({
 /** Clearing notifications or muting a thread hides no message in a conversation, so it hides no held message either. */
 const isWaiting = `CASE WHEN ${Holds.holdsMessage} THEN hears(n.account, n.from_account) ELSE ${visibleCondition} END`
 
+const isWaitingMessage = `${Holds.holdsMessage} AND hears(n.account, n.from_account)`
+
 /** Selects the notifications that the request `r` holds back, without those that the database knows to be hidden. */
-const heldBy = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment => sql`
+const heldBy = (sql: SqlClient.SqlClient, account: AccountId, which = isWaiting): Statement.Fragment => sql`
     SELECT n.* FROM notifications n WHERE n.account = r.account AND n.from_account = r.from_account AND n.filtered
-      AND ${sql.literal(isWaiting)} AND ${hasVisiblePost(sql, { viewer: account, context: "named" })}`
+      AND ${sql.literal(which)} AND ${hasVisiblePost(sql, { viewer: account, context: "named" })}`
 
 /** Condition for `notification_requests r`: the request waits for a decision, and holds something back. */
-const pending = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment =>
-  sql`r.account = ${account} AND NOT r.dismissed AND EXISTS (${heldBy(sql, account)} OFFSET 0)`
+const pending = (sql: SqlClient.SqlClient, account: AccountId, which = isWaiting): Statement.Fragment =>
+  sql`r.account = ${account} AND NOT r.dismissed AND EXISTS (${heldBy(sql, account, which)} OFFSET 0)`
 
 /** Condition for `notification_requests r`. An accepted sender needs a new decision only after safety mode held them. */
 const undecided = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment =>
@@ -92,9 +94,13 @@ const undecided = (sql: SqlClient.SqlClient, account: AccountId): Statement.Frag
 export const summaryMax = 100
 const heldMax = 1_000
 
-const heldCount = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment => sql`CROSS JOIN LATERAL (
+const heldCount = (
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  which = isWaiting
+): Statement.Fragment => sql`CROSS JOIN LATERAL (
       SELECT count(*) AS count, max(nullif(n.object, 0)) AS last
-      FROM (${heldBy(sql, account)} ORDER BY n.id DESC LIMIT ${heldMax}) n
+      FROM (${heldBy(sql, account, which)} ORDER BY n.id DESC LIMIT ${heldMax}) n
     ) held`
 
 const makePolicy = (sql: SqlClient.SqlClient) => {
@@ -152,11 +158,11 @@ const makePolicy = (sql: SqlClient.SqlClient) => {
 }
 
 const makeRequests = (sql: SqlClient.SqlClient) => {
-  const select = (account: AccountId, where: Statement.Fragment) => sql<RequestRow>`
+  const select = (account: AccountId, where: Statement.Fragment, which = isWaiting) => sql<RequestRow>`
     SELECT r.id, r.from_account AS "from", r.created_at AS "createdAt", r.updated_at AS "updatedAt",
       held.count AS notifications, held.last AS "lastPost"
-    FROM notification_requests r ${heldCount(sql, account)}
-    WHERE ${pending(sql, account)} AND ${where}`
+    FROM notification_requests r ${heldCount(sql, account, which)}
+    WHERE ${pending(sql, account, which)} AND ${where}`
 
   const held = (account: AccountId, ids: ReadonlyArray<bigint>, limit: number) =>
     Effect.map(
@@ -167,8 +173,8 @@ const makeRequests = (sql: SqlClient.SqlClient) => {
       (rows) => rows.map(notificationOf)
     )
 
-  const requests = (account: AccountId, query: CursorQuery) =>
-    Effect.map(select(account, pageBy(sql, "r.id", query)), (rows) => newestFirst(query, rows).map(requestOf))
+  const requests = (account: AccountId, query: CursorQuery, which = isWaiting) =>
+    Effect.map(select(account, pageBy(sql, "r.id", query), which), (rows) => newestFirst(query, rows).map(requestOf))
 
   const settle = (account: AccountId, ids: ReadonlyArray<bigint>, column: "accepted" | "dismissed") => {
     const isSettled = sql`n.account = ${account} AND n.from_account = ANY(ARRAY(SELECT from_account FROM settled))`
@@ -204,6 +210,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** Returns the requests that hold something back, newest first. */
       requests: (account: AccountId, query: CursorQuery): Sql<ReadonlyArray<NotificationRequest>> =>
         requests(account, query),
+      /** The same for messages alone: other notifications count neither in `notifications` nor as `lastPost`. */
+      messageRequests: (account: AccountId, query: CursorQuery): Sql<ReadonlyArray<NotificationRequest>> =>
+        requests(account, query, isWaitingMessage),
       request: (account: AccountId, id: bigint): Sql<NotificationRequest | undefined> =>
         Effect.map(select(account, sql`r.id = ${id}`), ([row]) => row && requestOf(row)),
       /** Returns what these requests hold back, newest first, at most `limit` notifications of each. */

@@ -3,7 +3,7 @@
  * A part of `NotificationPolicyStore`.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { markerTimelines } from "@rookery/domain/internal/notifications/Notification"
+import { markerTimelines, numberOf } from "@rookery/domain/internal/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
@@ -63,6 +63,28 @@ const holdAll = Effect.fnUntraced(
     }
   }
 )
+
+const notificationOfPost = uniqueLookup("notifications", {
+  account: "reader.account",
+  kind: "kinds.kind::smallint",
+  object: "p.id",
+  from_account: "p.author"
+})
+
+/**
+ * An edit puts new text into notifications and conversations. This moves the posts to the requests of those mentioned
+ * or quoted people whose safety mode keeps the author out. `posts` selects ids. Call it before the edit.
+ */
+export const holdEdited = (sql: SqlClient.SqlClient, posts: Statement.Fragment): Sql<void> => {
+  const chosen = sql`
+    SELECT k.account, k.id FROM (${posts}) AS edited (id), post_by_id(edited.id) p, LATERAL (
+      SELECT account FROM post_mentions WHERE post_id = p.id
+      UNION SELECT o.author FROM quotes q, post_by_id(q.quoted) o WHERE q.post_id = p.id
+    ) reader, (VALUES (${numberOf("mention")}::int), (${numberOf("quote")}::int)) AS kinds (kind),
+      LATERAL ${sql.literal(notificationOfPost)} k
+    WHERE keeps_out(reader.account, p.author)`
+  return Effect.asVoid(sql`WITH ${Holds.hold(sql, chosen)} SELECT`)
+}
 
 export const make = (sql: SqlClient.SqlClient) => ({
   ...operations("NotificationPolicyStore", {

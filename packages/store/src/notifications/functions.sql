@@ -307,6 +307,7 @@ BEGIN
 END $function$;
 
 -- Writes the notifications of one slice, and returns the new ones. No policy applies, since people have asked for these.
+-- Safety mode applies to edits, which a stranger can repeat at will.
 CREATE FUNCTION notify_slice(work notification_fanouts, people bigint[], objects bigint[])
  RETURNS SETOF notifications
  LANGUAGE plpgsql
@@ -315,6 +316,7 @@ BEGIN
   RETURN QUERY INSERT INTO notifications AS n (account, kind, object, from_account)
   SELECT c.account, work.kind, c.object, work.author FROM unnest(people, objects) AS c (account, object)
   WHERE hears(c.account, work.author) AND silences_group(c.account, work.group_id) IS NOT TRUE
+    AND (work.kind = 6 OR NOT keeps_out(c.account, work.author))
   ORDER BY c.account, c.object
   ON CONFLICT (account, kind, object, from_account) DO UPDATE
     SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false WHERE n.kind <> 6

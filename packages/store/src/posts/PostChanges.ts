@@ -16,6 +16,7 @@ import { isFree } from "../media/PublishMedia.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import { notifyReposters } from "../notifications/Fanouts.ts"
 import { insertNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
+import { holdEdited } from "../notifications/SafetyModes.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import { changePoll } from "../polls/PollWrites.ts"
 import { isMessageOrInPrivateGroup, isPublic } from "./AudienceSql.ts"
@@ -124,6 +125,7 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
     const names = texts((change.mentions ?? []).map(storable))
     const parts = change.parts === undefined ? change.partsBefore : change.parts
     const tags = texts(Feeds.tagsWithText({ text: storable(change.text), parts }))
+    yield* holdEdited(sql, sql`SELECT ${id}::bigint`)
     const [queued] = yield* sql<OutboxId>`
       WITH fence AS MATERIALIZED (
         SELECT id, author, version, text, spoiler, sensitive, media, coalesce(edited_at, to_timestamp(0)) AS at FROM posts

@@ -1,6 +1,7 @@
 /** Parts of the publishing statement for mentions, hashtags and direct conversations. */
 import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import type { SqlClient, Statement } from "effect/sql"
+import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { int8s, storable, texts } from "../db/Statement.ts"
 import { isMessage } from "./AudienceSql.ts"
 import type { PublishRow } from "./PostTypes.ts"
@@ -63,7 +64,11 @@ export const storedAsAccepted = (sql: SqlClient.SqlClient, ids: Statement.Fragme
       SELECT a.id AS post_id, (m->>'id')::bigint AS account FROM accepted a, jsonb_array_elements(a.mentions) m
     )`
 
-const isAuthorOrNotified = `CASE WHEN who.account = t.author THEN NOT is_remote(t.author)
+const followOfAuthor = uniqueLookup("follows", { follower: "who.account", followee: "t.author" })
+
+/** If the recipient follows the author, the policy applies only to the notification. */
+const getsMessage = `CASE WHEN who.account = t.author THEN NOT is_remote(t.author)
+  WHEN ${hasRow(`${followOfAuthor} f`, "f.active")} THEN hears(who.account, t.author)
   ELSE mention_verdict(who.account, t.author, t.post_id, t.thread, true) = 0 END`
 
 /**
@@ -73,7 +78,7 @@ const isAuthorOrNotified = `CASE WHEN who.account = t.author THEN NOT is_remote(
  */
 export const insertConversations = (
   sql: SqlClient.SqlClient,
-  receives: Statement.Fragment = sql.literal(isAuthorOrNotified)
+  receives: Statement.Fragment = sql.literal(getsMessage)
 ): Statement.Fragment => sql`
     talk AS MATERIALIZED (
       SELECT a.id AS post_id, a.author, coalesce(a.thread, a.id) AS thread, ARRAY(

@@ -122,7 +122,7 @@ export const tables: Readonly<Record<string, Table>> = {
       move: "staysWithPosts",
       download: "aboutOthers"
     }],
-    technical: "id account group_key filtered arrived withdrawn merged"
+    technical: "id account group_key filtered arrived withdrawn merged discarded"
   },
   notification_policies: {
     purpose: "Whose notifications a person accepts.",

@@ -93,6 +93,7 @@ export const notifications = async ({ ann, bob, cat, dan, eve, fay, members }: C
   for (const stranger of [ann, cat, dan, eve]) await post(stranger, `@fay it is me, ${stranger.self.username}`)
   await fay("GET v2/notifications/policy")
   await fay.vary("v1/notifications/requests", paging)
+  await fay.vary("x/conversations/requests", paging)
   for (const version of ["v1", "v2"]) {
     for (const part of ["", "/unread_count"]) await fay.vary(`${version}/notifications${part}`, "include_filtered=true")
   }
@@ -107,7 +108,7 @@ export const notifications = async ({ ann, bob, cat, dan, eve, fay, members }: C
   await fay("PATCH v2/notifications/policy", { for_not_following: "accept" })
   await fay("POST x/notifications/requests/block", { id: [a] })
   await fay("POST v1/notifications/clear")
-  await fay("PUT x/safety_mode", { duration: "day" }, { steady: Object.keys })
+  await fay("PUT x/safety_mode", { duration: "day", hold_recent: true }, { steady: Object.keys })
   await fay("GET x/safety_mode")
   await fay("DELETE x/safety_mode")
   await fay("GET x/safety_mode")

@@ -12,7 +12,7 @@ import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
-import { documented, personal, type Route } from "../../http/Route.ts"
+import { documented, personal, type Request, type Route } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
@@ -102,14 +102,25 @@ const present = (deps: Needs, me: Account, requests: ReadonlyArray<NotificationR
     })
   })
 
+const pageAnswer = (deps: Needs, request: Request, me: Account, found: ReadonlyArray<NotificationRequest>) => {
+  const cursors = LinkHeader.cursorsOf(found.map(({ id }) => ({ cursor: id })))
+  const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
+  return Effect.map(present(deps, me, found), (entities) => ({ ...Answer.json(entities), link }))
+}
+
 const list = (deps: Needs) =>
   personal("GET", "/api/v1/notifications/requests", "read:notifications", (request, me) =>
     Effect.gen(function*() {
-      const found = yield* NotificationRequests.page(deps, me, pageOf(yield* decodePage(request.fields)))
-      const [first, last] = [found[0]?.id, found[found.length - 1]?.id]
-      const cursors = first === undefined || last === undefined ? undefined : { first, last }
-      const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
-      return { ...Answer.json(yield* present(deps, me, found)), link }
+      const query = pageOf(yield* decodePage(request.fields))
+      return yield* pageAnswer(deps, request, me, yield* NotificationRequests.page(deps, me, query))
+    }))
+
+/** As in conversations, the viewer's filters hide no message. */
+const listWithMessages = (deps: Needs) =>
+  personal("GET", "/api/x/conversations/requests", "read:notifications", (request, me) =>
+    Effect.gen(function*() {
+      const query = pageOf(yield* decodePage(request.fields))
+      return yield* pageAnswer(deps, request, me, yield* deps.notificationPolicies.messageRequests(me.id, query))
     }))
 
 const read = (deps: Needs) =>
@@ -171,6 +182,11 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   ),
   documented(list(deps), {
     summary: "Accounts whose notifications my policy has filtered",
+    input: decodePage,
+    answer: Output.paged(NotificationSchemas.NotificationRequest)
+  }),
+  documented(listWithMessages(deps), {
+    summary: "The notification requests that hold messages, each with their number and the newest",
     input: decodePage,
     answer: Output.paged(NotificationSchemas.NotificationRequest)
   }),

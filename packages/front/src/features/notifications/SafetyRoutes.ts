@@ -23,7 +23,10 @@ const path = "/api/x/safety_mode"
 /** Blocks of one request that wait for another datacenter at the same time. */
 const blocksAtOnce = 8
 
-const decodeDuration = Input.decoder(Schema.Struct({ duration: Schema.Literals(SafetyMode.durations) }))
+const decodeStart = Input.decoder(Schema.Struct({
+  duration: Schema.Literals(SafetyMode.durations),
+  hold_recent: Schema.optionalKey(Input.Flag)
+}))
 const decodeIds = Input.decoder(Schema.Struct({ id: Input.listOf(Input.Id, SafetyMode.blocksMax) }))
 
 const State = Output.object({ ends_at: Output.about(Output.orNull(Output.Time), "Null while safety mode is off") })
@@ -36,10 +39,11 @@ const read = (deps: Needs) => personal("GET", path, "read:accounts", (_, me) => 
 const start = (deps: Needs) =>
   personal("PUT", path, "write:accounts", (request, me) =>
     Effect.gen(function*() {
-      const { duration } = yield* decodeDuration(request.fields)
+      const { duration, hold_recent: holdsRecent } = yield* decodeStart(request.fields)
       yield* LevelGates.check(deps.levels, "safetyMode")
       yield* deps.notificationPolicies.startSafetyMode(me.id, SafetyMode.hours[duration])
       yield* deps.notificationPolicies.holdUnread(me.id)
+      if (holdsRecent === true) yield* deps.notificationPolicies.holdRecent(me.id)
       return yield* stateAnswer(deps, me)
     }))
 
@@ -69,7 +73,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(read(deps), { summary: "When my safety mode ends", answer: State }),
   documented(start(deps), {
     summary: "For a while, let only the staff and people whom I follow reply, quote, message or notify",
-    input: decodeDuration,
+    input: decodeStart,
+    fields: { hold_recent: "Also move what strangers sent in the last day to the requests, although it is read" },
     answer: State
   }),
   documented(end(deps), { summary: "End my safety mode", answer: State }),

@@ -157,11 +157,11 @@ const sendConversations = Effect.fnUntraced(function*(
   return outcomes.includes("unavailable") ? "unavailable" : "done"
 })
 
-/** Leaves out those whose conversations lack the message: an edit must not show what their policy has kept away. */
+/** An edit must not show what a recipient's policy or safety mode keeps away. */
 const receiversOf = (deps: PublicTimelineDeps, post: bigint, clients: ReadonlyArray<Client.Client>) =>
   Effect.map(
-    deps.conversations.ofPost(PostId.make(post), clients.map(({ account }) => account.id)),
-    (rows) => clients.filter((client) => rows.some((row) => row.account === client.account.id))
+    deps.conversations.recipientsOfEdit(PostId.make(post), clients.map(({ account }) => account.id)),
+    (recipients) => clients.filter(({ account }) => recipients.has(account.id))
   )
 
 const apply = (deps: PublicTimelineDeps, event: PublicTimelineEvent): Effect.Effect<void> => {

@@ -136,6 +136,7 @@ export const make = (client: Client) =>
       for (const verb of ["favourite", "reblog"]) yield* act(friend, `statuses/${post}/${verb}`)
       yield* client.ok("PUT", `/api/x/statuses/${post}/reaction`, { token: friend.token, json: { emoji: "🎉" } })
       yield* client.post(friend, "@mona shall we walk?", { visibility: "direct" })
+      yield* client.post(friend, "@hera at five?", { visibility: "direct" })
       yield* client.post(friend, "@hera shall we walk?", { quoted_status_id: post })
       for (const verb of ["mute", "block"]) yield* act(sam, `accounts/${friend.id}/${verb}`)
       yield* act(hera, "reports", { account_id: friend.id })
@@ -206,6 +207,7 @@ export const make = (client: Client) =>
         `/api/x/statuses/${post}/reacted_by?emoji=${encodeURIComponent("🎉")}`
       ),
       "GET /api/x/sanctions": sams("/api/x/sanctions"),
+      "GET /api/x/conversations/requests": heras("/api/x/conversations/requests"),
       "GET /api/x/conversations/statuses": monas(`/api/x/conversations/statuses?account_ids[]=${friends[0]!.id}`),
       "GET /api/x/admin/reports": monas("/api/x/admin/reports"),
       "GET /api/x/admin/log": monas("/api/x/admin/log"),

@@ -1,9 +1,23 @@
-/** Tells a held message that its recipient has discarded from one whose notification was only cleared. */
+/** Held messages outlast their notifications, and safety mode also applies to notifications of edits. */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 const statements = [
-  "ALTER TABLE notifications ADD COLUMN discarded boolean NOT NULL DEFAULT false"
+  "ALTER TABLE notifications ADD COLUMN discarded boolean NOT NULL DEFAULT false",
+  `INSERT INTO table_fills SELECT 'cleared_messages', min(account), min(account) - 1, max(account)
+   FROM notification_requests HAVING min(account) IS NOT NULL`,
+  `CREATE OR REPLACE FUNCTION notify_slice(work notification_fanouts, people bigint[], objects bigint[])
+RETURNS SETOF notifications LANGUAGE plpgsql AS $$
+BEGIN
+  RETURN QUERY INSERT INTO notifications AS n (account, kind, object, from_account)
+  SELECT c.account, work.kind, c.object, work.author FROM unnest(people, objects) AS c (account, object)
+  WHERE hears(c.account, work.author) AND silences_group(c.account, work.group_id) IS NOT TRUE
+    AND (work.kind = 6 OR NOT keeps_out(c.account, work.author))
+  ORDER BY c.account, c.object
+  ON CONFLICT (account, kind, object, from_account) DO UPDATE
+    SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false WHERE n.kind <> 6
+  RETURNING n.*;
+END $$`
 ]
 
 export default Effect.flatMap(

@@ -4,6 +4,7 @@
  */
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
+import * as ClearedMessages from "../../notifications/ClearedMessages.ts"
 import * as NotificationRanges from "../../notifications/Ranges.ts"
 import { reachesFollowersInCatalog } from "../../posts/AudienceSql.ts"
 import * as EarlyReplies from "../../posts/EarlyReplies.ts"
@@ -53,7 +54,8 @@ const all: ReadonlyArray<Change> = [
     name: "newcomer_mentions_unreviewed",
     table: "newcomer_mentions",
     shape: "USING btree (sender) WHERE ((NOT held) AND (NOT in_crowd))"
-  })
+  }),
+  TableFill.of(ClearedMessages.table)
 ]
 
 /** Between two steps, so that they never keep a server busy. */
