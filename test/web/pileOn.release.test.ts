@@ -32,3 +32,28 @@ it("a pile-on leaves its target the requests to turn on safety mode", async () =
   await page.getByText("@crowd119").first().waitFor()
   assert.isEmpty([...refused, ...problems])
 }, 300_000)
+
+it("safety mode moves read messages to the requests in Messages, where a selection is accepted", async () => {
+  for (const name of ["marta", "lena"]) {
+    const { id } = await callAs(site(), name, "GET", "accounts/verify_credentials")
+    await callAs(site(), "ada", "POST", `accounts/${id}/unfollow`)
+    await callAs(site(), name, "POST", "statuses", { status: "@ada A question", visibility: "direct" })
+  }
+  const [newest] = await callAs(site(), "ada", "GET", "notifications")
+  await callAs(site(), "ada", "POST", "markers", { notifications: { last_read_id: newest.id } })
+  const { page, problems } = await visitAs(site(), "ada", "/settings/notifications")
+  await page.getByRole("button", { name: /a day/ }).click()
+  await page.getByRole("button", { name: "Turn off" }).waitFor()
+  await page.locator(".menu a[href='/notifications']").click()
+  await page.getByRole("link", { name: "Mentions" }).waitFor()
+  await page.getByText("Safety mode is on until").filter({ visible: true }).waitFor()
+  await page.locator(".menu a[href='/conversations']").click()
+  await page.getByRole("link", { name: "Requests (2)" }).click()
+  await page.getByRole("checkbox", { name: "@marta" }).check()
+  await page.getByRole("button", { name: "Accept (1)" }).click()
+  await page.getByRole("checkbox", { name: "@marta" }).waitFor({ state: "detached" })
+  await page.goBack()
+  await page.getByRole("link", { name: "Requests (1)" }).waitFor()
+  await page.getByRole("link", { name: "A question" }).waitFor()
+  assert.isEmpty(problems)
+}, 120_000)

@@ -69,7 +69,10 @@ interface Additions {
     }
   }
   readonly admin: { readonly groups: GroupSearch }
-  readonly conversations: { readonly statuses: { readonly list: { readonly $raw: ReadHistory } } }
+  readonly conversations: {
+    readonly statuses: { readonly list: { readonly $raw: ReadHistory } }
+    readonly requests: Pick<mastodon.rest.Client["v1"]["notifications"]["requests"], "list">
+  }
   readonly timelines: {
     readonly home: {
       readonly explain: { readonly fetch: (params: { readonly statusId: string }) => Promise<Explanation> }

@@ -8,7 +8,7 @@ import { type Group, groupsOf, type Kind } from "../notifications/Groups.ts"
 import { readParents } from "../timelines/Parents.ts"
 import type { Api } from "./Api.ts"
 import { isNewer } from "./Ids.ts"
-import { type Cursor, nextOf, type Page, partialOf, readPage } from "./Pages.ts"
+import { type Cursor, nextOf, type Page, partialOf } from "./Pages.ts"
 import { postQuery } from "./Queries.ts"
 
 export const shows = ["all", "mentions", "likes", "reposts", "follows"] as const
@@ -125,11 +125,3 @@ export const readMarkerQuery = (api: Api) =>
 
 export const notificationPolicyQuery = (api: Api) =>
   queryOptions({ queryKey: ["notifications", "policy"], queryFn: () => api.v2.notifications.policy.fetch() })
-
-export const notificationRequestsQuery = (api: Api) =>
-  infiniteQueryOptions({
-    queryKey: ["notifications", "requests"],
-    queryFn: ({ pageParam }) => readPage(api.v1.notifications.requests.list.$raw, pageParam),
-    initialPageParam: undefined as Cursor | undefined,
-    getNextPageParam: (page) => page.next
-  })

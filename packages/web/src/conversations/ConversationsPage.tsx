@@ -6,8 +6,10 @@ import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { unlessMissing } from "../api/Errors.ts"
 import { conversationsQuery } from "../api/ListQueries.ts"
+import { itemsOf } from "../api/Pages.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { kindOf } from "../media/Kind.ts"
+import { requestsQuery } from "../notifications/Requests.ts"
 import { ask } from "../parts/Ask.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Icon } from "../parts/Icon.tsx"
@@ -93,17 +95,31 @@ const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
   )
 }
 
+/** The number of people whose messages are held, such as `2` or `20+`. Undefined if there are none. */
+const useRequestCount = (): string | undefined => {
+  const { data, hasNextPage } = useInfiniteQuery(requestsQuery(useApi(), "messages"))
+  const count = data === undefined ? 0 : itemsOf(data).length
+  return count === 0 ? undefined : `${count}${hasNextPage ? "+" : ""}`
+}
+
 export default function ConversationsPage(): ReactNode {
   const words = useWords()
   const texts = conversationsOf(words)
   const query = useInfiniteQuery(conversationsQuery(useApi()))
   const chats = useChats()
-  const isEmpty = query.data !== undefined && chats.length === 0 && !query.hasNextPage
+  const requests = useRequestCount()
+  const isEmpty = query.data !== undefined && chats.length === 0 && !query.hasNextPage && requests === undefined
   return (
     <>
       <PageHeader title={words.messagesTitle}>
         {!isEmpty && <a className="button button-main" href="/conversations/new">{texts.write}</a>}
       </PageHeader>
+      {requests !== undefined && (
+        <a className="line-link" href="/notifications/requests?show=messages">
+          <strong>{texts.requests(requests)}</strong>
+          <Icon name="caretRight" />
+        </a>
+      )}
       <PartialNote of={query.data?.pages ?? []} />
       <Loaded query={query}>
         {() =>

@@ -1,19 +1,20 @@
-/** Dismisses the selected notification requests, or blocks their senders. */
+/** Accepts or dismisses the selected notification requests, or blocks their senders. */
 import { blocksMax } from "@rookery/domain/internal/notifications/SafetyMode"
 import { useInfiniteQuery, useMutation, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { removeAuthor } from "../api/Cache.ts"
-import { notificationRequestsQuery } from "../api/NotificationQueries.ts"
 import { relationshipQuery } from "../api/Queries.ts"
 import { ask } from "../parts/Ask.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
+import { type RequestList, requestsQuery } from "./Requests.ts"
 import { notifiedOf } from "./Texts.ts"
 
 interface BulkActionsProps {
+  readonly list: RequestList
   /** Ids of requests. Those that have left the list do not count. */
   readonly selected: ReadonlySet<string>
   readonly onSelect: (ids: ReadonlySet<string>) => void
@@ -22,15 +23,21 @@ interface BulkActionsProps {
 /** "Select all" loads this many more pages at most, to stay well within a token's rate limit. */
 const pagesMax = 24
 
-const paths = { block: "/api/x/notifications/requests/block", dismiss: "/api/v1/notifications/requests/dismiss" }
+const paths = {
+  accept: "/api/v1/notifications/requests/accept",
+  block: "/api/x/notifications/requests/block",
+  dismiss: "/api/v1/notifications/requests/dismiss"
+}
 
-export const BulkActions = ({ onSelect, selected }: BulkActionsProps): ReactNode => {
+const affected = [["account"], ["notifications"], ["notified"], ["people"], ["posts", "messages"]]
+
+export const BulkActions = ({ list, onSelect, selected }: BulkActionsProps): ReactNode => {
   const words = useWords()
   const texts = notifiedOf(words).bulk
   const api = useApi()
   const call = useAdmin()
   const queries = useQueryClient()
-  const query = useInfiniteQuery({ ...notificationRequestsQuery(api), refetchOnMount: false })
+  const query = useInfiniteQuery({ ...requestsQuery(api, list), refetchOnMount: false })
   const { isPending, mutate: run } = useMutation({
     mutationFn: (work: () => Promise<void>) => work(),
     networkMode: "always",
@@ -61,9 +68,7 @@ export const BulkActions = ({ onSelect, selected }: BulkActionsProps): ReactNode
         onSelect(new Set(chosen.slice(at + blocksMax).map(({ id }) => id)))
       }
     } finally {
-      await Promise.all(
-        ["account", "notifications", "people"].map((key) => queries.invalidateQueries({ queryKey: [key] }))
-      )
+      await Promise.all(affected.map((queryKey) => queries.invalidateQueries({ queryKey })))
     }
   }
   const block = (): void =>
@@ -83,6 +88,9 @@ export const BulkActions = ({ onSelect, selected }: BulkActionsProps): ReactNode
         onClick={() => hasAll ? onSelect(new Set()) : run(selectAll)}
       >
         {hasAll ? texts.selectNone : texts.selectAll}
+      </button>
+      <button type="button" className="button" disabled={cannotAct} onClick={() => run(settle("accept"))}>
+        {texts.accept(chosen.length)}
       </button>
       <button type="button" className="button" disabled={cannotAct} onClick={() => run(settle("dismiss"))}>
         {texts.dismiss(chosen.length)}

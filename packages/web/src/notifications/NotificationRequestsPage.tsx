@@ -1,11 +1,11 @@
-/** People whose notifications were held back, because the viewer may not know them. */
+/** People whose notifications or messages were held back, because the viewer may not know them. */
 import "../styles/notifications.css"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { type ReactNode, useState } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
-import { notificationRequestsQuery } from "../api/NotificationQueries.ts"
+import type { PageProps } from "../navigation/Page.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
@@ -15,6 +15,7 @@ import { nameOf } from "../posts/Addresses.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { useWords } from "../words/Words.ts"
 import { BulkActions } from "./BulkActions.tsx"
+import { requestsQuery } from "./Requests.ts"
 import { SafetyMode } from "./SafetyMode.tsx"
 import { notifiedOf } from "./Texts.ts"
 
@@ -49,23 +50,24 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
   )
 }
 
-export default function NotificationRequestsPage(): ReactNode {
-  const words = useWords()
-  const query = useInfiniteQuery(notificationRequestsQuery(useApi()))
+export default function NotificationRequestsPage(page: PageProps): ReactNode {
+  const texts = notifiedOf(useWords())
+  const list = page.query.get("show") === "messages" ? "messages" : "all"
+  const query = useInfiniteQuery(requestsQuery(useApi(), list))
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set())
   const toggle = (id: string): void =>
     setSelected(new Set(selected.has(id) ? [...selected].filter((other) => other !== id) : [...selected, id]))
   return (
     <>
-      <PageHeader title={notifiedOf(words).requestsTitle} hasBack />
+      <PageHeader title={list === "all" ? texts.requestsTitle : texts.messageRequests} hasBack />
       <SafetyMode />
-      <BulkActions selected={selected} onSelect={setSelected} />
+      <BulkActions list={list} selected={selected} onSelect={setSelected} />
       <PagedList
         query={query}
         empty={
-          <Empty title={notifiedOf(words).requestsEmpty}>
-            <p>{notifiedOf(words).requestsEmptyHint}</p>
-            <a className="button" href="/settings/notifications">{notifiedOf(words).requestsSettings}</a>
+          <Empty title={list === "all" ? texts.requestsEmpty : texts.messageRequestsEmpty}>
+            <p>{texts.requestsEmptyHint}</p>
+            <a className="button" href="/settings/notifications">{texts.requestsSettings}</a>
           </Empty>
         }
       >

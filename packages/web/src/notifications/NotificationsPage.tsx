@@ -21,6 +21,7 @@ import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { useWords } from "../words/Words.ts"
 import type { GroupPages } from "./Groups.ts"
 import { NotificationRow } from "./NotificationRow.tsx"
+import { ActiveSafetyMode } from "./SafetyMode.tsx"
 import { notifiedOf } from "./Texts.ts"
 import { useFresh } from "./useFresh.ts"
 
@@ -147,6 +148,7 @@ export default function NotificationsPage({ query }: PageProps): ReactNode {
           </a>
         ))}
       </nav>
+      <ActiveSafetyMode />
       <Requests />
       <List key={show} show={show} />
     </>

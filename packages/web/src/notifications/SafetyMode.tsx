@@ -29,7 +29,7 @@ const Controls = ({ endsAt }: State): ReactNode => {
   const queries = useQueryClient()
   const { isPending, mutate } = useMutation({
     mutationFn: (duration: Duration | null) =>
-      duration === null ? call("DELETE", path) : call("PUT", path, { duration }),
+      duration === null ? call("DELETE", path) : call("PUT", path, { duration, hold_recent: true }),
     networkMode: "always",
     onError: (error) => say(explainFailure(error, words)),
     onSettled: () => Promise.all(affected.map((key) => queries.invalidateQueries({ queryKey: key })))
@@ -58,8 +58,18 @@ const Controls = ({ endsAt }: State): ReactNode => {
   )
 }
 
-export const SafetyMode = (): ReactNode => {
+const useSafetyMode = () => {
   const call = useAdmin()
-  const query = useQuery({ queryKey, queryFn: async () => (await call("GET", path)).data as State, staleTime: 0 })
+  return useQuery({ queryKey, queryFn: async () => (await call("GET", path)).data as State, staleTime: 0 })
+}
+
+export const SafetyMode = (): ReactNode => {
+  const query = useSafetyMode()
   return <Loaded query={query}>{({ endsAt }) => <Controls endsAt={endsAt} />}</Loaded>
+}
+
+/** Shows nothing while safety mode is off. */
+export const ActiveSafetyMode = (): ReactNode => {
+  const endsAt = useSafetyMode().data?.endsAt
+  return endsAt && <Controls endsAt={endsAt} />
 }

@@ -3,6 +3,7 @@ import type { AreaTexts } from "../en.ts"
 import { isolated } from "../Grammar.ts"
 
 export const conversations: AreaTexts["conversations"] = {
+  requests: (count: string) => `الطلبات (${count})`,
   empty: "لا توجد رسائل بعد",
   emptyHint: "يمكنك مراسلة شخص واحد أو مجموعة صغيرة. لا تظهر الرسائل للعامة أبدًا.",
   write: "رسالة جديدة",

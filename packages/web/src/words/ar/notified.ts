@@ -44,7 +44,7 @@ export const notified: AreaTexts["notified"] = {
     title: "وضع الأمان",
     until: (time: string) => `وضع الأمان مفعّل حتى ${time}`,
     hint:
-      "يمكن لفريق الإشراف ومن تتابعهم فقط الرد عليك أو اقتباس منشوراتك أو مراسلتك أو إشعارك. تُؤجَّل إشعارات الآخرين الجديدة وغير المقروءة.",
+      "يمكن لفريق الإشراف ومن تتابعهم فقط الرد عليك أو اقتباس منشوراتك أو مراسلتك أو إشعارك. تُؤجَّل إشعارات الآخرين ورسائلهم، بما فيها غير المقروءة وما وصل خلال اليوم الأخير.",
     day: "تفعيل ليوم",
     week: "تفعيل لأسبوع",
     off: "إيقاف"
@@ -52,6 +52,7 @@ export const notified: AreaTexts["notified"] = {
   bulk: {
     selectAll: "تحديد الكل",
     selectNone: "إلغاء التحديد",
+    accept: (count: number) => `قبول (${count})`,
     dismiss: (count: number) => `تجاهل (${count})`,
     block: (count: number) => `حظر (${count})`,
     question: (count: number) => `هل تريد حظر الحسابات المحددة (${count})؟ لن تتمكن من متابعتك أو مراسلتك.`
@@ -66,6 +67,8 @@ export const notified: AreaTexts["notified"] = {
   }),
   requestsEmpty: "لا أحد في الانتظار",
   requestsEmptyHint: "يمكن أن تنتظر هنا الإشعارات من غير معارفك، حسب إعداداتك.",
+  messageRequests: "طلبات المراسلة",
+  messageRequestsEmpty: "لا توجد طلبات مراسلة",
   requestsSettings: "اختيار ما يُؤجَّل",
   count: counted("ar", {
     zero: "لا إشعارات",

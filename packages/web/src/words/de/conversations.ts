@@ -1,5 +1,6 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
 export const conversations = {
+  requests: (count: string) => `Anfragen (${count})`,
   empty: "Noch keine Nachrichten",
   emptyHint: "Schreib einer Person oder einer kleinen Gruppe. Nachrichten sind nie öffentlich.",
   write: "Neue Nachricht",

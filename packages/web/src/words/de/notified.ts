@@ -37,7 +37,7 @@ export const notified = {
     title: "Schutzmodus",
     until: (time: string) => `Der Schutzmodus ist an bis ${time}`,
     hint:
-      "Nur das Team und Leute, denen du folgst, können dir antworten, dich zitieren, dir schreiben oder dich benachrichtigen. Ungelesene und neue Mitteilungen von anderen werden gefiltert.",
+      "Nur das Team und Leute, denen du folgst, können dir antworten, dich zitieren, dir schreiben oder dich benachrichtigen. Mitteilungen und Nachrichten von anderen werden gefiltert, auch ungelesene und die der letzten 24 Stunden.",
     day: "Für einen Tag einschalten",
     week: "Für eine Woche einschalten",
     off: "Ausschalten"
@@ -45,6 +45,7 @@ export const notified = {
   bulk: {
     selectAll: "Alle auswählen",
     selectNone: "Auswahl aufheben",
+    accept: (count: number) => `Annehmen (${count})`,
     dismiss: (count: number) => `Verwerfen (${count})`,
     block: (count: number) => `Blockieren (${count})`,
     question: (count: number) => `${people(count)} blockieren? Wer blockiert ist, kann dir weder folgen noch schreiben.`
@@ -53,6 +54,8 @@ export const notified = {
   requestsWaiting: (count: number) => `Von ${people(count)}, die du vielleicht nicht kennst`,
   requestsEmpty: "Niemand wartet",
   requestsEmptyHint: "Mitteilungen von Personen, die du vielleicht nicht kennst, warten hier, wenn du das möchtest.",
+  messageRequests: "Nachrichtenanfragen",
+  messageRequestsEmpty: "Keine Nachrichtenanfragen",
   requestsSettings: "Auswählen, was gefiltert wird",
   count: counted("de", { one: "# Mitteilung", other: "# Mitteilungen" }),
   accept: "Annehmen",

@@ -1,5 +1,6 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
 export const conversations = {
+  requests: (count: string) => `Requests (${count})`,
   empty: "No messages yet",
   emptyHint: "Write to one person or a small group. Messages never appear in public.",
   write: "New message",

@@ -43,7 +43,7 @@ export const notified = {
     title: "Safety mode",
     until: (time: string) => `Safety mode is on until ${time}`,
     hint:
-      "Only the staff and people you follow can reply to you, quote you, message you or notify you. Unread and new notifications from others are filtered.",
+      "Only the staff and people you follow can reply to you, quote you, message you or notify you. Notifications and messages from others are filtered, including unread ones and those of the last day.",
     day: "Turn on for a day",
     week: "Turn on for a week",
     off: "Turn off"
@@ -51,6 +51,7 @@ export const notified = {
   bulk: {
     selectAll: "Select all",
     selectNone: "Select none",
+    accept: (count: number) => `Accept (${count})`,
     dismiss: (count: number) => `Dismiss (${count})`,
     block: (count: number) => `Block (${count})`,
     question: (count: number) => `Block ${people(count)}? They can no longer follow you or write to you.`
@@ -59,6 +60,8 @@ export const notified = {
   requestsWaiting: (count: number) => `From ${people(count)} you may not know`,
   requestsEmpty: "No filtered notifications",
   requestsEmptyHint: "You can have notifications from people you may not know held here.",
+  messageRequests: "Message requests",
+  messageRequestsEmpty: "No message requests",
   requestsSettings: "Choose what to filter",
   count: counted("en", { one: "# notification", other: "# notifications" }),
   accept: "Accept",

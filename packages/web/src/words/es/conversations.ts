@@ -1,5 +1,6 @@
 /** Texts about messages: posts that only the people in a conversation can read. */
 export const conversations = {
+  requests: (count: string) => `Solicitudes (${count})`,
   empty: "Aún no hay mensajes",
   emptyHint: "Escribe a una persona o a un grupo pequeño. Los mensajes nunca son públicos.",
   write: "Nuevo mensaje",

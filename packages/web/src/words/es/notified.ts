@@ -37,7 +37,7 @@ export const notified = {
     title: "Modo seguro",
     until: (time: string) => `El modo seguro está activado hasta el ${time}`,
     hint:
-      "Solo el equipo y las personas que sigues pueden responderte, citarte, enviarte mensajes o notificarte. Las notificaciones nuevas y sin leer de los demás se filtran.",
+      "Solo el equipo y las personas que sigues pueden responderte, citarte, enviarte mensajes o notificarte. Las notificaciones y los mensajes de los demás se filtran, incluidos los no leídos y los del último día.",
     day: "Activar por un día",
     week: "Activar por una semana",
     off: "Desactivar"
@@ -45,6 +45,7 @@ export const notified = {
   bulk: {
     selectAll: "Seleccionar todo",
     selectNone: "Quitar la selección",
+    accept: (count: number) => `Aceptar (${count})`,
     dismiss: (count: number) => `Descartar (${count})`,
     block: (count: number) => `Bloquear (${count})`,
     question: (count: number) =>
@@ -54,6 +55,8 @@ export const notified = {
   requestsWaiting: (count: number) => `De ${people(count)} que quizá no conozcas`,
   requestsEmpty: "No hay nadie esperando",
   requestsEmptyHint: "Las notificaciones de personas que quizá no conozcas esperan aquí, si así lo quieres.",
+  messageRequests: "Solicitudes de mensajes",
+  messageRequestsEmpty: "No hay solicitudes de mensajes",
   requestsSettings: "Elegir qué se filtra",
   count: counted("es", { one: "# notificación", other: "# notificaciones" }),
   accept: "Aceptar",

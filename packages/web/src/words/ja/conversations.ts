@@ -2,6 +2,7 @@
 import type { AreaTexts } from "../en.ts"
 
 export const conversations: AreaTexts["conversations"] = {
+  requests: (count: string) => `リクエスト (${count})`,
   empty: "メッセージはまだありません",
   emptyHint: "1人または少人数のグループに送れます。メッセージが公開されることはありません。",
   write: "新しいメッセージ",

@@ -38,7 +38,7 @@ export const notified: AreaTexts["notified"] = {
     title: "セーフティモード",
     until: (time: string) => `セーフティモードは${time}までオンです`,
     hint:
-      "返信、引用、メッセージ、通知をスタッフとフォロー中の人に限定します。ほかの人からの未読の通知と新しい通知は保留されます。",
+      "返信、引用、メッセージ、通知をスタッフとフォロー中の人に限定します。ほかの人からの通知とメッセージは、未読のものと過去24時間のものも含めて保留されます。",
     day: "1日オンにする",
     week: "1週間オンにする",
     off: "オフにする"
@@ -46,6 +46,7 @@ export const notified: AreaTexts["notified"] = {
   bulk: {
     selectAll: "すべて選択",
     selectNone: "選択を解除",
+    accept: (count: number) => `許可 (${count})`,
     dismiss: (count: number) => `無視 (${count})`,
     block: (count: number) => `ブロック (${count})`,
     question: (count: number) =>
@@ -55,6 +56,8 @@ export const notified: AreaTexts["notified"] = {
   requestsWaiting: (count) => `知らないかもしれない${people(count)}から`,
   requestsEmpty: "保留中の通知はありません",
   requestsEmptyHint: "設定すると、知らない人からの通知をここに保留できます。",
+  messageRequests: "メッセージリクエスト",
+  messageRequestsEmpty: "メッセージリクエストはありません",
   requestsSettings: "保留する通知を選ぶ",
   count: counted("ja", { other: "通知#件" }),
   accept: "許可",

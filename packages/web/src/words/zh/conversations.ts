@@ -2,6 +2,7 @@
 import type { AreaTexts } from "../en.ts"
 
 export const conversations: AreaTexts["conversations"] = {
+  requests: (count: string) => `请求 (${count})`,
   empty: "还没有私信",
   emptyHint: "可以发给一个人，也可以发给几个人。私信不会公开。",
   write: "写私信",

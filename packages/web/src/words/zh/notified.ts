@@ -36,7 +36,8 @@ export const notified: AreaTexts["notified"] = {
   safety: {
     title: "安全模式",
     until: (time: string) => `安全模式将持续到 ${time}`,
-    hint: "只有管理团队和你关注的人可以回复、引用、私信或通知你。其他人的未读通知和新通知会被过滤。",
+    hint:
+      "只有管理团队和你关注的人可以回复、引用、私信或通知你。其他人的通知和私信会被过滤，包括未读的和过去一天内的。",
     day: "开启一天",
     week: "开启一周",
     off: "关闭"
@@ -44,6 +45,7 @@ export const notified: AreaTexts["notified"] = {
   bulk: {
     selectAll: "全选",
     selectNone: "取消全选",
+    accept: (count: number) => `接受 (${count})`,
     dismiss: (count: number) => `忽略 (${count})`,
     block: (count: number) => `屏蔽 (${count})`,
     question: (count: number) => `屏蔽 ${people(count)}？对方将无法关注你或联系你。`
@@ -52,6 +54,8 @@ export const notified: AreaTexts["notified"] = {
   requestsWaiting: (count) => `来自你可能不认识的 ${people(count)}`,
   requestsEmpty: "没有被过滤的通知",
   requestsEmptyHint: "你可以把可能不认识的人发来的通知先放在这里。",
+  messageRequests: "私信请求",
+  messageRequestsEmpty: "没有私信请求",
   requestsSettings: "选择要过滤的通知",
   count: counted("zh", { other: "# 条通知" }),
   accept: "接受",
