@@ -12,7 +12,7 @@ import { unmailed } from "./health/ProblemStore.ts"
 import * as BatchRows from "./moderation/batches/BatchRows.ts"
 import { hasNewPosts } from "./search/SearchIndex.ts"
 import { hasBacklog } from "./search/SearchReindex.ts"
-import * as NewcomerReviews from "./signUp/NewcomerReviews.ts"
+import * as NewcomerBacklog from "./signUp/NewcomerBacklog.ts"
 
 const anyRow = (from: string): WorkCheck.Condition => ({ sql: `EXISTS (SELECT FROM ${from})` })
 const version = (query: string): WorkCheck.Condition => ({ sql: `(${query})`, isVersion: true })
@@ -26,7 +26,7 @@ export const endedPolls = anyRow("polls WHERE notified_to IS NOT NULL AND expire
 export const unmailedProblems = anyRow(unmailed)
 export const backfills = anyRow("backfills")
 export const accountBatches = anyRow(BatchRows.unfinished)
-export const newcomerReviews: WorkCheck.Condition = { sql: NewcomerReviews.hasWork }
+export const newcomerReviews: WorkCheck.Condition = { sql: NewcomerBacklog.hasWork }
 export const accountRemovals = anyRow("account_removals")
 export const inviterFollows = anyRow(
   "inviter_follows q JOIN accounts a ON a.id = q.account WHERE q.due_at <= now() AND a.disabled_at IS NULL"

@@ -11,12 +11,7 @@ import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import * as Holds from "../notifications/Holds.ts"
 import { isMessage } from "../posts/AudienceSql.ts"
-
-/** Delivered mentions of a surge to which the crowd's allowance has not been applied. Follows `FROM`. */
-const unreviewed = "newcomer_mentions WHERE NOT held AND NOT in_crowd AND sender >= (SELECT surge_first_id())"
-
-export const hasWork =
-  `EXISTS (SELECT FROM newcomer_releases) OR (SELECT sender FROM ${unreviewed} ORDER BY sender LIMIT 1) IS NOT NULL`
+import { unreviewed } from "./NewcomerBacklog.ts"
 
 const kinds = (["mention", "quote", "group.invitation"] as const).map(numberOf)
 
