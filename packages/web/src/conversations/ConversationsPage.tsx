@@ -116,7 +116,9 @@ export default function ConversationsPage(): ReactNode {
       </PageHeader>
       {requests !== undefined && (
         <a className="line-link" href="/notifications/requests?show=messages">
-          <strong>{texts.requests(requests)}</strong>
+          <span>
+            <strong>{texts.requests(requests)}</strong>
+          </span>
           <Icon name="caretRight" />
         </a>
       )}
