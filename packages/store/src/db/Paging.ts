@@ -14,6 +14,9 @@ export interface CursorQuery {
   readonly withoutSuspended?: boolean
 }
 
+/** A cursor, or an expression that gives one. */
+export type Bound = bigint | Statement.Fragment
+
 export const idMax = 9_223_372_036_854_775_807n
 
 /** The direction of a page of posts, and its exclusive bounds. */
@@ -27,7 +30,7 @@ export const boundsOf = (query: PageQuery) => ({
 export const pageBy = (
   sql: SqlClient.SqlClient,
   column: string,
-  { after, before, limit, upwards }: CursorQuery
+  { after, before, limit, upwards }: Omit<CursorQuery, "after"> & { readonly after: Bound | undefined }
 ): Statement.Fragment => {
   const cursor = sql.literal(column)
   return sql`${cursor} > ${after ?? 0n} AND ${cursor} < ${before ?? idMax}

@@ -2,8 +2,8 @@
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { type MarkerTimeline, markerTimelines } from "@rookery/domain/internal/notifications/Notification"
 import { Effect } from "effect"
-import type { SqlClient } from "effect/sql"
-import { int2s, int8s, operation, operations } from "../db/Statement.ts"
+import type { SqlClient, Statement } from "effect/sql"
+import { int2s, int8s, operations } from "../db/Statement.ts"
 
 export interface Marker {
   readonly timeline: MarkerTimeline
@@ -24,11 +24,19 @@ const markerOf = (row: MarkerRow): Marker => ({
   updatedAt: row.updatedAt.getTime()
 })
 
+/** The id of the newest notification that the person has read, or 0. */
+export const readUpTo = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment => {
+  const timeline = markerTimelines.indexOf("notifications")
+  return sql`coalesce((SELECT last_read_id FROM markers WHERE account = ${account} AND timeline = ${timeline}), 0)`
+}
+
 export const make = (sql: SqlClient.SqlClient) => {
+  const columns = sql`timeline, last_read_id AS "lastReadId", version, updated_at AS "updatedAt"`
+
   const markers = (account: AccountId, named: ReadonlyArray<Marker["timeline"]>) =>
     Effect.map(
       sql<MarkerRow>`
-        SELECT timeline, last_read_id AS "lastReadId", version, updated_at AS "updatedAt" FROM markers
+        SELECT ${columns} FROM markers
         WHERE account = ${account} AND timeline = ANY(${int2s(named.map((name) => markerTimelines.indexOf(name)))})
         ORDER BY timeline`,
       (rows) => rows.map(markerOf)
@@ -42,20 +50,23 @@ export const make = (sql: SqlClient.SqlClient) => {
     account: AccountId,
     positions: ReadonlyArray<{ readonly timeline: MarkerTimeline; readonly lastReadId: bigint }>
   ) => {
-    const named = positions.map((position) => position.timeline)
-    return operation(
-      "NotificationPolicyStore.setMarkers",
-      sql`
+    const timelines = int2s(positions.map(({ timeline }) => markerTimelines.indexOf(timeline)))
+    const moves = sql`m.timeline = ${
+      markerTimelines.indexOf("home")
+    }::smallint OR excluded.last_read_id > m.last_read_id`
+    // A marker that stays is updated too: a SELECT beside the INSERT would miss a concurrent write.
+    return Effect.map(
+      sql<MarkerRow>`
         INSERT INTO markers AS m (account, timeline, last_read_id)
         SELECT ${account}, i.timeline, i.id
-        FROM unnest(${int2s(named.map((name) => markerTimelines.indexOf(name)))},
-          ${int8s(positions.map((position) => position.lastReadId))}) AS i (timeline, id) ORDER BY i.timeline
-        ON CONFLICT (account, timeline) DO UPDATE SET last_read_id = excluded.last_read_id, version = m.version + 1,
-          updated_at = now()
-        WHERE m.timeline = ${markerTimelines.indexOf("home")}::smallint OR excluded.last_read_id > m.last_read_id`.pipe(
-        Effect.andThen(markers(account, named))
-      )
+        FROM unnest(${timelines}, ${int8s(positions.map(({ lastReadId }) => lastReadId))}) AS i (timeline, id)
+        ORDER BY i.timeline
+        ON CONFLICT (account, timeline) DO UPDATE SET version = m.version + (${moves})::int,
+          last_read_id = CASE WHEN ${moves} THEN excluded.last_read_id ELSE m.last_read_id END,
+          updated_at = CASE WHEN ${moves} THEN now() ELSE m.updated_at END
+        RETURNING ${columns}`,
+      (rows) => rows.map(markerOf)
     )
   }
-  return { ...operations("NotificationPolicyStore", { markers }), setMarkers }
+  return operations("NotificationPolicyStore", { markers, setMarkers })
 }

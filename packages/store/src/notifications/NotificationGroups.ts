@@ -4,7 +4,7 @@ import type { NotificationKind } from "@rookery/domain/internal/notifications/No
 import * as Notification from "@rookery/domain/internal/notifications/Notification"
 import { Cache, Effect, Exit } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
-import { idMax } from "../db/Paging.ts"
+import { type Bound, idMax } from "../db/Paging.ts"
 import type { Sql } from "../db/Statement.ts"
 import * as MergedKinds from "./MergedKinds.ts"
 import {
@@ -139,9 +139,14 @@ const rememberedMax = 200
  * CTEs that give `reps`: the newest notification of each group, its head, if that is within the bounds. The walk stops
  * at the first notification of each group and at its head. Only heads count for the page.
  */
-const walk = (sql: SqlClient.SqlClient, search: PageSearch.Search, isWithinBudget: Statement.Fragment) => {
+const walk = (
+  sql: SqlClient.SqlClient,
+  search: PageSearch.Search,
+  isWithinBudget: Statement.Fragment,
+  above: Bound
+) => {
   const { account, filter, grouped } = search
-  const { after: above = 0n, before: below = idMax, limit, upwards = false } = search.query
+  const { before: below = idMax, limit, upwards = false } = search.query
   const key = keyOf(sql, grouped)
   const matches = PageSearch.matches(sql, search)
   // From the top, the first notification of a group is its head.
@@ -180,7 +185,11 @@ const find = <Row extends { readonly id: bigint }>(
   sql: SqlClient.SqlClient,
   search: PageSearch.Search,
   select: Statement.Fragment
-) => PageSearch.find<Row>(sql, search, { scan: (isWithin) => sql`${walk(sql, search, isWithin)} ${select}`, select })
+) =>
+  PageSearch.find<Row>(sql, search, {
+    scan: (isWithin, after) => sql`${walk(sql, search, isWithin, after)} ${select}`,
+    select
+  })
 
 export const groups = (sql: SqlClient.SqlClient, sizeOf: SizeOf, search: PageSearch.Search) => {
   const { after: above = 0n, limit, upwards = false } = search.query

@@ -5,15 +5,14 @@
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { uniqueLookup } from "../db/Lookups.ts"
 import { pageBy } from "../db/Paging.ts"
 import { int8s, operation, operations, type Sql, type Stored } from "../db/Statement.ts"
-import type { WithShownTo } from "../posts/ShownTo.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as Dismissals from "./Dismissals.ts"
+import { readUpTo } from "./Markers.ts"
 import * as MergedKinds from "./MergedKinds.ts"
 import * as NotificationGroups from "./NotificationGroups.ts"
 import {
@@ -31,8 +30,6 @@ import * as PageSearch from "./PageSearch.ts"
 
 export * from "./NotificationTypes.ts"
 
-const markerOf = Notification.markerTimelines.indexOf("notifications")
-
 export const make = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const sizes = { exact: NotificationGroups.exactSizes(sql), cached: yield* NotificationGroups.cachedSizes(sql) }
@@ -43,14 +40,14 @@ export const make = Effect.gen(function*() {
   const page = (
     account: AccountId,
     filter: NotificationFilter,
-    query: CursorQuery & WithShownTo
+    query: PageSearch.Query
   ): Sql<ReadonlyArray<NotificationRow>> => {
     const search = { account, filter, query, grouped: [] }
     const found = PageSearch.find<StoredNotification>(sql, search, {
-      scan: (isWithinBudget) => sql`
+      scan: (isWithinBudget, after) => sql`
         WITH ${ownerOf(sql, account)}
         SELECT ${sql.literal(columnsAbout("asked"))} FROM notifications n ${MergedKinds.asAsked(sql, filter)}
-        WHERE ${PageSearch.matches(sql, search)} AND ${isWithinBudget} AND ${pageBy(sql, "n.id", query)}`,
+        WHERE ${PageSearch.matches(sql, search)} AND ${isWithinBudget} AND ${pageBy(sql, "n.id", { ...query, after })}`,
       select: NotificationGroups.selectNotifications(sql, account)
     })
     return Effect.map(found, (rows) => rows.map(notificationOf))
@@ -82,17 +79,13 @@ export const make = Effect.gen(function*() {
       (rows) => rows.map(notificationOf)
     )
 
-  /** The person's read marker, or 0 if they have none. */
-  const readUpTo = (account: AccountId) =>
-    sql`coalesce((SELECT last_read_id FROM markers WHERE account = ${account} AND timeline = ${markerOf}), 0)`
-
   /** For programs of earlier releases, like `unreadGroups`. Both also count what only a front can tell is hidden. */
   const unread = (account: AccountId, filter: NotificationFilter, limit: number): Sql<number> =>
     Effect.map(
       sql<{ count: bigint }>`
         SELECT count(*) AS count FROM (
           SELECT FROM notifications n WHERE ${matchesFilter(sql, account, filter)} AND n.id > ${
-            readUpTo(account)
+            readUpTo(sql, account)
           } LIMIT ${limit}
         ) unread`,
       ([row]) => Number(row!.count)
@@ -123,12 +116,12 @@ export const make = Effect.gen(function*() {
     heads: (
       account: AccountId,
       filter: NotificationFilter,
-      query: CursorQuery,
+      query: PageSearch.Query,
       grouped: ReadonlyArray<NotificationKind>
     ): Sql<ReadonlyArray<NotificationRow>> => NotificationGroups.heads(sql, { account, filter, query, grouped }),
     /** The id of the newest notification that the person has read, or 0. */
     marker: (account: AccountId): Sql<bigint> =>
-      Effect.map(sql<{ id: bigint }>`SELECT ${readUpTo(account)} AS id`, ([row]) => row!.id),
+      Effect.map(sql<{ id: bigint }>`SELECT ${readUpTo(sql, account)} AS id`, ([row]) => row!.id),
     group: (account: AccountId, groupKey: string, counts: GroupCounts = "exact"): Sql<NotificationGroup | undefined> =>
       NotificationGroups.group(sql, sizes[counts], account, groupKey),
     /** Returns the people who caused a group, newest first. */
@@ -143,7 +136,7 @@ export const make = Effect.gen(function*() {
       filter: NotificationFilter,
       grouped: ReadonlyArray<NotificationKind>,
       limit: number
-    ): Sql<number> => NotificationGroups.unreadGroups(sql, account, filter, readUpTo(account), grouped, limit)
+    ): Sql<number> => NotificationGroups.unreadGroups(sql, account, filter, readUpTo(sql, account), grouped, limit)
   })
   return {
     ...store,

@@ -8,9 +8,10 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { groupable, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
-import { type CursorQuery, idMax, pageBy } from "../db/Paging.ts"
+import { type Bound, type CursorQuery, idMax, pageBy } from "../db/Paging.ts"
 import { texts } from "../db/Statement.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
+import { readUpTo } from "./Markers.ts"
 import * as MergedKinds from "./MergedKinds.ts"
 import {
   hasVisiblePost,
@@ -24,10 +25,15 @@ import {
 import type { NotificationFilter } from "./NotificationTypes.ts"
 import * as Ranges from "./Ranges.ts"
 
+export interface Query extends CursorQuery, WithShownTo {
+  /** Whether the person's marker replaces `after`. The statement of the page reads it. */
+  readonly unreadOnly?: boolean
+}
+
 export interface Search {
   readonly account: AccountId
   readonly filter: NotificationFilter
-  readonly query: CursorQuery & WithShownTo
+  readonly query: Query
   /** A group of these kinds is one entry, at its newest notification. */
   readonly grouped: ReadonlyArray<NotificationKind>
 }
@@ -120,8 +126,8 @@ const groupsToMerge = (sql: SqlClient.SqlClient, { account, filter }: Search, gr
 
 /** Both select the same rows, with an `id`. */
 interface Statements {
-  /** A scan of the notifications `n` that meet the condition. */
-  readonly scan: (isWithinBudget: Statement.Fragment) => Statement.Fragment
+  /** A scan of the notifications `n` above `after` that meet the condition. */
+  readonly scan: (isWithinBudget: Statement.Fragment, after: Bound) => Statement.Fragment
   /** Follows the CTEs `owner` and `reps`. */
   readonly select: Statement.Fragment
 }
@@ -136,17 +142,21 @@ export const find = Effect.fnUntraced(function*<Row extends { readonly id: bigin
   const isWithinBudget = query.upwards === true
     ? sql`n.id < coalesce((TABLE edge), ${idMax})`
     : sql`n.id > coalesce((TABLE edge), 0)`
+  const start = query.unreadOnly === true ? readUpTo(sql, account) : query.after ?? 0n
+  const after = sql`(TABLE lowest)`
   for (let budget = firstBudget;; budget *= growth) {
     // An empty page is one row of nulls.
-    const scanned = yield* sql<Row & { readonly isCut: boolean }>`
-      WITH edge AS MATERIALIZED (
-        SELECT id FROM notifications WHERE account = ${account} AND ${pageBy(sql, "id", { ...query, limit: 1 })}
+    const scanned = yield* sql<Row & { readonly isCut: boolean; readonly after: bigint }>`
+      WITH lowest AS MATERIALIZED (SELECT ${start}::bigint), edge AS MATERIALIZED (
+        SELECT id FROM notifications WHERE account = ${account} AND ${pageBy(sql, "id", { ...query, after, limit: 1 })}
         OFFSET ${query.limit + budget})
-      SELECT * FROM (SELECT EXISTS (TABLE edge) AS "isCut") bounds LEFT JOIN (${scan(isWithinBudget)}) page ON true
+      SELECT * FROM (SELECT EXISTS (TABLE edge) AS "isCut", ${after} AS after) bounds
+      LEFT JOIN (${scan(isWithinBudget, after)}) page ON true
       ORDER BY page.id DESC`
     const rows = scanned.filter(({ id }) => id !== null)
     if (rows.length === query.limit || !scanned[0]!.isCut) return rows
     const keys = yield* groupsToMerge(sql, search, budget / rowsPerGroup)
-    if (keys !== undefined) return yield* sql<Row>`${merge(sql, search, keys)} ${select}`
+    const bounded = { ...search, query: { ...query, after: scanned[0]!.after } }
+    if (keys !== undefined) return yield* sql<Row>`${merge(sql, bounded, keys)} ${select}`
   }
 })

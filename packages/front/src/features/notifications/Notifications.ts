@@ -8,6 +8,7 @@ import type {
   NotificationRow,
   NotificationStore
 } from "@rookery/store/internal/notifications/NotificationStore"
+import type { Query } from "@rookery/store/internal/notifications/PageSearch"
 import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
@@ -119,18 +120,19 @@ export const show = (
 
 /** Counts what a list shows above the viewer's marker, up to `limit`. `read` gives one row for each entry. */
 export const unread = (
-  deps: NotificationDeps & { readonly notifications: NotificationStore["Service"] },
+  deps: NotificationDeps,
   viewer: Account,
-  read: CursorPages.List<NotificationRow, unknown>["read"],
+  read: (query: Query) => Effect.Effect<ReadonlyArray<NotificationRow>, StoreError>,
   limit: number
 ): Effect.Effect<number, StoreError> =>
-  Effect.flatMap(
-    deps.notifications.marker(viewer.id),
-    (after) =>
-      Counts.ofList({ read, cursorOf: (row) => row.id, show: (rows) => listed(deps, viewer, rows) }, viewer, {
-        after,
-        limit
-      })
+  Counts.ofList(
+    {
+      read: (query) => read({ ...query, unreadOnly: true }),
+      cursorOf: (row) => row.id,
+      show: (rows) => listed(deps, viewer, rows)
+    },
+    viewer,
+    { after: undefined, limit }
   )
 
 /** The `Notification` entity. */
