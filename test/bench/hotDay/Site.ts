@@ -62,6 +62,7 @@ export const start = Effect.fnUntraced(function*(plan: Plan, options: BenchOptio
     names,
     sql,
     cpu: server.cpu,
+    profiled: server.profiled,
     count: yield* Statements.counter(server.statisticsUrl),
     settled: Metrics.until("the end of background work", 900, 250, isSettled),
     send: <A = unknown>(by: Person | undefined, request: string, body?: object) =>
