@@ -10,6 +10,7 @@ import { cells } from "./cells/Cells.ts"
 import { clients } from "./clients/Clients.ts"
 import { compare } from "./compare/Compare.ts"
 import { datacenterLatency } from "./datacenterLatency/DatacenterLatency.ts"
+import { day } from "./day/Day.ts"
 import { failover } from "./failover/Failover.ts"
 import { fanout } from "./fanout/Fanout.ts"
 import { runners } from "./fanout/Runners.ts"
@@ -57,6 +58,7 @@ const single: ReadonlyArray<Bench> = [
   runners,
   largeAuthor,
   feed,
+  day,
   clients,
   million,
   stars,

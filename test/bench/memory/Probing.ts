@@ -29,8 +29,8 @@ export interface Memory {
 const probe = new URL("probe.ts", import.meta.url).href
 
 /** Environment variables that load the probe. It writes its results into `folder`. */
-export const environment = (folder: string): Record<string, string> => ({
-  NODE_OPTIONS: `--import=${probe}`,
+export const environment = (folder: string, nodeOptions = ""): Record<string, string> => ({
+  NODE_OPTIONS: `--import=${probe} ${nodeOptions}`,
   ROOKERY_BENCH_PROBE: folder
 })
 

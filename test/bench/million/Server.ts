@@ -85,7 +85,7 @@ export const start = Effect.fnUntraced(function*(
     OPS_PORT: `${opsPort}`,
     ...usualSettings,
     ...settings,
-    ...options.isProfiled ? Probing.environment(probeFolder) : {}
+    ...options.isProfiled ? Probing.environment(probeFolder, settings["NODE_OPTIONS"]) : {}
   }, checkout)
   const home = Effect.promise(async () => {
     const headers = { authorization: `Bearer ${tokenOf(0)}` }

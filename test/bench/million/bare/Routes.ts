@@ -19,7 +19,7 @@ export interface Request {
   readonly body: string
 }
 
-type Route = (request: Request) => Promise<string | undefined>
+export type Route = (request: Request) => Promise<string | undefined>
 
 const groupMillis = Notification.groupHours * 3_600_000
 const machine = 901

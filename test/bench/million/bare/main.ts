@@ -8,6 +8,7 @@ import type { AddressInfo } from "node:net"
 import { text } from "node:stream/consumers"
 import * as ChildServer from "../../harness/ChildServer.ts"
 import type { Query } from "./Content.ts"
+import { dailyRoutes } from "./DailyRoutes.ts"
 import { routes } from "./Routes.ts"
 
 interface Plan {
@@ -18,7 +19,8 @@ interface Plan {
 const answer = async (query: Query, homeQuery: string, request: IncomingMessage): Promise<string | undefined> => {
   const [path, search] = request.url!.split("?")
   const words = path!.split("/")
-  return routes[words.at(-1)!]!({
+  const route = dailyRoutes[words[3]!] ?? dailyRoutes[words.at(-1)!] ?? routes[words.at(-1)!]!
+  return route({
     query,
     homeQuery,
     parameters: new URLSearchParams(search),
