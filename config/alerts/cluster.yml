@@ -161,6 +161,12 @@ groups:
         annotations:
           summary: "A home timeline differs from the database"
           description: "Please report the log line `a home timeline differs from the database`. Restart the runners one by one, so that they load timelines anew."
+      - alert: RookeryCacheWrong
+        expr: sum(increase(rookery_cache_checks_total{result="different"}[30m])) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "A cached entry differs from the database"
+          description: "Unless somebody changed likes or counters in SQL, please report the log line `a cached entry differs from the database`. A restart empties a front's caches."
       - alert: RookeryArchiveDamaged
         expr: sum(increase(rookery_archive_lost_total[1h])) > 0
         labels: { severity: page }

@@ -41,7 +41,7 @@ export const logs = {
   }),
   homeCheckMillis: integer("HOME_CHECK_MILLIS", 10, 86_400_000, {
     fallback: 10_000,
-    doc: "How often each front compares one home timeline with the database, in milliseconds"
+    doc: "How often each front compares one home timeline and a few cached entries with the database, in milliseconds"
   }),
   // Node's `fetch` refuses a URL with a password, and its error would bring the password into the log.
   traceEndpoint: { ...collector, read: (text: string) => text.includes("@") ? undefined : collector.read(text) },

@@ -124,6 +124,14 @@ const caching = {
     }),
     "true, but false on a server that began before 0.7"
   ),
+  cacheMegabytesMax: optional(
+    integer("CACHE_MEGABYTES_MAX", 1, 64_000, {
+      fallback: 512,
+      doc:
+        "Memory of one front for cached posts, accounts, tokens, relations and lists. Keep it below half of Node's heap limit"
+    }),
+    "an eighth of the machine's or container's memory, divided by `--fronts`; at most a quarter of the heap limit"
+  ),
   edgeCacheSeconds: integer("EDGE_CACHE_SECONDS", 60, 180, {
     fallback: 60,
     doc: "How long a CDN may cache public posts and profiles, in seconds (max-age)"

@@ -9,7 +9,8 @@ import * as Deployment from "./inProcess/Deployment.ts"
 import * as Fronts from "./inProcess/Fronts.ts"
 import * as People from "./People.ts"
 
-const statementsPerSecondMax = 36
+/** Four of them read the change log, one for each front. */
+const statementsPerSecondMax = 40
 
 /** Counts by the rounds of the check for work, since a slow machine slows all loops alike. */
 const costOfRest = Effect.fnUntraced(function*(seen) {

@@ -71,6 +71,10 @@ export const incidents: Readonly<Record<string, ReadonlyArray<Series>>> = {
     [`rookery_home_checks_total{result="different"}`, "0+0x90", "0+0x85 1+0x5"],
     counter(`rookery_home_checks_total{result="equal"}`, 6)
   ],
+  RookeryCacheWrong: [
+    [`rookery_cache_checks_total{cache="posts",result="different"}`, "0+0x90", "0+0x85 1+0x5"],
+    counter(`rookery_cache_checks_total{cache="posts",result="equal"}`, 6)
+  ],
   RookeryArchiveDamaged: [counter("rookery_archive_lost_total", 0, 1)],
 
   RookeryLinkDown: [gauge(`rookery_link_up{datacenter="eu"}`, 1, 0)],

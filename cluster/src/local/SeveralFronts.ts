@@ -12,6 +12,7 @@ import { join } from "node:path"
 import { isatty } from "node:tty"
 import { AdminError } from "../admin/AdminError.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
+import * as CacheSizes from "../programs/CacheSizes.ts"
 import * as Derive from "../programs/Derive.ts"
 import { CannotListen } from "../programs/ListenError.ts"
 import { announceReady } from "../programs/Main.ts"
@@ -97,6 +98,7 @@ export const serve = Effect.fnUntraced(function*(given: Configuration, options: 
     [ServerDefaults.partOfServer]: "true",
     DATABASE_URL: postgresUrl,
     DATA_DIR: dataDir,
+    CACHE_MEGABYTES_MAX: `${configuration.cacheMegabytesMax ?? CacheSizes.defaultMegabytes(fronts)}`,
     TOPOLOGY: configuration.topology,
     PORT: `${port}`,
     RUNNER_HOST: "127.0.0.1",

@@ -15,6 +15,7 @@ import type { MediaPlace } from "../dependencies/MediaStorage.ts"
 import type * as Storage from "../dependencies/Storage.ts"
 import * as Keys from "../secrets/Keys.ts"
 import type { Knobs, Member } from "../sharding/ShardingSettings.ts"
+import * as CacheSizes from "./CacheSizes.ts"
 import { bucket } from "./DeriveBucket.ts"
 import { instanceSettings } from "./InstanceSettings.ts"
 import { version } from "./Version.ts"
@@ -249,6 +250,10 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   limits: {
     ...defaultLimits,
     ...cacheLimits(configuration),
+    ...CacheSizes.of(
+      configuration.cacheMegabytesMax ?? CacheSizes.defaultMegabytes(),
+      configuration.topology !== undefined
+    ),
     ...waitLimit(configuration),
     ...clientLimits(configuration),
     shutdownDelayMillis: configuration.shutdownDelayMillis,

@@ -3,7 +3,7 @@ import * as Barrier from "@rookery/bus/internal/Barrier"
 import type { Bus } from "@rookery/bus/internal/Bus"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
-import { parentsOf, type Post } from "@rookery/domain/internal/posts/Post"
+import { isVisibleToAnyone, parentsOf, type Post } from "@rookery/domain/internal/posts/Post"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 import * as BusMessages from "@rookery/protocol/internal/BusMessages"
 import { Effect } from "effect"
@@ -52,12 +52,14 @@ export const postEvent = (
     event: { kind, accountId: String(author) }
   })
 
-export type NewPost = Pick<Post, "id" | "author">
+export type NewPost = Pick<Post, "id" | "author"> & Partial<Pick<Post, "visibility">>
 
 const postedMessage = (posts: ReadonlyArray<NewPost>): BusMessages.Invalidation => ({
   _tag: "AuthorsPosted",
   accountIds: posts.map(({ author }) => String(author)),
-  postIds: posts.map(({ id }) => String(id))
+  postIds: posts.map(({ id }) => String(id)),
+  ...posts.every(({ visibility }) => visibility !== undefined) &&
+    { areOpen: posts.map(({ visibility }) => isVisibleToAnyone(visibility!)) }
 })
 
 export const authorsPosted = (bus: Bus["Service"], posts: ReadonlyArray<NewPost>): Effect.Effect<void> =>

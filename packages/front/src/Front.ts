@@ -22,11 +22,15 @@ import * as Peers from "./admission/Peers.ts"
 import * as RouteShares from "./admission/RouteShares.ts"
 import * as Throttle from "./admission/Throttle.ts"
 import * as WarmUp from "./admission/WarmUp.ts"
+import * as CacheAudit from "./cache/CacheAudit.ts"
+import * as ChangeLog from "./cache/ChangeLog.ts"
 import * as Invalidations from "./cache/Invalidations.ts"
 import * as OwnWrites from "./cache/OwnWrites.ts"
+import * as Renewal from "./cache/Renewal.ts"
 import * as WatchedTables from "./cache/WatchedTables.ts"
 import * as PartialAnswers from "./datacenters/PartialAnswers.ts"
 import type { Deps } from "./Deps.ts"
+import * as AccountChanges from "./features/accounts/AccountChanges.ts"
 import * as AllFeatures from "./features/AllFeatures.ts"
 import * as AppRouting from "./features/apps/AppRouting.ts"
 import * as AppTokens from "./features/apps/AppTokens.ts"
@@ -41,6 +45,7 @@ import * as Instance from "./features/instance/Instance.ts"
 import * as OtherInstances from "./features/instance/OtherInstances.ts"
 import * as SetupLink from "./features/instance/SetupLink.ts"
 import * as CardStates from "./features/links/CardStates.ts"
+import * as SignedUrlExpiry from "./features/media/SignedUrlExpiry.ts"
 import * as RemoteMembers from "./features/moderation/RemoteMembers.ts"
 import * as NotificationSubjects from "./features/notifications/NotificationSubjects.ts"
 import * as Refusals from "./features/pages/Refusals.ts"
@@ -97,9 +102,12 @@ const makeDeps = (
       limits,
       remotePosts
     )
-    const context = yield* ViewerContext.make({ relations: yield* RelationStore, filters: yield* FilterStore, follows })
+    const context = yield* ViewerContext.make(
+      { relations: yield* RelationStore, filters: yield* FilterStore, follows },
+      limits.viewerCacheBytes
+    )
     const bus = yield* Bus
-    const interactions = yield* Interactions.make(posts, bus, ownWrites.isCurrent)
+    const interactions = yield* Interactions.make(posts, bus, ownWrites.isCurrent, limits.viewerCacheBytes)
     const viewerStates = yield* CardStates.addTo(
       yield* ViewerStates.make({ oauth, polls: yield* PollStore, posts }, context, interactions),
       { accounts, blocksAndMutes: context, follows, hydration, settings }
@@ -145,7 +153,14 @@ const makeDeps = (
       remoteProfiles
     }
     const deps: Deps = { ...parts, groups: yield* GroupLookupLive.make(parts, others.remoteGroups) }
-    return deps
+    /** For what the change log lacks: likes, new posts, and their counters. */
+    const revalidate = (): void => {
+      hydration.revalidatePosts()
+      hydration.revalidateAccounts()
+      interactions.clear()
+      interactions.revalidate()
+    }
+    return { deps, revalidate }
   })
 
 /** Applied to each route at the start. Tests use it to compare answers with the OpenAPI document. */
@@ -208,7 +223,10 @@ export const serve = (
       tables
     )
     const ownWrites = OwnWrites.make(yield* Bus)
-    const deps = yield* makeDeps(instance.settings, others, overload, tables, ownWrites)
+    const renewal = Renewal.make()
+    const { deps, revalidate } = yield* makeDeps(instance.settings, others, overload, tables, ownWrites).pipe(
+      Effect.provideService(Renewal.Current, renewal)
+    )
     const features = yield* AllFeatures.make(deps, {
       community,
       instance,
@@ -273,17 +291,16 @@ export const serve = (
     server.prependListener("upgrade", (request) => record(request))
     yield* Effect.addFinalizer(() => forwarder.drain)
     // Caches come first, since streams read from them.
-    yield* Invalidations.listen(deps.bus, [...features.listeners, live.listener])
-    yield* Invalidations.revalidateWhenProcessesEnd(endedProcesses, {
-      revalidatePosts: () => {
-        deps.hydration.revalidatePosts()
-        deps.interactions.clear()
-      }
-    })
+    const listeners = [...features.listeners, AccountChanges.derivedListener(deps), live.listener]
+    yield* Invalidations.listen(deps.bus, listeners.map(ChangeLog.sparedInOutages(renewal)))
+    yield* Invalidations.revalidateWhenProcessesEnd(endedProcesses, { revalidatePosts: revalidate })
+    yield* ChangeLog.follow(yield* InstanceStore, renewal, listeners)
+    yield* SignedUrlExpiry.start(instance.mediaLinks, deps.hydration)
+    yield* CacheAudit.start(renewal, overload.isSaving, limits)
     // Streams close first. That takes seconds, and they need invalidations until then.
     yield* live.attach(server)
     yield* Effect.addFinalizer(() =>
       Effect.andThen(Effect.sync(() => void (draining.value = true)), Effect.sleep(settings.limits.shutdownDelayMillis))
     )
-    return { ...listening, readiness: features.readiness, setupLink: SetupLink.make(instance) }
+    return { ...listening, readiness: features.readiness, renewal, setupLink: SetupLink.make(instance) }
   }).pipe(provide(others))

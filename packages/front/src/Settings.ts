@@ -189,7 +189,9 @@ export interface FrontLimits {
   /** Size of the cache of lists and the newest posts of their members. */
   readonly listFeedBytes: number
   readonly accountCacheBytes: number
-  /** Maximum age of an account's counters when the account appears inside a status. */
+  /** Size of each cache about viewers: their relations, followees and interactions. */
+  readonly viewerCacheBytes: number
+  /** This, `tokenMillis` and `postMillis` are lifetimes since an entry's load or last renewal (cache/Renewal.ts). */
   readonly accountMillis: number
   /**
    * How long shared caches may store public answers (60 to 180), and how long they may still use them while they fetch
@@ -288,6 +290,7 @@ export const defaultLimits: FrontLimits = {
   authorPageMillis: 120_000,
   listFeedBytes: 64 * 1024 * 1024,
   accountCacheBytes: 64 * 1024 * 1024,
+  viewerCacheBytes: 32 * 1024 * 1024,
   accountMillis: 30_000,
   edgeCacheSeconds: 60,
   edgeCacheStaleSeconds: 60,

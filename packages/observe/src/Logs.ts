@@ -98,6 +98,7 @@ export const names = {
   savingWork: "the front saves work with older and simpler answers",
   overloaded: "the front is overloaded and refuses some requests",
   overloadFalls: "the front is less overloaded",
+  cacheDiffers: "a cached entry differs from the database",
   homeDiffers: "a home timeline differs from the database",
   proxyNotTrusted: "an address is over a limit, and may be a proxy: if it is yours, name it in TRUSTED_PROXIES",
   loggedIn: "somebody logged in",

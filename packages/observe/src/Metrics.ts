@@ -250,6 +250,10 @@ export const sharedResults = counters(
   ["cache", "source"]
 )
 export const homeChecks = counters("rookery_home_checks_total", "Home timelines compared with the database", ["result"])
+export const cacheChecks = counters("rookery_cache_checks_total", "Cached entries compared with the database", [
+  "cache",
+  "result"
+])
 export const authorPageHits = counter("rookery_author_page_hits_total", "Pages of profiles' posts answered from memory")
 export const authorPageMisses = counter(
   "rookery_author_page_misses_total",

@@ -35,7 +35,9 @@ export const PostChanged = Schema.Struct({
 export const AuthorsPosted = Schema.Struct({
   _tag: Schema.tag("AuthorsPosted"),
   accountIds: Schema.Array(Schema.String),
-  postIds: Schema.optionalKey(Schema.Array(Schema.String))
+  postIds: Schema.optionalKey(Schema.Array(Schema.String)),
+  /** Whether each post is public or unlisted, and so has raised its author's counter. Without it, fronts reload that. */
+  areOpen: Schema.optionalKey(Schema.Array(Schema.Boolean))
 })
 
 /** An operator imported posts. They may be by any account. */

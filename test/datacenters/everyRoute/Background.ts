@@ -46,9 +46,10 @@ const periodic = [
 export type Periodic = typeof periodic[number]
 
 /** Repair would hide what replication forgets. The others would only cost time. */
-const never = ["repair-recent", "repair-all", "remote-expiry", "gossip-tombstones", "home-check"]
+const never = ["repair-recent", "repair-all", "remote-expiry", "gossip-tombstones", "home-check", "cache-audit"]
 
-const held = new Set([...settling.flatMap(([, ...jobs]) => jobs), ...periodic, ...never])
+/** The change log is read only when all has settled, so that it cannot stand in for a missing message. */
+const held = new Set(["change-log", ...settling.flatMap(([, ...jobs]) => jobs), ...periodic, ...never])
 
 const kindOf = (name: string) => name.split(":")[0]!
 
@@ -108,7 +109,7 @@ export const holdCacheClock = Effect.acquireRelease(
   () => Effect.sync(() => Reflect.deleteProperty(performance, "now"))
 )
 
-/** One server too shows counters of this age beside a post. Posts, tokens and relations are cached far longer. */
+/** The counters of a remote account beside a post can be this old. */
 const countersMillis = 31_000
 
 interface Parts {
@@ -140,5 +141,6 @@ export const makeSettle = ({ hasMessagesUnderWay, query, run, skip }: Parts) => 
       if (round > 3) await setTimeout(2 * round)
     }
     skip(countersMillis)
+    await run("change-log")
   }
 }

@@ -3,6 +3,7 @@ import { inject } from "@effect/vitest"
 import * as SearchAndTrends from "@rookery/cluster/internal/jobs/SearchAndTrends"
 import * as TrendsElsewhere from "@rookery/datacenters/internal/discovery/TrendsElsewhere"
 import * as ForFronts from "@rookery/datacenters/internal/ForFronts"
+import type { Renewal } from "@rookery/front/internal/cache/Renewal"
 import * as Passwords from "@rookery/front/internal/features/logIn/passwords/Passwords"
 import type { WebApp } from "@rookery/front/internal/features/pages/WebApp"
 import * as Front from "@rookery/front/internal/Front"
@@ -35,6 +36,7 @@ interface Cell {
   readonly url: string
   readonly services: Context.Context<Services>
   readonly settings: FrontSettings
+  readonly renewal: Renewal
   readonly setupLink: Effect.Effect<string | undefined, unknown>
 }
 
@@ -48,11 +50,17 @@ const noPages: WebApp = { files: [], file: () => undefined, page: () => Promise.
 
 const serve = Effect.fnUntraced(function*(settings: FrontSettings, others: OtherDatacenters.OtherDatacenters) {
   yield* GraphJob.start({ runAt: "off", followsMax: 1_000 })
-  const { port, setupLink } = yield* Front.serve(settings, others, undefined, noPages).pipe(
+  const { port, renewal, setupLink } = yield* Front.serve(settings, others, undefined, noPages).pipe(
     Effect.provideService(Passwords.NewHashes, { memory: 8, passes: 1, parallelism: 1 })
   )
   const services = yield* Effect.context<Services>()
-  return { url: `http://127.0.0.1:${port}`, services, settings: { ...settings, ...others.settings }, setupLink }
+  return {
+    url: `http://127.0.0.1:${port}`,
+    services,
+    settings: { ...settings, ...others.settings },
+    renewal,
+    setupLink
+  }
 })
 
 const oneServer = Effect.fnUntraced(function*(settings: FrontSettings) {
@@ -125,6 +133,15 @@ export const start = Effect.fnUntraced(function*(count: 1 | 3, options: CellOpti
     run: (job: Background.Periodic) => run(job),
     replicateDuring: <A>(request: Promise<A>) => Background.replicateDuring(run, request),
     settle: Background.makeSettle({ run, skip, query, hasMessagesUnderWay }),
+    /** Compares every cached entry with Postgres, and returns the wrong ones. Call it when all has settled. */
+    auditCaches: async () => {
+      const wrong: Array<string> = []
+      for (const { compare, name } of cells.flatMap(({ renewal }) => renewal.caches)) {
+        const { differences } = await Effect.runPromise(compare(Infinity))
+        wrong.push(...differences.map(({ drop, key }) => (drop(), `${name} ${key}`)))
+      }
+      return wrong
+    },
     /** Closes the other cells for sign-ups. */
     openOnly: (number: number) => query(`UPDATE gossip_datacenters SET takes_accounts = number = ${number} WHERE own`)
   }

@@ -34,7 +34,13 @@ const play = Effect.fnUntraced(function*(cells: 1 | 3, around: Surroundings.Surr
     }
     const stage = Stage.make(servers, { routeOf: Routes.makeFinder(routes), wantsAgain })
     const cast = Cast.make(stage, servers, around)
-    for (const [name, chapter] of Object.entries(chapters)) await stage.play(name, () => chapter(cast))
+    for (const [name, chapter] of Object.entries(chapters)) {
+      await stage.play(name, () => chapter(cast))
+      await servers.settle()
+      stage.faults.push(
+        ...(await servers.auditCaches()).map((entry) => `after "${name}", the cache has wrong ${entry}`)
+      )
+    }
     return { ...stage, document, routes }
   })
 }, Effect.scoped)

@@ -20,6 +20,8 @@ export interface ClockCache<K, V> {
   readonly set: (key: K, value: V, bytes: number, until: number) => void
   readonly delete: (key: K) => void
   readonly forEach: (visit: (value: V) => void) => void
+  /** Iterates over the keys. The cache may change meanwhile. */
+  readonly keys: () => Iterator<K>
   readonly clear: () => void
   readonly bytes: () => number
   readonly size: () => number
@@ -108,6 +110,9 @@ export const make = <K, V>(
       values.forEach((value, slot) => {
         if (state[slot] !== states.free) visit(value!)
       }),
+    *keys() {
+      for (let slot = 0; slot < values.length; slot++) if (state[slot] !== states.free) yield slots.keyAt!(slot)
+    },
     clear: () => {
       slots.clear()
       values = []

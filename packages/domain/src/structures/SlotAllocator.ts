@@ -13,6 +13,8 @@ export interface SlotAllocator<K> {
   readonly free: (slot: number) => void
   readonly clear: () => void
   readonly size: () => number
+  /** Returns the key of a slot that is in use. Only a cache that lists its keys needs it. */
+  keyAt?(slot: number): K
 }
 
 /** Maps keys to slots, and slots to keys. */
@@ -20,6 +22,7 @@ interface Table<K> {
   readonly get: (key: K) => number
   readonly add: (key: K, slot: number) => void
   readonly remove: (slot: number) => void
+  readonly keyAt: (slot: number) => K
   readonly clear: () => void
   readonly size: () => number
 }
@@ -29,6 +32,7 @@ const make = <K>(table: Table<K>): SlotAllocator<K> => {
   let nextSlot = 0
   return {
     get: table.get,
+    keyAt: table.keyAt,
     allocate: (key) => {
       const slot = free.pop() ?? nextSlot++
       table.add(key, slot)
@@ -53,6 +57,7 @@ export const ofAny = <K>(): SlotAllocator<K> => {
   let keys: Array<K | undefined> = []
   return make<K>({
     get: (key) => slots.get(key) ?? -1,
+    keyAt: (slot) => keys[slot]!,
     add: (key, slot) => {
       slots.set(key, slot)
       keys[slot] = key
@@ -72,7 +77,7 @@ export const ofAny = <K>(): SlotAllocator<K> => {
 const idsMin = 16
 
 /** Makes an allocator for ids. It stores them in typed arrays, which the garbage collector does not scan. */
-export const ofIds = (): SlotAllocator<bigint> => {
+export const ofIds = <Id extends bigint = bigint>(): SlotAllocator<Id> => {
   const slots = IdIndex.make()
   let ids = new BigUint64Array(idsMin)
   const grow = (): void => {
@@ -80,8 +85,9 @@ export const ofIds = (): SlotAllocator<bigint> => {
     ids = new BigUint64Array(old.length * 2)
     ids.set(old)
   }
-  return make<bigint>({
+  return make<Id>({
     get: slots.get,
+    keyAt: (slot) => ids[slot]! as Id,
     add: (id, slot) => {
       if (slot === ids.length) grow()
       slots.set(id, slot)

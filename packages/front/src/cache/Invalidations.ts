@@ -18,6 +18,11 @@ export type Listener =
     readonly clear: () => void
     /** Runs every 2 s while messages do not arrive. By default `clear` does; set this if `clear` starts queries. */
     readonly onOutage?: () => void
+    /** The change log has all that `onOutage` guards against. */
+    readonly isLogged?: boolean
+    /** Kinds of the change log for which the bus has no message (store/cache/CacheChanges.ts). */
+    readonly onCounters?: (accountIds: ReadonlyArray<string>) => void
+    readonly onUsernames?: () => void
   }
 
 type Listeners = ReadonlyArray<Listener>

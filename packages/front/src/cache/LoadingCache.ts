@@ -8,9 +8,11 @@ import * as ClockCache from "@rookery/domain/internal/structures/ClockCache"
 import type * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
 import * as Tracing from "@rookery/observe/internal/Tracing"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import { Effect, Exit } from "effect"
+import { Context, Effect, Exit } from "effect"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"
+import * as Comparison from "./Comparison.ts"
 import * as RefreshAhead from "./RefreshAhead.ts"
+import * as Renewal from "./Renewal.ts"
 import * as Revalidation from "./Revalidation.ts"
 import * as SideLoads from "./SideLoads.ts"
 
@@ -22,6 +24,13 @@ export interface Options<K, V> {
   readonly sizeOf: (value: V) => number
   /** Lifetime of a value, in milliseconds. */
   readonly millis: number
+  /**
+   * Lets the change log renew the lifetimes (Renewal.ts), and the audit compare the values. Every table that `load` reads
+   * then needs a trigger for the log, or a reason in `loggedTables.test.ts`. `covers` selects the values to renew.
+   */
+  readonly renewed?: Pick<Comparison.Options<K, V>, "describe" | "isSame" | "isUnreachable" | "name"> & {
+    readonly covers?: (value: V, loadedAt: number) => boolean
+  }
   /** A longer lifetime, for values that the source reports as unchanged. `loadedAt` is by `performance.now()`. */
   readonly extension?: { readonly millis: number; readonly isUnchanged: (key: K, loadedAt: number) => boolean }
   /**
@@ -88,8 +97,9 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
     const entries = ClockCache.make<K, V | undefined>(options.bytesMax, options.slots?.())
     const pendingLoads = new Map<K, PendingLoad<K, V>>()
     const sideLoads = SideLoads.make<K>()
-    const { extension } = options
-    const storedMillis = extension?.millis ?? options.millis
+    const { extension, renewed } = options
+    const renewal = renewed && Context.get(services, Renewal.Current)
+    const storedMillis = renewal === undefined ? extension?.millis ?? options.millis : Renewal.ageMillisMax
     const revalidation = Revalidation.make(storedMillis)
     let queue: Array<PendingLoad<K, V>> = []
     let loads = 0
@@ -112,9 +122,15 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
       revalidation.isStale(entries.untilAt(slot), now) && entries.valueAt(slot) !== undefined
     const expiryOf = (key: K, slot: number): number => {
       const until = entries.untilAt(slot)
-      if (extension === undefined || entries.valueAt(slot) === undefined) return until
+      const value = entries.valueAt(slot)
       const loadedAt = until - storedMillis
-      return extension.isUnchanged(key, loadedAt) ? until : loadedAt + options.millis
+      if (value === undefined || extension?.isUnchanged(key, loadedAt) === true) return until
+      if (renewal === undefined || renewed?.covers?.(value, loadedAt) === false) return loadedAt + options.millis
+      return Math.min(until, Math.max(loadedAt, renewal.renewedAt) + options.millis)
+    }
+    const isCached = (key: K, now: number): boolean => {
+      const slot = entries.find(key, now)
+      return slot !== -1 && expiryOf(key, slot) > now
     }
     const finishLoads = (
       batch: ReadonlyArray<PendingLoad<K, V>>,
@@ -132,7 +148,7 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
       sideLoads.run((isCurrent) =>
         query((key, value) => {
           // A cached value may be from a later query.
-          if (isCurrent(key) && entries.find(key, performance.now()) === -1) storeLoaded(key, value)
+          if (isCurrent(key) && !isCached(key, performance.now())) storeLoaded(key, value)
         })
       )
     const loadKeys: Options<K, V>["load"] = options.loadsAhead !== true ?
@@ -209,9 +225,20 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
       pendingLoads.delete(key)
     }
 
+    const peekRenewed = (key: K): V | undefined => {
+      const slot = entries.find(key, performance.now())
+      // An entry that awaits its revalidation is allowed to differ.
+      const value = slot === -1 || isStale(slot, Infinity) ? undefined : entries.valueAt(slot)
+      return value && renewed?.covers?.(value, entries.untilAt(slot) - storedMillis) === false ? undefined : value
+    }
+    renewal?.caches.push(
+      Comparison.make({ ...options, ...renewed!, keys: entries.keys, peek: peekRenewed, drop: invalidate })
+    )
+
     return {
       all: (keys) =>
         Effect.suspend(() => {
+          if (renewal !== undefined) renewal.isInUse = true
           // While Postgres is unavailable, expired entries are better than none. The entries look fresh then, so no
           // refresh starts.
           const now = performance.now() - WithoutDatabase.graceMillis()

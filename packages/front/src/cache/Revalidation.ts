@@ -9,7 +9,7 @@ import * as Limits from "@rookery/domain/internal/Limits"
  * How long outdated values may still enter the cache, in milliseconds. Transactions of the dead process may commit for
  * half of this time. Loads that began before then end within the other half.
  */
-const commitMillis = 2 * Limits.transactionMillisMax
+export const commitMillis = 2 * Limits.transactionMillisMax
 /** The reloads are spread over this time after that, in milliseconds. */
 const spreadMillis = 60_000
 

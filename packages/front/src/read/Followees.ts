@@ -8,6 +8,7 @@ import type { FollowStore } from "@rookery/store/internal/relations/FollowStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
+import { defaultLimits } from "../Settings.ts"
 
 export interface Followees {
   /** Returns a function that says whether the viewer follows an account. */
@@ -16,12 +17,7 @@ export interface Followees {
   readonly clear: () => void
 }
 
-const bytesMax = 32 * 1024 * 1024
-
-/**
- * Maximum age of a cached list, in milliseconds. Every change is announced, so this matters only if the bus could not
- * send it.
- */
+/** Lifetime of a list while the change log cannot be read, in milliseconds. */
 const knownMillis = 300_000
 
 const viewersPerQuery = 64
@@ -45,13 +41,15 @@ const includes = (ids: DataView, account: AccountId): boolean => {
 }
 
 export const make = (
-  store: Pick<FollowStore["Service"], "followees">
+  store: Pick<FollowStore["Service"], "followees">,
+  bytesMax: number = defaultLimits.viewerCacheBytes
 ): Effect.Effect<Followees & LoadingCache.Fillable<AccountId, Uint8Array>> =>
   Effect.map(
     LoadingCache.make<AccountId, Uint8Array>({
       bytesMax,
       sizeOf: (ids) => 200 + ids.byteLength,
       millis: knownMillis,
+      renewed: { name: "followees", isSame: (cached, loaded) => Effect.succeed(Buffer.compare(cached, loaded) === 0) },
       missingMillis: () => 0,
       slots: SlotAllocator.ofIds,
       batchMax: viewersPerQuery,

@@ -22,6 +22,7 @@ import { type ApiError, notFound } from "../http/Errors.ts"
 import type { FrontSettings } from "../Settings.ts"
 import * as CompactPosts from "./CompactPosts.ts"
 import type { Owners } from "./Owners.ts"
+import * as PostComparison from "./PostComparison.ts"
 import * as RemotePosts from "./RemotePosts.ts"
 import * as RenderedAccounts from "./RenderedAccounts.ts"
 import * as UnavailablePosts from "./UnavailablePosts.ts"
@@ -76,11 +77,15 @@ export interface Hydration {
   readonly dropAccountNo: (no: number) => void
   /** Updates the author's counts after a new post, without reading them again. */
   readonly published: (post: Post) => void
+  /** The same for a post that the bus has announced. */
+  readonly countPost: RenderedAccounts.RenderedAccounts["countPost"]
   /** Drops the posts and accounts that contain one of these ASCII texts. It looks at all that are cached. */
   readonly dropContaining: (texts: ReadonlyArray<string>) => void
   readonly clear: () => void
   /** Reloads cached posts little by little (Revalidation.ts), because announcements of changes may be lost. */
   readonly revalidatePosts: () => void
+  readonly revalidateAccounts: () => void
+  readonly revalidateNames: RenderedAccounts.RenderedAccounts["revalidateNames"]
 }
 
 const batchMax = 500
@@ -100,7 +105,8 @@ type Limits = FrontSettings["limits"]
 
 const ownPosts = (posts: PostStore["Service"]): RemotePosts.PostSource => ({
   byIds: (ids) => Effect.map(posts.byIds(ids, "page"), (found) => ({ posts: found, later: [] })),
-  loadsMax: postLoadsMax
+  loadsMax: postLoadsMax,
+  isLogged: true
 })
 
 /** Returns a function that renders one of the posts. Undefined for a post whose group is gone. */
@@ -117,7 +123,7 @@ const rendererOf = (posts: ReadonlyArray<Post>, accounts: RenderedAccounts.Rende
 }
 
 const makePosts = (
-  { byIds, isUnchanged, loadsMax, millis }: RemotePosts.PostSource,
+  { byIds, isLogged, isUnchanged, loadsMax, millis }: RemotePosts.PostSource,
   accounts: RenderedAccounts.RenderedAccounts,
   addresses: Addresses,
   limits: Limits,
@@ -130,6 +136,7 @@ const makePosts = (
     sizeOf: CompactPosts.sizeOf,
     compact: CompactPosts.compact,
     millis: Math.min(limits.postMillis, millis ?? Infinity),
+    ...isLogged && { renewed: PostComparison.make(accounts) },
     ...isUnchanged && { extension: { millis: limits.postMillis, isUnchanged } },
     refreshesAhead: millis !== undefined,
     missingMillis: (id) => unavailablePosts.has(id) ? UnavailablePosts.retryMillis : remember(id),
@@ -242,11 +249,19 @@ export const make = (
       dropPostUnlessEqual: likes.dropUnlessEqual,
       dropAccountNo: accounts.invalidate,
       published: (post) => accounts.change(post.authorNo, (account) => RenderedAccounts.afterPost(account, post)),
+      countPost: (author, post, isOpen) => {
+        if (!remotePosts.isRemote(author)) accounts.countPost(author, post, isOpen)
+      },
       dropAccount: accounts.invalidateId,
       dropContaining: (texts) => {
         const has = (text: string): boolean => texts.length > soughtMax || texts.some((one) => text.includes(one))
         for (const cache of postCaches) {
-          dropFrom(cache, (one) => (has(one.prefix) || one.poll?.options.some(has) === true) && one.id)
+          dropFrom(
+            cache,
+            (one) =>
+              (has(one.prefix) || one.poll?.options.some(has) || one.emojis?.some(({ url }) => has(url))) === true &&
+              one.id
+          )
         }
         dropFrom<number, RenderedAccounts.RenderedAccount>(accounts, ({ json, row }) => has(json) && row.no)
       },
@@ -254,7 +269,9 @@ export const make = (
         likes.clear()
         accounts.clear()
       },
-      revalidatePosts: posts.revalidate
+      revalidatePosts: posts.revalidate,
+      revalidateAccounts: accounts.revalidate,
+      revalidateNames: accounts.revalidateNames
     }
   })
 

@@ -4,7 +4,7 @@
  */
 import * as Barrier from "@rookery/bus/internal/Barrier"
 import type { Bus } from "@rookery/bus/internal/Bus"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
 import {
@@ -15,6 +15,7 @@ import {
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
+import { defaultLimits } from "../Settings.ts"
 
 /** What somebody can do with a post. `Known` has their sums. */
 export const actions = { liked: 1, reposted: 2, bookmarked: 4, voted: 8 } as const
@@ -52,8 +53,7 @@ export interface Fillable {
 
 export const postsMax = recentInteractionsMax
 
-const bytesMax = 32 * 1024 * 1024
-/** Every change is announced, so the lifetime is only a safeguard. Milliseconds. */
+/** Lifetime while the change log cannot be read, in milliseconds. Only the bus announces interactions. */
 const knownMillis = 120_000
 const viewersPerQuery = 64
 const idBytes = 8
@@ -122,17 +122,43 @@ const knownOf = (row: RecentInteractionsRow): Known => {
   return { floor, lacksVotes, words: merge(lists), emoji }
 }
 
+const postsIn = ({ words }: Known): Array<PostId> =>
+  Array.from(
+    { length: words.length / postWords },
+    (_, i) => Snowflake.fromWords(words[i * postWords]!, words[i * postWords + 1]!) as PostId
+  )
+
+/** A cached vote only causes a query for the choices, so a vote that no longer exists is no difference. */
+const differingPosts = (cached: Known, loaded: Known): Array<PostId> =>
+  [...new Set([...postsIn(cached), ...postsIn(loaded)])].filter((id) => {
+    if (id < cached.floor || id < loaded.floor) return false
+    const known = actionsWith(cached, id) | (cached.lacksVotes ? actions.voted : 0)
+    return known !== (actionsWith(loaded, id) | (known & actions.voted)) ||
+      cached.emoji?.get(id) !== loaded.emoji?.get(id)
+  })
+
 /** A front whose requests have passed a barrier already gives its result as `isConfirmed`. */
 export const make = (
-  store: Pick<PostStore["Service"], "recentInteractions">,
+  store: Pick<PostStore["Service"], "recentInteractions"> & Partial<Pick<PostStore["Service"], "byIds">>,
   bus: Pick<Bus["Service"], "ping">,
-  isConfirmed: Effect.Effect<boolean> = Barrier.shared(bus)
-): Effect.Effect<Interactions & Fillable> =>
+  isConfirmed: Effect.Effect<boolean> = Barrier.shared(bus),
+  bytesMax: number = defaultLimits.viewerCacheBytes
+): Effect.Effect<Interactions & Fillable & { readonly revalidate: () => void }> =>
   Effect.map(
     LoadingCache.make<AccountId, Known>({
       bytesMax,
       sizeOf: ({ emoji, words }) => 300 + words.byteLength + 100 * (emoji?.size ?? 0),
       millis: knownMillis,
+      renewed: {
+        name: "interactions",
+        // Interactions with a deleted post are removed without an announcement, since no page has the post.
+        isSame: (cached, loaded) => {
+          const ids = differingPosts(cached, loaded)
+          return ids.length === 0 || store.byIds === undefined
+            ? Effect.succeed(ids.length === 0)
+            : Effect.map(store.byIds(ids), (posts) => posts.length === 0)
+        }
+      },
       missingMillis: () => 0,
       slots: SlotAllocator.ofIds,
       batchMax: viewersPerQuery,
@@ -153,6 +179,7 @@ export const make = (
         drop: (viewer) => cache.invalidate(viewer as AccountId),
         fillDuring: (query) => cache.fillDuring((offer) => query((row) => offer(row.viewer, knownOf(row)))),
         clear: cache.clear,
+        revalidate: cache.revalidate,
         barrier: Barrier.shared(bus)
       }
     }

@@ -29,6 +29,8 @@ export interface PostSource {
   ) => Effect.Effect<{ readonly posts: ReadonlyArray<PagePost>; readonly later: ReadonlyArray<bigint> }, StoreError>
   /** Maximum concurrent calls of `byIds`. */
   readonly loadsMax: number
+  /** Whether this datacenter's change log has all their edits and deletions. */
+  readonly isLogged?: boolean
   /** Lifetime of its posts in milliseconds, if nobody announces their changes. Posts in use are reloaded ahead. */
   readonly millis?: number
   /** Lets a post outlive `millis`, up to the lifetime of local posts. `loadedAt` is by `performance.now()`. */

@@ -6,7 +6,9 @@ import * as IdIndex from "@rookery/domain/internal/structures/IdIndex"
 import type { AccountRow, AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import { isDeepStrictEqual } from "node:util"
 import * as LoadingCache from "../cache/LoadingCache.ts"
+import * as Revalidation from "../cache/Revalidation.ts"
 import * as SideLoads from "../cache/SideLoads.ts"
 import * as AccountJson from "../features/accounts/AccountJson.ts"
 import type { Addresses } from "../http/Addresses.ts"
@@ -17,29 +19,53 @@ export interface RenderedAccount {
   readonly row: AccountRow
   /** UTF-8 JSON, with one character for each byte. */
   readonly json: string
+  /** Whether the profile has an `@`, and so depends on which usernames exist. */
+  readonly hasNames?: boolean
+  /** The newest posts that were added to the counter since the load. A front may hear of a post twice. */
+  readonly countedPosts?: ReadonlyArray<bigint>
 }
 
 /** Maximum accounts in one query, and maximum concurrent queries. Later requests share the next query. */
 const batchMax = 500
 const loadsMax = 1
 
+const countedPostsMax = 8
+
+const hasAtSign = (text: string): boolean => text.includes("@") || text.includes("\uff20")
+
 const render = (row: AccountRow, addresses: Addresses): RenderedAccount => {
   JsonBytes.begin()
   JsonBytes.json(JSON.stringify(AccountJson.entity(row, addresses)))
-  return { row, json: JsonBytes.finish() }
+  const hasNames = hasAtSign(row.note) || row.fields.some(({ name, value }) => hasAtSign(name + value))
+  return { row, json: JsonBytes.finish(), hasNames }
 }
 
 /**
- * Returns the account with one more post, if everybody may see that post. Undefined if the row may include it already,
- * as after a repeated request.
+ * Returns the account with one more post, if that is public or unlisted. Undefined if `isOpen` is unknown, or if the row
+ * may include the post already, as after a repeated request.
  */
-export const afterPost = (account: RenderedAccount, post: Post): RenderedAccount | undefined => {
-  const { json, row } = account
-  if (!isVisibleToAnyone(post.visibility)) return account
-  const [statuses, lastStatusAt] = [row.statuses + 1, Snowflake.millisOf(post.id)]
-  if (lastStatusAt <= (row.lastStatusAt ?? 0) || row.disabledAt !== null) return undefined
-  return { row: { ...row, statuses, lastStatusAt }, json: AccountJson.withStatuses(json, statuses, lastStatusAt) }
+const withCounted = (
+  account: RenderedAccount,
+  post: bigint,
+  isOpen: boolean | undefined
+): RenderedAccount | undefined => {
+  const { countedPosts = [], json, row } = account
+  if (isOpen === false || countedPosts.includes(post)) return account
+  const [statuses, lastStatusAt] = [row.statuses + 1, Snowflake.millisOf(post)]
+  if (isOpen === undefined || lastStatusAt <= (row.lastStatusAt ?? 0) || row.disabledAt !== null) return undefined
+  return {
+    ...account,
+    row: { ...row, statuses, lastStatusAt },
+    json: AccountJson.withStatuses(json, statuses, lastStatusAt),
+    countedPosts: [...countedPosts, post].slice(-countedPostsMax)
+  }
 }
+
+export const afterPost = (account: RenderedAccount, post: Post): RenderedAccount | undefined =>
+  withCounted(account, post.id, isVisibleToAnyone(post.visibility))
+
+/** Responses show only the day of the last post, and Postgres returns names in any order. */
+const comparable = ({ json, row }: RenderedAccount): object => ({ ...row, json, lastStatusAt: null, named: null })
 
 /** @public The form of {@link afterPost} in release 0.3. */
 export const withPost = (row: AccountRow, post: Post, addresses: Addresses): RenderedAccount | undefined =>
@@ -48,6 +74,10 @@ export const withPost = (row: AccountRow, post: Post, addresses: Addresses): Ren
 export interface RenderedAccounts extends LoadingCache.LoadingCache<number, RenderedAccount> {
   /** Drops one account, by its id, in constant time: any client can cause this at any time. */
   readonly invalidateId: (id: bigint) => void
+  /** Adds a new post to its author's counter, or drops the account. */
+  readonly countPost: (author: bigint, post: bigint, isOpen: boolean | undefined) => void
+  /** Stops renewing the cached profiles that may link to others, so that they expire. `revalidate` does so for all. */
+  readonly revalidateNames: () => void
   /** Returns the accounts that exist, by id. */
   readonly byIds: (ids: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyMap<AccountId, RenderedAccount>, StoreError>
 }
@@ -73,6 +103,9 @@ export const make = (
     /** Loads go by number, and invalidations by id. The index does not know an account before its first load. */
     const loadsById = SideLoads.make<bigint>()
 
+    /** Entries that were loaded before these times are not renewed. */
+    const renewedFrom = { all: Number.NEGATIVE_INFINITY, withNames: Number.NEGATIVE_INFINITY }
+
     const indexRows = (rows: ReadonlyArray<AccountRow>): void => {
       if (numbers.size() > 2 * cache.size() + staleNumbersMax) {
         numbers.clear()
@@ -94,6 +127,14 @@ export const make = (
       bytesMax: limits.accountCacheBytes,
       sizeOf: ({ json }) => json.length + 400,
       millis: limits.accountMillis,
+      renewed: {
+        name: "accounts",
+        // The counters of a remote account come from its datacenter.
+        covers: ({ hasNames, row }, loadedAt) =>
+          !row.remote && loadedAt > renewedFrom.all && (!hasNames || loadedAt > renewedFrom.withNames),
+        isSame: (cached, loaded) => Effect.succeed(isDeepStrictEqual(comparable(cached), comparable(loaded))),
+        describe: ({ row }) => String(row.id)
+      },
       refreshesAhead: true,
       missingMillis: () => limits.accountMillis,
       batchMax,
@@ -124,6 +165,13 @@ export const make = (
         return new Map(all.flatMap((account) => account === undefined ? [] : [[account.row.id, account] as const]))
       }),
       fillAccountsDuring,
+      revalidate: () => void (renewedFrom.all = performance.now() + Revalidation.commitMillis),
+      revalidateNames: () => void (renewedFrom.withNames = performance.now() + Revalidation.commitMillis),
+      countPost: (author, post, isOpen) => {
+        loadsById.invalidate(author)
+        const no = numbers.get(author)
+        if (no !== -1) cache.change(no, (account) => withCounted(account, post, isOpen))
+      },
       invalidateId: (id) => {
         loadsById.invalidate(id)
         const no = numbers.get(id)

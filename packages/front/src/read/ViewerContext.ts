@@ -1,6 +1,6 @@
 /**
  * Each viewer's blocks, mutes, hidden reposts, language filters, word filters and followed hashtags, and whom they
- * follow. Many viewers are loaded in one query and cached for a short time. Only people who have word filters need a
+ * follow. Many viewers are loaded in one query and cached until they change. Only people who have word filters need a
  * second query. The code that changes any of this announces it on the bus.
  */
 import * as Filters from "@rookery/domain/internal/filters/Filters"
@@ -15,8 +15,10 @@ import {
 } from "@rookery/store/internal/relations/RelationStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import { isDeepStrictEqual } from "node:util"
 import * as LoadingCache from "../cache/LoadingCache.ts"
 import type { Account } from "../features/auth/Identity.ts"
+import { defaultLimits } from "../Settings.ts"
 import * as Followees from "./Followees.ts"
 
 /**
@@ -91,12 +93,7 @@ interface Known {
   readonly others: Bits
 }
 
-const bytesMax = 64 * 1024 * 1024
-
-/**
- * Maximum age of a cached set, in milliseconds. A mute that expires ends here up to this much later. A front that
- * missed a message drops all sets (cache/Invalidations.ts). Home timelines check blocks and mutes on their own.
- */
+/** Lifetime of a set while the change log cannot be read, in milliseconds. The log also has the mutes that end. */
 const knownMillis = 30_000
 
 const viewersPerQuery = 64
@@ -147,26 +144,43 @@ const sizeOf = ({ others: { filters, hidden, languages, size, tags } }: Known): 
   48 + 40 * size + 40 * (hidden?.size ?? 0) + 100 * (tags?.size ?? 0) + 400 * (languages?.size ?? 0) +
   (filters?.bytes ?? 0)
 
+/** Leaves out the compiled form of the filters. */
+const comparable = ({ others, whole }: Known): object => [
+  whole,
+  new Map(others),
+  others.languages,
+  others.hidden,
+  others.tags,
+  others.filters?.owners,
+  others.filters?.byPost
+]
+
 interface Stores {
   readonly relations: RelationStore["Service"]
   readonly filters: FilterStore["Service"]
   readonly follows: FollowStore["Service"]
 }
 
-export const make = ({ filters, follows, relations }: Stores): Effect.Effect<ViewerContext & Fillable> =>
+export const make = (
+  { filters, follows, relations }: Stores,
+  bytesMax: number = defaultLimits.viewerCacheBytes
+): Effect.Effect<ViewerContext & Fillable> =>
   Effect.zipWith(
     LoadingCache.make<AccountId, Known>({
       bytesMax,
       sizeOf,
       millis: knownMillis,
-      refreshesAhead: true,
+      renewed: {
+        name: "relations",
+        isSame: (cached, loaded) => Effect.succeed(isDeepStrictEqual(comparable(cached), comparable(loaded)))
+      },
       missingMillis: () => 0,
       slots: SlotAllocator.ofIds,
       batchMax: viewersPerQuery,
       loadsMax: queriesMax,
       load: load(relations, filters)
     }),
-    Followees.make(follows),
+    Followees.make(follows, bytesMax),
     (cache, followees) => ({
       of: (viewer, nos, ids = noIds) =>
         Effect.flatMap(cache.all([viewer.id]), ([known = nothing]) =>

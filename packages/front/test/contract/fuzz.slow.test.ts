@@ -146,7 +146,7 @@ describe("random requests", () => {
           yield* SqlClient.SqlClient.use((sql) => sql`DELETE FROM sign_up_hold`)
           yield* journey(client, "after")
           // All requests come from one address, many of them on their own connection.
-        }), { limits: { newConnectionsPerAddressMax: 1_000_000 } }),
+        }), { auditsCaches: true, limits: { newConnectionsPerAddressMax: 1_000_000 } }),
     (seconds + 200) * 1_000
   )
 })

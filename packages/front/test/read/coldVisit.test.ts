@@ -1,18 +1,16 @@
 /** Holds the statements of a visit by somebody of whom the front has nothing in memory. One more needs a reason. */
 import { assert, it } from "@effect/vitest"
-import * as Jobs from "@rookery/observe/internal/Jobs"
 import { Effect } from "effect"
-import { SqlClient, Statement } from "effect/sql"
+import { SqlClient } from "effect/sql"
+import { readLog } from "../fixtures/Caches.ts"
 import { eventually, withFronts } from "../fixtures/FrontFixture.ts"
-
-/** Finishing an outbox row is batched, and no request waits for it. */
-const isFollowUp = (text: string) => text.includes("DELETE FROM outbox")
+import * as SentStatements from "../fixtures/SentStatements.ts"
 
 /** Nothing expires or checks a home timeline meanwhile, however slow the machine is. */
 const limits = { accountMillis: 600_000, tokenMillis: 600_000, homeCheckMillis: 600_000 }
 
 it.live("a cold visit sends few statements, and its reads write nothing", () => {
-  const sent: Array<string> = []
+  const { record, sent } = SentStatements.make()
   return withFronts(2, ([warm, cold]) =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
@@ -35,7 +33,7 @@ it.live("a cold visit sends few statements, and its reads write nothing", () => 
         sent.length = 0
         const body = yield* cold.ok(method, `/api/${path}`, { token: ann.token, json })
         yield* settled
-        const texts = sent.filter((text) => text !== "SELECT FROM outbox" && !isFollowUp(text))
+        const texts = sent.filter((text) => text !== "SELECT FROM outbox")
         assert.isNotEmpty(texts)
         assert.isAtMost(
           texts.length,
@@ -47,6 +45,7 @@ it.live("a cold visit sends few statements, and its reads write nothing", () => 
         }
         return body
       })
+      yield* readLog(cold)
       const home = yield* costs(4, "GET", "v1/timelines/home?limit=5")
       assert.deepStrictEqual([home.length, home[0].reblog.id], [5, original.id])
       // One is for the name of the app, which all its users share.
@@ -64,14 +63,5 @@ it.live("a cold visit sends few statements, and its reads write nothing", () => 
       yield* settled
       const [, second] = yield* cold.ok("GET", "/api/v1/timelines/home?limit=2", { token: ann.token })
       assert.deepStrictEqual([second.account.id, second.reblog.id], [dan.id, original.id])
-    }), { limits }).pipe(
-      Effect.provideService(
-        Statement.CurrentTransformer,
-        (statement) => Effect.as(Effect.sync(() => sent.push(statement.compile()[0])), statement)
-      ),
-      Effect.provideService(
-        Jobs.AroundRounds,
-        (_, round) => Effect.provideService(round, Statement.CurrentTransformer, undefined)
-      )
-    )
+    }), { limits }).pipe(record)
 })

@@ -275,7 +275,10 @@ describe("hidden people", () => {
             Effect.sync(() => [...fixture.received]),
             (received) => last.every((post) => received.includes(post.id))
           )
-        })), { entities: { threshold: { promoteAt: seed % 2 === 0 ? 1 : 100, demoteShare: 0.5 } } }),
+        })), {
+        auditsCaches: true,
+        entities: { threshold: { promoteAt: seed % 2 === 0 ? 1 : 100, demoteShare: 0.5 } }
+      }),
     { timeout: 120_000 }
   )
 })

@@ -57,7 +57,7 @@ describe("the viewer state of a page", () => {
         const before = queries()
         for (const front of fronts) assert.deepStrictEqual(yield* doneOn(front), [...done].sort())
         assert.strictEqual(queries(), before)
-      })))
+      }), { auditsCaches: true }))
 
   it.live("shows a vote at once on the other front, and needs no query for the polls of others", () =>
     withFronts(2, ([one, other]) =>

@@ -1,6 +1,7 @@
 /** Recounts denormalized counters from the rows, and corrects wrong counters, while the server takes writes. */
 import { Effect, Option, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
+import * as CacheChanges from "../cache/CacheChanges.ts"
 import { isPrivateGroup } from "../groups/GroupSql.ts"
 import { isInGroup, isOpen } from "../posts/AudienceSql.ts"
 import * as ReactionSql from "../reactions/ReactionSql.ts"
@@ -177,6 +178,7 @@ export const checkCounters = (
           if (options.repair && wrong.length > 0) {
             const ids = wrong.map(({ id }) => id)
             yield* counters.correctAll?.(sql, ids) ?? Effect.forEach(ids, (id) => correct(sql, counters, id))
+            yield* CacheChanges.log(sql, counters.kind === "account" ? "counters" : "post", ids)
           }
           done += rows.length
           const step = { kind: counters.kind, share: Math.min(1, done / Number(found!.total)), wrong }

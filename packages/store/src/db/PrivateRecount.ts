@@ -5,6 +5,7 @@
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
+import * as CacheChanges from "../cache/CacheChanges.ts"
 import { isFollowersOnly, isOpen } from "../posts/AudienceSql.ts"
 import { int8s } from "./Statement.ts"
 
@@ -32,6 +33,7 @@ const recountAuthors = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
         SELECT count(*) AS posts, max(p.id) AS newest FROM posts p
         WHERE p.author = i.account AND p.deleted_at IS NULL AND ${sql.literal(isOpen("p"))}
       ) open WHERE a.account = i.account`
+    yield* CacheChanges.log(sql, "counters", ids)
   })
 
 /** Recounts replies and reposts. Counts from other datacenters are in `post_counts_elsewhere`. */
@@ -52,6 +54,7 @@ const recountPosts = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
         SELECT coalesce(sum(e.replies), 0) AS replies, coalesce(sum(e.reposts), 0) AS reposts FROM post_counts_elsewhere e
         WHERE e.post_id = i.post_id AND e.datacenter NOT IN (SELECT number FROM gossip_datacenters WHERE own)
       ) far WHERE c.post_id = i.post_id`
+    yield* CacheChanges.log(sql, "post", ids)
   })
 
 const recount = (sql: SqlClient.SqlClient, found: ReadonlyArray<PrivatePost>) =>

@@ -90,6 +90,7 @@ CREATE TABLE account_roles (
 );
 ALTER TABLE account_roles ADD CONSTRAINT account_roles_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON account_roles DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
+CREATE TRIGGER cached_account AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
 CREATE TRIGGER role_changed AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION role_changed();
 
 -- The profile and credentials of a person or group, or the copy of a remote profile.
@@ -146,6 +147,10 @@ CREATE TRIGGER account_enabled AFTER UPDATE OF disabled_at ON accounts FOR EACH 
 CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION account_record_erased();
 CREATE TRIGGER attribution_changed AFTER UPDATE OF attribution_domains ON accounts FOR EACH ROW WHEN (old.attribution_domains <> new.attribution_domains AND NOT new.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER attribution_removed AFTER DELETE ON accounts FOR EACH ROW WHEN (old.attribution_domains <> '{}'::text[] AND NOT old.remote) EXECUTE FUNCTION attribution_changed();
+CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'id');
+CREATE TRIGGER cached_bulk AFTER UPDATE OF username ON accounts FOR EACH ROW WHEN (old.username <> new.username AND NOT new.remote) EXECUTE FUNCTION cached_row_changed('bulk');
+CREATE TRIGGER cached_username AFTER UPDATE OF username_key, disabled_at ON accounts FOR EACH ROW WHEN (old.username_key <> new.username_key OR old.disabled_at IS DISTINCT FROM new.disabled_at) EXECUTE FUNCTION cached_row_changed('usernames');
+CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_row_changed('usernames');
 CREATE TRIGGER group_deleted AFTER DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION group_ended();
 CREATE TRIGGER group_gone AFTER UPDATE OF gone ON accounts FOR EACH ROW WHEN (new.gone AND NOT old.gone) EXECUTE FUNCTION group_ended();
 CREATE TRIGGER group_name_remembered AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION group_name_remembered();
@@ -259,6 +264,7 @@ CREATE TABLE app_accounts (
 ALTER TABLE app_accounts ADD CONSTRAINT app_accounts_pkey PRIMARY KEY (app, id_hash);
 CREATE INDEX app_accounts_of_account ON app_accounts USING btree (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_accounts DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app', 'id_hash');
+CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON app_accounts FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
 
 -- A bit for each day on which a person has used an app's key or signed token.
 CREATE TABLE app_active_days (
@@ -363,6 +369,7 @@ ALTER TABLE authors ADD CONSTRAINT authors_pkey PRIMARY KEY (account);
 CREATE INDEX authors_disabled ON authors USING btree (account) WHERE disabled;
 CREATE INDEX authors_unpushed ON authors USING btree (account) WHERE mode <> 0;
 CREATE TRIGGER backfill_author AFTER UPDATE OF followers ON authors FOR EACH ROW WHEN (old.followers = 0 AND new.followers > 0) EXECUTE FUNCTION backfill_author();
+CREATE TRIGGER cached_counters AFTER UPDATE OF followers, followers_elsewhere ON authors FOR EACH ROW WHEN (NOT is_remote(new.account)) EXECUTE FUNCTION cached_row_changed('counters', 'account');
 CREATE TRIGGER review_reactions AFTER UPDATE OF disabled ON authors FOR EACH ROW WHEN (old.disabled <> new.disabled) EXECUTE FUNCTION review_reactions('account');
 
 -- New follows of remote authors and hashtags, whose recent posts must be fetched.
@@ -424,6 +431,7 @@ ALTER TABLE blocks ADD CONSTRAINT blocks_pkey PRIMARY KEY (account, target);
 ALTER TABLE blocks ADD CONSTRAINT blocks_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
 CREATE INDEX blocks_list ON blocks USING btree (account, id DESC) INCLUDE (target, target_no);
 CREATE INDEX blocks_of_target ON blocks USING btree (target, account) INCLUDE (account_no);
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account', 'target');
 CREATE TRIGGER group_blocked AFTER INSERT ON blocks FOR EACH ROW EXECUTE FUNCTION group_blocked();
 CREATE TRIGGER review_reactions AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION review_reactions('target');
 
@@ -435,6 +443,16 @@ CREATE TABLE bookmarks (
 );
 ALTER TABLE bookmarks ADD CONSTRAINT bookmarks_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX bookmarks_list ON bookmarks USING btree (account, id DESC) INCLUDE (post_id);
+
+-- The change log: the keys of cached data that has changed.
+CREATE UNLOGGED TABLE cache_changes (
+  id bigint DEFAULT nextval('cache_change_ids'::regclass) NOT NULL,
+  xid xid8 DEFAULT pg_current_xact_id() NOT NULL,
+  kind text NOT NULL,
+  key text NOT NULL
+);
+ALTER TABLE cache_changes ADD CONSTRAINT cache_changes_pkey PRIMARY KEY (id);
+CREATE INDEX cache_changes_by_xid ON cache_changes USING btree (xid);
 
 -- Hashes of blocked email addresses.
 CREATE TABLE canonical_email_blocks (
@@ -490,6 +508,7 @@ CREATE TABLE conversation_mutes (
 );
 ALTER TABLE conversation_mutes ADD CONSTRAINT conversation_mutes_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE conversation_mutes ADD CONSTRAINT conversation_mutes_pkey PRIMARY KEY (account, thread);
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
 
 -- The messages of each conversation.
 CREATE TABLE conversation_posts (
@@ -680,6 +699,7 @@ CREATE TABLE filters (
 );
 ALTER TABLE filters ADD CONSTRAINT filters_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE filters ADD CONSTRAINT filters_pkey PRIMARY KEY (account);
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
 
 -- Requests to follow a locked account or to join a group.
 CREATE TABLE follow_requests (
@@ -712,6 +732,7 @@ ALTER TABLE followed_tags ADD CONSTRAINT followed_tags_pkey PRIMARY KEY (account
 CREATE INDEX followed_tags_of_tag ON followed_tags USING btree (tag);
 CREATE INDEX followed_tags_outdated ON followed_tags USING btree (tag, id) WHERE is_outdated;
 CREATE TRIGGER backfill_tag AFTER INSERT ON followed_tags FOR EACH ROW EXECUTE FUNCTION backfill_tag();
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE OF account, tag ON followed_tags FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
 
 -- Follows and group memberships. An ended follow stays as an inactive row, with its version.
 CREATE TABLE follows (
@@ -735,6 +756,7 @@ CREATE INDEX follows_of_follower ON follows USING btree (follower, id DESC) INCL
 CREATE INDEX follows_subscribed ON follows USING btree (followee, follower_no) INCLUDE (follower) WHERE active AND notify;
 CREATE INDEX follows_with_languages ON follows USING btree (follower) INCLUDE (followee_no, languages) WHERE active AND languages IS NOT NULL;
 CREATE INDEX follows_without_reblogs ON follows USING btree (follower) INCLUDE (followee_no) WHERE active AND NOT reblogs;
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE OF follower, followee, active, reblogs, languages ON follows FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'follower');
 CREATE TRIGGER group_left AFTER UPDATE OF active ON follows FOR EACH ROW WHEN (old.active AND NOT new.active) EXECUTE FUNCTION group_left();
 CREATE TRIGGER private_members_added AFTER INSERT ON follows REFERENCING NEW TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
 CREATE TRIGGER private_members_changed AFTER UPDATE ON follows REFERENCING NEW TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
@@ -993,6 +1015,8 @@ CREATE TABLE groups (
 );
 ALTER TABLE groups ADD CONSTRAINT groups_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
+CREATE TRIGGER cached_account AFTER INSERT OR DELETE ON groups FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
+CREATE TRIGGER cached_viewer AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION cached_group_arrived();
 CREATE TRIGGER group_changed AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION group_changed();
 CREATE TRIGGER group_unpinned AFTER UPDATE OF pins ON groups FOR EACH ROW WHEN (NOT new.pins @> old.pins) EXECUTE FUNCTION group_unpinned();
 CREATE TRIGGER private_group_arrived AFTER INSERT ON groups FOR EACH ROW WHEN (new.private) EXECUTE FUNCTION private_group_arrived();
@@ -1216,6 +1240,7 @@ ALTER TABLE list_members ADD CONSTRAINT list_members_pkey PRIMARY KEY (list, acc
 CREATE INDEX list_members_exclusive ON list_members USING btree (owner, account) INCLUDE (account_no) WHERE exclusive;
 CREATE INDEX list_members_of_account ON list_members USING btree (account, owner);
 CREATE TRIGGER backfill_listed AFTER INSERT ON list_members FOR EACH ROW EXECUTE FUNCTION backfill_listed();
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON list_members FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'owner');
 
 -- A person's lists.
 CREATE TABLE lists (
@@ -1416,6 +1441,7 @@ ALTER TABLE mutes ADD CONSTRAINT mutes_target_fkey FOREIGN KEY (target) REFERENC
 CREATE INDEX mutes_expiring ON mutes USING btree (expires_at) WHERE expires_at IS NOT NULL;
 CREATE INDEX mutes_list ON mutes USING btree (account, id DESC);
 CREATE INDEX mutes_of_target ON mutes USING btree (target);
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
 
 -- Recent mentions of strangers by new accounts, and whether each was held.
 CREATE TABLE newcomer_mentions (
@@ -1565,6 +1591,9 @@ ALTER TABLE oauth_tokens ADD CONSTRAINT oauth_tokens_pkey PRIMARY KEY (token_has
 CREATE INDEX oauth_tokens_account ON oauth_tokens USING btree (account) WHERE account IS NOT NULL;
 CREATE INDEX oauth_tokens_code ON oauth_tokens USING btree (code_hash) WHERE code_hash IS NOT NULL;
 CREATE INDEX oauth_tokens_created ON oauth_tokens USING brin (created_at);
+CREATE TRIGGER cached_account AFTER DELETE OR UPDATE OF token_hash, app_id, account, scopes, revoked_at ON oauth_tokens FOR EACH ROW WHEN (old.revoked_at IS NULL) EXECUTE FUNCTION cached_row_changed('account', 'account');
+CREATE TRIGGER cached_all AFTER TRUNCATE ON oauth_tokens FOR EACH STATEMENT EXECUTE FUNCTION cached_row_changed('all');
+CREATE TRIGGER cached_token AFTER DELETE OR UPDATE OF token_hash, app_id, account, scopes, revoked_at ON oauth_tokens FOR EACH ROW WHEN (old.revoked_at IS NULL AND old.account IS NULL) EXECUTE FUNCTION cached_row_changed('token', 'token_hash');
 CREATE TRIGGER end_push_subscription AFTER UPDATE OF revoked_at ON oauth_tokens FOR EACH ROW WHEN (new.revoked_at IS NOT NULL) EXECUTE FUNCTION end_push_subscription();
 CREATE TRIGGER token_deleted AFTER DELETE ON oauth_tokens FOR EACH ROW EXECUTE FUNCTION end_push_subscription();
 
@@ -1667,6 +1696,7 @@ CREATE TABLE pins (
 );
 ALTER TABLE pins ADD CONSTRAINT pins_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX pins_list ON pins USING btree (account, id DESC) INCLUDE (post_id);
+CREATE TRIGGER cached_post AFTER INSERT OR DELETE OR UPDATE ON pins FOR EACH ROW EXECUTE FUNCTION cached_row_changed('post', 'post_id');
 
 -- Votes. Only those of the poll's current ballot count.
 CREATE TABLE poll_votes (
@@ -1694,6 +1724,7 @@ CREATE TABLE polls (
 ) WITH (fillfactor=50);
 ALTER TABLE polls ADD CONSTRAINT polls_pkey PRIMARY KEY (post_id);
 CREATE INDEX polls_ending ON polls USING btree (expires_at) WHERE notified_to IS NOT NULL;
+CREATE TRIGGER cached_post AFTER DELETE OR UPDATE OF options, multiple, hide_totals, expires_at ON polls FOR EACH ROW EXECUTE FUNCTION cached_row_changed('post', 'post_id');
 CREATE TRIGGER gossip_poll_version BEFORE INSERT OR UPDATE ON polls FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION gossip_poll_version();
 CREATE TRIGGER gossip_polled AFTER INSERT OR UPDATE ON polls FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION gossip_polled();
 
@@ -1863,6 +1894,7 @@ CREATE INDEX posts_public ON posts USING btree (id DESC) WHERE deleted_at IS NUL
 CREATE INDEX posts_public_with_media ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author) AND media IS NOT NULL;
 CREATE INDEX posts_replies ON posts USING btree (reply_to, id) WHERE reply_to IS NOT NULL;
 CREATE INDEX posts_with_media_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND media IS NOT NULL;
+CREATE TRIGGER cached_post AFTER DELETE OR UPDATE ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL) EXECUTE FUNCTION cached_post_changed();
 CREATE TRIGGER card_changed AFTER UPDATE OF parts, deleted_at ON posts FOR EACH ROW WHEN ((old.parts -> 'card'::text) IS DISTINCT FROM (new.parts -> 'card'::text) OR (old.parts -> 'card'::text) IS NOT NULL AND old.deleted_at IS DISTINCT FROM new.deleted_at) EXECUTE FUNCTION card_changed();
 CREATE TRIGGER early_reply_posted AFTER INSERT OR UPDATE OF reply_to ON posts FOR EACH ROW WHEN (new.id < new.reply_to) EXECUTE FUNCTION early_reply_posted();
 CREATE TRIGGER engagement_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (is_open(new.visibility) AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION engagement_posted();
@@ -1977,6 +2009,7 @@ ALTER TABLE quotes ADD CONSTRAINT quotes_pkey PRIMARY KEY (post_id);
 CREATE INDEX quotes_quoted ON quotes USING btree (quoted, post_id) WHERE NOT revoked;
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR UPDATE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.revoked OR current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('quotes'::text, new.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
 CREATE CONSTRAINT TRIGGER replicated_deletion AFTER DELETE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (is_copied_by_table('quotes'::text, old.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
+CREATE TRIGGER cached_post AFTER DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION cached_row_changed('post', 'post_id', 'quoted');
 CREATE TRIGGER quote_arrived_revoked AFTER INSERT ON quotes FOR EACH ROW WHEN (new.revoked) EXECUTE FUNCTION quote_changed();
 CREATE TRIGGER quote_changed AFTER DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed();
 CREATE TRIGGER quotes_added AFTER INSERT ON quotes REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION quotes_added();
@@ -1999,6 +2032,7 @@ CREATE TABLE readers (
 ) WITH (fillfactor=60);
 ALTER TABLE readers ADD CONSTRAINT readers_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE readers ADD CONSTRAINT readers_pkey PRIMARY KEY (account);
+CREATE TRIGGER cached_counters AFTER UPDATE OF following, private_groups ON readers FOR EACH ROW EXECUTE FUNCTION cached_row_changed('counters', 'account');
 
 -- The versions of blocks between datacenters.
 CREATE TABLE remote_blocks (
@@ -2164,6 +2198,7 @@ CREATE TABLE restrictions (
 );
 ALTER TABLE restrictions ADD CONSTRAINT restrictions_pkey PRIMARY KEY (account);
 CREATE INDEX restrictions_due ON restrictions USING btree (review_at) WHERE review_at IS NOT NULL;
+CREATE TRIGGER cached_account AFTER INSERT OR DELETE OR UPDATE ON restrictions FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
 CREATE TRIGGER group_owner_away AFTER UPDATE OF frozen, suspended_at ON restrictions FOR EACH ROW WHEN (new.frozen OR new.suspended_at IS NOT NULL) EXECUTE FUNCTION group_owner_away('account');
 
 -- The names of deleted accounts, which stay taken.
@@ -2366,6 +2401,7 @@ CREATE INDEX sign_ups_with_ip ON sign_ups USING btree (created_at) WHERE ip IS N
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sign_ups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER applied AFTER INSERT OR UPDATE ON sign_ups FOR EACH ROW WHEN (new.confirmed AND NOT new.approved) EXECUTE FUNCTION sign_up_applied();
 CREATE TRIGGER begin_digests AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION begin_digests();
+CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON sign_ups FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
 CREATE TRIGGER completed AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION sign_up_completed();
 CREATE TRIGGER notify_of_late_sign_up AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
 CREATE TRIGGER notify_of_sign_up AFTER INSERT ON sign_ups FOR EACH ROW WHEN (NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
@@ -2569,6 +2605,8 @@ CREATE TABLE write_keys (
 ALTER TABLE write_keys ADD CONSTRAINT write_keys_pkey PRIMARY KEY (account, key);
 CREATE INDEX write_keys_age ON write_keys USING btree (post_id) WHERE key !~~ 'x:%'::text;
 CREATE INDEX write_keys_external ON write_keys USING btree (key) WHERE key ~~ 'x:%'::text;
+
+CREATE SEQUENCE cache_change_ids AS bigint INCREMENT 1 MINVALUE 1 MAXVALUE 9223372036854775807;
 
 CREATE SEQUENCE global_ids AS bigint INCREMENT 1 MINVALUE 1 MAXVALUE 9223372036854775807;
 

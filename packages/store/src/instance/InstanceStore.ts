@@ -5,6 +5,7 @@ import type { Options } from "@rookery/domain/internal/instance/Options"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as LastBackup from "../backup/LastBackup.ts"
+import * as CacheChanges from "../cache/CacheChanges.ts"
 import { beganBefore06, beganBefore07 } from "../db/ServerAge.ts"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 import { isPerson } from "../groups/GroupSql.ts"
@@ -166,6 +167,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
        */
       secrets: (name: string, makeOne: () => string): Sql<ReadonlyArray<string>> => secrets(name, makeOne),
       tablePositions,
+      cacheChanges: (position: CacheChanges.Position | undefined) => CacheChanges.since(sql, position),
       adoptSettings,
       hasOwner,
       isSetupLink,

@@ -11,6 +11,11 @@ export const tables: Readonly<Record<string, Table>> = {
     purpose: "The tickets of writes that their senders have given up, and that must not commit.",
     technical: "ticket place"
   },
+  cache_changes: {
+    purpose: "The change log: the keys of cached data that has changed.",
+    erasure: "temporary",
+    technical: "id xid kind key"
+  },
   problems: {
     purpose: "The findings of the processes' checks.",
     technical: "check_name subject kind facts reporter since seen_at mail"

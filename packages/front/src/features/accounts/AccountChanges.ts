@@ -36,3 +36,13 @@ export const listener = (
   },
   clear: () => hydration.clear()
 })
+
+/** Keeps current what a cached account shows of other rows: its counters, and the links in its profile. */
+export const derivedListener = ({ hydration }: Pick<Deps, "hydration">): Invalidations.Listener => ({
+  AuthorsPosted: ({ accountIds, areOpen, postIds }) =>
+    accountIds.forEach((id, i) => hydration.countPost(BigInt(id), BigInt(postIds?.[i] ?? 0), areOpen?.[i])),
+  Imported: () => hydration.revalidateAccounts(),
+  onCounters: (accountIds) => accountIds.forEach((id) => hydration.dropAccount(BigInt(id))),
+  onUsernames: () => hydration.revalidateNames(),
+  clear: () => hydration.clear()
+})

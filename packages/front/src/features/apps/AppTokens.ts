@@ -29,7 +29,7 @@ const split = (text: string): readonly [string, string] => {
   return [text.slice(0, colon), text.slice(colon + 1)]
 }
 
-/** A failure must not fail the request. The next load tries again. */
+/** A failure must not fail the request. The day then counts only if the account is loaded again. */
 const markActive =
   (apps: AppStore["Service"]) => (people: ReadonlyArray<ActedFor | undefined>): Effect.Effect<void> => {
     const ids = people.flatMap((person) => person?.isActiveToday === false && !person.isSuspended ? [person.id] : [])

@@ -20,5 +20,6 @@ export const keyRevoked = (deps: Pick<Deps, "bus" | "tokens">, keyId: string): E
 export const listener = ({ tokens }: Pick<Deps, "tokens">): Invalidations.Listener => ({
   AccountChanged: ({ accountIds }) => accountIds.forEach((id) => tokens.dropAccount(BigInt(id))),
   TokenRevoked: ({ tokenHash }) => tokens.dropToken(tokenHash),
+  isLogged: true,
   clear: () => tokens.clear()
 })

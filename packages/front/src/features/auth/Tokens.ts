@@ -1,27 +1,18 @@
-/**
- * Finds the owner of a token, and caches it for a short time. The bus reports revocations and suspensions at once. While
- * the bus is unavailable, the cache is cleared every 2 s.
- */
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+/** Finds the owner of a token, and caches it until the token or its account changes, or the UTC day ends. */
 import * as Batcher from "@rookery/protocol/internal/Batcher"
 import type { OAuthStore, TokenInUse } from "@rookery/store/internal/auth/OAuthStore"
 import { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, FiberSet, type Scope } from "effect"
+import * as Comparison from "../../cache/Comparison.ts"
 import * as RefreshAhead from "../../cache/RefreshAhead.ts"
+import * as Renewal from "../../cache/Renewal.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
 import type { Grants } from "../apps/Grants.ts"
 import type { Key } from "../apps/Keys.ts"
 import type { Identity } from "./Identity.ts"
 import * as Secrets from "./Secrets.ts"
-
-interface Cached {
-  readonly identity: Identity
-  /** Start of the query that loaded it, by `performance.now()`. */
-  readonly readAt: number
-  /** When the entry expires, by `performance.now()`. */
-  readonly until: number
-}
+import * as TokenCache from "./TokenCache.ts"
 
 export interface Tokens {
   /** Returns the identity if it is cached. */
@@ -92,9 +83,9 @@ const identities = (oauth: Store, isLimited: IsLimited) => (hashes: ReadonlyArra
     })
   })
 
-type Query = (hashes: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<Identity | undefined>, StoreError>
+type Query = TokenCache.Query
 
-/** Caches `entriesMax` identities by their `tokenHash`, for `millis` each. `query` reloads those that are in use. */
+/** Caches `entriesMax` identities by their `tokenHash`, with a lifetime of `millis`. `query` serves reloads and the audit. */
 export const makeCached = (
   query: Query,
   entriesMax: number,
@@ -102,7 +93,8 @@ export const makeCached = (
   queryMissing: (hashes: ReadonlyArray<string>, areReturning: boolean) => ReturnType<Query> = (hashes) => query(hashes)
 ) =>
   Effect.gen(function*() {
-    const cache = makeCache(entriesMax, millis)
+    const cache = TokenCache.make(entriesMax)
+    const renewal = yield* Renewal.Current
     const load = cache.filledBy(query)
     const isReturning = (tokenHash: string): boolean =>
       (cache.current(tokenHash)?.readAt ?? Number.NEGATIVE_INFINITY) > performance.now() - returningMillis
@@ -122,12 +114,30 @@ export const makeCached = (
       reload: (hashes) => fork(load(hashes))
     })
 
+    // The first load of each day records that the token's owner is active.
+    const isRenewed = ({ day }: TokenCache.Entry): boolean => renewal !== undefined && day === TokenCache.today()
+    renewal?.caches.push(Comparison.make<string, Identity>({
+      name: "tokens",
+      keys: cache.hashes,
+      peek: (tokenHash) => {
+        const entry = cache.current(tokenHash)
+        return entry && isRenewed(entry) ? entry.identity : undefined
+      },
+      load: (hashes) =>
+        Effect.map(query(hashes), (all) => new Map(all.flatMap((one) => one ? [[one.tokenHash, one]] : []))),
+      batchMax: tokensAtOnce,
+      drop: cache.dropToken,
+      describe: ({ account, appId }) => String(account?.id ?? appId)
+    }))
+
     const known = (tokenHash: string): Identity | undefined => {
       const entry = cache.current(tokenHash)
       if (entry === undefined) return undefined
       const now = performance.now()
-      if (entry.until + cache.graceMillisOf(entry) <= now) return undefined
-      refreshAhead(tokenHash, entry.until, now)
+      const renewedAt = isRenewed(entry) || WithoutDatabase.isActive() ? renewal?.renewedAt : undefined
+      const until = Math.max(entry.readAt, renewedAt ?? entry.readAt) + millis
+      if (until + WithoutDatabase.graceMillis() <= now) return undefined
+      refreshAhead(tokenHash, until, now)
       return entry.identity
     }
     const resolveHash = (tokenHash: string) =>
@@ -161,82 +171,6 @@ export const make = (
       resolve: (token) => byHash.resolveHash(Secrets.digest(token))
     })
   )
-}
-
-/** Maximum number of changed accounts to remember. With more, the whole cache is cleared. */
-const changesMax = 10_000
-
-const makeCache = (entriesMax: number, millis: number) => {
-  const cached = new Map<string, Cached>()
-  /** Number of times that tokens were dropped. Results of a query that started before the last drop are not cached. */
-  let drops = 0
-  /**
-   * Times of changes by account, the latest last. They stay as long as an older cache entry may be valid. A change does
-   * not search all tokens, since any client can change its account at any time.
-   */
-  const changes = new Map<bigint, number>()
-  /** Time of the latest change that was removed from `changes`. Older entries may be outdated. */
-  let forgottenAt = Number.NEGATIVE_INFINITY
-  /** Entries read before this time only show that their token was valid, which rate limits need to know. */
-  let clearedAt = Number.NEGATIVE_INFINITY
-
-  const clear = (): void => {
-    clearedAt = performance.now()
-    changes.clear()
-  }
-  const noteChange = (account: bigint): void => {
-    const now = performance.now()
-    for (const [other, at] of changes) {
-      // Expired entries may still be used while Postgres is unavailable. Remember their changes until the map is full.
-      if (at > now - millis - (changes.size < changesMax ? WithoutDatabase.graceMillisMax : 0)) break
-      forgottenAt = at
-      changes.delete(other)
-    }
-    if (changes.size >= changesMax) clear()
-    changes.delete(account)
-    changes.set(account, now)
-  }
-  const isOutdated = ({ identity: { account }, readAt }: Cached): boolean =>
-    changes.size > 0 && account !== undefined && (changes.get(account.id) ?? 0) >= readAt
-
-  const remember = (identity: Identity, readAt: number): void =>
-    RecentKeys.put(cached, identity.tokenHash, { identity, readAt, until: readAt + millis }, entriesMax)
-
-  /** Returns an entry, even an expired one, unless its account has changed since. */
-  const get = (tokenHash: string): Cached | undefined => {
-    const entry = cached.get(tokenHash)
-    return entry === undefined || isOutdated(entry) ? undefined : entry
-  }
-
-  return {
-    get,
-    /** Like `get`, without entries from before the last `clear`. */
-    current: (tokenHash: string): Cached | undefined => {
-      const entry = get(tokenHash)
-      return entry !== undefined && entry.readAt > clearedAt ? entry : undefined
-    },
-    /** How long the entry may be used after it has expired, in milliseconds. */
-    graceMillisOf: ({ readAt }: Cached): number => readAt > forgottenAt ? WithoutDatabase.graceMillis() : 0,
-    /** Wraps a query: caches the tokens that it finds, and removes those that it does not find. */
-    filledBy: (query: Query) => (hashes: ReadonlyArray<string>) =>
-      Effect.suspend(() => {
-        const before = drops
-        const readAt = performance.now()
-        return Effect.map(query(hashes), (found) => {
-          found.forEach((identity, i) => {
-            if (identity === undefined) cached.delete(hashes[i]!)
-            else if (before === drops) remember(identity, readAt)
-          })
-          return found
-        })
-      }),
-    dropToken: (tokenHash: string): void => {
-      drops++
-      cached.delete(tokenHash)
-    },
-    dropAccount: noteChange,
-    clear
-  }
 }
 
 const identityOf = (

@@ -13,5 +13,6 @@ export const replaced = (deps: Pick<Deps, "blocksAndMutes" | "bus">, me: Account
 
 export const listener = (deps: Pick<Deps, "blocksAndMutes">): Invalidations.Listener => ({
   FiltersChanged: ({ accountIds }) => accountIds.forEach((id) => deps.blocksAndMutes.drop(BigInt(id))),
+  isLogged: true,
   clear: () => deps.blocksAndMutes.clear()
 })

@@ -12,7 +12,7 @@ import * as UrlSigner from "../media/UrlSigner.ts"
 
 const readLink = Input.tokens("expires", "signature")
 
-/** Six hours are far longer than fronts cache a rendered post. */
+/** Each new period makes fronts render the posts with signed URLs again (media/SignedUrlExpiry.ts). */
 const signer = UrlSigner.make(6 * 3_600, (hmac) => hmac.toString("base64url").slice(0, 22))
 
 export interface MediaLinks {

@@ -122,6 +122,8 @@ export const listener = ({ hydration, interactions }: Needs): Invalidations.List
     hydration.revalidatePosts()
     interactions.clear()
   },
+  // A block or a suspension withholds the emoji of their likes, and a move brings their bookmarks.
+  AccountChanged: ({ accountIds }) => accountIds.forEach((id) => interactions.drop(BigInt(id))),
   PostChanged: ({ by, likes, postIds }) => {
     postIds.forEach((id, i) => {
       const count = likes?.counts[i] ?? null

@@ -29,6 +29,7 @@ export const listener = (deps: Pick<Deps, "blocksAndMutes">): Invalidations.List
     AccountChanged: drop,
     // An import may have added follows of feeds.
     Imported: () => deps.blocksAndMutes.clear(),
+    isLogged: true,
     clear: () => deps.blocksAndMutes.clear()
   }
 }

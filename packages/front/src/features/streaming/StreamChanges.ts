@@ -19,6 +19,7 @@ export const listener = (
   },
   FiltersChanged: ({ accountIds }) => accountIds.forEach((id) => sendFiltersChanged(BigInt(id))),
   TokenRevoked: ({ tokenHash }) => check.ofToken(tokenHash),
+  isLogged: true,
   onOutage: () => check.all(),
   clear: () => {
     lists.reload()

@@ -356,8 +356,7 @@ describe("filters", () => {
             }
             for (const { id } of made) yield* me.remove(`/api/v2/filters/${id}`)
           }
-        })
-      ),
+        }), { auditsCaches: true }),
     120_000
   )
 })

@@ -126,6 +126,6 @@ it.live("For you never has a post that the model hides, and names only followees
         yield* action === "read" ? read(random.pick(all)) : perform[action](random.pick(all))
       }
       assert.isAtLeast(Score.sources.filter((source) => sources.has(source)).length, 3, "the lists were not empty")
-    }), options)
+    }), { ...options, auditsCaches: true })
   return Replay.nameSeedOnFailure(Replay.fromSeed(seed), run, () => `step ${step}`)
 }, 120_000)

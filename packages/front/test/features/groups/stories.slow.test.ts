@@ -101,7 +101,7 @@ const run = (seed: number, tally: Story["tally"]) =>
       )
       yield* Replay.nameSeedOnFailure(Replay.fromSeed(seed), told, () => `after ${story.log.length} writes`)
     }),
-    { entities: ForYou.options.entities, limits: SearchAndTrends.limits }
+    { auditsCaches: true, entities: ForYou.options.entities, limits: SearchAndTrends.limits }
   )
 
 it.live(

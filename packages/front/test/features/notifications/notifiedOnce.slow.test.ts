@@ -140,7 +140,7 @@ describe("people", () => {
           }
           yield* Effect.forEach(people, (person) => check(fixture, person))
           assert.isAbove(people.reduce((sum, { due }) => sum + due.size, 0), 20)
-        }))),
+        })), { auditsCaches: true }),
     120_000
   )
 })

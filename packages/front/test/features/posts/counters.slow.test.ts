@@ -148,8 +148,7 @@ describe("counters", () => {
           }
           yield* eventually(shownRight(fixture, yield* SqlClient.SqlClient), (isRight) => isRight)
           assert.isAbove(fixture.ids.length, postsMin)
-        })
-      ),
+        }), { auditsCaches: true }),
     120_000
   )
 })

@@ -1,0 +1,43 @@
+/** Divides `CACHE_MEGABYTES_MAX` among the caches of a front. */
+import type { FrontLimits } from "@rookery/front/internal/Settings"
+import { totalmem } from "node:os"
+import { getHeapStatistics } from "node:v8"
+
+const megabyte = 1024 * 1024
+/** An identity with its scopes, its hash and its index entries. */
+const tokenBytes = 600
+
+/** In bytes: what the process may use, and what its heap may. */
+export interface Memory {
+  readonly total: number
+  readonly heap: number
+}
+
+const ownMemory = (): Memory => ({
+  total: Math.min(totalmem(), process.constrainedMemory() || Infinity),
+  heap: getHeapStatistics().heap_size_limit
+})
+
+/** Leaves room for the garbage collector, and for a runner and Postgres on the same machine. */
+export const defaultMegabytes = (fronts = 1, { heap, total }: Memory = ownMemory()): number =>
+  Math.ceil(Math.min(total / 8 / fronts, heap / 4) / megabyte)
+
+type Sizes = Pick<
+  FrontLimits,
+  "accountCacheBytes" | "authorPageBytes" | "listFeedBytes" | "postCacheBytes" | "tokensCached" | "viewerCacheBytes"
+>
+
+/** Posts and accounts get most, since a page that lacks one of them needs a statement. */
+export const of = (megabytes: number, hasRemotePosts: boolean): Sizes => {
+  const percent = (share: number): number => Math.floor(megabytes * megabyte * share / 100)
+  return {
+    // Remote posts have a second cache of this size.
+    postCacheBytes: percent(hasRemotePosts ? 25 : 50),
+    accountCacheBytes: percent(17),
+    // For each of three caches.
+    viewerCacheBytes: percent(5),
+    tokensCached: Math.floor(percent(10) / tokenBytes),
+    listFeedBytes: percent(6),
+    authorPageBytes: percent(2)
+  }
+}

@@ -1,0 +1,20 @@
+import { assert, it } from "@effect/vitest"
+import * as CacheSizes from "../../src/programs/CacheSizes.ts"
+
+const gigabyte = 2 ** 30
+
+it.each([[1, 0.5, 0.25, 64], [1, 4, 2, 512], [4, 4, 2, 128], [1, 64, 4, 1_024]])(
+  "%i fronts with %d GB and a heap of %d GB cache %i MB each",
+  (fronts, total, heap, megabytes) =>
+    assert.strictEqual(
+      CacheSizes.defaultMegabytes(fronts, { total: total * gigabyte, heap: heap * gigabyte }),
+      megabytes
+    )
+)
+
+it.each([1, 2])("the caches add up to the setting, with %i caches of posts", (postCaches) => {
+  const sizes = CacheSizes.of(1_024, postCaches === 2)
+  const sum = postCaches * sizes.postCacheBytes + sizes.accountCacheBytes + 3 * sizes.viewerCacheBytes +
+    600 * sizes.tokensCached + sizes.listFeedBytes + sizes.authorPageBytes
+  assert.closeTo(sum, gigabyte, 1_000)
+})

@@ -1,0 +1,53 @@
+/**
+ * Follows the change log in Postgres, and passes its keys to the listeners of the bus. The bus is faster, but the log
+ * also has what a lost message, a command or plain SQL has changed.
+ */
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import type { Changes, Position } from "@rookery/store/internal/cache/CacheChanges"
+import type { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
+import { Effect, type Scope } from "effect"
+import type { Listener } from "./Invalidations.ts"
+import type { Renewal } from "./Renewal.ts"
+
+const everyMillis = 1_000
+
+const apply = (
+  to: Listener,
+  { account, all, bulk, counters, post, token, usernames, viewer }: Changes["keys"]
+): void => {
+  if (all) return to.clear()
+  if (bulk) to.Imported?.({ _tag: "Imported" })
+  if (account) to.AccountChanged?.({ _tag: "AccountChanged", accountIds: account })
+  if (viewer) to.RelationChanged?.({ _tag: "RelationChanged", accountIds: viewer })
+  if (post) to.PostChanged?.({ _tag: "PostChanged", postIds: post, by: [] })
+  if (counters) to.onCounters?.(counters)
+  if (usernames) to.onUsernames?.()
+  token?.forEach((tokenHash) => to.TokenRevoked?.({ _tag: "TokenRevoked", tokenHash }))
+}
+
+/** While the log is read on time, a listener that it serves completely keeps its entries during an outage of the bus. */
+export const sparedInOutages = (renewal: Renewal) => (listener: Listener): Listener =>
+  listener.isLogged !== true ? listener : {
+    ...listener,
+    onOutage: () => {
+      if (performance.now() - renewal.renewedAt > 2 * everyMillis) (listener.onOutage ?? listener.clear)()
+    }
+  }
+
+/** Calls the listeners in their order, until the scope closes. The first read clears all caches. */
+export const follow = (
+  store: Pick<InstanceStore["Service"], "cacheChanges">,
+  renewal: Renewal,
+  listeners: ReadonlyArray<Listener>
+): Effect.Effect<void, never, Scope.Scope> => {
+  let position: Position | undefined
+  const read = Effect.suspend(() => {
+    const began = performance.now()
+    return Effect.map(store.cacheChanges(position), (changes) => {
+      for (const listener of listeners) apply(listener, changes.keys)
+      position = changes.position
+      renewal.renewedAt = began
+    })
+  })
+  return Jobs.start({ name: "change-log", everyMillis, failure: "the change log could not be read" }, read)
+}

@@ -1,0 +1,30 @@
+/** How the audit compares a cached post with a new rendering. */
+import { Effect } from "effect"
+import { isDeepStrictEqual } from "node:util"
+import type * as Comparison from "../cache/Comparison.ts"
+import type { RenderedPost } from "../features/posts/StatusJson.ts"
+import type { RenderedAccounts } from "./RenderedAccounts.ts"
+
+/** What the compact and the full form both have. */
+const fields = [
+  "prefix",
+  "tail",
+  "poll",
+  "pinned",
+  "hasInteractions",
+  "isQuoteRevoked",
+  "replyChoices",
+  "reposters"
+] as const
+
+export const make = (
+  accounts: Pick<RenderedAccounts, "all">
+): Pick<Comparison.Options<bigint, RenderedPost>, "isSame" | "isUnreachable" | "name"> => ({
+  name: "posts",
+  isSame: (cached, loaded) => Effect.succeed(fields.every((field) => isDeepStrictEqual(cached[field], loaded[field]))),
+  // Each read looks up the group of a post, and leaves the post out if the group is deleted.
+  isUnreachable: ({ groupNo }) =>
+    groupNo === undefined
+      ? Effect.succeed(false)
+      : Effect.map(accounts.all([groupNo]), ([group]) => group === undefined)
+})

@@ -1,0 +1,56 @@
+/** Holds the statements of a visit by somebody who was here three hours ago. One more needs a reason. */
+import { assert, it } from "@effect/vitest"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { drain } from "../fixtures/Background.ts"
+import { readLog } from "../fixtures/Caches.ts"
+import { skippingClock } from "../fixtures/Clock.ts"
+import { withFront } from "../fixtures/FrontFixture.ts"
+import * as SentStatements from "../fixtures/SentStatements.ts"
+
+/** The runner must not take the jump of the clock for a pause of its process. */
+const entities = { pauseMaxMillis: Number.MAX_SAFE_INTEGER }
+
+it.live("a returning reader loads only what is new, also beside a member who changes all the time", () => {
+  const { record, sent } = SentStatements.make()
+  return withFront(
+    Effect.fnUntraced(function*(client) {
+      const [sql, skip] = [yield* SqlClient.SqlClient, yield* skippingClock]
+      const [ann, bob, eve, fay] = yield* Effect.forEach(["ann", "bob", "eve", "fay"], client.signUp)
+      const act = ({ token }, path) => client.ok("POST", `/api/v1/${path}`, { token })
+      const settle = Effect.andThen(drain(sql, "outbox"), readLog(client))
+      const home = ["GET", "v1/timelines/home"] as const
+      const cost = Effect.fnUntraced(function*(method, path, json?) {
+        yield* settle
+        sent.length = 0
+        yield* client.ok(method, `/api/${path}`, { token: ann.token, json })
+        return sent.length
+      })
+      yield* act(ann, `accounts/${bob.id}/follow`)
+      const [first, second] = yield* Effect.forEach(["one", "two"], (text) => client.post(bob, text))
+      yield* act(ann, `statuses/${first.id}/favourite`)
+      yield* client.post(ann, "see you")
+      yield* cost(...home)
+
+      for (const verb of ["follow", "mute", "block", "unblock"]) yield* act(eve, `accounts/${fay.id}/${verb}`)
+      yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: eve.token, json: { note: "new" } })
+      yield* client.ok("DELETE", `/api/v1/statuses/${(yield* client.post(eve, "gone")).id}`, eve)
+      yield* settle
+      skip(3 * 3_600_000)
+      const logged = yield* sql`SELECT count(*) FROM cache_changes`
+      const costs = {
+        home: yield* cost(...home),
+        homeWithNews: yield* Effect.andThen(client.post(bob, "three"), cost(...home)),
+        unread: yield* cost("GET", "v2/notifications/unread_count"),
+        markers: yield* cost("GET", "v1/markers?timeline[]=home"),
+        thread: yield* cost("GET", `v1/statuses/${first.id}/context`),
+        like: yield* cost("POST", `v1/statuses/${second.id}/favourite`),
+        post: yield* cost("POST", "v1/statuses", { status: "back again" })
+      }
+      // Home loads only the name of her app, which all its users share for an hour.
+      assert.deepStrictEqual(costs, { home: 1, homeWithNews: 1, unread: 2, markers: 1, thread: 1, like: 1, post: 1 })
+      assert.deepStrictEqual(yield* sql`SELECT count(*) FROM cache_changes`, logged, "likes and posts log nothing")
+    }),
+    { auditsCaches: true, entities, limits: { homeCheckMillis: 600_000 } }
+  ).pipe(record)
+})

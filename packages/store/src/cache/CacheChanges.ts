@@ -1,0 +1,68 @@
+/** Reads and writes the change log, in which triggers record the keys of cached data that has changed. */
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import { int8s, type Sql } from "../db/Statement.ts"
+
+export type Kind =
+  /** An account's profile, role, sanctions or tokens. */
+  | "account"
+  /** An account's numbers of posts, followers or follows. */
+  | "counters"
+  /** An account's follows, blocks, mutes, filters, lists or followed hashtags. */
+  | "viewer"
+  | "post"
+  /** The hash of a token that has no account. */
+  | "token"
+  /** Without a key: an account has appeared or disappeared, so a name in any profile may link differently. */
+  | "usernames"
+  /** Without a key: any post or account may have changed, as in an import. Nobody's access has. */
+  | "bulk"
+  /** Without a key: anything may have changed. */
+  | "all"
+
+/** How far a reader has come. */
+export interface Position {
+  /** Changes when the log may have lost rows: after a restart, a failover or a restore of Postgres. */
+  readonly epoch: string | null
+  readonly snapshot: string
+  /** By the clock of Postgres. */
+  readonly time: string
+}
+
+export interface Changes {
+  readonly position: Position
+  /** A later release may log further kinds. */
+  readonly keys: Readonly<Partial<Record<Kind, ReadonlyArray<string>>>>
+}
+
+/** The table is unlogged, so a crash or a failover empties it. The missing row then shows the loss. */
+const beginEpoch = (sql: SqlClient.SqlClient): Sql<unknown> =>
+  sql`INSERT INTO cache_changes (id, kind, key) VALUES (0, 'epoch', gen_random_uuid()) ON CONFLICT DO NOTHING`
+
+/** Returns what has committed since `position`, in one statement. Without a position, that is "all". */
+export const since = (sql: SqlClient.SqlClient, position: Position | undefined): Sql<Changes> => {
+  const read = Effect.map(
+    sql<Position & Pick<Changes, "keys">>`
+      SELECT pg_current_snapshot()::text AS snapshot, to_json(now()) AS time,
+        (SELECT concat_ws(' ', key, tableoid, millis_of(pg_postmaster_start_time())) FROM cache_changes WHERE id = 0) AS epoch,
+        (SELECT coalesce(json_object_agg(kind, keys), '{}') FROM (
+          SELECT kind, array_agg(key) AS keys
+          FROM cache_changes_since(${position?.snapshot ?? null}::text::pg_snapshot, ${
+            position?.time ?? null
+          }::text::timestamptz)
+          GROUP BY kind
+        ) k) AS keys`,
+    ([row]): Changes => {
+      const { keys, ...next } = row!
+      return { position: next, keys: next.epoch !== null && next.epoch === position?.epoch ? keys : { all: [] } }
+    }
+  )
+  return Effect.flatMap(
+    read,
+    (changes) => changes.position.epoch === null ? Effect.andThen(beginEpoch(sql), read) : Effect.succeed(changes)
+  )
+}
+
+/** Logs corrections of counters, for which likes and new posts could not afford a trigger. */
+export const log = (sql: SqlClient.SqlClient, kind: "counters" | "post", ids: ReadonlyArray<bigint>): Sql<unknown> =>
+  sql`SELECT FROM unnest(${int8s(ids)}) id, log_cache_change(${kind}, id::text)`
