@@ -119,6 +119,7 @@ import strangerExceptions from "./migrations/0145_stranger_exceptions.ts"
 import heldMessages from "./migrations/0146_held_messages.ts"
 import crowdsAndVouching from "./migrations/0147_crowds_and_vouching.ts"
 import searchSeparators from "./migrations/0148_search_separators.ts"
+import agedServers from "./migrations/0149_aged_servers.ts"
 import cacheChanges from "./migrations/0150_cache_changes.ts"
 
 export const migrations = {
@@ -242,5 +243,6 @@ export const migrations = {
   "0146_held_messages": heldMessages,
   "0147_crowds_and_vouching": crowdsAndVouching,
   "0148_search_separators": searchSeparators,
+  "0149_aged_servers": agedServers,
   "0150_cache_changes": cacheChanges
 }

@@ -5,7 +5,6 @@ import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { bools, int8s, storable, texts } from "../db/Statement.ts"
 import { notificationKind } from "../notifications/NotificationWrites.ts"
 import { groupOf, isInPrivateGroup, isMember } from "../posts/AudienceSql.ts"
-import { unprunedMatch } from "../posts/PostRows.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { mayStartThread } from "../replies/ReplySql.ts"
 import { hearsGroupOf } from "./GroupSql.ts"
@@ -47,7 +46,7 @@ export const mentionedMembers = (sql: SqlClient.SqlClient, posts: string): State
 export const namedMembers = (sql: SqlClient.SqlClient): Statement.Fragment => sql`${mentionedMembers(sql, "accepted")}
       UNION ALL
       SELECT q.author, ${notificationKind.quote}::int, a.author, a.id, false
-      FROM accepted a JOIN posts q ON ${sql.literal(unprunedMatch("q.id", quoted))}
+      FROM accepted a CROSS JOIN post_by_id(${sql.literal(quoted)}) q
       WHERE ${sql.literal(isInPrivateGroup("a"))} AND ${sql.literal(isMember("q.author", group))}`
 
 /** Leaves out the candidates of notifications who have silenced the group of their post, a row of the CTE `posts`. */

@@ -1,13 +1,12 @@
 /** CTEs that clean up after deleted posts. The statement must have these as `changed` (id, author, repost_of). */
 import type { SqlClient, Statement } from "effect/sql"
 import { notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"
-import { unprunedMatch } from "./PostRows.ts"
 
 /** Selects the notifications that the reposts in `changed` caused. */
 const repostNotifications = (
   sql: SqlClient.SqlClient
 ) => sql`SELECT p.author, ${notificationKind.reblog}::int, changed.author, changed.repost_of
-      FROM changed JOIN posts p ON ${sql.literal(unprunedMatch("p.id", "changed.repost_of"))}`
+      FROM changed JOIN post_by_id(changed.repost_of) p ON changed.repost_of IS NOT NULL`
 
 /** CTEs that remove the posts of `changed` from their conversations. The newest remaining post becomes the last one. */
 export const deleteFromConversations = (sql: SqlClient.SqlClient): Statement.Fragment => sql`

@@ -5,7 +5,6 @@ import { visibilityNumber } from "@rookery/domain/internal/posts/Post"
 import { bools, int2s, int4s, int8s, storable, texts } from "../db/Statement.ts"
 import { blockedText } from "../relations/RelationRules.ts"
 import { groupOf, isFollowersOnly, isInAudience, isInGroup, isOpen } from "./AudienceSql.ts"
-import { unprunedMatch } from "./PostRows.ts"
 import type { PublishRow } from "./PostTypes.ts"
 
 /** Converts rows to columns. A repost has no text and is not a reply. */
@@ -37,15 +36,16 @@ export const textOf = (row: PublishRow): string => row.draft.repostOf === null ?
 /**
  * Conditions for replies and reposts. `t` is the post that the request names. `p` is the post that counts: the original
  * if `t` is a repost. People may reply to posts that they can see (domain/posts/VisibilityRules.ts). They may repost
- * public posts, and their own unless direct. `OFFSET 0` makes Postgres start with the request. A plan from the time
- * when `posts` was empty would otherwise join all posts with all posts.
+ * public posts, and their own unless direct. With a join on `posts`, the planner may start with the authors and read
+ * all their posts.
  */
 export const target = `
-  CROSS JOIN LATERAL (SELECT id, repost_of FROM posts WHERE ${
-    unprunedMatch("id", "c.named")
-  } AND deleted_at IS NULL OFFSET 0) t
-  JOIN posts p ON ${unprunedMatch("p.id", "coalesce(t.repost_of, t.id)")} AND p.deleted_at IS NULL
-  JOIN authors o ON o.account = p.author AND NOT o.disabled`
+  JOIN post_by_id(c.named) t ON t.deleted_at IS NULL
+  CROSS JOIN LATERAL (
+    SELECT t.* WHERE t.repost_of IS NULL
+    UNION ALL SELECT * FROM post_by_id(t.repost_of) WHERE t.repost_of IS NOT NULL AND deleted_at IS NULL OFFSET 0
+  ) p
+  CROSS JOIN LATERAL (SELECT FROM authors WHERE account = p.author AND NOT disabled OFFSET 0) o`
 
 /** A ban is the group's block. */
 const unblocked = `NOT ${blockedText("c.author", "p.author")} AND (NOT ${isInGroup("p")} OR NOT ${

@@ -13,7 +13,7 @@ import { notifySubscribers } from "../notifications/Fanouts.ts"
 import { insertNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { isMessageOrInPrivateGroup, isOpen } from "./AudienceSql.ts"
-import { type StoredMentions, unprunedMatch } from "./PostRows.ts"
+import type { StoredMentions } from "./PostRows.ts"
 import type { PublishRow } from "./PostTypes.ts"
 import { columnsOf } from "./PublishRows.ts"
 
@@ -74,13 +74,15 @@ export const skipRepeatedRequests = (sql: SqlClient.SqlClient): Statement.Fragme
 
 const earlierRepost = uniqueLookup("reposts", { account: "c.author", post_id: "p.id" })
 
-/** `reposted`: the originals that may be reposted, locked against their deletion. */
+/** `reposted`: the originals that may be reposted, locked in id order against their deletion. */
 export const lockOriginals = (sql: SqlClient.SqlClient, rules: Rules): Statement.Fragment => sql`
     reposted AS MATERIALIZED (
-      SELECT c.ord, c.author, p.id FROM candidate c ${rules.original}
-      WHERE c.repost_of IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayRepost)}
-        AND NOT EXISTS ${sql.literal(earlierRepost)}
-      ORDER BY p.id FOR SHARE OF p
+      SELECT * FROM (
+        SELECT c.ord, c.author, p.id FROM candidate c ${rules.original}
+        WHERE c.repost_of IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayRepost)}
+          AND NOT EXISTS ${sql.literal(earlierRepost)}
+        ORDER BY p.id OFFSET 0
+      ) allowed WHERE share_lock_post(id)
     ),`
 
 /** Adds replies and reposts to `accepted`. */
@@ -138,7 +140,7 @@ export const updateAuthors = (sql: SqlClient.SqlClient): Statement.Fragment => s
 export const notifyNamedPeople = (
   sql: SqlClient.SqlClient
 ): Statement.Fragment => sql`SELECT p.author, ${notificationKind.reblog}::int, a.author, a.wrapped, false
-      FROM accepted a JOIN posts p ON ${sql.literal(unprunedMatch("p.id", "a.wrapped"))}
+      FROM accepted a JOIN post_by_id(a.wrapped) p ON a.wrapped IS NOT NULL
       UNION ALL
       SELECT n.account, ${notificationKind.mention}::int, a.author, a.id, ${sql.literal(conditions.isPrivateMention)}
       FROM named_people n JOIN accepted a ON a.id = n.post_id`

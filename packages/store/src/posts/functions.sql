@@ -88,6 +88,16 @@ BEGIN
   RETURN QUERY SELECT * FROM posts WHERE id = wanted;
 END $function$;
 
+-- Locks a post against changes until the transaction ends. False if the post is deleted or missing.
+CREATE FUNCTION share_lock_post(wanted bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM FROM posts WHERE id = wanted AND deleted_at IS NULL FOR SHARE;
+  RETURN FOUND;
+END $function$;
+
 -- Whether older posts exist. It is a function for the same reason.
 CREATE FUNCTION has_posts_below(bound bigint)
  RETURNS boolean
