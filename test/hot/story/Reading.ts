@@ -114,7 +114,11 @@ export const notifications = async ({ fan, poet, star }: Cast) => {
     for (const path of ["v1/notifications", "v2/notifications"]) {
       await person.reads(...below(path, ...filters), ...below(`${path}/unread_count`, ...filters))
     }
-    await person.reads("v2/notifications/policy", ...below("v1/notifications/requests", "", "/merged"))
+    await person.reads(
+      "v1/notifications/policy",
+      "v2/notifications/policy",
+      ...below("v1/notifications/requests", "", "/merged")
+    )
   }
   const [{ group_key, id }] = await star("GET v1/notifications")
   await star.reads(`v1/notifications/${id}`, ...below(`v2/notifications/${group_key}`, "", "/accounts"))

@@ -65,6 +65,8 @@ export const conversation = async ({ friend, middle, names: { posts: { messages 
 
 export const notificationRequests = async ({ otherFan, star }: Cast) => {
   const path = "v1/notifications/requests"
+  await star("PUT v1/notifications/policy", { filter_not_following: true })
+  await star("PATCH v1/notifications/policy", { filter_not_followers: true })
   await star("PUT v2/notifications/policy", { for_not_following: "filter", for_not_followers: "filter" })
   for (const n of [4, 5, 6, 7]) await otherFan(n)("POST v1/statuses", { status: "@star Hello" })
   const [a, b, c, d] = await star(`GET ${path}`)

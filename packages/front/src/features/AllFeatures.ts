@@ -41,6 +41,8 @@ import * as OpenApiFeature from "./openApi/OpenApiFeature.ts"
 import * as OperationsFeature from "./operations/OperationsFeature.ts"
 import * as PageFeature from "./pages/PageFeature.ts"
 import type { WebApp } from "./pages/WebApp.ts"
+import * as PageRedirects from "./phoneApps/PageRedirects.ts"
+import * as QuirkResponses from "./phoneApps/QuirkResponses.ts"
 import * as PollFeature from "./polls/PollFeature.ts"
 import * as PostFeature from "./posts/PostFeature.ts"
 import * as PushFeature from "./push/PushFeature.ts"
@@ -128,6 +130,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* ModerationFeature.make(deps),
       yield* NotificationFeature.make(deps),
       PageFeature.make({ ...deps, ...server.shared }, web),
+      { routes: PageRedirects.routes(deps, hasWebApp) },
       PollFeature.make(deps),
       yield* PostFeature.make({ ...deps, ...lists.shared, ...media.shared, ...timelines.shared }),
       yield* PushFeature.make(deps, instance.pushKeys),
@@ -143,7 +146,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
 
     const { pages, routes } = OpenApiFeature.make(deps, yield* AppPostFeature.addTo(deps, features))
     const all: AllFeatures = {
-      routes: MembersOnlyFeature.make(deps, instance, AppAccess.guard(routes)),
+      routes: MembersOnlyFeature.make(deps, instance, AppAccess.guard(routes.map(QuirkResponses.wrap))),
       pages,
       listeners: features.flatMap((feature) => feature.listener ?? []),
       startStreams: streaming.startStreams,

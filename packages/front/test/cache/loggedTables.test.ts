@@ -7,6 +7,7 @@ import { readLog } from "../fixtures/Caches.ts"
 import { withFront } from "../fixtures/FrontFixture.ts"
 
 const withoutTrigger = {
+  "an app keeps the redirect URIs that it registered": ["oauth_apps"],
   "the bus announces likes, reposts, bookmarks and votes": [
     "likes",
     "reposts",

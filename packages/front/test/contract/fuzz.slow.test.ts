@@ -36,8 +36,12 @@ const requestOf = (
   return { sent: finished(draft, Frames.frames(random)), mutations: draft.mutations }
 }
 
+/** Addresses of Mastodon's pages, which lead to ours. */
+const redirects = ["/auth/", "/disputes/strikes/", "/settings/delete", "/terms"]
+
 /** Only browsers use these, so they always answer with pages. */
 const pagesOnly = [
+  ...redirects,
   "/account-status",
   "/confirm-email",
   "/forgot-password",
@@ -59,7 +63,7 @@ const isPage = ({ headers, path }: Sent, { type }: Got): boolean =>
     (path.startsWith("/oauth/authorize") && headers["accept"] === "text/html"))
 
 const mayRedirect = ({ path }: Sent, { status }: Got): boolean =>
-  status === 304 || path.toLowerCase().startsWith("/oauth/authorize")
+  status === 304 || ["/oauth/authorize", ...redirects].some((start) => path.toLowerCase().startsWith(start))
 
 /** Returns the problem of an answer, if there is one. */
 const complaint = (sent: Sent, got: Got): string | undefined => {

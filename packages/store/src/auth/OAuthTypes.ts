@@ -27,6 +27,8 @@ export interface OAuthToken {
 export interface TokenInUse extends OAuthToken {
   /** When `markUsed` was last called for it, in milliseconds since 1970. */
   readonly usedAt: number | null
+  /** As the token's app registered them. */
+  readonly redirectUris?: ReadonlyArray<string> | undefined
   /** Null for a token of the app itself, and if the account is gone. */
   readonly owner: {
     readonly no: LocalNo

@@ -20,6 +20,7 @@ interface TokenRow extends Omit<TokenInUse, "createdAt" | "usedAt"> {
 
 const tokenColumns = `
   t.token_hash AS "tokenHash", t.app_id AS "appId", t.account, t.scopes, t.created_at AS "createdAt", t.used_at AS "usedAt",
+  (SELECT redirect_uris FROM oauth_apps WHERE id = t.app_id) AS "redirectUris",
   (SELECT json_build_object('no', no, 'shard', shard, 'username', username,
     'waitsFor', CASE WHEN disabled_at IS NOT NULL THEN ${waitsForSql("accounts.id")} END,
     'isSuspended', disabled_at IS NOT NULL OR ${isFrozen("t.account")}) FROM accounts WHERE id = t.account) AS owner`
@@ -96,8 +97,8 @@ const callersOf = (rows: ReadonlyArray<CallerRow | RareCallerRow>): Callers => {
   const followed = new Map<AccountId, Uint8Array>()
   const interactions: Array<RecentInteractionsRow> = []
   for (const row of rows) {
-    const { account, appId, createdAt, owner, reasons, scopes, tokenHash, usedAt } = row
-    found.push(tokenOf({ tokenHash, appId, account, scopes, createdAt, usedAt, owner }))
+    const { account, appId, createdAt, owner, reasons, redirectUris, scopes, tokenHash, usedAt } = row
+    found.push(tokenOf({ tokenHash, appId, account, scopes, createdAt, usedAt, owner, redirectUris }))
     if (account === null || row.id !== account || accounts.has(account)) continue
     accounts.set(account, AccountRows.accountOf(row))
     if (reasons === null || reasons.length <= relationsMax) relations.push(relationsOf(account, reasons ?? []))

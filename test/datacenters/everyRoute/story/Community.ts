@@ -112,10 +112,14 @@ export const server = async ({ actor, servers, visitors }: Cast) => {
     await nobody(`GET v1/instance/${name}`)
   }
   for (const path of ["/health", "/ready", "x/status"]) await visitors(`GET ${path}`)
-  for (const path of ["x", "x/openapi.json", "/avatars/missing.svg", "/headers/missing.svg"]) {
+  for (const path of ["x", "x/openapi.json", "/avatars/missing.svg", "/headers/missing.svg", "/headers/missing.png"]) {
     await nobody(`GET ${path}`)
   }
   await nobody(`GET ${(await nobody("GET v1/accounts/lookup?acct=ann")).avatar}`)
+  for (const path of ["/auth/edit", "/auth/password/new", "/auth/confirmation/new", "/settings/delete", "/terms"]) {
+    await nobody(`GET ${path}`)
+  }
+  await nobody("GET /disputes/strikes/1")
   const { text } = await nobody.visit("/log-in")
   await nobody(`GET ${/\/fonts\/[\w.-]+/.exec(text)![0]}`)
 

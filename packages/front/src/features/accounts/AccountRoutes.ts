@@ -17,7 +17,7 @@ type Needs = Pick<Deps, "accounts" | "settings">
 
 const idsMax = 40
 
-const decodeIds = Input.decoder(Schema.Struct({ id: Schema.optionalKey(Input.listOf(Input.Id, 1_000)) }))
+const decodeIds = Input.decoder(Schema.Struct({ id: Schema.optionalKey(Input.listOf(Input.orBlank(Input.Id), 1_000)) }))
 const decodeLookup = Input.decoder(Schema.Struct({ acct: Schema.optionalKey(Input.Text) }))
 
 /** Maximum length of a name with its host and surrounding white space. */
@@ -47,7 +47,7 @@ const many = (deps: Needs) =>
   route("GET", "/api/v1/accounts", optional("read:accounts"), (request) =>
     Effect.gen(function*() {
       const { id } = yield* decodeIds(request.fields)
-      const ids = Input.asList<bigint>(id).slice(0, idsMax).map((one) => AccountId.make(one))
+      const ids = Input.nonBlank<bigint>(id).slice(0, idsMax).map((one) => AccountId.make(one))
       const byId = new Map((yield* deps.accounts.byIds(ids)).map((row) => [row.id, row]))
       return Answer.json(ids.flatMap((one) => {
         const row = byId.get(one)

@@ -43,11 +43,11 @@ export const decode = Input.decoder(Schema.Struct({
   header: NoFile,
   // masto.js sends `attribution_domains[0]`.
   attribution_domains: Input.maybe(Schema.Union([Name, Input.rowsOf(Input.Text, domainsSentMax)])),
-  fields_attributes: Input.maybe(Input.rowsOf(FieldInput, fieldsSentMax)),
+  fields_attributes: Input.maybe(Input.orBlank(Input.rowsOf(Input.orBlank(FieldInput), fieldsSentMax))),
   source: Input.maybe(Schema.Struct({
-    privacy: Input.maybe(Schema.Literals(["public", "unlisted", "private", "direct"])),
+    privacy: Input.maybe(Input.orBlank(Schema.Literals(["public", "unlisted", "private", "direct"]))),
     sensitive: Flag,
-    quote_policy: Input.maybe(Schema.Literals(quotePolicies)),
+    quote_policy: Input.maybe(Input.orBlank(Schema.Literals(quotePolicies))),
     language: Input.maybe(Name)
   }))
 }))
@@ -63,7 +63,7 @@ const languageOf = (code: string): string | null | undefined => code === "" ? nu
 const fieldsOf = (
   given: NonNullable<ProfileInput["fields_attributes"]>
 ): Effect.Effect<ReadonlyArray<ProfileField>, ApiError> => {
-  const sent: ReadonlyArray<typeof FieldInput.Type> = Array.isArray(given) ? given : Object.values(given)
+  const sent = Input.nonBlank<typeof FieldInput.Type>(Object.values(given))
   const fields = sent.map(({ name = "", value = "" }) => ({ name: name.trim(), value: value.trim() }))
     .filter(({ name, value }) => name !== "" || value !== "")
   if (fields.length > Limits.profileFieldsMax) {

@@ -3,6 +3,7 @@ import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import type { Visited } from "@rookery/domain/internal/posts/VisibilityRules"
 import type { WaitsFor } from "@rookery/domain/internal/signUp/SignUp"
 import type { Key } from "../apps/Keys.ts"
+import type { Quirks } from "../phoneApps/Quirks.ts"
 
 /** The account of a token's owner. */
 export interface Account {
@@ -21,6 +22,8 @@ export interface Identity {
   /** For an app: its key's id and, after a colon, its id of the account. */
   readonly tokenHash: string
   readonly appId: bigint
+  /** Set for some phone apps. */
+  readonly quirks?: Quirks | undefined
   readonly scopes: ReadonlySet<string>
   /** Undefined if the token belongs to a program. */
   readonly account: Account | undefined

@@ -10,6 +10,7 @@ import type { ApiError } from "../../http/Errors.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
 import type { Grants } from "../apps/Grants.ts"
 import type { Key } from "../apps/Keys.ts"
+import * as Quirks from "../phoneApps/Quirks.ts"
 import type { Identity } from "./Identity.ts"
 import * as Secrets from "./Secrets.ts"
 import * as TokenCache from "./TokenCache.ts"
@@ -174,12 +175,13 @@ export const make = (
 }
 
 const identityOf = (
-  { account: id, appId, owner, scopes, tokenHash }: TokenInUse,
+  { account: id, appId, owner, redirectUris, scopes, tokenHash }: TokenInUse,
   isLimited: IsLimited
 ): Identity | undefined => {
   const ofApp: Identity = {
     tokenHash,
     appId,
+    quirks: Quirks.ofApp(redirectUris ?? []),
     scopes: new Set(scopes.split(" ")),
     account: undefined,
     suspended: false,

@@ -14,10 +14,12 @@ type Needs = Pick<Deps, "accounts" | "reader" | "settings">
 export const entities = (deps: Needs, me: Account, conversations: ReadonlyArray<Conversation>) =>
   Effect.gen(function*() {
     if (conversations.length === 0) return []
-    // In a conversation without others, list the person themselves.
-    const peopleOf = ({ people }: Conversation) => people.length === 0 ? [me.id] : people
-    const rows = yield* deps.accounts.byIds([...new Set(conversations.flatMap(peopleOf))])
+    const rows = yield* deps.accounts.byIds([...new Set([me.id, ...conversations.flatMap(({ people }) => people)])])
     const byId = new Map(rows.map((row) => [row.id, row]))
+    const shown = (id: Account["id"]) => {
+      const row = byId.get(id)
+      return row === undefined || row.disabledAt !== null ? [] : [AccountJson.entity(row, deps.settings)]
+    }
     const items = yield* deps.reader.visible(
       me,
       conversations.map((conversation) => conversation.lastPost),
@@ -31,10 +33,9 @@ export const entities = (deps: Needs, me: Account, conversations: ReadonlyArray<
     return conversations.flatMap((conversation) => {
       const last = lastOf.get(String(conversation.lastPost))
       if (last === undefined) return []
-      const accounts = peopleOf(conversation).flatMap((id) => {
-        const row = byId.get(id)
-        return row === undefined || row.disabledAt !== null ? [] : [AccountJson.entity(row, deps.settings)]
-      })
+      const others = conversation.people.flatMap(shown)
+      // Apps need at least one account, also after all others are suspended or deleted.
+      const accounts = others.length > 0 ? others : shown(me.id)
       return [{ id: String(conversation.id), unread: conversation.unread, accounts, last_status: last }]
     })
   })

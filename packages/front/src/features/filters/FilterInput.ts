@@ -22,7 +22,7 @@ export const decodeFilter = Input.decoder(Schema.Struct({
   ...Shared,
   title: Input.maybe(Input.Text),
   filter_action: Input.maybe(Schema.Literals([...Filters.filterActions, ""])),
-  keywords_attributes: Input.maybe(Input.rowsOf(KeywordRow, Filters.keywordsMax))
+  keywords_attributes: Input.maybe(Input.rowsOf(Input.orBlank(KeywordRow), Filters.keywordsMax))
 }))
 type FilterInput = Effect.Success<ReturnType<typeof decodeFilter>>
 
@@ -86,7 +86,7 @@ export const withKeywordInput = (
 
 /** Keywords in a request, each new, changed or removed. */
 export const keywordsIn = ({ keywords_attributes }: FilterInput): ReadonlyArray<typeof KeywordRow.Type> =>
-  Object.values(keywords_attributes ?? [])
+  Input.nonBlank<typeof KeywordRow.Type>(Object.values(keywords_attributes ?? []))
 
 const withKeywords = (
   filter: Filter,

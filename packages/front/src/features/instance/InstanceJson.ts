@@ -6,7 +6,7 @@ import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { WeekActivity } from "@rookery/store/internal/accounts/AccountStore"
 import { hostOf } from "../../http/Addresses.ts"
 import { type FrontSettings, optionsOf } from "../../Settings.ts"
-import { headerPath } from "../accounts/AccountJson.ts"
+import { pngHeaderPath } from "../accounts/AccountJson.ts"
 import * as Documents from "../community/Documents.ts"
 import * as Rules from "../community/Rules.ts"
 import * as Theme from "../community/Theme.ts"
@@ -32,7 +32,8 @@ const versionOf = (settings: FrontSettings): string => `4.5.0 (compatible; Rooke
 export const contactOf = (settings: FrontSettings): string =>
   settings.contactEmail === "" ? `postmaster@${new URL(settings.publicUrl).hostname}` : settings.contactEmail
 
-const thumbnailOf = (settings: FrontSettings): string => Theme.thumbnailOf(settings) ?? settings.publicUrl + headerPath
+const thumbnailOf = (settings: FrontSettings): string =>
+  Theme.thumbnailOf(settings) ?? settings.publicUrl + pngHeaderPath
 
 const streamingUrl = (settings: FrontSettings): string => settings.publicUrl.replace(/^http/, "ws")
 
@@ -166,12 +167,12 @@ export const extendedDescription = (settings: FrontSettings, changedAt?: number)
   }
 }
 
-export const nodeinfo = (settings: FrontSettings, totals: Totals) => ({
+export const nodeinfo = (settings: FrontSettings, totals: Totals | undefined) => ({
   version: "2.0",
   software: { name: "rookery", version: settings.version },
   protocols: [],
   services: { outbound: [], inbound: [] },
-  usage: {
+  usage: totals === undefined ? { users: {} } : {
     users: { total: totals.accounts, activeMonth: totals.activeMonth },
     localPosts: totals.posts
   },

@@ -4,6 +4,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Output from "../../http/Output.ts"
 import { core, documented, open, type Route, route, withRateClass } from "../../http/Route.ts"
+import { optionsOf } from "../../Settings.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as CommunitySchemas from "../community/CommunitySchemas.ts"
 import type { Instance } from "./Instance.ts"
@@ -34,6 +35,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const { activity, holdsAllSignUps, instance, settings, totals } = deps
   const withTotals = (pattern: string, render: (totals: InstanceJson.Totals) => unknown) =>
     route("GET", pattern, open, () => Effect.map(totals, (now) => Answer.json(render(now))))
+  const nodeinfo = (now: InstanceJson.Totals | undefined) =>
+    Answer.text(JSON.stringify(InstanceJson.nodeinfo(settings, now)), nodeinfoType)
   return [
     documented(core(withTotals("/api/v1/instance", (now) => InstanceJson.v1(settings, now, holdsAllSignUps()))), {
       summary: "About the server, for older clients",
@@ -75,8 +78,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         "GET",
         "/nodeinfo/2.0",
         open,
-        () =>
-          Effect.map(totals, (now) => Answer.text(JSON.stringify(InstanceJson.nodeinfo(settings, now)), nodeinfoType))
+        ({ identity }) =>
+          optionsOf(settings).members_only && identity?.account === undefined
+            ? Effect.succeed(nodeinfo(undefined))
+            : Effect.map(totals, nodeinfo)
       ),
       { summary: "About the server, for directories", answer: InstanceSchemas.NodeInfo }
     ),
@@ -98,7 +103,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       answer: Output.file("image/svg+xml")
     }),
     documented(core(withRateClass("file", route("GET", AccountJson.headerPath, open, () => picture(header)))), {
-      summary: "The default header of a profile",
+      summary: "The default header of earlier versions",
       answer: Output.file("image/svg+xml")
     })
   ]

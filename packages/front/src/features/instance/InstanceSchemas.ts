@@ -113,7 +113,10 @@ export const NodeInfo = entity("NodeInfo", "The server, in the format NodeInfo 2
   software: object({ name: Text, version: Text }),
   protocols: list(Text),
   services: object(each(["inbound", "outbound"], list(Text))),
-  usage: object({ users: object(counts("total", "activeMonth")), localPosts: Count }),
+  usage: about(
+    object({ users: object(each(["total", "activeMonth"], optional(Count))), localPosts: optional(Count) }),
+    "A members-only server gives the counts only to members"
+  ),
   openRegistrations: Flag,
   metadata: object({ nodeName: Text, upstream: object({ name: Text }) })
 }))

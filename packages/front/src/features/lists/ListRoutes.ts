@@ -31,7 +31,7 @@ const pageMost = 80
 
 const decodeSettings = Input.decoder(Schema.Struct({
   title: Input.maybe(Input.Text),
-  replies_policy: Input.maybe(Schema.Literals(Lists.repliesPolicies)),
+  replies_policy: Input.maybe(Input.orBlank(Schema.Literals(Lists.repliesPolicies))),
   exclusive: Input.maybe(Input.Flag)
 }))
 const decodeMembers = Input.decoder(

@@ -25,6 +25,14 @@ const forVisitors: ReadonlySet<string> = new Set([
   "/theme.css",
   "/api/x",
   "/api/x/openapi.json",
+  "/.well-known/nodeinfo",
+  // Redirects to other pages
+  "/auth/confirmation/new",
+  "/auth/edit",
+  "/auth/password/new",
+  "/disputes/strikes/:id",
+  "/settings/delete",
+  "/terms",
   // Log-in and sign-up
   "/.well-known/oauth-authorization-server",
   "/api/v1/apps",
@@ -59,6 +67,7 @@ const forVisitors: ReadonlySet<string> = new Set([
   // Files that are the same on every server
   "/avatars/default/:name",
   "/avatars/missing.svg",
+  "/headers/missing.png",
   "/headers/missing.svg",
   "/fonts/:name",
   // Monitoring
@@ -71,6 +80,9 @@ const forVisitors: ReadonlySet<string> = new Set([
 const isForVisitors = ({ method, pattern }: Route): boolean =>
   forVisitors.has(pattern) || pattern.startsWith("/log-in/") || (method === "POST" && pattern === "/api/v1/accounts")
 
+/** Visitors may call it, but its handler tells members more, and so needs their token. */
+const partlyForVisitors = "/nodeinfo/2.0"
+
 /** Files that apps load without a token. The parameters of the path are the key that is signed. */
 const files: ReadonlySet<string> = new Set([MediaJson.path, "/emoji/:name"])
 
@@ -80,10 +92,11 @@ const files: ReadonlySet<string> = new Set([MediaJson.path, "/emoji/:name"])
  */
 const forMembers = (route: Route, isOn: () => boolean): Route => {
   const usual = route.access.kind === "open" ? undefined : route.access
+  const kindWhileOn = route.pattern === partlyForVisitors ? "optional" : "person"
   const access = {
     scope: usual?.scope,
     get kind() {
-      return isOn() ? "person" : route.access.kind
+      return isOn() ? kindWhileOn : route.access.kind
     },
     get alsoAdmits() {
       return isOn() ? undefined : usual?.alsoAdmits

@@ -7,6 +7,7 @@ import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import * as NotificationGroupRoutes from "./NotificationGroupRoutes.ts"
 import * as NotificationPolicyRoutes from "./NotificationPolicyRoutes.ts"
+import * as NotificationPolicyV1Routes from "./NotificationPolicyV1Routes.ts"
 import * as NotificationRoutes from "./NotificationRoutes.ts"
 import * as SafetyRoutes from "./SafetyRoutes.ts"
 
@@ -25,6 +26,7 @@ export const make = (
         ...NotificationRoutes.routes(needs),
         ...NotificationGroupRoutes.routes(needs),
         ...NotificationPolicyRoutes.routes(needs),
+        ...NotificationPolicyV1Routes.routes(needs),
         ...SafetyRoutes.routes(needs)
       ]
     }

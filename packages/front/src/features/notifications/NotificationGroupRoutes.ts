@@ -23,7 +23,15 @@ import * as AccountJson from "../accounts/AccountJson.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
 import { accountList, addressOf } from "../RouteSteps.ts"
-import { countLimit, FilterFields, filterOf, kindsOf, pageOf, supportedTypes } from "./NotificationRoutes.ts"
+import {
+  countLimit,
+  FilterFields,
+  filterOf,
+  kindsOf,
+  pageOf,
+  supportedTypes,
+  withDefaults
+} from "./NotificationRoutes.ts"
 import * as Notifications from "./Notifications.ts"
 import * as NotificationSchemas from "./NotificationSchemas.ts"
 import * as NotificationSubjects from "./NotificationSubjects.ts"
@@ -161,7 +169,7 @@ const countsOf = ({ settings }: Needs): GroupCounts => settings.crowdCaching ===
 const list = (deps: Needs) =>
   personal("GET", "/api/v2/notifications", "read:notifications", (request, me) =>
     Effect.gen(function*() {
-      const input = OwnKinds.withUnasked(request, yield* decodePage(request.fields))
+      const input = withDefaults(request, yield* decodePage(request.fields))
       const page = yield* readPage(
         deps,
         me,
@@ -205,7 +213,7 @@ const dismiss = (deps: Needs) =>
 const unread = (deps: Needs) =>
   personal("GET", "/api/v2/notifications/unread_count", "read:notifications", (request, me) =>
     Effect.gen(function*() {
-      const input = OwnKinds.withUnasked(request, yield* decodePage(request.fields))
+      const input = withDefaults(request, yield* decodePage(request.fields))
       const count = yield* Notifications.unread(
         deps,
         me,

@@ -36,7 +36,9 @@ const decodePolicy = Input.decoder(Schema.Struct({
   for_limited_accounts: Verdict
 }))
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
-const decodeIds = Input.decoder(Schema.Struct({ id: Schema.optionalKey(Input.listOf(Input.Id, idsMax)) }))
+const decodeIds = Input.decoder(
+  Schema.Struct({ id: Schema.optionalKey(Input.listOf(Input.orBlank(Input.Id), idsMax)) })
+)
 
 const policyAnswer = (deps: Needs, me: Account, policy: NotificationPolicy) =>
   Effect.map(
@@ -155,7 +157,7 @@ const actOnMany = (deps: Needs, verb: "accept" | "dismiss", action: RequestActio
     (request, me) =>
       Effect.gen(function*() {
         const { id } = yield* decodeIds(request.fields)
-        yield* action(deps)(me.id, Input.asList<bigint>(id))
+        yield* action(deps)(me.id, Input.nonBlank<bigint>(id))
         return Answer.json({})
       })
   )

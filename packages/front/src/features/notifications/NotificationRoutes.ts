@@ -49,6 +49,13 @@ const listed = (value: string | ReadonlyArray<string> | null | undefined): Reado
 export const kindsOf = (value: string | ReadonlyArray<string> | null | undefined): ReadonlyArray<NotificationKind> =>
   allKinds.filter((kind) => listed(value).includes(kind))
 
+/** Adds what the caller gets without asking. */
+export const withDefaults = <A extends FilterInput>(request: Request, input: A): A => ({
+  include_filtered: Input.idOf(input.account_id) !== undefined &&
+    request.identity?.quirks?.has("opensRequestsBySender") === true,
+  ...OwnKinds.withUnasked(request, input)
+})
+
 export const filterOf = (input: FilterInput): NotificationFilter => {
   const excluded = listed(input.exclude_types)
   const usual = allKinds.filter((kind) =>
@@ -86,7 +93,7 @@ const jsonFor = (request: Request) => {
 const list = (deps: Needs) =>
   personal("GET", "/api/v1/notifications", "read:notifications", (request, me) =>
     Effect.gen(function*() {
-      const input = OwnKinds.withUnasked(request, yield* decodePage(request.fields))
+      const input = withDefaults(request, yield* decodePage(request.fields))
       const notifications = yield* Notifications.page(deps, me, filterOf(input), pageOf(input))
       const [first, last] = [notifications[0]?.row.id, notifications[notifications.length - 1]?.row.id]
       const cursors = first === undefined || last === undefined ? undefined : { first, last }
@@ -125,7 +132,7 @@ const clear = (deps: Needs) =>
 const unread = (deps: Needs) =>
   personal("GET", "/api/v1/notifications/unread_count", "read:notifications", (request, me) =>
     Effect.gen(function*() {
-      const input = OwnKinds.withUnasked(request, yield* decodePage(request.fields))
+      const input = withDefaults(request, yield* decodePage(request.fields))
       const count = yield* Notifications.unread(
         deps,
         me,

@@ -6,6 +6,7 @@ import type { Fields } from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
 import type { Identity } from "../auth/Identity.ts"
+import * as TextHtml from "../posts/TextHtml.ts"
 import * as Headline from "./Headline.ts"
 
 export type Kinds = ReadonlyArray<OwnKind> | undefined
@@ -44,14 +45,15 @@ export const isWanted = (kind: NotificationKind, named: Kinds): boolean =>
 /** Returns the fields that let an app show a kind that it does not know. `about` is only called for such a kind. */
 export type FallbackOf = (kind: NotificationKind, about: () => Headline.About) => object
 
-const fallbackOf = (about: Headline.About, language: string | undefined) => ({
-  title: Headline.textOf(wordsIn(language), about),
-  summary: about.app_message?.text ?? null,
-  details: null
-})
+const fallbackOf = (about: Headline.About, { headers, identity }: Request) => {
+  const title = Headline.textOf(wordsIn(headers["accept-language"]), about)
+  const summary = about.app_message?.text ?? null
+  return identity?.quirks?.has("htmlFallback")
+    ? { title: TextHtml.escape(title), summary: TextHtml.escape(summary ?? ""), details: null }
+    : { title, summary, details: null }
+}
 
-export const fallbackFor = ({ fields, headers }: Request): FallbackOf => {
-  const named = namedIn(fields)
-  return (kind, about) =>
-    named === undefined || isWanted(kind, named) ? {} : { fallback: fallbackOf(about(), headers["accept-language"]) }
+export const fallbackFor = (request: Request): FallbackOf => {
+  const named = namedIn(request.fields)
+  return (kind, about) => named === undefined || isWanted(kind, named) ? {} : { fallback: fallbackOf(about(), request) }
 }

@@ -19,6 +19,7 @@ export const PollInput = Input.maybe(Schema.Union([
       Schema.Union([Schema.Int, Schema.String.check(Schema.isPattern(/^[0-9]{1,10}$/)), Schema.Literal("")])
     ),
     multiple: Input.maybe(Input.Flag),
+    multiple_answers: Input.maybe(Input.Flag).annotateKey({ description: "Only in edits by Mastodon for iOS" }),
     hide_totals: Input.maybe(Input.Flag)
   })
 ]))
@@ -45,6 +46,10 @@ const check = (options: ReadonlyArray<string>, seconds: number): Effect.Effect<v
 const optionsOf = ({ options }: NonNullable<Exclude<Given, "">>): ReadonlyArray<string> =>
   Input.asList<string>(options ?? undefined).map((option) => option.trim()).filter((option) => option !== "")
 
+/** Whether it has neither options nor an end. Some apps send a poll's flags with every post. */
+export const isBlank = (given: NonNullable<Exclude<Given, "">>): boolean =>
+  optionsOf(given).length === 0 && (given.expires_in ?? "") === ""
+
 /**
  * Whether an edit leaves the poll alone. Clients send the poll again with each edit. If it has ended or soon will, the
  * time that is left is too short for a new poll, so it only says that nothing changes.
@@ -60,7 +65,7 @@ export const isKept = (given: Given, current: Poll | undefined): boolean => {
  * show only one of them.
  */
 export const pollOf = (given: Given, hasMedia: boolean): Effect.Effect<PollDraft | null, ApiError> => {
-  if (given === undefined || given === null || given === "") return Effect.succeed(null)
+  if (!given || isBlank(given)) return Effect.succeed(null)
   if (hasMedia) return Effect.fail(invalid("Validation failed: A post cannot have pictures and a poll"))
   const options = optionsOf(given)
   const seconds = Number(given.expires_in ?? 0)
@@ -91,6 +96,7 @@ export const editOf = (
 ): Effect.Effect<PollDraft | null | undefined, ApiError> => {
   if (current === undefined) return Effect.map(pollOf(given, hasMedia), (poll) => poll ?? undefined)
   if (!given) return Effect.succeed(given === undefined && !hasMedia ? undefined : null)
+  if (hasMedia && isBlank(given)) return Effect.succeed(null)
   const seconds = given.expires_in === "" ? undefined : given.expires_in ?? undefined
   const whole = {
     options: given.options ?? current.options,

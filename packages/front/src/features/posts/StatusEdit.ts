@@ -22,6 +22,7 @@ import * as FeedInput from "../feeds/FeedInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
 import * as MediaInput from "../media/MediaInput.ts"
+import * as QuirkEdits from "../phoneApps/QuirkEdits.ts"
 import * as PollInput from "../polls/PollInput.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
 import * as ReplyInput from "../replies/ReplyInput.ts"
@@ -61,19 +62,21 @@ const completed = (input: StatusInput.StatusInput, current: Post, needsNoText: b
 
 type Given = StatusInput.StatusInput
 
-const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId, given: Given, identity?: Identity) {
+const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId, sent: Given, identity?: Identity) {
   const { postCharactersMax, publicUrl } = deps.settings
   const item = yield* deps.reader.one(me, id)
   const current = item.rendered.post
   if (current.author !== me.id) return yield* Effect.fail(notFound())
   yield* deps.reader.checkAct(me, item)
+  const now = yield* Clock.currentTimeMillis
+  const given = QuirkEdits.translate(identity?.quirks, sent, current, now)
   const input = typeof given.status === "string"
     ? { ...given, status: HandedBack.restoredIn(given.status, current, item.group?.row.username, publicUrl) }
     : given
   const media = yield* MediaInput.editsOf(input, current.media.map((one) => one.id))
   const hasMedia = (media ?? current.media).length > 0
   const givenPoll = replaces(input) ? PollInput.asReplacement(input.poll) : input.poll
-  const poll = yield* PollInput.editOf(givenPoll, current.poll, hasMedia, yield* Clock.currentTimeMillis)
+  const poll = yield* PollInput.editOf(givenPoll, current.poll, hasMedia, now)
   const quoting = yield* QuoteInput.ofEdit(input, current)
   const replying = yield* ReplyInput.ofChange(deps, input, current)
   // An import can make a post that has only custom fields and a content warning.

@@ -14,7 +14,7 @@ const keyMax = 128
 const publicKeyBytes = 65
 const authBytesMin = 16
 
-const Policy = Input.maybe(Schema.Literals(WebPush.policies))
+const Policy = Input.maybe(Input.orBlank(Schema.Literals(WebPush.policies)))
 const Alerts = Schema.Struct(Object.fromEntries(Notification.kinds.map((kind) => [kind, Input.maybe(Input.Flag)])))
 
 /** Clients send the policy in either place. */

@@ -34,8 +34,8 @@ const severalDevices = invalid("Validation failed: endpoint: the account has sev
 
 const endpointField = { endpoint: "With the key of an app: which subscription, if the account has several" }
 
-const entity = ({ alerts, endpoint, id, policy, serverKey, standard }: Subscription) => ({
-  id: String(id),
+const entity = ({ identity }: Request, { alerts, endpoint, id, policy, serverKey, standard }: Subscription) => ({
+  id: identity?.quirks?.has("numericPushId") ? Number(id) : String(id),
   endpoint,
   standard,
   alerts: Object.fromEntries(Notification.kinds.map((kind) => [kind, alerts.includes(kind)])),
@@ -43,8 +43,8 @@ const entity = ({ alerts, endpoint, id, policy, serverKey, standard }: Subscript
   server_key: ServerKeys.announced(serverKey)
 })
 
-const answer = (found: Subscription | undefined) =>
-  found === undefined ? Effect.fail(notFound()) : Effect.succeed(Answer.json(entity(found)))
+const answer = (request: Request) => (found: Subscription | undefined) =>
+  found === undefined ? Effect.fail(notFound()) : Effect.succeed(Answer.json(entity(request, found)))
 
 const hashOf = ({ identity }: Request): string => identity!.tokenHash
 
@@ -86,7 +86,7 @@ const subscribe = (needs: Needs): Route => {
       })
       if (saved === undefined) return yield* Effect.fail(unauthorized())
       needs.onSubscribed()
-      return Answer.json(entity(saved))
+      return Answer.json(entity(request, saved))
     }))
 }
 
@@ -116,7 +116,7 @@ export const routes = (needs: Needs): ReadonlyArray<Route> => [
       "GET",
       path,
       "push",
-      (request) => nameIn(needs, request).pipe(Effect.flatMap(needs.push.ofToken), Effect.flatMap(answer))
+      (request) => nameIn(needs, request).pipe(Effect.flatMap(needs.push.ofToken), Effect.flatMap(answer(request)))
     ),
     {
       input: PushInput.decodeEndpoint,
@@ -134,7 +134,7 @@ export const routes = (needs: Needs): ReadonlyArray<Route> => [
       (request) =>
         Effect.all([nameIn(needs, request), PushInput.choicesOf(request.fields)]).pipe(
           Effect.flatMap(([name, choices]) => needs.push.change(name, choices)),
-          Effect.flatMap(answer)
+          Effect.flatMap(answer(request))
         )
     ),
     {

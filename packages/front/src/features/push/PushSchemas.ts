@@ -1,10 +1,10 @@
 /** Describes Web Push subscriptions. */
 import { kinds } from "@rookery/domain/internal/notifications/Notification"
 import { policies } from "@rookery/domain/internal/push/WebPush"
-import { about, each, entity, Flag, Id, object, oneOf, Text } from "../../http/Output.ts"
+import { about, Count, each, either, entity, Flag, Id, object, oneOf, Text } from "../../http/Output.ts"
 
 export const PushSubscription = entity("PushSubscription", "Where the notifications of a token are pushed to", () => ({
-  id: Id,
+  id: about(either(Id, Count), "A number only for the app Ice Cubes"),
   endpoint: Text,
   standard: about(Flag, "Whether messages are encrypted as in RFC 8291, instead of its draft"),
   alerts: object(each(kinds, Flag)),

@@ -38,14 +38,16 @@ const familiarMax = 10
 const muteSecondsMax = 315_360_000
 
 const decodeIds = Input.decoder(Schema.Struct({
-  id: Schema.optionalKey(Input.listOf(Input.Id, 1_000)),
+  id: Schema.optionalKey(Input.listOf(Input.orBlank(Input.Id), 1_000)),
   with_suspended: Schema.optionalKey(Input.Flag)
 }))
 const Language = Schema.String.check(Schema.isPattern(/^[A-Za-z]{2,3}(-[A-Za-z0-9]{1,8}){0,2}$/))
 const decodeFollow = Input.decoder(Schema.Struct({
   reblogs: Schema.optionalKey(Input.Flag),
   notify: Schema.optionalKey(Input.Flag),
-  languages: Schema.optionalKey(Schema.NullOr(Schema.Union([Schema.Literal(""), Input.listOf(Language, languagesMax)])))
+  languages: Schema.optionalKey(
+    Schema.NullOr(Schema.Union([Schema.Literal(""), Input.listOf(Input.orBlank(Language), languagesMax)]))
+  )
 }))
 const Seconds = Schema.Union([Schema.Int, Schema.String.check(Schema.isPattern(/^[0-9]{1,10}$/)), Schema.Literal("")])
 const decodeMute = Input.decoder(Schema.Struct({
@@ -95,7 +97,7 @@ export const relationAnswer = (
 
 const requestedIds = (request: Request) =>
   Effect.map(decodeIds(request.fields), ({ id, with_suspended: withSuspended = false }) => ({
-    ids: [...new Set(Input.asList<bigint>(id))].slice(0, idsMax).map((one) => AccountId.make(one)),
+    ids: [...new Set(Input.nonBlank<bigint>(id))].slice(0, idsMax).map((one) => AccountId.make(one)),
     withSuspended
   }))
 
@@ -156,7 +158,7 @@ const flagsOf = (request: Request) =>
     ...(notify === undefined ? {} : { notify }),
     ...(languages === undefined
       ? {}
-      : { languages: languages === null || languages === "" ? null : languagesOf(languages) })
+      : { languages: languages === null || languages === "" ? null : languagesOf(Input.nonBlank<string>(languages)) })
   }))
 
 const follow = (deps: Needs): Change => (me, other, request, row) =>

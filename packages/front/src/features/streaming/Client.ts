@@ -8,6 +8,8 @@ import type { ServerResponse } from "node:http"
 import type { Duplex } from "node:stream"
 import type { WebSocket } from "ws"
 import type { Account } from "../auth/Identity.ts"
+import * as QuirkResponses from "../phoneApps/QuirkResponses.ts"
+import type { Quirks } from "../phoneApps/Quirks.ts"
 import * as Frames from "./Frames.ts"
 
 export interface Client {
@@ -21,6 +23,7 @@ export interface Client {
   readonly tokenHash: string
   /** The app whose key or signed token opened it. */
   readonly app?: bigint | undefined
+  readonly quirks?: Quirks | undefined
   /** Set if its token can expire. */
   readonly hasEnded?: (() => boolean) | undefined
   /** Scopes that streams need, as far as the token has them. */
@@ -77,9 +80,15 @@ const accepts = (client: Client, bufferMax: number): boolean => {
   return true
 }
 
+const frameFor = ({ quirks }: Client, shared: Frames.Frame): Frames.Frame => {
+  const payload = quirks && QuirkResponses.rewritten(quirks, shared.payload ?? "")
+  return payload === undefined ? shared : Frames.make(shared.event, payload)
+}
+
 /** Sends a frame of one stream. */
-export const send = (client: Client, frame: Frames.Frame, stream: string, bufferMax: number): void => {
+export const send = (client: Client, shared: Frames.Frame, stream: string, bufferMax: number): void => {
   if (!accepts(client, bufferMax)) return
+  const frame = frameFor(client, shared)
   const { connection, socket } = client
   if (connection !== undefined) connection.write(Frames.wireMessage(frame, stream))
   else if (isWebSocket(socket)) socket.send(Frames.message(frame, stream), text)

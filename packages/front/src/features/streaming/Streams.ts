@@ -58,6 +58,7 @@ export const enter = (
     account: person.account,
     tokenHash: identity.tokenHash,
     app: identity.key?.app.id,
+    quirks: identity.quirks,
     hasEnded: identity.hasEnded,
     ...StreamRequest.permissionsOf(identity),
     ownKinds,

@@ -1,5 +1,5 @@
 /** Markers: how far people have read their timelines. */
-import { type MarkerTimeline, markerTimelines } from "@rookery/domain/internal/notifications/Notification"
+import { markerTimelines } from "@rookery/domain/internal/notifications/Notification"
 import type { Marker, NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
@@ -11,8 +11,12 @@ interface Needs {
   readonly notificationPolicies: NotificationPolicyStore["Service"]
 }
 
+const namesSentMax = 16
+
 const decodeNamed = Input.decoder(Schema.Struct({
-  timeline: Schema.optionalKey(Input.listOf(Schema.Literals(markerTimelines), markerTimelines.length))
+  timeline: Schema.optionalKey(Input.listOf(Input.Text, namesSentMax)).annotateKey({
+    description: "`home` and `notifications`. Other names are ignored"
+  })
 }))
 
 const Position = Schema.optionalKey(Schema.NullOr(Schema.Struct({ last_read_id: Input.MaybeId })))
@@ -29,8 +33,9 @@ const read = (deps: Needs) =>
   personal("GET", "/api/v1/markers", "read:statuses", (request, me) =>
     Effect.gen(function*() {
       const { timeline } = yield* decodeNamed(request.fields)
+      const named = markerTimelines.filter((name) => Input.asList<string>(timeline).includes(name))
       return Answer.json(
-        entities(yield* deps.notificationPolicies.markers(me.id, Input.asList<MarkerTimeline>(timeline)))
+        entities(yield* deps.notificationPolicies.markers(me.id, named))
       )
     }))
 

@@ -69,6 +69,13 @@ export const Id = Schema.Union([Schema.String, Schema.Number])
 /** A field that clients may leave out or send as null. */
 export const maybe = <S extends Schema.Constraint>(schema: S) => Schema.optionalKey(Schema.NullOr(schema))
 
+const Blank = Schema.Literal("").pipe(
+  Schema.decodeTo(Schema.Null, SchemaTransformation.transform<null, "">({ decode: () => null, encode: () => "" }))
+)
+
+/** Reads an empty text as null. Forms have no other way to send an empty list, or a choice that was not made. */
+export const orBlank = <S extends Schema.Constraint>(schema: S) => Schema.Union([schema, Blank])
+
 /** An id that may be left out, null or empty. */
 export const MaybeId = maybe(Schema.Union([Schema.Literal(""), Id]))
 
@@ -127,9 +134,13 @@ export const rowsOf = <S extends Schema.Constraint>(row: S, max: number) =>
 export const asList = <A>(value: A | ReadonlyArray<A> | undefined): ReadonlyArray<A> =>
   value === undefined ? [] : Array.isArray(value) ? value as ReadonlyArray<A> : [value as A]
 
+/** Like `asList`, without the items that `orBlank` has read as null. */
+export const nonBlank = <A>(value: A | null | ReadonlyArray<A | null> | undefined): ReadonlyArray<A> =>
+  asList<A | null>(value).filter((item) => item !== null)
+
 export const WholeNumber = Schema.Union([Schema.Int, Schema.String.check(Schema.isPattern(/^[0-9]{1,9}$/))])
 
-const Limit = Schema.optionalKey(WholeNumber).annotateKey({
+const Limit = Schema.optionalKey(orBlank(WholeNumber)).annotateKey({
   description: "How many to return. A number out of range counts as the nearest allowed one"
 })
 
@@ -157,13 +168,15 @@ export const pageBounds = (input: PagingInput, standard = Limits.pageDefault, mo
   maxId: idOf(input.max_id),
   sinceId: idOf(input.since_id) ?? 0n,
   minId: idOf(input.min_id) ?? (isZero(input.min_id) ? lowest : 0n),
-  limit: input.limit === undefined ? standard : Math.min(most, Math.max(1, Math.trunc(Number(input.limit))))
+  limit: input.limit === undefined || input.limit === null
+    ? standard
+    : Math.min(most, Math.max(1, Math.trunc(Number(input.limit))))
 })
 
 /** Parameters of lists that are paged by `offset`. */
 export const Offsets = {
   limit: Limit,
-  offset: Schema.optionalKey(WholeNumber).annotateKey({ description: "How many to skip" })
+  offset: Schema.optionalKey(orBlank(WholeNumber)).annotateKey({ description: "How many to skip" })
 }
 
 export const offsetBounds = (input: Schema.Struct.Type<typeof Offsets>, standard: number, most: number) => ({

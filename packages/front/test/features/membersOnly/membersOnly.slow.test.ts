@@ -26,7 +26,13 @@ const allowed = [
   "/avatars/missing.svg",
   "/favicon.ico",
   "/forgot-password",
+  "/headers/missing.png",
   "/headers/missing.svg",
+  "/.well-known/nodeinfo",
+  "/nodeinfo/2.0",
+  // They redirect to pages of this list.
+  "/auth/password/new",
+  "/disputes/strikes/:id",
   "/health",
   "/ready",
   "/theme.css"

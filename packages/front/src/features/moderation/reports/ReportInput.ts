@@ -11,7 +11,7 @@ import * as Rules from "../../community/Rules.ts"
 
 export const fields = {
   category: Input.maybe(Schema.Literals([...Moderation.categories, ""])),
-  rule_ids: Input.maybe(Input.listOf(Input.Id, citedRulesMax))
+  rule_ids: Input.maybe(Input.listOf(Input.orBlank(Input.Id), citedRulesMax))
 }
 
 /**
@@ -23,7 +23,7 @@ export const classificationOf = (
   input: Schema.Struct.Type<typeof fields>,
   before: Classification = { category: "other", rules: [] }
 ): Effect.Effect<Classification, ApiError> => {
-  const given = [...new Set(Input.asList<bigint>(input.rule_ids ?? undefined))]
+  const given = [...new Set(Input.nonBlank<bigint>(input.rule_ids))]
   const category = given.length > 0 ? "violation" : input.category || before.category
   if (category !== "violation") return Effect.succeed({ category, rules: [] })
   const rules = input.rule_ids === undefined || input.rule_ids === null ? before.rules : given

@@ -24,7 +24,7 @@ interface Needs extends Evidence.Needs, Pick<Deps, "accounts"> {
 /** `forward` has no effect, because there are no other servers. */
 const decodeReport = Input.decoder(Schema.Struct({
   account_id: Input.MaybeId,
-  status_ids: Input.maybe(Input.listOf(Input.Id, Moderation.reportedPostsMax)),
+  status_ids: Input.maybe(Input.listOf(Input.orBlank(Input.Id), Moderation.reportedPostsMax)),
   comment: Input.maybe(Input.Text),
   ...ReportInput.fields,
   forward: Input.maybe(Input.Flag)
@@ -64,7 +64,7 @@ const create = (deps: Needs) =>
         )
       }
       const classification = yield* ReportInput.classificationOf(deps.settings, input)
-      const ids = [...new Set(Input.asList<bigint>(status_ids ?? undefined))]
+      const ids = [...new Set(Input.nonBlank<bigint>(status_ids))]
       const { items, posts } = yield* postsOf(deps, me, target.id, ids)
       const groups = posts.map((post) => items.find(({ rendered }) => rendered.id === post)?.group?.row.id ?? null)
       const report = yield* deps.moderation.report(

@@ -1,0 +1,263 @@
+/** Five phone apps from login to logout, with requests spelled as their source spells them. */
+import { assert, it } from "@effect/vitest"
+import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { pdf } from "@rookery/testkit/internal/files/Documents"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import * as QuirkEdits from "../../../src/features/phoneApps/QuirkEdits.ts"
+import * as QuirkResponses from "../../../src/features/phoneApps/QuirkResponses.ts"
+import * as Quirks from "../../../src/features/phoneApps/Quirks.ts"
+import * as PollInput from "../../../src/features/polls/PollInput.ts"
+import { eventually, noPages, withFront } from "../../fixtures/FrontFixture.ts"
+import * as Groups from "../../fixtures/Groups.ts"
+import { added, fetched, metadataOf, upload } from "../../fixtures/Pictures.ts"
+import { keysOf, makeDevice } from "../../fixtures/PushDevice.ts"
+import * as Staff from "../../fixtures/Staff.ts"
+import * as Streams from "../../fixtures/Streams.ts"
+
+const scope = "read write follow push"
+const ios = "mastodon://joinmastodon.org/oauth"
+
+const callerOf = (client, token) => (request, body = {}) => {
+  const [method, path] = request.split(" ")
+  return client.ok(method, `/api/${path}`, { token, ...body })
+}
+
+/** `app` calls as ann in the phone app, and `script` as ann in another program. `encoding` is that of the login. */
+const session = (redirect_uri, encoding, story) => () =>
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const ann = yield* client.signUpWith("ann", scope)
+      const bob = yield* client.signUp("bob")
+      const send = (path, fields) => client.ok("POST", path, { [encoding]: fields })
+      const { client_id, client_secret } = yield* send("/api/v1/apps", {
+        client_name: "Phone",
+        redirect_uris: redirect_uri,
+        scopes: scope
+      })
+      const browser = makeBrowser(client.base)
+      const query = new URLSearchParams({ response_type: "code", client_id, redirect_uri, scope }).toString()
+      const back = yield* browser.press(
+        yield* browser.logIn(yield* browser.visit(`/oauth/authorize?${query}`), "ann"),
+        "allow"
+      )
+      const code = new URL(back.location).searchParams.get("code")
+      const { access_token: token } = yield* send("/oauth/token", {
+        grant_type: "authorization_code",
+        client_id,
+        client_secret,
+        redirect_uri,
+        code
+      })
+      const [app, script] = [callerOf(client, token), callerOf(client, ann.token)]
+      assert.strictEqual((yield* app("GET v1/accounts/verify_credentials")).id, ann.id)
+      yield* Effect.scoped(Effect.gen(() => story({ ann, app, bob, client, script, token })))
+      yield* send("/oauth/revoke", { client_id, client_secret, token })
+      assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/home", { token })).status, 401)
+    }),
+    { web: noPages }
+  )
+
+const postWithFile = Effect.fnUntraced(function*(client, by, more = {}) {
+  const file = (yield* upload(client, by, pdf(), {}, { filename: "a&b.pdf" })).body
+  return yield* client.post(by, "Plan", { media_ids: [(yield* added(client, by)).id, file.id], ...more })
+})
+
+const typesOf = (status) => status.media_attachments.map(({ type }) => type)
+const linkIn = ({ content }) => /<a href="([^"]+)">📎 a&amp;b\.pdf<\/a>/.exec(content)?.[1].replaceAll("&amp;", "&")
+
+/** Ann's policy must filter bob. */
+const opensRequest = Effect.fnUntraced(function*({ app, bob, client, script }) {
+  yield* client.post(bob, "@ann hello")
+  yield* eventually(app("GET v1/notifications/requests"), (requests) => requests.length === 1)
+  const bySender = `GET v1/notifications?account_id=${bob.id}`
+  assert.lengthOf(yield* app(bySender), 1)
+  assert.isEmpty(yield* app(`${bySender}&include_filtered=false`))
+  assert.isEmpty(yield* app("GET v1/notifications"))
+  assert.isEmpty(yield* script(bySender))
+})
+
+it.live(
+  "Mastodon for iOS",
+  session(ios, "json", function*(cast) {
+    const { ann, app, client } = cast
+    const edit = ({ id }, more = {}) => app(`PUT v1/statuses/${id}`, {
+      json: { status: "Edited", media_attributes: [], poll: { multiple_answers: false }, sensitive: false, ...more }
+    })
+    const post = yield* postWithFile(client, ann)
+    assert.deepStrictEqual(typesOf(yield* edit(post, { media_ids: [post.media_attachments[0].id] })), [
+      "image",
+      "unknown"
+    ])
+    assert.deepStrictEqual(typesOf(yield* edit(post)), ["unknown"])
+    assert.strictEqual(linkIn((yield* app("GET v1/timelines/home"))[0]), post.media_attachments[1].url)
+
+    const poll = { options: ["a", "b"], expires_in: 3_600 }
+    const question = yield* client.post(ann, "Which?", { poll: { ...poll, multiple: true } })
+    assert.isTrue((yield* edit(question, { poll: { ...poll, multiple_answers: true } })).poll.multiple)
+    assert.isNull((yield* edit(question)).poll)
+
+    const save = (multipart) => app("PATCH v1/accounts/update_credentials", { multipart })
+    assert.lengthOf((yield* save({ "fields_attributes[0][name]": "a", "fields_attributes[0][value]": "b" })).fields, 1)
+    assert.isEmpty((yield* save({ display_name: "Ann", "fields_attributes[]": "" })).fields)
+    yield* app("PATCH v1/notifications/policy", { json: { filter_not_following: true } })
+    yield* opensRequest(cast)
+  })
+)
+
+it.live(
+  "Mastodon for Android",
+  session("org.joinmastodon.android-auth://callback", "json", function*(cast) {
+    const { ann, app, bob, client, script } = cast
+    yield* script("PUT v2/notifications/policy", { json: { for_private_mentions: "drop" } })
+    const policy = yield* app("GET v1/notifications/policy")
+    yield* app("PUT v1/notifications/policy", { json: { ...policy, filter_not_following: true } })
+    assert.include(yield* script("GET v2/notifications/policy"), {
+      for_not_following: "filter",
+      for_private_mentions: "drop"
+    })
+    yield* opensRequest(cast)
+    yield* app("PUT v1/notifications/policy", { json: policy })
+
+    const group = yield* Groups.make(client, bob, "club", { display_name: "<Club>" })
+    yield* group.ok(bob, "POST", "/invitations", { account_id: ann.id })
+    const [{ fallback }] = (yield* app("GET v2/notifications?supported_types[]=mention")).notification_groups
+    assert.include(fallback.title, "&lt;Club&gt;")
+    assert.strictEqual(fallback.summary, "")
+    yield* app(`POST v1/accounts/${group.id}/follow`, { json: { reblogs: true, notify: false } })
+    const path = `v1/statuses/${(yield* postWithFile(client, ann, { group_id: group.id })).id}`
+    assert.deepStrictEqual((yield* fetched(client, linkIn(yield* app(`GET ${path}`)))).bytes, pdf())
+    assert.isUndefined(linkIn(yield* script(`GET ${path}`)))
+    const json = { status: "@club Edited", sensitive: false, visibility: "private", language: "en-US" }
+    assert.deepStrictEqual(typesOf(yield* script(`PUT ${path}`, { json })), ["image", "unknown"])
+    assert.isEmpty(typesOf(yield* app(`PUT ${path}`, { json })))
+
+    const pages = {
+      "/auth/edit": "/settings/account",
+      "/auth/password/new": "/forgot-password",
+      "/auth/confirmation/new": "/log-in",
+      "/terms": "/terms-of-service",
+      "/disputes/strikes/1": "/settings/sanctions",
+      "/settings/delete": "/settings/account"
+    }
+    for (const [from, to] of Object.entries(pages)) {
+      const { headers } = yield* Effect.promise(() => fetch(client.base + from, { redirect: "manual" }))
+      assert.strictEqual(headers.get("location"), to)
+    }
+  })
+)
+
+it.live(
+  "Ice Cubes",
+  session("icecubesapp://", "json", function*({ ann, app, bob, client, script, token }) {
+    const { auth, p256dh } = keysOf(makeDevice())
+    // No alert is on, so nothing is sent.
+    const subscribe = "POST v1/push/subscription?" + new URLSearchParams({
+      "subscription[endpoint]": "https://push.example/1",
+      "subscription[keys][p256dh]": p256dh,
+      "subscription[keys][auth]": auth,
+      "data[alerts][mention]": "false",
+      policy: "all"
+    }).toString()
+    assert.isNumber((yield* app(subscribe)).id)
+    assert.isNumber((yield* app("GET v1/push/subscription")).id)
+    assert.isString((yield* script(subscribe)).id)
+
+    const streams = yield* Effect.forEach(
+      [token, ann.token],
+      (one) => Streams.socket(client.base, `/api/v1/streaming?stream=user&access_token=${one}`)
+    )
+    const { id, media_attachments: media } = yield* postWithFile(client, ann)
+    const updates = yield* Effect.forEach(streams, (stream) => Streams.events(stream, "update", 1))
+    assert.deepStrictEqual(updates.map(([{ payload }]) => linkIn(JSON.parse(payload))), [media[1].url, undefined])
+    yield* app(`PUT v1/statuses/${id}`, {
+      json: { status: "Plan\n\n📎 a&b.pdf B", visibility: "public", media_ids: Groups.idsOf(media) }
+    })
+    assert.strictEqual((yield* script(`GET v1/statuses/${id}/source`)).text, "Plan B")
+    const question = yield* client.post(ann, "Which?", { poll: { options: ["a", "b"], expires_in: 3_600 } })
+    yield* callerOf(client, bob.token)(`POST v1/polls/${question.poll.id}/votes?choices[]=1`)
+    const { poll } = yield* app(`PUT v1/statuses/${question.id}`, { json: { status: "Which one?", media_ids: [] } })
+    assert.include(poll, { expires_at: question.poll.expires_at, votes_count: 1 })
+
+    const message = yield* client.post(bob, "@ann spiders", { visibility: "direct" })
+    yield* script("POST v2/filters", {
+      json: { title: "No", context: ["thread"], filter_action: "blur", keywords_attributes: [{ keyword: "spiders" }] }
+    })
+    for (const [caller, action] of [[app, "warn"], [script, "blur"]]) {
+      assert.strictEqual((yield* caller(`GET v1/statuses/${message.id}`)).filtered[0].filter.filter_action, action)
+    }
+    yield* app("POST v1/statuses", {
+      json: { status: "@bob no", visibility: "direct", in_reply_to_id: message.id, media_ids: [] }
+    })
+    const owner = yield* Staff.member(client, yield* SqlClient.SqlClient, "zoe", "owner")
+    yield* callerOf(client, owner.token)(`POST v1/admin/accounts/${bob.id}/action`, { json: { type: "suspend" } })
+    assert.deepStrictEqual(Groups.idsOf((yield* app("GET v1/conversations"))[0].accounts), [ann.id])
+  })
+)
+
+it.live(
+  "Tusky",
+  session("oauth2redirect://com.keylesspalace.tusky/", "form", function*(cast) {
+    const { ann, app, client } = cast
+    const path = `v1/statuses/${(yield* postWithFile(client, ann)).id}`
+    assert.strictEqual((yield* app(`GET ${path}`)).content, "<p>Plan</p>")
+    const json = { status: "Edited", spoiler_text: "", sensitive: false, media_ids: [], media_attributes: [] }
+    assert.isEmpty(typesOf(yield* app(`PUT ${path}`, { json })))
+    yield* app("PATCH v2/notifications/policy", { form: { for_not_following: "filter" } })
+    yield* opensRequest(cast)
+  })
+)
+
+it.live(
+  "Pachli, on a members-only server",
+  session("oauth2redirect://app.pachli/", "form", function*({ app, client, token }) {
+    const owner = yield* Staff.member(client, yield* SqlClient.SqlClient, "zoe", "owner")
+    yield* callerOf(client, owner.token)("PATCH x/admin/settings", { json: { members_only: true } })
+    const { thumbnail } = yield* eventually(app("GET v2/instance"), ({ members_only }) => members_only)
+    const { pathname } = new URL((yield* client.ok("GET", "/.well-known/nodeinfo")).links[0].href)
+    assert.deepStrictEqual((yield* client.ok("GET", pathname)).usage, { users: {} })
+    assert.isNumber((yield* client.ok("GET", pathname, { token })).usage.users.total)
+    assert.strictEqual((yield* client.call("GET", "/.well-known/webfinger?resource=ann@rookery.example")).status, 401)
+    const { account } = yield* app("POST v1/statuses", {
+      json: { status: "Hi", spoiler_text: "", media_ids: [], media_attributes: [] }
+    })
+    for (const url of [thumbnail.url, account.header]) {
+      assert.include(yield* metadataOf((yield* fetched(client, url)).bytes), { format: "png", width: 600 })
+    }
+  })
+)
+
+it.live("empty and unknown parameters count as missing for every program", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const [ann, bob] = yield* Effect.forEach(["ann", "bob"], client.signUp)
+    const script = callerOf(client, ann.token)
+    for (const poll of [{}, { multiple: false }, { options: [""], expires_in: "" }]) {
+      assert.isNull((yield* client.post(ann, "Hi", { poll })).poll)
+    }
+    assert.lengthOf(yield* script("GET v1/timelines/home?limit="), 3)
+    assert.lengthOf(yield* script(`GET v1/accounts/relationships?id[]=&id[]=${bob.id}`), 1)
+    assert.isEmpty(yield* script("GET v1/markers?timeline[]=home&timeline[]=notifications&timeline[]=direct"))
+    assert.isEmpty((yield* script(`POST v1/reports?account_id=${bob.id}&status_ids[]=&rule_ids[]=`)).status_ids)
+    assert.isNull((yield* script(`POST v1/accounts/${bob.id}/follow?languages[]=`)).languages)
+    assert.strictEqual((yield* script("POST v1/lists?title=A&replies_policy=")).replies_policy, "list")
+    for (const privacy of ["private", ""]) {
+      const { source } = yield* script(`PATCH v1/accounts/update_credentials?source[privacy]=${privacy}`)
+      assert.strictEqual(source.privacy, "private")
+    }
+  })))
+
+it("an edit on iOS keeps a poll that has ended", () => {
+  const post = { media: [], poll: { options: ["a", "b"], expiresAt: 1 } }
+  const { poll } = QuirkEdits.translate(
+    Quirks.ofApp([ios]),
+    { status: "Hi", poll: { multiple_answers: false } },
+    post,
+    2
+  )
+  assert.isUndefined(Effect.runSync(PollInput.editOf(PollInput.asReplacement(poll), post.poll, false, 2)))
+})
+
+it("custom fields that look like a status stay as they are", () => {
+  const json = JSON.stringify({ custom: { content: "", media_attachments: [null, { type: "unknown" }] } })
+  assert.strictEqual(QuirkResponses.rewritten(Quirks.ofApp([ios]), json), json)
+})
