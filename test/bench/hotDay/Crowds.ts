@@ -39,7 +39,7 @@ export const measure = Effect.fnUntraced(function*(site: Site) {
     "first Home": yield* read("GET v1/timelines/home", fan),
     "thread": yield* read(threadOf(site), fan),
     "thread, Top": yield* read(`${threadOf(site)}&order=top`, fan),
-    "public page": yield* read(`GET /@${star.username}/${viral}`, () => undefined),
+    "public page": yield* site.profiled("page", read(`GET /@${star.username}/${viral}`, () => undefined)),
     "unfollow": yield* write("unfollow"),
     "follow": yield* write("follow")
   }

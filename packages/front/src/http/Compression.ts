@@ -58,11 +58,21 @@ export const accepted = <Name extends string>({ headers }: Asking, offered: Read
 
 export const acceptsGzip = (request: Asking): boolean => accepted(request, ["gzip"]).length > 0
 
-/** Compresses the body with gzip if the client accepts it. It uses another thread. */
-export const gzipped = (request: Asking, answer: Answer): Effect.Effect<Answer> => {
+type Source = Pick<Answer, "body">
+
+const compressed = new WeakMap<Source, Promise<Uint8Array>>()
+
+const compressOnce = (source: Source): Promise<Uint8Array> =>
+  compressed.get(source) ?? compressed.set(source, compress(source.body, fastest.gzip)).get(source)!
+
+/**
+ * Compresses the body with gzip if the client accepts it. It uses another thread. Answers that have their body from the
+ * same `source` share the result.
+ */
+export const gzipped = (request: Asking, answer: Answer, source: Source = answer): Effect.Effect<Answer> => {
   const headers = [...(answer.headers ?? []), ...vary]
   if (!acceptsGzip(request) || answer.body.length < bytesMin) return Effect.succeed({ ...answer, headers })
-  return Effect.map(Effect.promise(() => compress(answer.body, fastest.gzip)), (body) => ({
+  return Effect.map(Effect.promise(() => compressOnce(source)), (body) => ({
     ...answer,
     body,
     headers: [...headers, "content-encoding", "gzip"]

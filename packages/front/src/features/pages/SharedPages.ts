@@ -4,7 +4,6 @@
  * does in the API. Only counters may be older.
  */
 import * as ClockCache from "@rookery/domain/internal/structures/ClockCache"
-import { createHash } from "node:crypto"
 import type { PublicAnswer, ReadPublic } from "./WebApp.ts"
 
 const sharedMillis = 5_000
@@ -13,8 +12,8 @@ export const loneVisitsMax = 4
 /** A page is large if it reads so much from the API. */
 const largeBytes = 32 * 1024
 const bytesMax = 16 * 1024 * 1024
-/** Memory of a rendering for each byte that it has read. */
-const growth = 8
+/** Memory of a rendering, its key and its compressed copy, for each byte that it has read. */
+const growth = 10
 
 /** It cannot match in a JSON string, whose quotation marks are escaped. */
 const counter = /count":\d+/g
@@ -38,13 +37,12 @@ type Render<Page> = (read: ReadPublic) => Promise<Page>
 
 const bytesOf = (answers: Answers): number => [...answers.values()].reduce((sum, { body }) => sum + body.length, 0)
 
-const digestOf = (name: string, answers: Answers): string => {
-  const hash = createHash("sha256").update(name)
-  for (const [address, { body, ...rest }] of answers) {
-    hash.update(JSON.stringify([address, rest])).update(body.replace(counter, ""))
-  }
-  return hash.digest("base64")
-}
+/** The whole text without its counters: comparing it costs far less than hashing it. */
+const keyOf = (name: string, answers: Answers): string =>
+  [...answers].reduce((key, [address, { body, ...rest }]) => {
+    const content = body.replace(counter, "")
+    return key + JSON.stringify([address, rest, content.length]) + content
+  }, name)
 
 const renderWith = async <Page>(render: Render<Page>, read: ReadPublic, known?: Answers): Promise<Rendered<Page>> => {
   const used = new Map<string, PublicAnswer>()
@@ -70,21 +68,21 @@ export const make = <Page>(): Pages<Page> => {
     const answers = new Map(
       await Promise.all(addresses.map(async (address) => [address, await read(address)] as const))
     )
-    const digest = digestOf(name, answers)
-    const slot = renderings.find(digest, performance.now())
+    const key = keyOf(name, answers)
+    const slot = renderings.find(key, performance.now())
     if (slot === -1) {
       const rendering = renderWith(render, read, answers)
       renderings.set(
-        digest,
+        key,
         rendering,
         growth * Math.max(largeBytes, bytesOf(answers)),
         performance.now() + sharedMillis
       )
-      rendering.catch(() => renderings.delete(digest))
+      rendering.catch(() => renderings.delete(key))
       return rendering
     }
     const found = await renderings.valueAt(slot)
-    // New answers can make a page read more, which the digest does not cover.
+    // New answers can make a page read more, which the key does not cover.
     const isCovered = found.addresses.every((address) => answers.has(address))
     return isCovered ? { ...found, isShared: true } : renderWith(render, read, answers)
   }

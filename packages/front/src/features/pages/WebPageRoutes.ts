@@ -150,7 +150,7 @@ export const routes = (
       return EdgeCaching.cacheable(
         request,
         settings.limits,
-        yield* Compression.gzipped(request, { status, type, body, headers })
+        yield* Compression.gzipped(request, { status, type, body, headers }, page)
       )
     })
   const fileAt = (request: Request) =>
