@@ -1,5 +1,6 @@
 /** Counts what a browser loads before its first post. The bench `web` measures how long that takes. */
 import { assert } from "@effect/vitest"
+import type { Page } from "playwright-core"
 import { arriveInHome, callAs, type Site, visit, visitAs } from "./Site.ts"
 
 /** Most compressed bytes of JavaScript that the first visit of a post loads. */
@@ -26,14 +27,17 @@ export const asVisitor = async (site: Site): Promise<ReadonlyArray<string>> => {
   return problems
 }
 
-export const asMember = async (site: Site): Promise<ReadonlyArray<string>> => {
-  const { close, page, problems } = await visitAs(site, "omar", "/about", { viewport: { width: 390, height: 844 } })
-  await page.goto("about:blank")
-  // What the app does after seconds would come earlier or later, depending on the machine.
-  await page.addInitScript(`{
+/** What the app does after seconds would come earlier or later, depending on the machine. */
+export const stopLongTimers = (page: Page): Promise<unknown> =>
+  page.addInitScript(`{
     const set = setTimeout
     setTimeout = (run, millis, ...more) => millis >= 2000 ? 0 : set(run, millis, ...more)
   }`)
+
+export const asMember = async (site: Site): Promise<ReadonlyArray<string>> => {
+  const { close, page, problems } = await visitAs(site, "omar", "/about", { viewport: { width: 390, height: 844 } })
+  await page.goto("about:blank")
+  await stopLongTimers(page)
   const asked: Array<string> = []
   page.on("request", (request) => asked.push(request.url().slice(site.url.length)))
   const held = Promise.withResolvers<void>()

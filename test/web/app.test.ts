@@ -43,7 +43,10 @@ describe("the reader's place", () => {
     const { close, page, problems } = await visitAs(site(), "ada", "/", withWorker)
     await postWith(page, "Soon gone").waitFor()
     const post = postWith(page, "eleven years")
-    const marker = async () => JSON.stringify(await callAs(site(), "ada", "GET", "markers?timeline[]=home"))
+    const marker = async () => {
+      await page.evaluate(`dispatchEvent(new Event("blur"))`)
+      return JSON.stringify(await callAs(site(), "ada", "GET", "markers?timeline[]=home"))
+    }
     await soon(async () => assert.include(await marker(), doomed))
     await page.evaluate(`scrollBy(0, ${await topOf(post) - 30})`)
     await soon(async () => assert.notInclude(await marker(), doomed))

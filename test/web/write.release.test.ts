@@ -139,7 +139,10 @@ describe("a new post", () => {
   it("is not public if the author's default visibility cannot be loaded", async () => {
     await callAs(site(), "kenji", "PATCH", "accounts/update_credentials", { source: { privacy: "private" } })
     const { close, page } = await visitAs(site(), "kenji", "/about")
-    await page.route("**/api/v1/preferences", (route) => route.fulfill({ status: 403, json: { error: "No" } }))
+    await page.route(
+      "**/api/v1/accounts/verify_credentials",
+      (route) => route.fulfill({ status: 403, json: { error: "No" } })
+    )
     await page.goto("/write")
     await field(page).fill("Only for friends")
     const [answer] = await Promise.all([

@@ -15,7 +15,7 @@ test("no marker reaches the server after the log-out has ended the token", async
     setItem: (key, value) => stored.set(key, value),
     removeItem: (key) => stored.delete(key)
   })
-  vi.stubGlobal("document", new EventTarget())
+  vi.stubGlobal("window", new EventTarget())
   const arrived = []
   const arriving = (what, millis) => new Promise((resolve) => setTimeout(() => resolve(arrived.push(what)), millis))
   // The answer to the log-out is slow, so the next marker is due while the account is still in the browser.
@@ -23,9 +23,9 @@ test("no marker reaches the server after the log-out has ended the token", async
   const note = makeNote({ v1: { markers: { create: ({ home }) => arriving(`marker ${home.lastReadId}`, 500) } } }, "7")
 
   note("1")
-  await vi.advanceTimersByTimeAsync(3_000)
+  await vi.advanceTimersByTimeAsync(10_000)
   note("2")
   void logOut({ id: "7", token: "token" })
-  await vi.advanceTimersByTimeAsync(10_000)
-  expect(arrived).toEqual(["marker 1", "log-out"])
+  await vi.advanceTimersByTimeAsync(100_000)
+  expect(arrived).toEqual(["marker 1", "marker 2", "log-out"])
 })

@@ -1,5 +1,5 @@
 /** Keeps the names and pictures that this browser stores of its accounts up to date. Other clients change them too. */
-import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { useQuery } from "@tanstack/react-query"
 import { useEffect, useEffectEvent } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/PeopleQueries.ts"
@@ -10,7 +10,6 @@ import { updateProfile, useAccounts } from "./Accounts.ts"
 /** Reads the own account at the start, when the person returns to the window, and with a new page if it is stale. */
 export const useFreshProfiles = (): void => {
   const api = useApi()
-  const queries = useQueryClient()
   const { accounts, current } = useAccounts()
   const { data: own, isStale, refetch } = useQuery({ ...ownAccountQuery(api), refetchOnWindowFocus: "always" })
   const ids = accounts.map(({ id }) => id).filter((id) => id !== current)
@@ -24,11 +23,6 @@ export const useFreshProfiles = (): void => {
     // Without a network, the answers are the service worker's old copies.
     if (isOnline()) { for (const account of [own ?? [], others ?? []].flat()) updateProfile(account) }
   }, [own, others])
-  useEffect(() => {
-    // The default visibility of posts is part of the account, and the composer keeps a copy.
-    if (own === undefined) return
-    void queries.invalidateQueries({ queryKey: ["preferences"], refetchType: "all" }, { cancelRefetch: false })
-  }, [own, queries])
   const renew = useEffectEvent(() => isStale && void refetch({ cancelRefetch: false }))
   useEffect(() => onNavigation(() => renew()), [])
 }

@@ -29,7 +29,7 @@ const paths = {
   dismiss: "/api/v1/notifications/requests/dismiss"
 }
 
-const affected = [["account"], ["notifications"], ["notified"], ["people"], ["posts", "messages"]]
+const affected = [["account"], ["own-account"], ["notifications"], ["notified"], ["people"], ["posts", "messages"]]
 
 export const BulkActions = ({ list, onSelect, selected }: BulkActionsProps): ReactNode => {
   const words = useWords()

@@ -11,7 +11,7 @@ import { useWords } from "../words/Words.ts"
 import { type Draft, visibilityOfReply } from "../write/drafts/Draft.ts"
 import { Parent } from "../write/Parent.tsx"
 import type { PolicyChoice } from "../write/PolicyChoice.ts"
-import { parentQuery, preferencesQuery } from "../write/Queries.ts"
+import { defaultsQuery, parentQuery } from "../write/Queries.ts"
 import type { QuotePolicy } from "./Quoted.ts"
 
 export const useQuoted = ({ quote }: Draft) =>
@@ -60,8 +60,7 @@ export const DraftQuote = ({ draft, isPublished, onChange }: DraftQuoteProps): R
 /** Others can quote only what everybody sees. */
 export const useQuoteChoice = (draft: Draft, onChange: DraftQuoteProps["onChange"]): PolicyChoice | undefined => {
   const texts = useTexts("quotes", quotes)
-  const preferences: object | undefined = useQuery(preferencesQuery(useApi())).data
-  const preferred = (preferences as Record<string, QuotePolicy> | undefined)?.["posting:default:quote_policy"]
+  const preferred = useQuery(defaultsQuery(useApi())).data?.source.quotePolicy
   if (draft.visibility !== "public" && draft.visibility !== "unlisted") return undefined
   const chosen = draft.quotePolicy ?? preferred
   const field = (

@@ -38,7 +38,7 @@ export const useChangeRelation = (account: Pick<Account, "id">): ChangeRelation 
         void queries.invalidateQueries({ queryKey: ["posts", { kind: "group" }] })
       }
       // The numbers of followers, and of unread notifications, may have changed.
-      for (const key of ["account", "notifications"]) void queries.invalidateQueries({ queryKey: [key] })
+      for (const key of ["account", "own-account", "notifications"]) void queries.invalidateQueries({ queryKey: [key] })
       // Lists of people load again at their next visit. An open one keeps its rows, so that a slip can be undone.
       void queries.invalidateQueries({ queryKey: ["people"], refetchType: "none" })
       onDone?.()

@@ -30,8 +30,6 @@ export const useShowOwn = (): (account: OwnAccount) => void => {
       queries.setQueryData<Account>(queryKey, account)
     }
     updateProfile(account)
-    // The next post must have the new visibility.
-    void queries.resetQueries({ queryKey: ["preferences"] })
   }
 }
 

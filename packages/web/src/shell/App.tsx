@@ -1,9 +1,9 @@
 /** The app in the browser. It replaces the page from the server with the same content, and takes over from there. */
-import { type QueryClient, QueryClientProvider, useQueryClient } from "@tanstack/react-query"
+import { type QueryClient, QueryClientProvider } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import { type ReactNode, StrictMode, useEffect, useEffectEvent, useLayoutEffect, useState } from "react"
 import { createRoot } from "react-dom/client"
-import { ApiContext, useApi } from "../api/ApiContext.ts"
+import { ApiContext } from "../api/ApiContext.ts"
 import { shareFreshCopies } from "../api/Freshness.ts"
 import { isSignedIn, remove, type SignedIn, useMe } from "../auth/Accounts.ts"
 import { useFreshProfiles } from "../auth/useFreshProfiles.ts"
@@ -58,8 +58,6 @@ const formMillis = 2_000
 const Live = ({ id, token }: Pick<SignedIn, "id" | "token">): ReactNode => {
   useLive(token)
   useFreshProfiles()
-  const api = useApi()
-  const queries = useQueryClient()
   const [extras, setExtras] = useState<ReactNode>()
   useEffect(() => {
     const load = () =>
@@ -67,12 +65,11 @@ const Live = ({ id, token }: Pick<SignedIn, "id" | "token">): ReactNode => {
         ...["/write", "/@name/1", "/search"].map((path) => loadPage(findRoute(path)!.route)),
         refreshCookie(id, token),
         import("../posts/PostMenu.tsx"),
-        import("./Extras.tsx").then(({ Extras }) => setExtras(<Extras />)),
-        import("../write/Queries.ts").then(({ preferencesQuery }) => queries.prefetchQuery(preferencesQuery(api)))
+        import("./Extras.tsx").then(({ Extras }) => setExtras(<Extras />))
       ])
     const timer = setTimeout(() => void load(), formMillis)
     return () => clearTimeout(timer)
-  }, [api, id, queries, token])
+  }, [id, token])
   return extras
 }
 

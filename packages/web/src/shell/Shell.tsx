@@ -8,7 +8,7 @@ import { AccountButton } from "../auth/AccountButton.tsx"
 import { type SignedIn, useMe } from "../auth/Accounts.ts"
 import { isModerator } from "../auth/Roles.ts"
 import { useChats } from "../conversations/Queries.ts"
-import { WhoToFollow } from "../graph/Suggestions.tsx"
+import { SuggestionsAside } from "../graph/SuggestionsAside.tsx"
 import { myGroupsQuery } from "../groups/Queries.ts"
 import { useNews } from "../groups/useNews.ts"
 import { useIsShutOut } from "../logIn/MembersOnly.ts"
@@ -141,7 +141,7 @@ const Aside = (): ReactNode => {
   return (
     <aside className="aside">
       <SearchBox />
-      {me !== undefined && <WhoToFollow />}
+      {me !== undefined && <SuggestionsAside />}
       <Trends />
       <p className="aside-links">
         <a href="/about">{words.about}</a>

@@ -154,6 +154,7 @@ export const useLive = (token: string): void => {
     // A new service worker has no copy of what loaded before it.
     onNewWorker(() => {
       reloadOthers()
+      void queries.invalidateQueries({ queryKey: ["own-account"] })
       void catchUp(api, queries, home)
     }, signal)
     return () => {

@@ -35,37 +35,54 @@ export const loadPlace = async (api: Api, account: string): Promise<Place | unde
     : { post: last.post, at: last.at, newestRead: newerOf(last.post, newestRead) }
 }
 
-/** Markers are sent at least this far apart, in milliseconds. */
-const saveMillis = 3_000
+/** A marker is sent when the place has rested for so long, in milliseconds. */
+const restMillis = 10_000
+/** During steady scrolling, the wait starts again only for so long, in milliseconds. */
+const postponedMillisMax = 60_000
+
+/** Events of the window. Safari may close a tab without `visibilitychange`. */
+const leaving = ["visibilitychange", "pagehide", "blur"]
 
 /** The marker that was sent last. It never rejects. */
 let sending: Promise<unknown> = Promise.resolve()
 
+/** By account: the function that sends a place which the server lacks. */
+const unsent = new Map<string, () => void>()
+
+/** A tab that becomes visible sends nothing, since the reader may have gone on with another device. */
+const sendAll = ({ type }: Event): void => {
+  if (type !== "visibilitychange" || document.hidden) unsent.forEach((send) => send())
+}
+
 /**
- * Returns a function that notes which post is at the top of the screen. It sends the marker soon, or when the reader
+ * Returns a function that notes which post is at the top of the screen. It sends the marker when the reader rests, or
  * leaves the tab.
  */
 export const makeNote = (api: Api, account: string) => {
   let latest = ""
+  let unsentSince = Infinity
   let timer: ReturnType<typeof setTimeout> | undefined
-  const save = (): void => {
+  const send = (): void => {
     clearTimeout(timer)
-    timer = undefined
-    document.removeEventListener("visibilitychange", save)
-    const isLoggedOut = localPlace(account).post === undefined
-    if (isLoggedOut) return
-    // If this fails, the next scroll sends a marker again.
-    sending = api.v1.markers.create({ home: { lastReadId: latest } }, { requestInit: { keepalive: true } }).catch(
-      () => {}
-    )
+    unsentSince = Infinity
+    unsent.delete(account)
+    // Another tab may have a later place. After a log-out there is none.
+    const { post } = localPlace(account)
+    if (post === undefined) return
+    sending = api.v1.markers.create({ home: { lastReadId: post } }, { requestInit: { keepalive: true } })
+      .catch(() => unsent.set(account, send))
   }
   return (post: string): void => {
     const place: Place = { post, newestRead: newerOf(post, localPlace(account).newestRead), at: Date.now() }
     localStorage.setItem(keyOf(account), JSON.stringify(place))
     if (post === latest) return
     latest = post
-    timer ??= setTimeout(save, saveMillis)
-    document.addEventListener("visibilitychange", save)
+    unsent.set(account, send)
+    for (const event of leaving) window.addEventListener(event, sendAll)
+    unsentSince = Math.min(unsentSince, place.at)
+    if (place.at - unsentSince > postponedMillisMax) return
+    clearTimeout(timer)
+    timer = setTimeout(send, restMillis)
   }
 }
 
@@ -75,8 +92,9 @@ export const forgetPlace = (account: string): void => localStorage.removeItem(ke
 /** The longest wait for a marker that is on its way, in milliseconds. */
 const sendingMillisMax = 2_000
 
-/** Forgets the place, so that no more markers are sent, and waits for the last one. Call it before the token ends. */
+/** Sends the last marker, waits for it, and forgets the place, so that none follows. Call it before the token ends. */
 export const stopMarkers = (account: string): Promise<unknown> => {
+  unsent.get(account)?.()
   forgetPlace(account)
   return Promise.race([sending, new Promise((resolve) => setTimeout(resolve, sendingMillisMax))])
 }

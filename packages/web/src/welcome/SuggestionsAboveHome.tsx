@@ -5,15 +5,15 @@
 import { useQuery } from "@tanstack/react-query"
 import { lazy, type ReactNode, Suspense, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
-import { accountQuery, home } from "../api/Queries.ts"
-import { useMe } from "../auth/Accounts.ts"
+import { ownAccountQuery } from "../api/PeopleQueries.ts"
+import { home } from "../api/Queries.ts"
 import { Guard } from "../parts/Late.tsx"
 import { useTimeline } from "../timelines/Timeline.tsx"
 
 const FewPeople = lazy(async () => ({ default: (await import("./FirstPeople.tsx")).FewPeople }))
 
 export const SuggestionsAboveHome = (): ReactNode => {
-  const { data: own } = useQuery(accountQuery(useApi(), useMe()!.acct))
+  const { data: own } = useQuery({ ...ownAccountQuery(useApi()), enabled: false })
   const { posts, query } = useTimeline(home, false)
   const isEmpty = query.data !== undefined && posts.length === 0 && !query.hasNextPage
   const [isChoosing, setChoosing] = useState(false)

@@ -3,13 +3,14 @@ import { type QueryClient, queryOptions, useQuery } from "@tanstack/react-query"
 import type { Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { findPost } from "../api/Cache.ts"
+import { ownAccountQuery } from "../api/PeopleQueries.ts"
 import { instanceQuery, postQuery } from "../api/Queries.ts"
 import { myGroupsQuery } from "../groups/Queries.ts"
 import { type Draft, draftOf, formatOfStored, pictureOf, type Visibility, writtenText } from "./drafts/Draft.ts"
 import { localTime } from "./drafts/Schedule.ts"
 
-export const preferencesQuery = (api: Api) =>
-  queryOptions({ queryKey: ["preferences"], queryFn: () => api.v1.preferences.fetch(), staleTime: 300_000 })
+/** The author's defaults for posts. They are a part of the own account, which the app reads at its start. */
+export const defaultsQuery = (api: Api) => ({ ...ownAccountQuery(api), staleTime: 300_000 })
 
 /**
  * Whether the author's defaults and groups, and the server's limits are loaded, or cannot be. A post must not depend on how fast
@@ -17,7 +18,7 @@ export const preferencesQuery = (api: Api) =>
  */
 export const useHasSettings = (): boolean => {
   const api = useApi()
-  const preferences = useQuery(preferencesQuery(api))
+  const preferences = useQuery(defaultsQuery(api))
   const instance = useQuery(instanceQuery(api))
   const groups = useQuery(myGroupsQuery(api))
   return [preferences, instance, groups].every(({ data, isFetched }) => data !== undefined || isFetched)

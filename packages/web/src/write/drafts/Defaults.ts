@@ -6,7 +6,7 @@ import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
 import { useLocale } from "../../words/Words.ts"
 import { languagesIn } from "../Languages.ts"
-import { preferencesQuery } from "../Queries.ts"
+import { defaultsQuery } from "../Queries.ts"
 import { type Draft, type Visibility, visibilityOfReply } from "./Draft.ts"
 import { partsOf, withParts } from "./ThreadParts.ts"
 
@@ -23,17 +23,17 @@ interface Defaults {
  */
 export const useDefaults = (parent: Post | undefined): Defaults => {
   const { code } = useLocale()
-  const { data: preferences } = useQuery(preferencesQuery(useApi()))
+  const preferences = useQuery(defaultsQuery(useApi())).data?.source
   const statuses: { readonly supportedMimeTypes?: ReadonlyArray<string> } & object | undefined = useQuery(
     instanceQuery(useApi())
   ).data?.configuration.statuses
   // If the setting could not be loaded, a post must not become more public than the author wants.
-  const preferred = preferences?.["posting:default:visibility"] ?? "private"
+  const preferred = preferences?.privacy ?? "private"
   return {
     format: statuses?.supportedMimeTypes?.includes(contentTypes.markdown) === true ? "markdown" : undefined,
     visibility: parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
-    language: preferences?.["posting:default:language"] ?? languagesIn([navigator.language])[0] ?? code,
-    isSensitive: preferences?.["posting:default:sensitive"] ?? true
+    language: preferences?.language ?? languagesIn([navigator.language])[0] ?? code,
+    isSensitive: preferences?.sensitive ?? true
   }
 }
 
