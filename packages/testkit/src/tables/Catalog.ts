@@ -1,5 +1,5 @@
 /**
- * The catalogue of tables: the purpose of each table, and whether each personal column is erased, moved and downloaded.
+ * The catalogue of tables: the purpose and bound of each table, and whether each personal column is erased, moved and downloaded.
  *
  * test/erasure/tables.fast.test.ts compares the catalogue with Postgres, with the deletion of an account and with a
  * move. packages/front/test/features/transfer/ownData.slow.test.ts compares the catalogue with a download.

@@ -4,6 +4,7 @@ import type { Table } from "./Table.ts"
 export const tables: Readonly<Record<string, Table>> = {
   posts: {
     purpose: "Posts and reposts, partitioned by month. A deletion sets deleted_at, and erasure leaves a tombstone.",
+    bound: "forGood",
     erasure: { erasedWith: "accounts" },
     personal: [{
       columns: `text:content spoiler:spoiler_text visibility sensitive language mentions media:media_attachments
@@ -15,6 +16,7 @@ export const tables: Readonly<Record<string, Table>> = {
   },
   post_edits: {
     purpose: "Earlier versions of edited posts.",
+    bound: "content",
     erasure: { erasedWith: "posts" },
     personal: [{
       columns: "text:history spoiler:history sensitive:history at:history media:history poll:history parts:history",
@@ -25,38 +27,45 @@ export const tables: Readonly<Record<string, Table>> = {
   },
   post_counts: {
     purpose: "The counters of a post, from the first interaction on.",
+    bound: "forGood",
     erasure: { keptAs: "counters and other people's likes" },
     technical: "post_id likes reposts replies bookmarks pinned private_reposts polled reactions"
   },
-  post_views: { purpose: "The view count of a post.", technical: "post_id views" },
+  post_views: { purpose: "The view count of a post.", bound: "forGood", technical: "post_id views" },
   post_mentions: {
     purpose: "Posts by mentioned person.",
+    bound: "content",
     erasure: { deletedBy: "account" },
     technical: "account post_id"
   },
   private_mentions: {
     purpose: "Followers-only posts by mentioned person.",
+    bound: "content",
     erasure: { deletedBy: "account" },
     technical: "account author post_id"
   },
   post_tags: {
     purpose: "Posts by hashtag or feed.",
+    bound: "content",
     erasure: { erasedWith: "posts" },
     technical: "post_id tag author visibility"
   },
   post_changes: {
     purpose: "Recent edits and deletions, for resumable streams.",
+    bound: "expiry",
     erasure: { keptAs: "hashes of a post's hashtags" },
     technical: "id post_id author kind created_at arrived tags"
   },
   write_keys: {
     purpose: "Idempotency keys, kept for a day, and apps' own ids for posts, which stay.",
+    bound: "content",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "key post_id", move: "copied", download: "belongsToApp" }],
     technical: "account"
   },
   scheduled_posts: {
     purpose: "Posts that wait for their time.",
+    bound: "queue",
     erasure: { deletedBy: "account" },
     personal: [{
       columns: "scheduled_at draft:params media:media_attachments",
@@ -67,6 +76,7 @@ export const tables: Readonly<Record<string, Table>> = {
   },
   likes: {
     purpose: "Likes, with the emoji of reactions.",
+    bound: "forGood",
     erasure: { deletedBy: "account" },
     personal: [
       { columns: "post_id", move: "staysWithPosts", download: "likes.csv" },
@@ -76,61 +86,76 @@ export const tables: Readonly<Record<string, Table>> = {
   },
   withheld_reactions: {
     purpose: "The hidden emoji of suspended, blocked and banned people.",
+    bound: "content",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "post_id emoji", move: "staysWithPosts", download: "reactions.json" }],
     technical: "account"
   },
   reaction_reviews: {
     purpose: "The queue of people whose reactions may have to be hidden or shown again.",
+    bound: "queue",
     erasure: "temporary",
     technical: "id account after"
   },
   reposts: {
     purpose: "Finds a person's repost of a post.",
+    bound: "content",
     erasure: { erasedWith: "posts" },
     technical: "account post_id wrapper private"
   },
   bookmarks: {
     purpose: "The posts that a person has bookmarked.",
+    bound: "content",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "post_id", move: "copied", download: "bookmarks.csv" }],
     technical: "account id"
   },
   pins: {
     purpose: "The posts that a person has pinned.",
+    bound: "content",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "post_id:pinned", move: "staysWithPosts", download: "posts.json" }],
     technical: "account id"
   },
   quotes: {
     purpose: "The post that each quote refers to, and whether the quote is revoked.",
+    bound: "content",
     erasure: { erasedWith: "posts" },
     technical: "post_id quoted is_open revoked"
   },
-  quote_counts: { purpose: "The number of quotes of a post.", technical: "post_id quotes" },
+  quote_counts: { purpose: "The number of quotes of a post.", bound: "forGood", technical: "post_id quotes" },
   polls: {
     purpose: "The options and totals of a poll. The ballot rises when an edit resets the votes.",
+    bound: "content",
     erasure: { erasedWith: "posts" },
     personal: [{ columns: "options multiple expires_at", move: "staysWithPosts", download: "posts.json" }],
     technical: "post_id author hide_totals ballot votes voters version notified_to"
   },
   poll_votes: {
     purpose: "Votes. Only those of the poll's current ballot count.",
+    bound: "content",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "post_id choices", move: "staysWithPosts", download: "votes.json" }],
     technical: "account ballot"
   },
-  thread_locks: { purpose: "Threads that a group's moderators have locked.", technical: "thread group_id" },
+  thread_locks: {
+    purpose: "Threads that a group's moderators have locked.",
+    bound: "content",
+    technical: "thread group_id"
+  },
   early_replies: {
     purpose: "Periods with replies that are older than their parent, so that other threads can skip old partitions.",
+    bound: "calendar",
     technical: "parent_period period"
   },
   liked_replies: {
     purpose: "Replies with 4 likes or more, by parent. Triggers update a row when the count passes a power of two.",
+    bound: "content",
     technical: "post_id parent likes"
   },
   media: {
     purpose: "Uploads. A row exists before the first object and after the last, so that clean-up survives a crash.",
+    bound: "content",
     erasure: { erasedWith: "accounts" },
     personal: [{
       columns: "objects:file shown:description",
@@ -141,76 +166,117 @@ export const tables: Readonly<Record<string, Table>> = {
   },
   media_conversions: {
     purpose: "The queue of video and audio to convert.",
+    bound: "queue",
     erasure: "temporary",
     technical: "id account format needs_ffmpeg objects attempts waiting_since claim claimed_until"
   },
   link_jobs: {
     purpose: "The queue of posts that need a link preview.",
+    bound: "queue",
     erasure: "temporary",
     technical: "post_id author version attempts queued_at due_at"
   },
   link_pages: {
     purpose: "The cache of link previews.",
+    bound: "expiry",
     erasure: "temporary",
     technical: "link preview is_failed expires_at"
   },
-  card_pictures: { purpose: "The posts that use each picture of a link preview.", technical: "picture post_id" },
+  card_pictures: {
+    purpose: "The posts that use each picture of a link preview.",
+    bound: "content",
+    technical: "picture post_id"
+  },
   post_links: {
     purpose: "Posts by link, for trends and link timelines.",
+    bound: "content",
     erasure: { erasedWith: "posts" },
     technical: "post_id author link host"
   },
   attributions: {
     purpose: "The domains that may name an account as an author, copied from the profile.",
+    bound: "perAccount",
     erasure: { erasedWith: "accounts" },
     technical: "account domains"
   },
   post_erasures: {
     purpose: "The queue of deleted posts whose content must be erased.",
+    bound: "queue",
     technical: "post_id deleted_at due_at"
   },
   erasure_backlog: {
     purpose: "The cursor of erasure over the posts that earlier releases have deleted.",
+    bound: "fixed",
     technical: "begins_at last_author last_post"
   },
   erased_imports: {
     purpose: "Hashes of the posts of apps' deleted accounts, which an import must not bring back.",
+    bound: "forGood",
     erasure: { keptAs: "hashes of an app's ids" },
     technical: "hash"
   },
   past_parts: {
     purpose: "The progress of archiving each month.",
+    bound: "calendar",
     technical: `id name from_id to_id live copied_to tidied_to posts_total posts packed bytes_before bytes_after
       started_at finished_at`
   },
   past_chunks: {
     purpose: "The compressed texts of archived posts.",
+    bound: "forGood",
     erasure: { erasedWith: "posts" },
     technical: "id part first_id posts codec raw_bytes data"
   },
-  past_changes: { purpose: "Posts that have changed while their month is being archived.", technical: "id" },
-  past_loose: { purpose: "Posts whose text must be removed from a chunk.", technical: "id" },
+  past_changes: {
+    purpose: "Posts that have changed while their month is being archived.",
+    bound: "queue",
+    technical: "id"
+  },
+  past_loose: { purpose: "Posts whose text must be removed from a chunk.", bound: "queue", technical: "id" },
   post_search: {
     purpose: "The full-text index of posts.",
+    bound: "content",
     erasure: { erasedWith: "posts" },
     technical: "post_id author visibility version words words_at"
   },
   tags: {
     purpose: "Hashtags with their spelling and number of posts, for search.",
+    bound: "content",
     erasure: { erasedWith: "posts" },
     technical: "tag posts spelling spelled_in"
   },
-  search_progress: { purpose: "The cursors of the search indexer.", technical: "posts_to changes_from" },
-  trending_posts: { purpose: "The posts that trend now.", erasure: "temporary", technical: "post_id author score" },
-  trending_tags: { purpose: "The hashtags that trend now.", erasure: "temporary", technical: "tag score accounts" },
-  trending_links: { purpose: "The links that trend now.", erasure: "temporary", technical: "link host score" },
+  search_progress: {
+    purpose: "The cursors of the search indexer.",
+    bound: "fixed",
+    technical: "posts_to changes_from"
+  },
+  trending_posts: {
+    purpose: "The posts that trend now.",
+    bound: "replaced",
+    erasure: "temporary",
+    technical: "post_id author score"
+  },
+  trending_tags: {
+    purpose: "The hashtags that trend now.",
+    bound: "replaced",
+    erasure: "temporary",
+    technical: "tag score accounts"
+  },
+  trending_links: {
+    purpose: "The links that trend now.",
+    bound: "replaced",
+    erasure: "temporary",
+    technical: "link host score"
+  },
   community_trends: {
     purpose: "The trending posts of each community of the follow graph.",
+    bound: "replaced",
     technical: "run community post_id score"
   },
-  trend_progress: { purpose: "When trends were last computed.", technical: "computed_at is_partial" },
+  trend_progress: { purpose: "When trends were last computed.", bound: "fixed", technical: "computed_at is_partial" },
   trend_reviews: {
     purpose: "Moderators' decisions about trends.",
+    bound: "forGood",
     erasure: { keptAs: "what the staff has blocked or reviewed" },
     technical: "kind key approved"
   }

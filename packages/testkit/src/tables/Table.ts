@@ -33,6 +33,25 @@ type Move =
 /** The file of the person's download that has a column, or the reason why no file does. */
 type Download = `${string}.${"json" | "csv"}` | "secret" | "staffOnly" | "aboutOthers" | "belongsToApp"
 
+/** What limits the number of a table's rows over the years. With several kinds of rows, the longest-lived counts. */
+type Bound =
+  /** The release and the topology. */
+  | "fixed"
+  /** A limited number for each account. */
+  | "perAccount"
+  /** A row belongs to something that a member or the staff has made, and stays until that or its account is deleted. */
+  | "content"
+  /** A row is deleted when its work is done. */
+  | "queue"
+  /** A row is deleted by its age. */
+  | "expiry"
+  /** New rows replace the old ones. */
+  | "replaced"
+  /** A few rows for each period of time, which stay. */
+  | "calendar"
+  /** Tombstones, versions, registrations and records, which may be needed at any later time. */
+  | "forGood"
+
 export interface PersonalColumns {
   /** Write `column:key` if the JSON file has the column under another key. */
   readonly columns: string
@@ -43,6 +62,7 @@ export interface PersonalColumns {
 export interface Table {
   /** Becomes the table's comment in schema.sql. */
   readonly purpose: string
+  readonly bound: Bound
   /** Applies to all columns. Required if the table names an account, or can hold a person's text. */
   readonly erasure?: Erasure
   /** What a person has written or chosen, and what the server records about the person. */
