@@ -11,6 +11,7 @@ import * as ClockCheck from "./ClockCheck.ts"
 import * as DiskCheck from "./DiskCheck.ts"
 import * as JobCheck from "./JobCheck.ts"
 import * as MediaCheck from "./MediaCheck.ts"
+import * as TransactionCheck from "./TransactionCheck.ts"
 
 export interface Process {
   /** `one` is the single process. */
@@ -30,6 +31,7 @@ export const of = (configuration: Configuration, { cells, kind }: Process): Read
   BackupCheck.make(configuration, kind !== "doctor"),
   ...(kind === "runner" ? [] : mediaChecks(configuration)),
   ClockCheck.check,
+  TransactionCheck.check,
   JobCheck.check,
   ...(configuration.links === undefined ? [] : CellChecks.make(cells))
 ]

@@ -6,6 +6,9 @@ const freeSpace = "حرّر بعض المساحة أو وسّع القرص. تع
 const makeBackups =
   "اضبط BACKUP_TO لإنشاء نسخة كل ليلة، أو شغّل «rookery backup». إذا كانت أداة أخرى تنشئ نسخك الاحتياطية، فاضبط BACKUP_WARN_DAYS=0."
 
+const endTransaction =
+  "أنهِ المعاملة في برنامجها، أو نفّذ «SELECT pg_terminate_backend(PID)» في PostgreSQL، وهذا يلغي تغييراتها."
+
 export const problems: ProblemTexts = {
   kinds: {
     "disk-low": {
@@ -65,6 +68,27 @@ export const problems: ProblemTexts = {
           isolated(differenceMillis)
         }. قد تغيب منشورات عن الخطوط الزمنية.`,
       advice: "فعّل خدمة مزامنة الوقت (NTP) على الجهازين."
+    },
+    "writer-open": {
+      text: ({ ageMillis, name, pid }) =>
+        `لدى اتصال قاعدة البيانات ذي المعرّف PID ${pid} (${name}) معاملة كتابة مفتوحة منذ ${ageMillis} على الأقل. تنتظرها التدفقات القابلة للاستئناف وقواعد الكلمات المفتاحية والبحث في التعديلات.`,
+      advice: endTransaction
+    },
+    "reader-open": {
+      text: ({ ageMillis, name, pid }) =>
+        `لدى اتصال قاعدة البيانات ذي المعرّف PID ${pid} (${name}) معاملة مفتوحة منذ ${ageMillis}. قد تعطّل VACUUM والأقسام الجديدة والترقيات.`,
+      advice: endTransaction
+    },
+    "transaction-prepared": {
+      text: ({ ageMillis, name }) =>
+        `المعاملة المحضّرة ${name} مفتوحة منذ ${ageMillis}. تنتظرها التدفقات القابلة للاستئناف وقواعد الكلمات المفتاحية والبحث في التعديلات.`,
+      advice: "دع برنامجها يكملها، أو نفّذ «ROLLBACK PREPARED 'NAME'» في PostgreSQL، وهذا يلغي تغييراتها."
+    },
+    "slot-unused": {
+      text: ({ ageMillis, name, walBytes }) =>
+        `فتحة النسخ المتماثل ${name} غير مستخدمة منذ ${ageMillis}. يحتفظ PostgreSQL لها بـ ${walBytes} من WAL، وقد يملأ ذلك القرص.`,
+      advice:
+        "شغّل النسخة المتماثلة أو البرنامج الذي يستخدم الفتحة. إن لم يعد موجودًا، فنفّذ «SELECT pg_drop_replication_slot('NAME')» في PostgreSQL."
     },
     "job-fails": {
       text: ({ job, reason }) => `مهمة الخلفية ${isolated(job)} تفشل باستمرار: ${isolated(reason)}`,

@@ -6,6 +6,9 @@ const freeSpace =
 const makeBackups =
   "Setze BACKUP_TO für eine Sicherung jede Nacht oder führe „rookery backup“ aus. Wenn ein anderes Programm deine Sicherungen erstellt, setze BACKUP_WARN_DAYS=0."
 
+const endTransaction =
+  "Beende die Transaktion in ihrem Programm, oder führe in PostgreSQL „SELECT pg_terminate_backend(PID)“ aus. Das verwirft ihre Änderungen."
+
 export const problems: ProblemTexts = {
   kinds: {
     "disk-low": {
@@ -57,6 +60,28 @@ export const problems: ProblemTexts = {
       text: ({ differenceMillis, machine }) =>
         `Die Uhr von ${machine} weicht von der Uhr der Datenbank ab. Unterschied: ${differenceMillis}. In Timelines können Beiträge fehlen.`,
       advice: "Schalte auf beiden Rechnern einen Zeitdienst (NTP) ein."
+    },
+    "writer-open": {
+      text: ({ ageMillis, name, pid }) =>
+        `Die Datenbankverbindung mit der PID ${pid} (${name}) hält eine schreibende Transaktion offen. Dauer: mindestens ${ageMillis}. Fortsetzbare Streams, Stichwortregeln und die Suche nach Bearbeitungen warten darauf.`,
+      advice: endTransaction
+    },
+    "reader-open": {
+      text: ({ ageMillis, name, pid }) =>
+        `Die Datenbankverbindung mit der PID ${pid} (${name}) hält eine Transaktion offen. Dauer: ${ageMillis}. Das kann Vacuum, neue Partitionen und Upgrades aufhalten.`,
+      advice: endTransaction
+    },
+    "transaction-prepared": {
+      text: ({ ageMillis, name }) =>
+        `Die vorbereitete Transaktion ${name} ist noch offen. Dauer: ${ageMillis}. Fortsetzbare Streams, Stichwortregeln und die Suche nach Bearbeitungen warten darauf.`,
+      advice:
+        "Lass ihr Programm sie abschließen, oder führe in PostgreSQL „ROLLBACK PREPARED 'NAME'“ aus. Das verwirft ihre Änderungen."
+    },
+    "slot-unused": {
+      text: ({ ageMillis, name, walBytes }) =>
+        `Der Replikationsslot ${name} wird nicht benutzt. Dauer: ${ageMillis}. PostgreSQL bewahrt dafür ${walBytes} WAL auf, was die Festplatte füllen kann.`,
+      advice:
+        "Starte das Replikat oder Programm, das den Slot benutzt. Wenn es das nicht mehr gibt, führe in PostgreSQL „SELECT pg_drop_replication_slot('NAME')“ aus."
     },
     "job-fails": {
       text: ({ job, reason }) => `Der Hintergrundjob ${job} schlägt immer wieder fehl: ${reason}`,

@@ -8,6 +8,9 @@ const freeSpace =
 const makeBackups =
   "Set BACKUP_TO for a backup every night, or run “rookery backup”. If another tool makes your backups, set BACKUP_WARN_DAYS=0."
 
+const endTransaction =
+  "End the transaction in its program, or run “SELECT pg_terminate_backend(PID)” in PostgreSQL, which discards its changes."
+
 export const problems = {
   kinds: {
     "disk-low": {
@@ -58,6 +61,27 @@ export const problems = {
       text: ({ differenceMillis, machine }: Values<"differenceMillis" | "machine">) =>
         `The clock of ${machine} differs from the database’s by ${differenceMillis}. Timelines can miss posts.`,
       advice: "Turn on a time service (NTP) on both machines."
+    },
+    "writer-open": {
+      text: ({ ageMillis, name, pid }: Values<"ageMillis" | "name" | "pid">) =>
+        `The database connection with PID ${pid} (${name}) has had a write transaction open for at least ${ageMillis}. Resumable streams, keyword rules and the search of edits wait for it.`,
+      advice: endTransaction
+    },
+    "reader-open": {
+      text: ({ ageMillis, name, pid }: Values<"ageMillis" | "name" | "pid">) =>
+        `The database connection with PID ${pid} (${name}) has had a transaction open for ${ageMillis}. It can hold back vacuum, new partitions and upgrades.`,
+      advice: endTransaction
+    },
+    "transaction-prepared": {
+      text: ({ ageMillis, name }: Values<"ageMillis" | "name">) =>
+        `The prepared transaction ${name} has been open for ${ageMillis}. Resumable streams, keyword rules and the search of edits wait for it.`,
+      advice: "Let its program finish it, or run “ROLLBACK PREPARED 'NAME'” in PostgreSQL, which discards its changes."
+    },
+    "slot-unused": {
+      text: ({ ageMillis, name, walBytes }: Values<"ageMillis" | "name" | "walBytes">) =>
+        `The replication slot ${name} has been unused for ${ageMillis}. PostgreSQL keeps ${walBytes} of WAL for it, which can fill the disk.`,
+      advice:
+        "Start the replica or program that uses the slot. If that is gone for good, run “SELECT pg_drop_replication_slot('NAME')” in PostgreSQL."
     },
     "job-fails": {
       text: ({ job, reason }: Values<"job" | "reason">) => `The background job ${job} keeps failing: ${reason}`,

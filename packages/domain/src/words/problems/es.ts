@@ -6,6 +6,9 @@ const freeSpace =
 const makeBackups =
   "Define BACKUP_TO para tener una copia cada noche, o ejecuta «rookery backup». Si otra herramienta hace tus copias, define BACKUP_WARN_DAYS=0."
 
+const endTransaction =
+  "Termina la transacción en su programa, o ejecuta «SELECT pg_terminate_backend(PID)» en PostgreSQL, lo que descarta sus cambios."
+
 export const problems: ProblemTexts = {
   kinds: {
     "disk-low": {
@@ -57,6 +60,28 @@ export const problems: ProblemTexts = {
       text: ({ differenceMillis, machine }) =>
         `El reloj de ${machine} difiere en ${differenceMillis} del de la base de datos. Pueden faltar publicaciones en las cronologías.`,
       advice: "Activa un servicio de hora (NTP) en ambas máquinas."
+    },
+    "writer-open": {
+      text: ({ ageMillis, name, pid }) =>
+        `La conexión a la base de datos con PID ${pid} (${name}) tiene una transacción de escritura abierta desde hace al menos ${ageMillis}. Los flujos reanudables, las reglas de palabras clave y la búsqueda de ediciones la esperan.`,
+      advice: endTransaction
+    },
+    "reader-open": {
+      text: ({ ageMillis, name, pid }) =>
+        `La conexión a la base de datos con PID ${pid} (${name}) tiene una transacción abierta desde hace ${ageMillis}. Puede retrasar el vacuum, las particiones nuevas y las actualizaciones.`,
+      advice: endTransaction
+    },
+    "transaction-prepared": {
+      text: ({ ageMillis, name }) =>
+        `La transacción preparada ${name} está abierta desde hace ${ageMillis}. Los flujos reanudables, las reglas de palabras clave y la búsqueda de ediciones la esperan.`,
+      advice:
+        "Deja que su programa la termine, o ejecuta «ROLLBACK PREPARED 'NAME'» en PostgreSQL, lo que descarta sus cambios."
+    },
+    "slot-unused": {
+      text: ({ ageMillis, name, walBytes }) =>
+        `El slot de replicación ${name} no se usa desde hace ${ageMillis}. PostgreSQL conserva ${walBytes} de WAL para él, lo que puede llenar el disco.`,
+      advice:
+        "Inicia la réplica o el programa que usa el slot. Si ya no existe, ejecuta «SELECT pg_drop_replication_slot('NAME')» en PostgreSQL."
     },
     "job-fails": {
       text: ({ job, reason }) => `La tarea en segundo plano ${job} falla una y otra vez: ${reason}`,

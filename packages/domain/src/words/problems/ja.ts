@@ -6,6 +6,9 @@ const freeSpace =
 const makeBackups =
   "毎晩バックアップするには BACKUP_TO を設定するか、「rookery backup」を実行してください。別のツールでバックアップしている場合は BACKUP_WARN_DAYS=0 を設定してください。"
 
+const endTransaction =
+  "そのプログラムでトランザクションを終了するか、PostgreSQL で「SELECT pg_terminate_backend(PID)」を実行してください。実行すると、その変更は破棄されます。"
+
 export const problems: ProblemTexts = {
   kinds: {
     "disk-low": {
@@ -58,6 +61,28 @@ export const problems: ProblemTexts = {
       text: ({ differenceMillis, machine }) =>
         `${machine} の時計がデータベースの時計と ${differenceMillis} ずれています。タイムラインから投稿が抜けることがあります。`,
       advice: "両方のマシンで時刻同期 (NTP) を有効にしてください。"
+    },
+    "writer-open": {
+      text: ({ ageMillis, name, pid }) =>
+        `PID ${pid}（${name}）のデータベース接続で、書き込みトランザクションが${ageMillis}以上開いたままです。再開可能なストリーム、キーワードルール、編集の検索がその終了を待っています。`,
+      advice: endTransaction
+    },
+    "reader-open": {
+      text: ({ ageMillis, name, pid }) =>
+        `PID ${pid}（${name}）のデータベース接続で、トランザクションが${ageMillis}開いたままです。VACUUM、新しいパーティション、アップグレードを妨げることがあります。`,
+      advice: endTransaction
+    },
+    "transaction-prepared": {
+      text: ({ ageMillis, name }) =>
+        `準備済みトランザクション ${name} が${ageMillis}開いたままです。再開可能なストリーム、キーワードルール、編集の検索がその終了を待っています。`,
+      advice:
+        "そのプログラムで完了させるか、PostgreSQL で「ROLLBACK PREPARED 'NAME'」を実行してください。実行すると、その変更は破棄されます。"
+    },
+    "slot-unused": {
+      text: ({ ageMillis, name, walBytes }) =>
+        `レプリケーションスロット ${name} は${ageMillis}使われていません。PostgreSQL が ${walBytes} の WAL を保持しており、ディスクがいっぱいになるおそれがあります。`,
+      advice:
+        "スロットを使うレプリカまたはプログラムを起動してください。もう存在しない場合は、PostgreSQL で「SELECT pg_drop_replication_slot('NAME')」を実行してください。"
     },
     "job-fails": {
       text: ({ job, reason }) => `バックグラウンドジョブ ${job} が失敗し続けています: ${reason}`,

@@ -5,6 +5,9 @@ const freeSpace = "请释放空间或扩容磁盘。在管理后台的“存储�
 const makeBackups =
   "设置 BACKUP_TO 以便每晚备份，或运行“rookery backup”。如果你用其他工具备份，请设置 BACKUP_WARN_DAYS=0。"
 
+const endTransaction =
+  "请在相应程序中结束该事务，或在 PostgreSQL 中运行“SELECT pg_terminate_backend(PID)”，这会丢弃其更改。"
+
 export const problems: ProblemTexts = {
   kinds: {
     "disk-low": {
@@ -51,6 +54,27 @@ export const problems: ProblemTexts = {
       text: ({ differenceMillis, machine }) =>
         `${machine} 的时钟与数据库的时钟相差 ${differenceMillis}。时间线可能漏掉帖子。`,
       advice: "请在两台机器上启用时间同步服务（NTP）。"
+    },
+    "writer-open": {
+      text: ({ ageMillis, name, pid }) =>
+        `PID 为 ${pid}（${name}）的数据库连接有一个写事务已持续至少${ageMillis}。可续传的流、关键词规则和对编辑内容的搜索都在等待它。`,
+      advice: endTransaction
+    },
+    "reader-open": {
+      text: ({ ageMillis, name, pid }) =>
+        `PID 为 ${pid}（${name}）的数据库连接有一个事务已持续${ageMillis}。它可能阻碍 VACUUM、新分区和升级。`,
+      advice: endTransaction
+    },
+    "transaction-prepared": {
+      text: ({ ageMillis, name }) =>
+        `预备事务 ${name} 已持续${ageMillis}。可续传的流、关键词规则和对编辑内容的搜索都在等待它。`,
+      advice: "请让相应程序完成该事务，或在 PostgreSQL 中运行“ROLLBACK PREPARED 'NAME'”，这会丢弃其更改。"
+    },
+    "slot-unused": {
+      text: ({ ageMillis, name, walBytes }) =>
+        `复制槽 ${name} 已有${ageMillis}未被使用。PostgreSQL 为它保留了 ${walBytes} 的 WAL，可能占满磁盘。`,
+      advice:
+        "请启动使用该复制槽的副本或程序。如果它已不存在，请在 PostgreSQL 中运行“SELECT pg_drop_replication_slot('NAME')”。"
     },
     "job-fails": {
       text: ({ job, reason }) => `后台任务 ${job} 持续失败：${reason}`,
