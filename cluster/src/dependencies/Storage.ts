@@ -4,6 +4,7 @@ import { Bus } from "@rookery/bus/internal/Bus"
 import * as BusMemory from "@rookery/bus/internal/memory/BusMemory"
 import * as Outages from "@rookery/observe/internal/Outages"
 import * as RateLimitsMemory from "@rookery/store/internal/admission/RateLimitsMemory"
+import * as Moved from "@rookery/store/internal/backup/Moved"
 import * as SharedResultsAlone from "@rookery/store/internal/cache/SharedResultsAlone"
 import * as postgres from "@rookery/store/internal/db/AllStores"
 import * as client from "@rookery/store/internal/db/Client"
@@ -68,7 +69,7 @@ export const layerPostgres = (options: Options) => {
   })
   const check = Layer.effectDiscard(Effect.andThen(
     awaitPostgres(options.postgresUrl, options.retryPolicy, options.processName),
-    Effect.andThen(requireSchema, checkShardCount(options.shardsPerGroup))
+    Effect.all([requireSchema, checkShardCount(options.shardsPerGroup), Moved.repair], { discard: true })
   ))
   const watch = (probe: client.WatchedPool["probe"]) =>
     DependencyWatch.layer({

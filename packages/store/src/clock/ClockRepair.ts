@@ -88,7 +88,7 @@ export const repair = (sql: SqlClient.SqlClient, setBackTo: number): Stored<void
           WHERE expires_at > millis_of(now() + ${claim}::text::interval) AND holder <> ${sharedHolder}
         ), restored AS (
           UPDATE cluster_settings SET value = millis_of(now())::text
-          WHERE CASE WHEN name = 'restoredAt' THEN value::bigint > millis_of(now()) END
+          WHERE CASE WHEN name IN ('restoredAt', 'movedAt') THEN value::bigint > millis_of(now()) END
         )
         SELECT now(), ARRAY(SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema()) AS tables`
     )

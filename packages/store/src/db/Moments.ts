@@ -5,10 +5,10 @@
 import type { SqlClient } from "effect/sql"
 
 /**
- * `restoredAt` ends older cursors of streams. `timelinesRebuiltAt` makes runners drop their timelines, and
+ * `restoredAt` and `movedAt` end older cursors of streams. `timelinesRebuiltAt` makes runners drop their timelines, and
  * `invalidationsLostAt` makes all processes drop their caches.
  */
-type Moment = "invalidationsLostAt" | "restoredAt" | "timelinesRebuiltAt"
+type Moment = "invalidationsLostAt" | "movedAt" | "restoredAt" | "timelinesRebuiltAt"
 
 /** SQL for the clock of the database. */
 export const nowMillis = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint"

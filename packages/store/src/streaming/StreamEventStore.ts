@@ -43,6 +43,14 @@ interface StreamEventRow {
   readonly millis: number
 }
 
+interface PageFacts extends Omit<SnapshotRow, "millis"> {
+  readonly now: number
+  readonly restoredAt: bigint
+  readonly expiredTo: bigint
+  /** The oldest of the reader's posts that are committed, but wait for an open transaction. */
+  readonly firstHeld: bigint | null
+}
+
 /**
  * How far before a position's time to look for post ids. An id is minted at most one operation before its transaction
  * starts, and the transaction runs no longer than that. Remote posts that arrive later than `overlapMillis` are in
@@ -50,12 +58,12 @@ interface StreamEventRow {
  */
 const lookBackMillis = 2 * Limits.overlapMillis
 
-const oldestOpen = `SELECT ${OpenTransactions.oldest} AS oldest`
+const oldestOpen = `SELECT ${OpenTransactions.oldest} AS oldest, pg_snapshot_xmax(pg_current_snapshot()) AS next`
 
 /** Needs `oldestOpen` as `s`. */
 const snapshotColumns = `
   s.oldest::text::bigint AS oldest,
-  pg_snapshot_xmax(pg_current_snapshot())::text::bigint AS next,
+  s.next::text::bigint AS next,
   (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS millis`
 
 const positionAt = (row: SnapshotRow): Position => ({
@@ -88,11 +96,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
    */
   const rows = (account: AccountId, from: Position, limit: number) => {
     const since = sql`${String(from.transaction)}::text::xid8`
-    const range = (column: string) => sql`${sql.literal(column)} >= ${since} AND ${sql.literal(column)} < s.oldest`
+    const range = (column: string) => sql`${sql.literal(column)} >= ${since} AND ${sql.literal(column)} < s.next`
     // A time in the future may come from a clock that was set back since. Later posts can then have lower ids.
     const isAhead = from.millis > Date.now() + Limits.overlapMillis
     const floor = Snowflake.floorAt(isAhead ? Date.now() - positionAgeMax : from.millis - lookBackMillis)
-    return sql<StreamEventRow & { oldest: bigint; next: bigint; now: number; restoredAt: bigint; expiredTo: bigint }>`
+    return sql<StreamEventRow & PageFacts>`
       WITH s AS MATERIALIZED (${sql.literal(oldestOpen)}), sources AS MATERIALIZED (
         SELECT followee AS author, follower AS reader FROM follows WHERE follower = ${account} AND active
         UNION ALL SELECT ${account}, ${account}
@@ -135,11 +143,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ), page AS (
         -- A reader who continues from far back finds a late post by its id too.
         SELECT kind, id, arrived, max(millis) AS millis FROM found
-        WHERE (arrived, kind, id) > (${since}, ${from.kind}::int, ${from.id}::bigint)
+        WHERE (arrived, kind, id) > (${since}, ${from.kind}::int, ${from.id}::bigint) AND arrived < (SELECT oldest FROM s)
         GROUP BY arrived, kind, id ORDER BY arrived, kind, id LIMIT ${limit}
       )
       SELECT snap.oldest, snap.next, snap.millis AS now, page.kind, page.id, page.arrived::text::bigint AS transaction, page.millis,
-        ${sql.literal(Moments.millisOf("restoredAt"))} AS "restoredAt",
+        greatest(${sql.literal(Moments.millisOf("restoredAt"))}, ${
+          sql.literal(Moments.millisOf("movedAt"))
+        }) AS "restoredAt",
+        (SELECT min(id) FROM found, s WHERE arrived >= s.oldest AND found.millis = 0) AS "firstHeld",
         (SELECT coalesce(max(expired_to), 0) FROM gossip_datacenters) AS "expiredTo"
       FROM (SELECT ${sql.literal(snapshotColumns)} FROM s) snap LEFT JOIN page ON true
       ORDER BY page.arrived, page.kind, page.id`
@@ -153,14 +164,16 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
    */
   const after = (account: AccountId, from: Position, limit: number): Sql<StreamEventPage | undefined> =>
     Effect.map(rows(account, from, limit), (found): StreamEventPage | undefined => {
-      const { expiredTo, next, now, oldest, restoredAt } = found[0]!
+      const { expiredTo, firstHeld, next, now, oldest, restoredAt } = found[0]!
       // Remote posts that arrived after the position may have lost their rows.
       if (expiredTo > 0n && from.millis < Snowflake.millisOf(expiredTo)) return undefined
-      // A position from before a restore counts the transactions of another server.
+      // A position from before a restore or a move counts the transactions of another server.
       if (from.millis < restoredAt || !isReadable(from, { oldest, next, millis: now })) return undefined
       const events = found[0]!.id === null ? [] : found.map(eventOf)
       const more = events.length === limit
-      const safePosition = positionAt({ oldest, next, millis: now })
+      // Another program's transaction can outlast `lookBackMillis`, so the time must not pass a post that waits.
+      const millis = firstHeld === null ? now : Math.min(now, Math.max(from.millis, Snowflake.millisOf(firstHeld)))
+      const safePosition = positionAt({ oldest, next, millis })
       const isAhead = safePosition.transaction >= from.transaction
       return {
         events,

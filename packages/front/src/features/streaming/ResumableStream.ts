@@ -12,6 +12,7 @@ import { ApiError, badRequest } from "../../http/Errors.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as Cursor from "./Cursor.ts"
 import * as Frames from "./Frames.ts"
+import * as Backoff from "./resumable/Backoff.ts"
 import * as PageFrames from "./resumable/PageFrames.ts"
 
 export interface ResumableStreamDeps extends PageFrames.Needs {
@@ -23,9 +24,8 @@ export interface ResumableStreamDeps extends PageFrames.Needs {
 
 const pageMax = 100
 
-/** Times between two reads, in milliseconds: at least; while transactions are open; and while no event comes. */
+/** Times between two reads, in milliseconds: at least, and while no event comes. */
 const restMillis = 20
-const unsettledMillis = 100
 const idleMillis = 5_000
 /** Time until unavailable contents are requested again, in milliseconds. */
 const pendingRetryMillis = 1_000
@@ -112,6 +112,7 @@ export const make = (
   ownKinds?: ReadonlyArray<OwnKind>
 ): ResumableStream => {
   const newEvents = Latch.makeUnsafe(false)
+  const backoff = Backoff.make(idleMillis)
 
   /** Writes to the client. Returns false if it did not read in time. It gets the rest when it reconnects. */
   const write = (text: string): Effect.Effect<boolean> =>
@@ -129,11 +130,10 @@ export const make = (
 
   const pause = (page: StreamEventPage, { cursor, isHeld }: Step): Effect.Effect<void> => {
     if (page.more && !isHeld) return Effect.void
-    const duration = page.hasOpenTransactions
-      ? unsettledMillis
-      : cursor.pending.length > 0
-      ? pendingRetryMillis
-      : idleMillis
+    const duration = Math.min(
+      page.hasOpenTransactions ? backoff(page.position.transaction, performance.now()) : idleMillis,
+      cursor.pending.length > 0 ? pendingRetryMillis : idleMillis
+    )
     const wait = Effect.timeoutOrElse(newEvents.await, { duration, orElse: () => Effect.void })
     return Effect.andThen(wait, Effect.sleep(isHeld ? pendingRetryMillis : restMillis))
   }
