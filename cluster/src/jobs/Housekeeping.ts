@@ -1,6 +1,7 @@
 /** Deletes expired rows regularly. Every runner does it; it is safe to repeat. */
 import type { Configuration } from "@rookery/config/internal/Load"
 import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as IndependentSteps from "@rookery/store/internal/db/IndependentSteps"
 import { sweep } from "@rookery/store/internal/db/Sweep"
 import * as PostErasure from "@rookery/store/internal/erasure/PostErasure"
 import { Effect, Layer } from "effect"
@@ -31,9 +32,12 @@ export const layer = (
     warnOfBacklog,
     Jobs.start(
       { name: "housekeeping", everyMillis: INTERVAL_MS, hasJitter: true, failure: FAILURE },
-      Effect.andThen(
-        Effect.andThen(SavedRows.expireUnlessPaused(dataDir), Scratch.removeAbandoned(dataDir)),
-        Effect.timeout(sweep({ deletedContentHours, dropCopies, notificationDays }), LIMIT)
-      )
+      Effect.gen(function*() {
+        const { attempt, finish } = IndependentSteps.make<unknown>()
+        yield* attempt(SavedRows.expireUnlessPaused(dataDir))
+        yield* attempt(Scratch.removeAbandoned(dataDir))
+        yield* attempt(Effect.timeout(sweep({ deletedContentHours, dropCopies, notificationDays }), LIMIT))
+        yield* finish
+      })
     )
   ))

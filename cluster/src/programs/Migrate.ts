@@ -1,6 +1,7 @@
 /** Updates a database to the schema of this version. */
 import { type Configuration, load } from "@rookery/config/internal/Load"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import * as Blockers from "@rookery/store/internal/db/Blockers"
 import * as Client from "@rookery/store/internal/db/Client"
 import {
   checkShardCount,
@@ -57,7 +58,6 @@ export const on = <E = never>(
   before: Effect.Effect<void, SqlError.SqlError, SqlClient.SqlClient> = Effect.void
 ) =>
   Effect.gen(function*() {
-    yield* awaitPostgres(url, retryPolicy, "rookery migrate")
     // The migrator hides the error if it cannot create its own table.
     if ((yield* schemaOf) === undefined) yield* requireRights
     yield* before
@@ -66,7 +66,11 @@ export const on = <E = never>(
     yield* requireSchema
     yield* checkShardCount(shardsPerGroup)
     yield* more
-  }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery migrate" })))
+  }).pipe(
+    Blockers.logDuring,
+    (steps) => Effect.andThen(awaitPostgres(url, retryPolicy, "rookery migrate"), steps),
+    Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery migrate" }))
+  )
 
 /** Like `on`, and first saves the rows of an embedded database. */
 export const withSettings = <E>(

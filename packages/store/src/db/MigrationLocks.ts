@@ -5,12 +5,9 @@
 import { Cause, Effect, Predicate, Schedule } from "effect"
 import { Migrator, type SqlClient, type SqlError } from "effect/sql"
 import { allTables } from "../backup/Layout.ts"
-import * as Blockers from "./Blockers.ts"
+import { holdersOf, isAdvisory, patientMillis } from "./Blockers.ts"
 import { schemaLock } from "./Partitions.ts"
-import type { Sql } from "./Statement.ts"
 
-/** For locks behind which no request waits. Autovacuum only yields after a second. */
-const patientMillis = 1_500
 /** Requests queue behind these two waits. Both end long before Postgres would look for a deadlock. */
 const firstTableMillis = 400
 const furtherTableMillis = 5
@@ -21,20 +18,10 @@ const rounds = { schedule: Schedule.spaced("2 seconds"), times: 100 }
 /** Other sessions keep a migration from its locks. */
 class TableBusy extends Error {}
 
-/** `lock` is a condition on `pg_locks`. */
-const holdersOf = (sql: SqlClient.SqlClient, lock: string): Sql<string> =>
-  Effect.map(
-    Blockers.describe(sql, `SELECT pid FROM pg_locks WHERE granted AND ${lock}`),
-    (holders) => holders || "short transactions"
-  )
-
 /** Takes `schemaLock` for the transaction. No request waits for that, and a backup may hold it for hours. */
 export const lockSchema = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   if ((yield* sql`SELECT WHERE pg_try_advisory_xact_lock(${schemaLock})`).length === 0) {
-    const holders = yield* holdersOf(
-      sql,
-      `locktype = 'advisory' AND (classid::bigint << 32) + objid::bigint = ${schemaLock}`
-    )
+    const holders = yield* holdersOf(sql, isAdvisory(schemaLock))
     yield* Effect.logInfo(`the migration waits for ${holders}`)
     yield* sql`SELECT pg_advisory_xact_lock(${schemaLock})`
   }

@@ -2,8 +2,10 @@
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { lockMillis } from "../archive/Partitions.ts"
 import * as DeletionPause from "../clock/DeletionPause.ts"
 import * as IdLead from "../clock/IdLead.ts"
+import * as Blockers from "./Blockers.ts"
 
 /**
  * Number of future months with a partition. Each partition costs a lookup for every author of a timeline, so there are
@@ -33,7 +35,8 @@ const monthNamed = (name: string): number => Number(name.slice(6, 10)) * 12 + Nu
 
 /**
  * Creates missing partitions for the coming months. Usually there is nothing to do, which is cheap. Otherwise it locks
- * `posts` for a moment, and moves posts that are already in the tail. Any process can run it at any time.
+ * `posts` for a moment, and moves posts that are already in the tail. Any process can run it at any time. If
+ * another session is in the way, a later call does the work, and the tail takes the posts meanwhile.
  */
 export const ensurePartitions = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
@@ -53,7 +56,15 @@ export const ensurePartitions = Effect.gen(function*() {
   const last = Math.max(...rows.map((row) => /^posts_[0-9]{6}$/.test(row.name) ? monthNamed(row.name) : -1))
   const isFar = last !== -1 && wanted - last > gapMonthsMax
   if (last >= wanted || (isFar && !isTrusted)) return
-  yield* sql.withTransaction(extend(sql, rows.length > 1, last, wanted, isFar && lead > 0n))
+  yield* sql.withTransaction(extend(sql, rows.length > 1, last, wanted, isFar && lead > 0n)).pipe(
+    Effect.catchIf(({ reason }) => rows.length > 1 && reason._tag === "LockTimeoutError", () => warnOfHolders(sql))
+  )
+})
+
+const warnOfHolders = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
+  const locks = `(relation IN ('posts'::regclass, '${tail}'::regclass) OR ${Blockers.isAdvisory(schemaLock)})`
+  const holders = yield* Blockers.holdersOf(sql, locks)
+  yield* Effect.logWarning(`the next partition of posts is created later, since the table is used by ${holders}`)
 })
 
 /** Timelines are read from an index alone only where vacuum has been. By default it waits until a table has grown by a fifth. */
@@ -66,11 +77,15 @@ const partition = (name: string, from: string, to: string): string =>
 /** Detaches the tail, creates the months and a new tail, and moves the posts of the old one. */
 const extend = (sql: SqlClient.SqlClient, exists: boolean, last: number, wanted: number, skips: boolean) =>
   Effect.gen(function*() {
+    if (exists) yield* sql.unsafe(`SET LOCAL lock_timeout = ${Blockers.patientMillis}`)
     yield* sql`SELECT pg_advisory_xact_lock(${schemaLock})`
     const done = yield* sql`SELECT 1 FROM pg_class WHERE relname = ${nameOf(wanted)}`
     if (done.length > 0) return
     const first = last === -1 ? wanted - monthsAhead : last + 1
     if (exists) {
+      // Stops autovacuum first, by a lock that requests do not queue behind.
+      yield* sql.unsafe(`LOCK TABLE ONLY posts, ${tail} IN SHARE UPDATE EXCLUSIVE MODE`)
+      yield* sql.unsafe(`SET LOCAL lock_timeout = ${lockMillis}`)
       yield* sql.unsafe(`ALTER TABLE posts DETACH PARTITION ${tail}`)
       yield* sql.unsafe(`ALTER TABLE ${tail} RENAME TO ${tail}_old`)
     } else yield* sql.unsafe(partition("posts_early", "MINVALUE", `${floorOf(first)}`))

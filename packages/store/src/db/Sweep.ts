@@ -6,6 +6,7 @@ import { SqlClient } from "effect/sql"
 import * as AppMessageRows from "../apps/AppMessageRows.ts"
 import { sweepKeys as sweepAccountKeys } from "../auth/Logins.ts"
 import { sweepExpired } from "../auth/OAuthCodes.ts"
+import { sweepRevoked } from "../auth/TokenSweep.ts"
 import * as DeletionPause from "../clock/DeletionPause.ts"
 import * as PostErasure from "../erasure/PostErasure.ts"
 import { sweepEngagements } from "../forYou/EngagementStore.ts"
@@ -29,11 +30,13 @@ import * as AppDevices from "../push/AppDevices.ts"
 import { convertLetters } from "../search/SearchLetters.ts"
 import { sweepUnusedTags } from "../search/SearchTags.ts"
 import { sweepSignUps } from "../signUp/SignUpStore.ts"
-import type { StoreError } from "../StoreError.ts"
+import { StoreError } from "../StoreError.ts"
 import * as WebhookSweep from "../webhooks/WebhookSweep.ts"
+import * as IndependentSteps from "./IndependentSteps.ts"
+import * as ParentStatistics from "./ParentStatistics.ts"
 import { ensurePartitions } from "./Partitions.ts"
 import { recountPrivate } from "./PrivateRecount.ts"
-import { operation } from "./Statement.ts"
+import { operation, type Stored } from "./Statement.ts"
 
 /** Maximum number of rows in one statement, and of statements in one sweep. The next sweep does the rest. */
 const rowsPerStep = 5_000
@@ -62,7 +65,7 @@ export interface SweepOptions extends PostErasure.Options {
 }
 
 /** Repeats a step until it returns 0. Returns the total number of rows. */
-const drain = (step: Effect.Effect<number, StoreError>): Effect.Effect<number, StoreError> =>
+const untilDone = (step: Effect.Effect<number, StoreError>): Effect.Effect<number, StoreError> =>
   Effect.gen(function*() {
     let sum = 0
     for (let i = 0; i < stepsMax; i++) {
@@ -73,12 +76,12 @@ const drain = (step: Effect.Effect<number, StoreError>): Effect.Effect<number, S
     return sum
   })
 
-/** Like `drain`, but does nothing until `pauseMillis` after a jump of the clock. It asks before each step. */
-const drainByAge = (sql: SqlClient.SqlClient, pauseMillis: number): typeof drain => (step) =>
-  drain(Effect.flatMap(
+/** Skips a step until `pauseMillis` after a jump of the clock. */
+const unlessPaused = (sql: SqlClient.SqlClient, pauseMillis: number, step: Stored<number>): Stored<number> =>
+  Effect.flatMap(
     operation("sweep.clock", Effect.suspend(() => DeletionPause.allows(sql, pauseMillis))),
     (isAllowed) => isAllowed ? step : Effect.succeed(0)
-  ))
+  )
 
 /** Deletes request keys after a day, except the ids that apps gave their posts. The time comes from the post's id. */
 const sweepKeys = (sql: SqlClient.SqlClient) =>
@@ -105,7 +108,9 @@ const sweepReposts = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
       SELECT p.id FROM posts p WHERE p.deleted_at > now() - interval '2 days' AND p.repost_of IS NULL
         AND ${sql.literal(hasLocalReposts)} LIMIT 1`
   )
-  return post === undefined ? 0 : yield* drain(operation("sweep.reposts", removeReposts(sql, post.id, repostsPerStep)))
+  return post === undefined
+    ? 0
+    : yield* untilDone(operation("sweep.reposts", removeReposts(sql, post.id, repostsPerStep)))
 })
 
 /** How long a deleted post keeps its poll, since its author may want to edit and publish it again. */
@@ -187,16 +192,18 @@ const sweepNotifications = (sql: SqlClient.SqlClient, days: number) =>
 
 /**
  * Creates future partitions, deletes expired rows, finishes interrupted deletions, and converts rows of earlier
- * versions. Run it every few minutes.
+ * versions. Run it every few minutes. If a step fails, the sweep fails after the other steps.
  */
 export const sweep = (
   { notificationDays, ...erasure }: SweepOptions
 ): Effect.Effect<SweepResult, StoreError, SqlClient.SqlClient> => Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
+  const { attempt, finish } = IndependentSteps.make<StoreError>()
+  const drain = (step: Stored<number>) => Effect.map(attempt(untilDone(step)), (rows) => rows ?? 0)
   // Whatever deletes by age must use one of these two, or check the pause in its own statement.
-  const drainOld = drainByAge(sql, DeletionPause.pauseMillisMax)
-  const drainRecent = drainByAge(sql, DeletionPause.dayMillis)
-  yield* operation("sweep.partitions", ensurePartitions)
+  const drainOld = (step: Stored<number>) => drain(unlessPaused(sql, DeletionPause.pauseMillisMax, step))
+  const drainRecent = (step: Stored<number>) => drain(unlessPaused(sql, DeletionPause.dayMillis, step))
+  yield* attempt(operation("sweep.partitions", ensurePartitions))
   const keys = yield* drainRecent(sweepKeys(sql))
   const reposts = yield* drain(sweepReposts(sql))
   yield* drainRecent(sweepPolls(sql))
@@ -226,12 +233,18 @@ export const sweep = (
   yield* drainRecent(operation("sweep.links", sweepLinks(sql, rowsPerStep)))
   yield* drainOld(operation("sweep.oldDeliveries", WebhookSweep.sweepOld(sql, 10 * rowsPerStep)))
   yield* drain(operation("sweep.surplusDeliveries", WebhookSweep.sweepSurplus(sql, 10 * rowsPerStep)))
-  yield* operation("sweep.webhookTriggers", WebhookSweep.dropUnusedTriggers(sql))
+  yield* attempt(operation("sweep.webhookTriggers", WebhookSweep.dropUnusedTriggers(sql)))
   yield* drainOld(operation("sweep.groupEvents", GroupEvents.sweepOld(sql, notificationDays, rowsPerStep)))
   yield* drainOld(operation("sweep.importantPosts", ImportantPosts.sweepEnded(sql, rowsPerStep)))
   const mutes = yield* drainOld(sweepMutes(sql))
   const notifications = yield* drainOld(sweepNotifications(sql, notificationDays))
   yield* drainOld(operation("sweep.appMessages", AppMessageRows.sweepOld(sql, notificationDays, rowsPerStep)))
   yield* drainOld(operation("sweep.appDevices", AppDevices.sweepExpired(sql, rowsPerStep)))
+  yield* drainOld(operation("sweep.revokedTokens", sweepRevoked(sql)))
+  // Not an `operation`, since a large table needs more time than a transaction has.
+  yield* attempt(
+    Effect.mapError(ParentStatistics.refresh(sql), (cause) => new StoreError({ operation: "sweep.statistics", cause }))
+  )
+  yield* finish
   return { changes, keys, reposts, expired, mutes, notifications }
 })
