@@ -81,7 +81,7 @@ services:
   postgres:
     <<: *service
     image: postgres:18
-    command: postgres -c shared_buffers=1GB -c max_connections=200
+    command: postgres -c shared_buffers=1GB -c max_connections=200 -c max_locks_per_transaction=256
     environment:
       # With this locale, indexes do not depend on the C library of the image.
       POSTGRES_INITDB_ARGS: --encoding=UTF8 --locale=C --locale-provider=builtin --builtin-locale=C.UTF-8

@@ -35,6 +35,7 @@ bootstrap:
       parameters:
         # Each of Rookery's processes needs DATABASE_POOL_MAX + 2.
         max_connections: 200
+        max_locks_per_transaction: 256
         # The default would make writes wait 5 s if the standby's first attempt comes too early.
         wal_retrieve_retry_interval: 200ms
         # A server that falls further behind needs `patronictl reinit`. Raise it to cover the longest absence.

@@ -6,7 +6,7 @@ import { isKnownSchema } from "@rookery/store/internal/db/Migrate"
 import { requireRights } from "@rookery/store/internal/db/ServerChecks"
 import { MediaStore } from "@rookery/store/internal/media/MediaStore"
 import * as Keyring from "@rookery/store/internal/secrets/Keyring"
-import { Effect, Stream } from "effect"
+import { Cause, Effect, Predicate, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { appendFile, mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
@@ -117,6 +117,20 @@ const makeAssembler = Effect.gen(function*() {
   })
 })
 
+/** Postgres says only "out of shared memory" when its table of locks is full. The migrator makes that a defect. */
+const explainFullLockTable = <A, E, R>(change: Effect.Effect<A, E, R>) =>
+  Effect.catchCause(change, (cause): Effect.Effect<never, AdminError | E> =>
+    hintsAtLocks(Cause.squash(cause))
+      ? Effect.fail(new AdminError({
+        message: "Postgres has too few locks for the indexes of all months, so nothing was restored: " +
+          "raise max_locks_per_transaction to 256 or more, and restart Postgres"
+      }))
+      : Effect.failCause(cause))
+
+const hintsAtLocks = (error: unknown): boolean =>
+  Predicate.isObject(error) &&
+  (String(error["hint"]).includes("max_locks_per_transaction") || hintsAtLocks(error["cause"]))
+
 /**
  * Replaces the database, and adds the pictures to the media store. Returns the tables and columns that are not
  * Rookery's and were left out.
@@ -139,5 +153,6 @@ export const restore = Effect.fnUntraced(
     return yield* Lineage.assignIdAfter(load(header.layout, rows, (share) => onStep("indexes", share)))
   },
   Effect.scoped,
-  whileStopped
+  whileStopped,
+  explainFullLockTable
 )

@@ -77,9 +77,18 @@ const SLOW_MS = 10_000
  */
 const SOCKET_PATH_MAX = 103
 
+/**
+ * Planning over many partitions needs tens of megabytes for a moment. glibc would raise both thresholds after the first
+ * such plan, and each connection would keep that memory. Ordinary statements stay below both values. Other
+ * allocators ignore the variables.
+ */
+const MALLOC = { MALLOC_MMAP_THRESHOLD_: `${2 ** 21}`, MALLOC_TRIM_THRESHOLD_: `${2 ** 22}` }
+
 const SETTINGS: Readonly<Record<string, string>> = {
   listen_addresses: "127.0.0.1",
   max_connections: "200",
+  // A restore locks each old and new index of each month.
+  max_locks_per_transaction: "256",
   shared_buffers: "128MB",
   // The server ends the transactions of a paused process, so that it does not hold rows locked for ever.
   idle_in_transaction_session_timeout: "10s",
@@ -189,7 +198,7 @@ const launch = Effect.fnUntraced(function*(prepared: Prepared, port: number) {
     file: prepared.binaries.postgres,
     args: ["-D", folderSeenFrom(data), ...settings.flatMap(([name, value]) => ["-c", `${name}=${value}`])],
     cwd: data,
-    env: { LC_ALL: "C" },
+    env: { LC_ALL: "C", ...MALLOC },
     uid: prepared.uid,
     stop: [["SIGINT", 10_000], ["SIGQUIT", 5000]]
   })
