@@ -1,7 +1,7 @@
 /** Plays the story on the hot data set, and fails for each statement that reads a crowd. */
 import { assert, inject } from "@effect/vitest"
 import * as HotData from "@rookery/testkit/internal/hot/HotData"
-import { equalSizes } from "@rookery/testkit/internal/hot/Names"
+import { equalSizes, type Names } from "@rookery/testkit/internal/hot/Names"
 import * as TestCluster from "@rookery/testkit/internal/TestCluster"
 import { Effect } from "effect"
 import { connect } from "../bench/clients/Query.ts"
@@ -42,9 +42,7 @@ const story: ReadonlyArray<(cast: Cast.Cast) => Promise<void>> = [
   Endings.groupEnds
 ]
 
-export const run = Effect.fnUntraced(function*(crowd: number, statistics: HotData.Statistics) {
-  const url = yield* TestCluster.database(inject("postgresUrl"))
-  const names = yield* HotData.load(url, equalSizes(crowd), statistics)
+export const play = Effect.fnUntraced(function*(url: string, names: Names) {
   const judge = Judge.make()
   const server = yield* Server.start(yield* PlanLog.open(url, judge.onNotice))
   const cast = Cast.make(names, server, yield* connect(url), judge)
@@ -53,4 +51,9 @@ export const run = Effect.fnUntraced(function*(crowd: number, statistics: HotDat
   assert.isAbove(judge.scans, cast.requests.size, "Postgres reports no plans")
   const problems = [...judge.findings(), ...Routes.problems(server.settings, cast.requests)]
   if (problems.length > 0) assert.fail(`See "Hot keys" in docs/development/testing.md.\n\n${problems.join("\n\n")}`)
+}, Effect.scoped)
+
+export const run = Effect.fnUntraced(function*(crowd: number, statistics: HotData.Statistics) {
+  const url = yield* TestCluster.database(inject("postgresUrl"))
+  yield* play(url, yield* HotData.load(url, equalSizes(crowd), statistics))
 }, Effect.scoped)

@@ -19,24 +19,28 @@ const settings = [
 ]
 
 /** Returns the URL for the server, which must close its connections before the scope ends. */
-export const open = Effect.fnUntraced(function*(databaseUrl: string, onNotice: (text: string) => void) {
-  const url = new URL(databaseUrl)
-  const target = { host: url.hostname, port: Number(url.port), noDelay: true }
-  const relay = createServer({ noDelay: true }, (client) => {
-    const [postgres, parser] = [connect(target), PgProtocol.makeParser()]
-    for (const [from, to] of [[client, postgres], [postgres, client]] as const) {
-      from.on("error", () => to.destroy()).pipe(to)
-    }
-    postgres.on("data", (chunk: Buffer) =>
-      parser.pushEach(chunk, (message) => {
-        if (message._tag === "NoticeResponse") onNotice(message.fields.message ?? "")
-      }))
-  })
-  yield* Effect.acquireRelease(
-    Effect.promise(() => once(relay.listen(0, "127.0.0.1"), "listening")),
-    () => Effect.sync(() => relay.close())
-  )
-  url.port = String((relay.address() as AddressInfo).port)
-  url.search = `sslmode=disable&options=${encodeURIComponent(settings.map((one) => `-c ${one}`).join(" "))}`
-  return url.href
-})
+export const open = Effect.fnUntraced(
+  function*(databaseUrl: string, onNotice: (text: string, isNested: boolean) => void) {
+    const url = new URL(databaseUrl)
+    const target = { host: url.hostname, port: Number(url.port), noDelay: true }
+    const relay = createServer({ noDelay: true }, (client) => {
+      const [postgres, parser] = [connect(target), PgProtocol.makeParser()]
+      for (const [from, to] of [[client, postgres], [postgres, client]] as const) {
+        from.on("error", () => to.destroy()).pipe(to)
+      }
+      postgres.on("data", (chunk: Buffer) =>
+        parser.pushEach(chunk, (message) => {
+          if (message._tag === "NoticeResponse") {
+            onNotice(message.fields.message ?? "", message.fields.where !== undefined)
+          }
+        }))
+    })
+    yield* Effect.acquireRelease(
+      Effect.promise(() => once(relay.listen(0, "127.0.0.1"), "listening")),
+      () => Effect.sync(() => relay.close())
+    )
+    url.port = String((relay.address() as AddressInfo).port)
+    url.search = `sslmode=disable&options=${encodeURIComponent(settings.map((one) => `-c ${one}`).join(" "))}`
+    return url.href
+  }
+)

@@ -6,6 +6,7 @@ import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as WorkCheck from "@rookery/observe/internal/WorkCheck"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
+import { hasRow } from "./db/Lookups.ts"
 import * as Moments from "./db/Moments.ts"
 import { operation } from "./db/Statement.ts"
 import { unmailed } from "./health/ProblemStore.ts"
@@ -28,12 +29,10 @@ export const backfills = anyRow("backfills")
 export const accountBatches = anyRow(BatchRows.unfinished)
 export const newcomerReviews: WorkCheck.Condition = { sql: NewcomerBacklog.hasWork }
 export const accountRemovals = anyRow("account_removals")
-export const inviterFollows = anyRow(
-  "inviter_follows q JOIN accounts a ON a.id = q.account WHERE q.due_at <= now() AND a.disabled_at IS NULL"
-)
-export const groupJoins = anyRow(
-  "group_joins q JOIN accounts a ON a.id = q.account WHERE q.due_at <= now() AND a.disabled_at IS NULL"
-)
+/** Autovacuum never analyzes a queue that stays nearly empty, and a join would then start with all accounts. */
+const isDueAndEnabled = `q.due_at <= now() AND ${hasRow("accounts", "id = q.account AND disabled_at IS NULL")}`
+export const inviterFollows = anyRow(`inviter_follows q WHERE ${isDueAndEnabled}`)
+export const groupJoins = anyRow(`group_joins q WHERE ${isDueAndEnabled}`)
 export const graphRuns = anyRow("graph_runs WHERE published_at IS NULL AND retry_at <= now()")
 export const webhookDeliveries = anyRow(
   `webhooks w, LATERAL (SELECT min(due_at) AS due FROM webhook_deliveries WHERE hook = w.id) d WHERE enabled AND due <= now()

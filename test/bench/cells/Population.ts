@@ -3,6 +3,7 @@ import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Import from "@rookery/store/internal/graph/BulkImport"
 import { shardOf } from "@rookery/testkit/internal/databases/AccountShard"
+import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
 import { Array as Arrays, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { insertTokens, usernameOf } from "../cluster/LoadGraph.ts"
@@ -75,7 +76,9 @@ export const load = Effect.fnUntraced(
       }
       yield* awaitSum(cells, "follows", loaded += some.length, accepted)
       // Plans that were made for empty tables take seconds for a batch.
-      if (analyzedRounds.has(round)) yield* Effect.forEach(cells, ({ sql }) => sql`ANALYZE`)
+      if (analyzedRounds.has(round)) {
+        yield* Effect.forEach(cells, ({ sql }) => Autovacuum.withHousekeeping(sql, "ANALYZE"))
+      }
     }
     yield* awaitQuiet(cells)
     yield* analyze(cells)

@@ -5,6 +5,7 @@ import * as GossipMessage from "@rookery/datacenters/internal/messages/GossipMes
 import type { ReplicatedChange } from "@rookery/datacenters/internal/messages/ReplicatedChange"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
 import type * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -68,7 +69,7 @@ export const insertPeople = (datacenters: Datacenters) =>
     }
     yield* makeReaders(sql)
     yield* makeFollowers(sql, followedShare)
-    yield* sql`ANALYZE`
+    yield* Autovacuum.withHousekeeping(sql, "ANALYZE")
   })
 
 let minted = 0

@@ -3,6 +3,7 @@ import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Client from "@rookery/store/internal/db/Client"
 import { int8s } from "@rookery/store/internal/db/Statement"
 import * as Import from "@rookery/store/internal/graph/BulkImport"
+import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
 import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
@@ -81,7 +82,7 @@ export const load = Effect.fnUntraced(function*(postgresUrl: string, size: Size,
     const sql = yield* SqlClient.SqlClient
     for (const one of [population.push, population.pull]) yield* fill(sql, one)
     yield* insertGroups(sql, [population.large.group])
-    yield* sql`VACUUM (ANALYZE) posts, follows, groups`
+    yield* Autovacuum.withHousekeeping(sql)
   }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(postgresUrl), applicationName: "rookery bench" })))
   return population
 })

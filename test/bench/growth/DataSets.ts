@@ -3,6 +3,7 @@ import { type LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Import from "@rookery/store/internal/graph/BulkImport"
 import { countActivity } from "@rookery/store/internal/instance/Activity"
+import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Array as Arrays, Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -100,6 +101,6 @@ export const load = Effect.fnUntraced(function*(cells: ReadonlyArray<Cell>, data
   yield* awaitQuiet(cells)
   // Housekeeping would count all loaded posts at a random moment, and so within only some measurements.
   yield* Effect.forEach(cells, ({ sql }) => Effect.repeat(countActivity(sql), { until: (read) => read === 0 }))
-  yield* Effect.forEach(cells, ({ sql }) => sql`VACUUM (ANALYZE)`)
+  yield* Effect.forEach(cells, ({ sql }) => Autovacuum.withHousekeeping(sql))
   return people.slice(0, data.followees.length)
 })

@@ -9,6 +9,7 @@ import { float8s, int2s, int4s, int8s, texts } from "@rookery/store/internal/db/
 import { countActivity } from "@rookery/store/internal/instance/Activity"
 import * as SearchRows from "@rookery/store/internal/search/SearchRows"
 import { shardOf } from "@rookery/testkit/internal/databases/AccountShard"
+import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
 import type { FollowGraph } from "@rookery/testkit/internal/GraphGenerator"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Array as Arrays, Effect } from "effect"
@@ -188,7 +189,7 @@ export const load = Effect.fnUntraced(function*(people: People.People, set: Data
   if (set.isOld) yield* OldServer.afterVacuum(sql, now)
   yield* say(`making ${indexes.length} indexes`)
   yield* Effect.forEach(indexes, (index) => sql.unsafe(index), { concurrency: 3, discard: true })
-  yield* sql.unsafe("ANALYZE")
+  yield* Autovacuum.withHousekeeping(sql, "ANALYZE")
   yield* say("indexing the newest posts for search")
   yield* catchUp(sql, people.count * postsPerPerson)
   yield* sql.unsafe("VACUUM (ANALYZE) post_search, tags")

@@ -1,5 +1,6 @@
 /** What the second data set has beyond the first: two years, profiles, blocks, groups, private posts, and a fresh day. */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as Months from "./Months.ts"
@@ -69,20 +70,22 @@ const lastDayOf = (now: number): ReadonlyArray<readonly [table: string, conditio
 export const beforeRows = (sql: Sql, now: number) => Months.add(sql, 23, now)
 
 export const beforeVacuum = (sql: Sql, now: number) =>
-  runAll(sql, [
-    "ANALYZE",
-    profiles,
-    ...groups,
-    ...hiddenPosts,
-    ...relations,
-    "DELETE FROM notifications WHERE created_at < now() - interval '85 days'",
-    ...lastDayOf(now).flatMap(([table, condition]) => [
-      `CREATE TABLE last_day_${table} AS SELECT * FROM ${table} WHERE ${condition}`,
-      `DELETE FROM ${table} WHERE ${condition}`
-    ]),
-    // New rows would otherwise fill the gaps that these changes have left.
-    "VACUUM FULL accounts, posts, notifications"
-  ])
+  Effect.andThen(
+    Autovacuum.withHousekeeping(sql, "ANALYZE"),
+    runAll(sql, [
+      profiles,
+      ...groups,
+      ...hiddenPosts,
+      ...relations,
+      "DELETE FROM notifications WHERE created_at < now() - interval '85 days'",
+      ...lastDayOf(now).flatMap(([table, condition]) => [
+        `CREATE TABLE last_day_${table} AS SELECT * FROM ${table} WHERE ${condition}`,
+        `DELETE FROM ${table} WHERE ${condition}`
+      ]),
+      // New rows would otherwise fill the gaps that these changes have left.
+      "VACUUM FULL accounts, posts, notifications"
+    ])
+  )
 
 export const afterVacuum = (sql: Sql, now: number) =>
   runAll(

@@ -3,8 +3,10 @@ import * as Stores from "@rookery/store/internal/db/AllStores"
 import * as Client from "@rookery/store/internal/db/Client"
 import { migrate } from "@rookery/store/internal/db/Migrate"
 import { SearchStore } from "@rookery/store/internal/search/SearchStore"
+import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
 import * as Graph from "@rookery/testkit/internal/GraphGenerator"
 import { Effect, Layer, Redacted } from "effect"
+import { SqlClient } from "effect/sql"
 import * as PostgresGroup from "../../postgres/PostgresGroup.ts"
 import * as Words from "../archive/Words.ts"
 import { say } from "../cluster/BenchCluster.ts"
@@ -60,7 +62,8 @@ export const make = Effect.fnUntraced(function*(accounts: number, seed: number) 
   yield* primary.query(addLikes)
   yield* say("indexing the posts")
   yield* Effect.provide(indexPosts, Layer.provide(Stores.layer, Client.layer(pool)))
-  for (const statement of ["VACUUM (ANALYZE)", "CHECKPOINT"]) yield* primary.query(statement)
+  yield* Effect.provide(SqlClient.SqlClient.use(Autovacuum.withHousekeeping), Client.operatorLayer(pool))
+  yield* primary.query("CHECKPOINT")
   yield* PostgresGroup.caughtUp(replica, primary)
   for (const server of [primary, replica]) yield* server.set({ fsync: "on" })
   return { primary, replica, ids, watched: yield* Effect.forEach([primary, replica], watchedOf) } satisfies Fixture

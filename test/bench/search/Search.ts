@@ -1,6 +1,7 @@
 /** Compares a search for a common word with and without its other forms, over HTTP. */
 import * as Stores from "@rookery/store/internal/db/AllStores"
 import * as Client from "@rookery/store/internal/db/Client"
+import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
 import * as Graph from "@rookery/testkit/internal/GraphGenerator"
 import type * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Effect, Layer, Redacted } from "effect"
@@ -45,7 +46,7 @@ const load = Effect.fnUntraced(function*(url: string, accounts: number, seed: nu
   yield* loadGraph(url, graph, { postsPerAccount: () => postsPerAccount, text, token: tokenOf, seed })
   const pool = { url: Redacted.make(url), maxConnections: 2, applicationName: "rookery bench" }
   yield* Effect.provide(indexPosts, Layer.provide(Stores.layer, Client.layer(pool)))
-  yield* Effect.provide(SqlClient.SqlClient.use((sql) => sql`VACUUM (ANALYZE)`), Client.operatorLayer(pool))
+  yield* Effect.provide(SqlClient.SqlClient.use(Autovacuum.withHousekeeping), Client.operatorLayer(pool))
 })
 
 /** Returns the milliseconds of one search. Fails unless its page is full, and has other forms only on request. */

@@ -59,7 +59,7 @@ const posts = (name: string, sql: SqlClient.SqlClient, id: AccountId) =>
         name,
         sql<{ id: PostId; parent: PostId | null }>`
         SELECT id, coalesce(repost_of, reply_to) AS parent FROM posts
-        WHERE author = ${id} AND deleted_at IS NULL ORDER BY id DESC LIMIT ${rowsPerStep}`
+        WHERE author = ANY(${int8s([id])}) AND deleted_at IS NULL ORDER BY author, id DESC LIMIT ${rowsPerStep}`
       )
       if (rows.length === 0) return
       for (const row of rows) {

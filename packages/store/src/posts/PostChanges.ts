@@ -205,7 +205,7 @@ export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo, 
     const [queued] = yield* sql<OutboxId>`
       WITH owner AS MATERIALIZED (
         SELECT a.account FROM authors a
-        WHERE a.account = (SELECT author FROM posts WHERE id = ${id} AND deleted_at IS NULL AND NOT is_remote(id)) FOR UPDATE
+        WHERE a.account = (SELECT author FROM post_by_id(${id}) WHERE deleted_at IS NULL AND NOT is_remote(id)) FOR UPDATE
       ), changed AS (
         UPDATE posts p SET deleted_at = now() FROM owner WHERE p.id = ${id} AND p.deleted_at IS NULL
         RETURNING p.id, p.author, p.reply_to, p.repost_of, p.visibility

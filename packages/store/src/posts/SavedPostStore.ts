@@ -27,7 +27,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const bookmark = (account: AccountId, id: PostId) => sql`
     WITH made AS (
       INSERT INTO bookmarks (account, post_id)
-      SELECT ${account}, id FROM posts WHERE id = ${id} AND deleted_at IS NULL
+      SELECT ${account}, id FROM post_by_id(${id}) WHERE deleted_at IS NULL
       ON CONFLICT DO NOTHING RETURNING post_id
     )
     INSERT INTO post_counts AS c (post_id, bookmarks) SELECT post_id, 1 FROM made
@@ -73,7 +73,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   /** Mutes or unmutes the conversation of a post. Idempotent. Returns false if there is no such post. */
   const setConversationMuted = (account: AccountId, id: PostId, muted: boolean): Sql<boolean> => {
-    const thread = sql`SELECT coalesce(conversation, id) AS thread FROM posts WHERE id = ${id} AND deleted_at IS NULL`
+    const thread = sql`SELECT coalesce(conversation, id) AS thread FROM post_by_id(${id}) WHERE deleted_at IS NULL`
     const change = muted
       ? sql`INSERT INTO conversation_mutes (account, thread) SELECT ${account}, thread FROM post ON CONFLICT DO NOTHING`
       : sql`DELETE FROM conversation_mutes m USING post WHERE m.account = ${account} AND m.thread = post.thread`

@@ -94,8 +94,7 @@ CREATE FUNCTION share_lock_post(wanted bigint)
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  PERFORM FROM posts WHERE id = wanted AND deleted_at IS NULL FOR SHARE;
-  RETURN FOUND;
+  RETURN (SELECT deleted_at IS NULL FROM posts WHERE id = wanted FOR SHARE) IS TRUE;
 END $function$;
 
 -- Whether older posts exist. It is a function for the same reason.

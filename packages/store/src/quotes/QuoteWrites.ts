@@ -36,8 +36,10 @@ export const forbiddenAmong = (
         int8s(quotes.map((row) => Groups.of(row.draft)))
       }) WITH ORDINALITY AS c (author, quoted, key, target, ord)
       WHERE NOT EXISTS (SELECT FROM write_keys k WHERE k.account = c.author AND k.key = c.key) AND (
-        SELECT ${sql.literal(mayQuote)} FROM posts p JOIN authors o ON o.account = p.author AND NOT o.disabled
-        WHERE p.id = c.quoted AND p.deleted_at IS NULL
+        SELECT ${
+          sql.literal(mayQuote)
+        } FROM post_by_id(c.quoted) p JOIN authors o ON o.account = p.author AND NOT o.disabled
+        WHERE p.deleted_at IS NULL
       ) IS NOT TRUE`,
     (found) => new Set(found.map(({ ord }) => quotes[Number(ord) - 1]!))
   )

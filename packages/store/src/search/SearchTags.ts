@@ -141,8 +141,8 @@ export const recentTags = (sql: SqlClient.SqlClient, prefix: string, limit: numb
         }
         GROUP BY tag ORDER BY posts DESC, tag LIMIT ${limit}
       )
-      SELECT f.tag, (SELECT text FROM posts WHERE id = f.first) AS text,
-        (SELECT parts::text FROM posts WHERE id = f.first) AS parts
+      SELECT f.tag, (SELECT text FROM post_by_id(f.first)) AS text,
+        (SELECT parts::text FROM post_by_id(f.first)) AS parts
       FROM found f ORDER BY f.posts DESC, f.tag`,
     (rows) =>
       rows.map(({ parts, tag, text }) => ({ tag, spelling: spellingsIn({ text: text ?? "", parts }).get(tag) ?? tag }))

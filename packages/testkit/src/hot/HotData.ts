@@ -42,30 +42,45 @@ const indexForSearch = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   for (const part of Arrays.chunksOf(missing, 2_000)) {
     yield* SearchRows.replace(sql, yield* SearchRows.rowsOf(sql, part.map(({ id }) => id)))
   }
-  yield* sql`UPDATE search_progress SET posts_to = (SELECT max(id) FROM posts)`
+  yield* sql`UPDATE search_progress SET posts_to = (SELECT coalesce(max(id), 0) FROM posts)`
   yield* sql`SELECT gin_clean_pending_list('post_search_words')`
 })
 
-const fill = Effect.fnUntraced(function*(names: Names.Names, known: Statistics) {
-  const sql = yield* SqlClient.SqlClient
+/** Writes people and statements of `Rows.ts`, with their counters and search entries. No server may run. */
+export const addRows = (
+  sql: SqlClient.SqlClient,
+  people: ReadonlyArray<Names.Person>,
+  story: ReadonlyArray<string>
+) => {
   const run = (statements: ReadonlyArray<string>) => Effect.forEach(statements, (text) => sql.unsafe(text))
-  const add = (people: ReadonlyArray<Names.Person>, story: ReadonlyArray<string>) =>
-    sql.withTransaction(Effect.all([
-      // Switches triggers off. A hot counter would otherwise get a new version for each row.
-      run(["SET LOCAL session_replication_role = replica", "SET LOCAL work_mem = '64MB'"]),
-      insertPeople(sql, people),
-      run([...story, ...Counters.recount(FanoutMode.defaultThreshold.promoteAt)]),
-      indexForSearch(sql)
-    ]))
-  const ordinary = add(Arrays.makeBy(Names.bystanders, names.bystander), Story.ordinaryDay(names))
-  const hot = add(
+  return sql.withTransaction(Effect.all([
+    // Switches triggers off. A hot counter would otherwise get a new version for each row.
+    run(["SET LOCAL session_replication_role = replica", "SET LOCAL work_mem = '64MB'"]),
+    sql`
+      INSERT INTO oauth_apps (client_id, secret_hash, name, redirect_uris, scopes) VALUES ('hot', '', 'Hot', '{}', ${scopes})
+      ON CONFLICT DO NOTHING`,
+    insertPeople(sql, people),
+    run([...story, ...Counters.recount(FanoutMode.defaultThreshold.promoteAt)]),
+    indexForSearch(sql)
+  ]))
+}
+
+const fill = Effect.fnUntraced(function*(names: Names.Names, known: Statistics | "none") {
+  const sql = yield* SqlClient.SqlClient
+  const ordinary = addRows(sql, Arrays.makeBy(Names.bystanders, names.bystander), Story.ordinaryDay(names))
+  const hot = addRows(
+    sql,
     [...Object.values(names.cast), ...Arrays.makeBy(names.sizes.followers, names.fan)],
     Story.hotDay(names)
   )
-  const analyze = run(["VACUUM (ANALYZE)"])
+  const analyze = sql`VACUUM (ANALYZE)`
 
-  yield* sql`INSERT INTO oauth_apps (client_id, secret_hash, name, redirect_uris, scopes) VALUES ('hot', '', 'Hot', '{}', ${scopes})`
-  const orders = { fresh: [ordinary, hot, analyze], stale: [ordinary, analyze, hot], skewed: [hot, analyze, ordinary] }
+  const orders = {
+    fresh: [ordinary, hot, analyze],
+    stale: [ordinary, analyze, hot],
+    skewed: [hot, analyze, ordinary],
+    none: [ordinary, hot]
+  }
   for (const step of orders[known]) yield* step
   yield* sql`UPDATE accounts SET admin = true, role = 'owner' WHERE id = ${BigInt(names.cast.moderator.id)}`
   const passwordHash = yield* hashPassword(Names.password)
@@ -74,7 +89,7 @@ const fill = Effect.fnUntraced(function*(names: Names.Names, known: Statistics) 
 })
 
 /** Fills a migrated, empty database on which no server runs yet. It needs a superuser. */
-export const load = (databaseUrl: string, sizes: Names.Sizes, known: Statistics = "fresh") =>
+export const load = (databaseUrl: string, sizes: Names.Sizes, known: Statistics | "none" = "fresh") =>
   Effect.provide(
     Effect.suspend(() => fill(Names.make(sizes, Date.now()), known)),
     Client.operatorLayer({ url: Redacted.make(databaseUrl), applicationName: "hot data" })

@@ -1,12 +1,11 @@
-/** Functions that keep the partitions of `posts` out of their callers' plans. */
+/** A row lock that keeps the partitions of `posts` out of its caller's plan. */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 const statements = [
   `CREATE FUNCTION share_lock_post(wanted bigint) RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN
-  PERFORM FROM posts WHERE id = wanted AND deleted_at IS NULL FOR SHARE;
-  RETURN FOUND;
+  RETURN (SELECT deleted_at IS NULL FROM posts WHERE id = wanted FOR SHARE) IS TRUE;
 END $$`
 ]
 

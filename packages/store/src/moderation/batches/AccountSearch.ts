@@ -62,9 +62,13 @@ const invisible = `'[${Invisible.postgresClass}]'`
 
 const postText = "concat_ws(' ', nullif(spoiler, ''), text)"
 
-const newestPosts = (condition: string, limit: number): string => `(
+const newestPosts = (condition: string, limit: number, order: string = "id DESC"): string => `(
   SELECT id, author, ${postText} AS text FROM posts WHERE ${condition} AND deleted_at IS NULL AND ${isOpen()}
-  ORDER BY id DESC LIMIT ${limit}) p`
+  ORDER BY ${order} LIMIT ${limit}) p`
+
+/** With a plain equality, the planner may filter a whole archived month in the order of its primary key. */
+const newestPostsOf = (author: string, condition: string = "true"): string =>
+  newestPosts(`author = ANY(ARRAY[${author}]) AND ${condition}`, postsOfAccountMax, "author, id DESC")
 
 /** Ignores case, invisible characters, and look-alike forms such as mathematical letters. */
 const folded = (
@@ -90,7 +94,7 @@ const hasPosted = (sql: SqlClient.SqlClient, part: string, { joinedAfter }: Filt
     const posts = sql.literal(newestPosts("true", postsOfServerMax))
     return sql`a.id = ANY(ARRAY(SELECT DISTINCT author FROM ${posts} WHERE ${matches}))`
   }
-  const posts = sql.literal(newestPosts("author = a.id AND id > a.id", postsOfAccountMax))
+  const posts = sql.literal(newestPostsOf("a.id", "id > a.id"))
   return sql`EXISTS (SELECT FROM ${posts} WHERE ${matches})`
 }
 
@@ -136,7 +140,7 @@ export const make = (sql: SqlClient.SqlClient) => operations("AccountSearch", {
   excerpts: (ids: ReadonlyArray<AccountId>, part: string): Sql<ReadonlyArray<Excerpt>> => sql<Excerpt>`
     SELECT e.* FROM unnest(${int8s(ids)}) who, LATERAL (
       SELECT id, author, left(text, ${excerptCharacters}::int) AS text
-      FROM ${sql.literal(newestPosts("author = who", postsOfAccountMax))}
+      FROM ${sql.literal(newestPostsOf("who"))}
       WHERE text <> '' ORDER BY ${contains(sql, "p.text", part)} DESC, id DESC LIMIT 1
     ) e WHERE NOT is_remote(who)`
 })

@@ -1,0 +1,42 @@
+import { assert, inject, it } from "@effect/vitest"
+import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
+import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { Effect } from "effect"
+import { connect } from "../bench/clients/Query.ts"
+import * as Judge from "../hot/Judge.ts"
+import * as PlanLog from "../hot/PlanLog.ts"
+import * as Server from "../hot/Server.ts"
+import * as Everyday from "./Everyday.ts"
+import * as History from "./History.ts"
+
+const shape = { months: 12, members: 30, posts: 8_000 }
+
+it.live(
+  "no everyday request reads a year of posts, with plans for empty tables or autovacuum's statistics",
+  () =>
+    Effect.gen(function*() {
+      const url = yield* TestCluster.database(inject("postgresUrl"))
+      const [sql, now, judge] = [yield* connect(url), Date.now(), Judge.make()]
+      const names = Everyday.namesAt(now)
+      yield* History.addPartitions(sql, shape, now)
+      yield* Everyday.addMembers(sql, names, shape.members, [])
+      const server = yield* Server.start(yield* PlanLog.open(url, judge.onNotice))
+      const visit = (member: number, plans: string) =>
+        Effect.promise(() => Everyday.visit(server.url, names, member, (step, send) => {
+          judge.step = `${step}, ${plans}`
+          return send()
+        }))
+
+      yield* visit(0, "on empty tables")
+      const load = ["SET LOCAL session_replication_role = replica", ...History.oldPosts(names, shape, now)]
+      yield* sql.withTransaction(Effect.forEach(load, (text) => sql.unsafe(text)))
+      yield* sql`VACUUM notifications, engagements`
+      yield* visit(2, "with the plans for empty tables")
+      yield* Autovacuum.run(sql)
+      yield* visit(4, "after autovacuum")
+
+      assert.isAbove(judge.scans, 0, "Postgres reports no plans")
+      if (judge.findings().length > 0) assert.fail(judge.findings().join("\n\n"))
+    }),
+  180_000
+)
