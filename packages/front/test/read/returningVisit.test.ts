@@ -48,7 +48,7 @@ it.live("a returning reader loads only what is new, also beside a member who cha
         post: yield* cost("POST", "v1/statuses", { status: "back again" })
       }
       // Home loads only the name of her app, which all its users share for an hour.
-      assert.deepStrictEqual(costs, { home: 1, homeWithNews: 1, unread: 2, markers: 1, thread: 1, like: 1, post: 1 })
+      assert.deepStrictEqual(costs, { home: 1, homeWithNews: 1, unread: 1, markers: 1, thread: 1, like: 1, post: 1 })
       assert.deepStrictEqual(yield* sql`SELECT count(*) FROM cache_changes`, logged, "likes and posts log nothing")
     }),
     { auditsCaches: true, entities, limits: { homeCheckMillis: 600_000 } }
