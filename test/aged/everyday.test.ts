@@ -1,4 +1,5 @@
 import { assert, inject, it } from "@effect/vitest"
+import { GroupStore } from "@rookery/store/internal/groups/GroupStore"
 import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
 import * as TestCluster from "@rookery/testkit/internal/TestCluster"
 import { Effect } from "effect"
@@ -20,7 +21,13 @@ it.live(
       const names = Everyday.namesAt(now)
       yield* History.addPartitions(sql, shape, now)
       yield* Everyday.addMembers(sql, names, shape.members, [])
-      const server = yield* Server.start(yield* PlanLog.open(url, judge.onNotice))
+      let unreadPlan = ""
+      const server = yield* Server.start(
+        yield* PlanLog.open(url, (notice) => {
+          judge.onNotice(notice)
+          if (notice.includes('AS "newestId"')) unreadPlan = notice
+        })
+      )
       const visit = (member: number, plans: string) =>
         Effect.promise(() => Everyday.visit(server.url, names, member, (step, send) => {
           judge.step = `${step}, ${plans}`
@@ -34,6 +41,10 @@ it.live(
       yield* visit(2, "with the plans for empty tables")
       yield* Autovacuum.run(sql)
       yield* visit(4, "after autovacuum")
+
+      // The statement itself scans `posts` twice. Each scan in a nested subquery would multiply the CPU time by the months.
+      yield* Effect.promise(() => server.run(GroupStore.use(({ unread }) => unread(1n, [2n]))))
+      assert.strictEqual(unreadPlan.split(" on posts_month_0 ").length - 1, 2)
 
       assert.isAbove(judge.scans, 0, "Postgres reports no plans")
       if (judge.findings().length > 0) assert.fail(judge.findings().join("\n\n"))

@@ -11,9 +11,12 @@ export const recentMillis = 45 * 86_400_000
 
 const recentFloor = `(((date_part('epoch', now()) * 1000)::bigint - ${Snowflake.epochMillis + recentMillis}) << 22)`
 
-/** A subquery for the post whose id comes from another row. An old one is read by a function, which opens one partition. */
+/**
+ * A subquery for the post whose id comes from another row. An old one is read by a function, which opens one partition.
+ * Use it inside a scan of `posts` above all: Postgres visits a subquery's partitions once for each outer partition.
+ */
 export const postWith = (id: string, columns: string): string => `(
-  SELECT ${columns} FROM posts WHERE id = ${id} AND id >= ${recentFloor}
+  SELECT ${columns} FROM posts recent_post WHERE id = ${id} AND id >= ${recentFloor}
   UNION ALL SELECT ${columns} FROM post_by_id(${id}) WHERE ${id} < ${recentFloor} LIMIT 1)`
 
 export const rangeOf = (ids: ReadonlyArray<bigint>): readonly [lowest: bigint, highest: bigint] => {

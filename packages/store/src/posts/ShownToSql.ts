@@ -18,6 +18,7 @@ import {
   isPublic,
   moderates
 } from "./AudienceSql.ts"
+import { postWith } from "./RecentPosts.ts"
 import type { ShownTo } from "./ShownTo.ts"
 
 /** Selects the accounts that the viewer mutes, by id or by local number. Like those below, a statement reads it once. */
@@ -96,7 +97,7 @@ const matchesFollowOptions = (
     }, shown.author) AND f.active AND (
       ((shown.repost_of IS NOT NULL OR (${place === "home"} AND f.followee <> shown.author)) AND NOT f.reblogs)
       OR (cardinality(f.languages) > 0 AND
-        CASE WHEN shown.repost_of IS NULL THEN shown.language ELSE (SELECT original.language FROM posts original WHERE original.id = shown.repost_of) END <> ALL(f.languages))))`
+        CASE WHEN shown.repost_of IS NULL THEN shown.language ELSE (SELECT original.language FROM post_by_id(shown.repost_of) original) END <> ALL(f.languages))))`
 
 /**
  * Returns `AND …` with the rules of home timelines and lists. Each list chooses replies in its own way, so they are not
@@ -125,6 +126,8 @@ const notWithheld = (sql: SqlClient.SqlClient, to: ShownTo): Statement.Fragment 
       SELECT FROM follows f WHERE f.follower = viewer.id AND f.followee = shown.author AND f.active)`
   })`
 
+const shownColumns = "id, author, author_no, visibility, deleted_at, parts, language, reply_to_author, repost_of"
+
 /**
  * Returns `AND …`: the viewer may see the post whose id is in the column `id`. Empty without `to`. It uses scalar
  * subqueries, since with a join the planner may read all posts. Write `id` with its table, which must not be called
@@ -139,9 +142,9 @@ export const onlyVisible = (sql: SqlClient.SqlClient, to: ShownTo | undefined, i
       ${place === "offered" ? notWithheld(sql, to) : sql``}
       AND (shown.repost_of IS NULL OR coalesce((SELECT ${
         readable(sql, to, "original")
-      } FROM posts original WHERE original.id = shown.repost_of), is_remote(shown.repost_of)))
-    FROM posts shown, (SELECT ${viewer ?? null}::bigint AS id, ${
+      } FROM post_by_id(shown.repost_of) original), is_remote(shown.repost_of)))
+    FROM ${sql.literal(postWith(id, shownColumns))} shown, (SELECT ${viewer ?? null}::bigint AS id, ${
       visits === "everyGroup" ? null : visits ?? null
-    }::bigint AS visits) viewer WHERE shown.id = ${sql.literal(id)}
+    }::bigint AS visits) viewer
   )`
 }

@@ -11,6 +11,7 @@ import { bools, int4s, int8s, operations, type Sql, type Stored, texts } from ".
 import { deliveredBy } from "../groups/GroupSql.ts"
 import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
+import { postWith } from "../posts/RecentPosts.ts"
 import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import { blockedBetween, inExclusiveListText, mutedText } from "../relations/RelationRules.ts"
@@ -29,12 +30,13 @@ const direction = (upwards: boolean): string => upwards ? "ASC" : "DESC"
  * for the few reposts. A remote original may have no row here.
  */
 const isRepostVisible = `(p.repost_of IS NULL OR coalesce(
-  (SELECT o.deleted_at IS NULL AND NOT w.disabled FROM posts o JOIN authors w ON w.account = o.author WHERE o.id = p.repost_of),
+  (SELECT o.deleted_at IS NULL AND NOT w.disabled FROM ${postWith("p.repost_of", "author, deleted_at")} o,
+    LATERAL (SELECT disabled FROM authors WHERE account = o.author OFFSET 0) w),
   is_remote(p.repost_of)))`
 
 /** Hides only reposts of deleted posts. For ids that fronts cache, since nothing tells them when a suspension ends. */
 const isRepostLive = `(p.repost_of IS NULL OR coalesce(
-  (SELECT o.deleted_at IS NULL FROM posts o WHERE o.id = p.repost_of), is_remote(p.repost_of)))`
+  (SELECT o.deleted_at IS NULL FROM ${postWith("p.repost_of", "deleted_at")} o), is_remote(p.repost_of)))`
 
 /** Condition: the post `p` is on its author's profile, for strangers or `withPrivate` for followers. */
 const onProfile = (withPrivate: boolean): string => withPrivate ? isOpenToFollowers("p") : isOpen("p")
