@@ -17,6 +17,7 @@ it("no source repeats work by itself, unless it has a reason here", () => {
     "cluster/src/admin/AdminInvalidations.ts": "within a round",
     "cluster/src/jobs/OnlineChanges.ts": "within a round",
     "cluster/src/servers/EmbeddedPostgres.ts": "only during the start",
+    "packages/store/src/db/Blockers.ts": "only during the start",
     "cluster/src/demo/cells/Traffic.ts": "the demo's clients, which are outside of any server",
     "cluster/src/demo/cells/Viral.ts": "the same, within one command",
     "cluster/src/backup/restore/Rehearsal.ts": "watches the disk within one command",

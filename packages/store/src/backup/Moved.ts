@@ -14,12 +14,13 @@ const next = "(SELECT pg_snapshot_xmax(pg_current_snapshot()))"
 
 const hasForeignIds = `
   SELECT FROM search_progress WHERE changes_from > ${next} OR (SELECT max(arrived) FROM post_changes) >= ${next}
+    OR (SELECT max(xid) FROM cache_changes) >= ${next}
     OR (SELECT arrived FROM notifications ORDER BY created_at DESC LIMIT 1) >= ${next}`
 
 /** Cursors from before the move end, and new cursors look back for a minute at most. */
 const recentPosts = `(millis_of(now() - interval '1 hour') - ${Snowflake.epochMillis}) << 22`
 
-/** Run it before a process serves. Without a move, it costs three lookups. */
+/** Run it before a process serves. Without a move, it costs four lookups. */
 export const repair = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const isMoved = Effect.map(sql.unsafe(hasForeignIds).unprepared, (rows) => rows.length > 0)
@@ -33,6 +34,7 @@ export const repair = Effect.gen(function*() {
     yield* runAll([
       `UPDATE notifications SET arrived = '0' WHERE arrived >= ${next}`,
       `UPDATE posts SET arrived = '0' WHERE id >= ${recentPosts} AND arrived >= ${next}`,
+      `DELETE FROM cache_changes WHERE xid >= ${next}`,
       "SELECT FROM keyword_restart()"
     ])
     yield* renumberChanges(sql)

@@ -104,6 +104,7 @@ layer(Database.layer, { excludeTestServices: true })("an old database", (it) => 
 
       const tables = ["posts", "post_changes", "notifications"]
       for (const table of tables) yield* sql`UPDATE ${sql(table)} SET arrived = '900000001'`
+      yield* sql`UPDATE cache_changes SET xid = '900000001'`
       yield* sql`UPDATE search_progress SET changes_from = '900000000'`
       yield* Effect.all([Moved.repair, Moved.repair], { concurrency: 2 })
       assert.isEmpty(
@@ -111,6 +112,7 @@ layer(Database.layer, { excludeTestServices: true })("an old database", (it) => 
         SELECT FROM (
           SELECT arrived FROM posts WHERE id = ${post.id}
           UNION ALL SELECT arrived FROM post_changes UNION ALL SELECT arrived FROM notifications
+          UNION ALL SELECT xid FROM cache_changes
         ) t WHERE arrived > '10'`
       )
       assert.isUndefined(yield* events.after(ann.id, from, 10))
