@@ -11,6 +11,7 @@ import { int8s, texts } from "@rookery/store/internal/db/Statement"
 import * as Import from "@rookery/store/internal/graph/BulkImport"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { shardOf } from "@rookery/testkit/internal/databases/AccountShard"
+import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
 import type { FollowGraph } from "@rookery/testkit/internal/GraphGenerator"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Effect, Redacted } from "effect"
@@ -140,10 +141,7 @@ const setFanoutModes = (sql: PgClient.PgClient) =>
     yield* sql`
       UPDATE authors SET mode = ${FanoutMode.modes.indexOf("pull")}::int, heading = 1
       WHERE followers >= ${FanoutMode.defaultThreshold.promoteAt}::int`
-    const interactions = ["likes", "reposts", "post_counts"]
-    for (const table of ["accounts", "authors", "readers", "follows", "posts", "oauth_tokens", ...interactions]) {
-      yield* sql.unsafe(`VACUUM (ANALYZE) ${table}`)
-    }
+    yield* Autovacuum.withHousekeeping(sql)
   })
 
 export const loadGraph = (postgresUrl: string, graph: FollowGraph, options: LoadOptions) =>
