@@ -23,11 +23,11 @@ const ownServer = Layer.unwrap(Effect.gen(function*() {
 }))
 
 const findings = Effect.map(
-  TransactionCheck.find({ writerMillis: 0, readerMillis: 0, slotMillis: 0, slotBytes: 2 ** 32 }),
+  TransactionCheck.find({ writerMillis: 0, readerMillis: 0, slotMillis: 0, slotBytes: -1 }),
   (problems) => problems.map((problem) => Problems.describe(problem, english).text).join("\n")
 )
 
-it.live("names old transactions and unused slots, and ends none", () =>
+it.live("names old transactions and stale slots, and ends none", () =>
   Effect.gen(function*() {
     const sql = yield* Effect.andThen(migrate, SqlClient.SqlClient)
     const other = yield* sql.reserve
@@ -44,6 +44,12 @@ it.live("names old transactions and unused slots, and ends none", () =>
     yield* sql`INSERT INTO notifications (account, kind, from_account) VALUES (1, 1, 2)`
     assert.include(yield* sql.withTransaction(Effect.andThen(sql`SET LOCAL ROLE plain`, findings)), `PID ${pid} (psql,`)
 
+    const unprivileged = sql.withTransaction(Effect.andThen(sql`SET LOCAL ROLE plain`, TransactionCheck.find()))
+    yield* sql`
+      INSERT INTO post_changes (post_id, author, kind, created_at)
+      VALUES (1, 1, 1, now() - interval '1 day'), (2, 1, 1, now() - interval '6 minutes')`
+    assert.isAtLeast((yield* unprivileged)[0]?.facts.ageMillis, 23 * 3_600_000)
+
     yield* sql`SELECT FROM pg_create_physical_replication_slot('old_standby', true)`
     assert.isEmpty(yield* TransactionCheck.check.run)
     yield* run("PREPARE TRANSACTION 'forgotten'")
@@ -54,4 +60,19 @@ it.live("names old transactions and unused slots, and ends none", () =>
       run("SELECT FROM pg_drop_replication_slot('old_standby')")
     )
     assert.isEmpty(yield* findings)
+
+    const besideReader = Effect.acquireUseRelease(
+      Effect.forEach(["BEGIN", "SELECT FROM posts"], run),
+      () => Effect.map(unprivileged, (problems) => problems.map(({ facts, kind }) => [kind, facts.pid])),
+      () => run("COMMIT")
+    )
+    assert.isEmpty(yield* besideReader)
+    const months = yield* sql`SELECT relname::text FROM pg_class WHERE relname ~ '^posts_[0-9]{6}$'`
+    for (const { relname } of months) yield* sql`DROP TABLE ${sql(relname)}`
+    assert.deepStrictEqual(yield* besideReader, [["partition-blocked", String(pid)]])
+
+    // A temporary slot is active as long as its session.
+    yield* run("SELECT FROM pg_create_physical_replication_slot('stuck', true, true)")
+    assert.isEmpty(yield* TransactionCheck.check.run)
+    assert.include(yield* findings, "slot stuck is far behind")
   }).pipe(Effect.scoped, Effect.provide(ownServer)), 120_000)

@@ -61,9 +61,19 @@ export const ensurePartitions = Effect.gen(function*() {
   )
 })
 
+/** Condition: a partition has been due for a day. */
+export const isOverdue = `NOT EXISTS (
+  SELECT FROM pg_inherits JOIN pg_class c ON c.oid = inhrelid
+  WHERE inhparent = 'posts'::regclass AND substring(c.relname FROM '^posts_([0-9]{6})$') >=
+    to_char(now() AT TIME ZONE 'UTC' - interval '1 day' + interval '${monthsAhead} month', 'YYYYMM'))`
+
+/** Condition on `pg_locks`: the lock delays a new partition. */
+export const isBlockingLock = `(relation IN ('posts'::regclass, '${tail}'::regclass) OR ${
+  Blockers.isAdvisory(schemaLock)
+})`
+
 const warnOfHolders = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
-  const locks = `(relation IN ('posts'::regclass, '${tail}'::regclass) OR ${Blockers.isAdvisory(schemaLock)})`
-  const holders = yield* Blockers.holdersOf(sql, locks)
+  const holders = yield* Blockers.holdersOf(sql, isBlockingLock)
   yield* Effect.logWarning(`the next partition of posts is created later, since the table is used by ${holders}`)
 })
 

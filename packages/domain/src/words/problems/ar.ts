@@ -84,6 +84,16 @@ export const problems: ProblemTexts = {
         `المعاملة المحضّرة ${name} مفتوحة منذ ${ageMillis}. تنتظرها التدفقات القابلة للاستئناف وقواعد الكلمات المفتاحية والبحث في التعديلات.`,
       advice: "دع برنامجها يكملها، أو نفّذ «ROLLBACK PREPARED 'NAME'» في PostgreSQL، وهذا يلغي تغييراتها."
     },
+    "partition-blocked": {
+      text: ({ name, pid }) =>
+        `يمنع اتصال قاعدة البيانات ذو المعرّف PID ${pid} (${name}) إنشاء قسم جديد للمنشورات تأخر أكثر من يوم.`,
+      advice: endTransaction
+    },
+    "slot-lags": {
+      text: ({ name, walBytes }) =>
+        `فتحة النسخ المتماثل ${name} متأخرة كثيرًا. يحتفظ PostgreSQL لها بـ ${walBytes} من WAL، وقد يملأ ذلك القرص.`,
+      advice: "راجع سجل النسخة المتماثلة أو البرنامج الذي يستخدم الفتحة."
+    },
     "slot-unused": {
       text: ({ ageMillis, name, walBytes }) =>
         `فتحة النسخ المتماثل ${name} غير مستخدمة منذ ${ageMillis}. يحتفظ PostgreSQL لها بـ ${walBytes} من WAL، وقد يملأ ذلك القرص.`,

@@ -77,6 +77,16 @@ export const problems: ProblemTexts = {
       advice:
         "Lass ihr Programm sie abschließen, oder führe in PostgreSQL „ROLLBACK PREPARED 'NAME'“ aus. Das verwirft ihre Änderungen."
     },
+    "partition-blocked": {
+      text: ({ name, pid }) =>
+        `Die Datenbankverbindung mit der PID ${pid} (${name}) blockiert eine neue Partition für Beiträge, die seit über einem Tag fällig ist.`,
+      advice: endTransaction
+    },
+    "slot-lags": {
+      text: ({ name, walBytes }) =>
+        `Der Replikationsslot ${name} liegt weit zurück. PostgreSQL bewahrt dafür ${walBytes} WAL auf, was die Festplatte füllen kann.`,
+      advice: "Prüfe das Log des Replikats oder Programms, das den Slot benutzt."
+    },
     "slot-unused": {
       text: ({ ageMillis, name, walBytes }) =>
         `Der Replikationsslot ${name} wird nicht benutzt. Dauer: ${ageMillis}. PostgreSQL bewahrt dafür ${walBytes} WAL auf, was die Festplatte füllen kann.`,

@@ -77,6 +77,16 @@ export const problems = {
         `The prepared transaction ${name} has been open for ${ageMillis}. Resumable streams, keyword rules and the search of edits wait for it.`,
       advice: "Let its program finish it, or run “ROLLBACK PREPARED 'NAME'” in PostgreSQL, which discards its changes."
     },
+    "partition-blocked": {
+      text: ({ name, pid }: Values<"name" | "pid">) =>
+        `The database connection with PID ${pid} (${name}) blocks a new partition for posts, which has been due for over a day.`,
+      advice: endTransaction
+    },
+    "slot-lags": {
+      text: ({ name, walBytes }: Values<"name" | "walBytes">) =>
+        `The replication slot ${name} is far behind. PostgreSQL keeps ${walBytes} of WAL for it, which can fill the disk.`,
+      advice: "Check the log of the replica or program that uses the slot."
+    },
     "slot-unused": {
       text: ({ ageMillis, name, walBytes }: Values<"ageMillis" | "name" | "walBytes">) =>
         `The replication slot ${name} has been unused for ${ageMillis}. PostgreSQL keeps ${walBytes} of WAL for it, which can fill the disk.`,

@@ -77,6 +77,16 @@ export const problems: ProblemTexts = {
       advice:
         "Deja que su programa la termine, o ejecuta «ROLLBACK PREPARED 'NAME'» en PostgreSQL, lo que descarta sus cambios."
     },
+    "partition-blocked": {
+      text: ({ name, pid }) =>
+        `La conexión a la base de datos con PID ${pid} (${name}) bloquea una nueva partición de publicaciones, pendiente desde hace más de un día.`,
+      advice: endTransaction
+    },
+    "slot-lags": {
+      text: ({ name, walBytes }) =>
+        `El slot de replicación ${name} lleva mucho retraso. PostgreSQL conserva ${walBytes} de WAL para él, lo que puede llenar el disco.`,
+      advice: "Revisa el registro de la réplica o del programa que usa el slot."
+    },
     "slot-unused": {
       text: ({ ageMillis, name, walBytes }) =>
         `El slot de replicación ${name} no se usa desde hace ${ageMillis}. PostgreSQL conserva ${walBytes} de WAL para él, lo que puede llenar el disco.`,

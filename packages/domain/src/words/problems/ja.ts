@@ -78,6 +78,16 @@ export const problems: ProblemTexts = {
       advice:
         "そのプログラムで完了させるか、PostgreSQL で「ROLLBACK PREPARED 'NAME'」を実行してください。実行すると、その変更は破棄されます。"
     },
+    "partition-blocked": {
+      text: ({ name, pid }) =>
+        `PID ${pid}（${name}）のデータベース接続が、投稿用の新しいパーティションの作成を妨げています。作成は1日以上遅れています。`,
+      advice: endTransaction
+    },
+    "slot-lags": {
+      text: ({ name, walBytes }) =>
+        `レプリケーションスロット ${name} が大きく遅れています。PostgreSQL が ${walBytes} の WAL を保持しており、ディスクがいっぱいになるおそれがあります。`,
+      advice: "このスロットを使うレプリカまたはプログラムのログを確認してください。"
+    },
     "slot-unused": {
       text: ({ ageMillis, name, walBytes }) =>
         `レプリケーションスロット ${name} は${ageMillis}使われていません。PostgreSQL が ${walBytes} の WAL を保持しており、ディスクがいっぱいになるおそれがあります。`,

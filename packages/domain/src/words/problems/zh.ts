@@ -70,6 +70,14 @@ export const problems: ProblemTexts = {
         `预备事务 ${name} 已持续${ageMillis}。可续传的流、关键词规则和对编辑内容的搜索都在等待它。`,
       advice: "请让相应程序完成该事务，或在 PostgreSQL 中运行“ROLLBACK PREPARED 'NAME'”，这会丢弃其更改。"
     },
+    "partition-blocked": {
+      text: ({ name, pid }) => `PID 为 ${pid}（${name}）的数据库连接阻止了新帖子分区的创建，该分区已逾期一天以上。`,
+      advice: endTransaction
+    },
+    "slot-lags": {
+      text: ({ name, walBytes }) => `复制槽 ${name} 严重滞后。PostgreSQL 为它保留了 ${walBytes} 的 WAL，可能占满磁盘。`,
+      advice: "请查看使用该复制槽的副本或程序的日志。"
+    },
     "slot-unused": {
       text: ({ ageMillis, name, walBytes }) =>
         `复制槽 ${name} 已有${ageMillis}未被使用。PostgreSQL 为它保留了 ${walBytes} 的 WAL，可能占满磁盘。`,
