@@ -123,7 +123,7 @@ const explainFullLockTable = <A, E, R>(change: Effect.Effect<A, E, R>) =>
     hintsAtLocks(Cause.squash(cause))
       ? Effect.fail(new AdminError({
         message: "Postgres has too few locks for the indexes of all months, so nothing was restored: " +
-          "raise max_locks_per_transaction to 256 or more, and restart Postgres"
+          "raise max_locks_per_transaction to twice its value, at least 256, and restart Postgres"
       }))
       : Effect.failCause(cause))
 

@@ -5,6 +5,7 @@
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import * as Blockers from "../db/Blockers.ts"
 import * as Moments from "../db/Moments.ts"
 import { renumberChanges } from "../search/SearchIndex.ts"
 import { runAll } from "./Layout.ts"
@@ -12,15 +13,17 @@ import { runAll } from "./Layout.ts"
 /** Every visible row of this server has a lower transaction id. */
 const next = "(SELECT pg_snapshot_xmax(pg_current_snapshot()))"
 
+/** If 0.8 has served since the move, only the older notifications show it. */
 const hasForeignIds = `
   SELECT FROM search_progress WHERE changes_from > ${next} OR (SELECT max(arrived) FROM post_changes) >= ${next}
     OR (SELECT max(xid) FROM cache_changes) >= ${next}
+    OR (SELECT arrived FROM notifications ORDER BY created_at LIMIT 1) >= ${next}
     OR (SELECT arrived FROM notifications ORDER BY created_at DESC LIMIT 1) >= ${next}`
 
 /** Cursors from before the move end, and new cursors look back for a minute at most. */
 const recentPosts = `(millis_of(now() - interval '1 hour') - ${Snowflake.epochMillis}) << 22`
 
-/** Run it before a process serves. Without a move, it costs four lookups. */
+/** Run it before a process serves. Without a move, it costs five lookups. */
 export const repair = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const isMoved = Effect.map(sql.unsafe(hasForeignIds).unprepared, (rows) => rows.length > 0)
@@ -39,5 +42,5 @@ export const repair = Effect.gen(function*() {
     ])
     yield* renumberChanges(sql)
     yield* Moments.record(sql, "movedAt")
-  }))
+  })).pipe(Blockers.logDuring)
 })

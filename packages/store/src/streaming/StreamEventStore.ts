@@ -47,7 +47,7 @@ interface PageFacts extends Omit<SnapshotRow, "millis"> {
   readonly now: number
   readonly restoredAt: bigint
   readonly expiredTo: bigint
-  /** The oldest of the reader's posts that are committed, but wait for an open transaction. */
+  /** The oldest of the reader's posts that are committed, but wait. Null if the position does not advance. */
   readonly firstHeld: bigint | null
 }
 
@@ -96,7 +96,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
    */
   const rows = (account: AccountId, from: Position, limit: number) => {
     const since = sql`${String(from.transaction)}::text::xid8`
-    const range = (column: string) => sql`${sql.literal(column)} >= ${since} AND ${sql.literal(column)} < s.next`
+    const range = (column: string, end: "s.oldest" | "s.next" = "s.oldest") =>
+      sql`${sql.literal(column)} >= ${since} AND ${sql.literal(column)} < ${sql.literal(end)}`
+    // A one-time filter: while the same transaction holds the stream back, `found` is not read.
+    const advances = sql`${since} < (SELECT oldest FROM s)`
     // A time in the future may come from a clock that was set back since. Later posts can then have lower ids.
     const isAhead = from.millis > Date.now() + Limits.overlapMillis
     const floor = Snowflake.floorAt(isAhead ? Date.now() - positionAgeMax : from.millis - lookBackMillis)
@@ -113,7 +116,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             deliveredBy(sql, {
               source: "sources.author",
               reader: "sources.reader",
-              rest: sql`AND p.id >= ${floor} AND ${range("p.arrived")}`
+              rest: sql`AND p.id >= ${floor} AND ${range("p.arrived", "s.next")}`
             })
           }
         ) e
@@ -128,7 +131,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         FROM tags CROSS JOIN s JOIN post_tags t ON t.tag = tags.tag AND ${sql.literal(isPublic("t"))}
           AND t.post_id >= ${floor}
         JOIN LATERAL (SELECT id, arrived, deleted_at FROM posts WHERE id = t.post_id OFFSET 0) p
-          ON p.deleted_at IS NULL AND ${range("p.arrived")}
+          ON p.deleted_at IS NULL AND ${range("p.arrived", "s.next")}
         UNION ALL
         SELECT c.kind, c.post_id, c.arrived, extract(epoch FROM c.created_at) * 1000
         FROM tags CROSS JOIN s JOIN post_changes c ON ${range("c.arrived")} AND (c.tags && ARRAY[tags.tag, ${
@@ -144,13 +147,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         -- A reader who continues from far back finds a late post by its id too.
         SELECT kind, id, arrived, max(millis) AS millis FROM found
         WHERE (arrived, kind, id) > (${since}, ${from.kind}::int, ${from.id}::bigint) AND arrived < (SELECT oldest FROM s)
+          AND ${advances}
         GROUP BY arrived, kind, id ORDER BY arrived, kind, id LIMIT ${limit}
       )
       SELECT snap.oldest, snap.next, snap.millis AS now, page.kind, page.id, page.arrived::text::bigint AS transaction, page.millis,
         greatest(${sql.literal(Moments.millisOf("restoredAt"))}, ${
           sql.literal(Moments.millisOf("movedAt"))
         }) AS "restoredAt",
-        (SELECT min(id) FROM found, s WHERE arrived >= s.oldest AND found.millis = 0) AS "firstHeld",
+        (SELECT min(id) FROM found, s WHERE arrived >= s.oldest AND ${advances}) AS "firstHeld",
         (SELECT coalesce(max(expired_to), 0) FROM gossip_datacenters) AS "expiredTo"
       FROM (SELECT ${sql.literal(snapshotColumns)} FROM s) snap LEFT JOIN page ON true
       ORDER BY page.arrived, page.kind, page.id`
@@ -172,7 +176,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       const events = found[0]!.id === null ? [] : found.map(eventOf)
       const more = events.length === limit
       // Another program's transaction can outlast `lookBackMillis`, so the time must not pass a post that waits.
-      const millis = firstHeld === null ? now : Math.min(now, Math.max(from.millis, Snowflake.millisOf(firstHeld)))
+      const isStalled = oldest === from.transaction && oldest < next
+      const heldSince = firstHeld === null ? now : Math.max(from.millis, Snowflake.millisOf(firstHeld))
+      const millis = Math.min(now, isStalled ? from.millis : heldSince)
       const safePosition = positionAt({ oldest, next, millis })
       const isAhead = safePosition.transaction >= from.transaction
       return {

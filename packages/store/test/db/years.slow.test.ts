@@ -91,6 +91,27 @@ layer(Database.layer, { excludeTestServices: true })("an old database", (it) => 
       yield* eventuallyAnswers(ids, [post.id])
     }))
 
+  it.effect("reads no events while stalled, and loses none behind two overlapping transactions", () =>
+    Effect.gen(function*() {
+      const [sql, events, ann] = [yield* SqlClient.SqlClient, yield* StreamEventStore, yield* Database.account()]
+      const from = { ...yield* events.currentPosition, millis: Date.now() - 3_600_000 }
+      const commitFirst = yield* hold("SELECT pg_current_xact_id()::text")
+      const commitSecond = yield* hold("SELECT pg_current_xact_id()::text")
+      const post = yield* postAt(ann, from.millis + 1_000, "rowan")
+      const scans = sql`
+        SELECT sum(seq_scan + idx_scan)::int FROM pg_stat_xact_user_tables WHERE relname ~ '^(post|notifications)'`
+      const stalled = { ...yield* events.currentPosition, millis: from.millis }
+      const read = events.after(ann.id, stalled, 10)
+      // The first read includes the planner's probes of indexes.
+      const [, before, held, after] = yield* sql.withTransaction(Effect.all([read, scans, read, scans]))
+      yield* commitFirst
+      const { position } = yield* events.after(ann.id, held.position, 10)
+      yield* commitSecond
+      assert.deepStrictEqual(after, before)
+      const ids = Effect.map(events.after(ann.id, position, 10), (page) => page.events.map(({ id }) => id))
+      yield* eventuallyAnswers(ids, [post.id])
+    }))
+
   it.effect("resets the transaction ids of another server, and still indexes the edit that waited", () =>
     Effect.gen(function*() {
       const [sql, events, [ann, bob]] = [yield* SqlClient.SqlClient, yield* StreamEventStore, yield* Database.people(2)]
@@ -120,7 +141,23 @@ layer(Database.layer, { excludeTestServices: true })("an old database", (it) => 
       assert.isEmpty(yield* sql`SELECT FROM post_changes, search_progress WHERE arrived >= changes_from`)
     }))
 
-  it.effect("analyzes the parent of the partitions once they have grown", () =>
+  it.effect("repairs a move that only old notifications show, and says for whom it waits", () =>
+    Effect.gen(function*() {
+      const [sql, [ann, bob], lines] = [yield* SqlClient.SqlClient, yield* Database.people(2), []]
+      yield* Database.follow(ann, bob)
+      yield* sql`
+        INSERT INTO notifications (account, kind, from_account, created_at, arrived)
+        VALUES (${ann.id}, 1, ${bob.id}, now() - interval '20 days', '900000001')`
+      const commit = yield* hold("SELECT FROM notifications FOR UPDATE")
+      const start = yield* Moved.repair.pipe(loggingTo(lines), Effect.forkChild)
+      yield* Effect.promise(() =>
+        soon(async () => assert.include(lines.join(), "the start waits for pg_dump (process"), 20_000)
+      )
+      yield* Effect.andThen(commit, Fiber.join(start))
+      assert.isEmpty(yield* sql`SELECT FROM notifications WHERE arrived = '900000001'`)
+    }))
+
+  it.effect("analyzes the parent of the partitions once they have grown, or its statistics may be old", () =>
     Effect.gen(function*() {
       const [sql, ann] = [yield* SqlClient.SqlClient, yield* Database.account()]
       yield* sql`
@@ -129,6 +166,10 @@ layer(Database.layer, { excludeTestServices: true })("an old database", (it) => 
           Snowflake.floorAt(Snowflake.epochMillis + 1)
         } + n, ${ann.id}, ${ann.no}, 0 FROM generate_series(1, 600) n`
       yield* Effect.all([sql`ANALYZE posts_early`, housekeeping, housekeeping])
-      assert.deepStrictEqual(yield* sql`SELECT pg_stat_get_analyze_count('posts'::regclass)::int AS n`, [{ n: 1 }])
+      const analyses = sql`SELECT pg_stat_get_analyze_count('posts'::regclass)::int AS n`
+      assert.deepStrictEqual(yield* analyses, [{ n: 1 }])
+      yield* sql`SELECT FROM pg_stat_reset_single_table_counters('posts'::regclass)`
+      yield* Effect.all([housekeeping, housekeeping])
+      assert.deepStrictEqual(yield* analyses, [{ n: 1 }])
     }))
 })
