@@ -36,6 +36,11 @@ test.each([
   expect(withoutAddress(html)).toBe(expected)
 })
 
+test("a chat with people who are gone stays apart from the notes to oneself", () => {
+  const notes = { accounts: named("ann"), lastStatus: { id: "1" } } as unknown as Conversation
+  expect(chatsOf([{ ...notes, othersGone: true }, notes]).map(({ key }) => key)).toEqual(["", "ann"])
+})
+
 test("threads with the same people are one chat, which is unread if one of them is", () => {
   const conversation = (id: string, unread: boolean, ...names: ReadonlyArray<string>) =>
     ({ id, unread, accounts: named(...names), lastStatus: { id } }) as unknown as Conversation

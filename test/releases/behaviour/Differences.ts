@@ -13,11 +13,6 @@ interface Intended {
 const intended: Readonly<Record<"requests" | "settings", ReadonlyArray<Intended>>> = {
   requests: [
     {
-      releases: ["0.1", "0.2", "0.3", "0.4", "0.5", "0.6", "0.7", "0.8"],
-      where: /\.header(?:_static)?$/,
-      why: "the default header is a PNG, since phone apps show no SVG"
-    },
-    {
       releases: ["0.5"],
       where: /^hiding\/deleted\.body\.descendants$/,
       why: "a hidden branch stays hidden when its first reply is deleted"

@@ -107,7 +107,7 @@ const Note = ({ account }: { readonly account: Account }): ReactNode => {
 const Card = ({ account }: { readonly account: Account }): ReactNode => {
   const me = useMe()
   const { code, words } = useLocale()
-  const hasHeader = !account.header.includes("/missing.")
+  const hasHeader = !account.header.endsWith("/missing.svg")
   return (
     <section className="profile">
       {hasHeader && <img className="profile-header" src={account.header} alt="" />}

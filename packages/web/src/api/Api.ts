@@ -96,5 +96,5 @@ export type Picture = mastodon.v1.MediaAttachment
 export type Thread = mastodon.v1.Context
 export type SearchResults = mastodon.v2.Search
 export type List = mastodon.v1.List
-export type Conversation = mastodon.v1.Conversation
+export type Conversation = mastodon.v1.Conversation & { readonly othersGone?: boolean }
 export type Filter = mastodon.v2.Filter

@@ -40,7 +40,8 @@ export const chatsOf = (conversations: ReadonlyArray<Conversation>): ReadonlyArr
   for (const conversation of conversations) {
     const { accounts: people, lastStatus: last, unread } = conversation
     if (!last) continue
-    const key = keyOf(people)
+    // The viewer stands in for people who are gone. That is not the chat with oneself.
+    const key = conversation.othersGone ? "" : keyOf(people)
     const known = chats.get(key) ?? { key, people, last, conversations: [], isUnread: false }
     const isUnread = known.isUnread || unread
     chats.set(key, { ...known, conversations: [...known.conversations, conversation], isUnread })

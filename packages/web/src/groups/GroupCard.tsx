@@ -47,7 +47,7 @@ export const GroupCard = ({ group }: { readonly group: Group }): ReactNode => {
   const { acct, avatar, emojis, followersCount, header, joining, note, rules, visibility } = group
   return (
     <section className="profile group">
-      {!header.includes("/missing.") && <img className="profile-header" src={header} alt="" />}
+      {!header.endsWith("/missing.svg") && <img className="profile-header" src={header} alt="" />}
       <div className="profile-top">
         <img className="avatar profile-avatar" src={avatar} width={88} height={88} alt="" />
         <Buttons group={group} />

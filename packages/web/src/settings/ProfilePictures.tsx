@@ -13,7 +13,7 @@ import { type OwnAccount, useChangeOwn, useSaveOwn } from "./useOwnAccount.ts"
 
 type Which = "avatar" | "header"
 
-const isSet = (address: string): boolean => !address.includes("/missing.") && !address.includes("/avatars/default/")
+const isSet = (address: string): boolean => !address.endsWith("/missing.svg") && !address.includes("/avatars/default/")
 
 interface AccountPicturesProps {
   readonly account: Pick<Account, Which>

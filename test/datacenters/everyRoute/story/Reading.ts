@@ -91,7 +91,7 @@ export const notifications = async ({ ann, bob, cat, dan, eve, fay, members }: C
   await fay("POST v1/notifications/clear")
   await fay("PUT v1/notifications/policy", { filter_not_following: true })
   await fay("GET v1/notifications/policy")
-  await fay("PATCH v1/notifications/policy", { filter_not_following: false })
+  await fay("PATCH v1/notifications/policy", { filter_not_following: true })
   await fay("PUT v2/notifications/policy", { for_not_following: "filter" })
   for (const stranger of [ann, cat, dan, eve]) await post(stranger, `@fay it is me, ${stranger.self.username}`)
   await fay("GET v2/notifications/policy")

@@ -19,7 +19,7 @@ export const actorUri = (publicUrl: string, username: string): string => `${publ
 /** Earlier versions gave everybody this avatar, and clients may have stored its address. */
 export const avatarPath = "/avatars/missing.svg"
 export const headerPath = "/headers/missing.svg"
-/** The default header. Phone apps show no SVG, and recognise a default by this file name. */
+/** The default header for phone apps. They show no SVG, and recognise a default by this file name. */
 export const pngHeaderPath = "/headers/missing.png"
 
 const dayOf = (millis: number): string => new Date(millis).toISOString().slice(0, 10)
@@ -137,8 +137,8 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
     uri: actorUri(publicUrl, row.username),
     avatar: pictures.avatar ?? publicUrl + DefaultAvatar.pathOf(row.id),
     avatar_static: pictures.avatar_static ?? publicUrl + DefaultAvatar.pathOf(row.id),
-    header: pictures.header ?? publicUrl + pngHeaderPath,
-    header_static: pictures.header_static ?? publicUrl + pngHeaderPath,
+    header: pictures.header ?? publicUrl + headerPath,
+    header_static: pictures.header_static ?? publicUrl + headerPath,
     followers_count: row.followers,
     following_count: row.following,
     statuses_count: row.statuses,

@@ -36,6 +36,7 @@ export const entities = (deps: Needs, me: Account, conversations: ReadonlyArray<
       const others = conversation.people.flatMap(shown)
       // Apps need at least one account, also after all others are suspended or deleted.
       const accounts = others.length > 0 ? others : shown(me.id)
-      return [{ id: String(conversation.id), unread: conversation.unread, accounts, last_status: last }]
+      const mark = others.length === 0 && conversation.people.length > 0 && { others_gone: true }
+      return [{ id: String(conversation.id), unread: conversation.unread, accounts, last_status: last, ...mark }]
     })
   })

@@ -22,7 +22,7 @@ export const decodeFilter = Input.decoder(Schema.Struct({
   ...Shared,
   title: Input.maybe(Input.Text),
   filter_action: Input.maybe(Schema.Literals([...Filters.filterActions, ""])),
-  keywords_attributes: Input.maybe(Input.rowsOf(Input.orBlank(KeywordRow), Filters.keywordsMax))
+  keywords_attributes: Input.maybe(Input.orBlank(Input.rowsOf(Input.orBlank(KeywordRow), Filters.keywordsMax)))
 }))
 type FilterInput = Effect.Success<ReturnType<typeof decodeFilter>>
 

@@ -108,7 +108,12 @@ const update = (deps: Needs) =>
         deps,
         me,
         hasId(idOf(request)),
-        (before) => FilterInput.withFilterInput(before, input, ids)
+        (before) => {
+          // Such an app was shown `warn`, and sends it back with every change.
+          const keepsBlur = request.identity?.quirks?.has("lacksBlur") && before.action === "blur" &&
+            input.filter_action === "warn"
+          return FilterInput.withFilterInput(before, keepsBlur ? { ...input, filter_action: null } : input, ids)
+        }
       )
       return Answer.json(FilterJson.entity(filter))
     }))

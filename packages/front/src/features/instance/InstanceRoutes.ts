@@ -103,7 +103,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       answer: Output.file("image/svg+xml")
     }),
     documented(core(withRateClass("file", route("GET", AccountJson.headerPath, open, () => picture(header)))), {
-      summary: "The default header of earlier versions",
+      summary: "The default header of a profile",
       answer: Output.file("image/svg+xml")
     })
   ]

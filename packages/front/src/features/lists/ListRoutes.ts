@@ -35,7 +35,7 @@ const decodeSettings = Input.decoder(Schema.Struct({
   exclusive: Input.maybe(Input.Flag)
 }))
 const decodeMembers = Input.decoder(
-  Schema.Struct({ account_ids: Schema.optionalKey(Input.listOf(Input.Id, Lists.membersMax)) })
+  Schema.Struct({ account_ids: Schema.optionalKey(Input.listOf(Input.orBlank(Input.Id), Lists.membersMax)) })
 )
 const decodeTimeline = Input.decoder(Schema.Struct(ActivityFilter.Paging))
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
@@ -146,7 +146,7 @@ const remove = (deps: Needs) =>
 const membersIn = (request: Request) =>
   Effect.map(
     decodeMembers(request.fields),
-    ({ account_ids: ids }) => Input.asList<bigint>(ids).map((id) => AccountId.make(id))
+    ({ account_ids: ids }) => Input.nonBlank<bigint>(ids).map((id) => AccountId.make(id))
   )
 
 const addMembers = (deps: Needs) =>

@@ -56,10 +56,13 @@ const Attributes = Schema.Struct({ id: Input.Id, ...About, thumbnail: Schema.opt
 
 export const Attached = {
   media_ids: Schema.optionalKey(Schema.NullOr(Input.listOf(IdOrNone, idsSentMax))),
-  media_attributes: Schema.optionalKey(Schema.NullOr(Input.rowsOf(Attributes, idsSentMax)))
+  media_attributes: Input.maybe(Input.orBlank(Input.rowsOf(Input.orBlank(Attributes), idsSentMax)))
 }
 
 type AttachedInput = Schema.Struct.Type<typeof Attached>
+
+const attributesOf = ({ media_attributes }: AttachedInput): ReadonlyArray<typeof Attributes.Type> =>
+  Input.nonBlank<typeof Attributes.Type>(Object.values(media_attributes ?? []))
 
 /** Returns the ids of a status's pictures, in order. Undefined if the client did not send the field. */
 export const idsOf = ({ media_ids }: AttachedInput): Effect.Effect<ReadonlyArray<MediaId> | undefined, ApiError> => {
@@ -83,7 +86,7 @@ export const editsOf = (
   currentIds: ReadonlyArray<MediaId>
 ): Effect.Effect<ReadonlyArray<MediaEdit> | undefined, ApiError> =>
   Effect.gen(function*() {
-    const attributes = Object.values(input.media_attributes ?? {})
+    const attributes = attributesOf(input)
     const ids = (yield* idsOf(input)) ?? (attributes.length === 0 ? undefined : currentIds)
     if (ids === undefined) return undefined
     const sent = new Map(attributes.map((one) => [one.id, one]))
@@ -96,9 +99,9 @@ export const editsOf = (
 const base64Mark = ";base64,"
 
 /** Returns the new previews in an edit, by the id of their attachments. They come as `data:` URLs. */
-export const thumbnailsOf = ({ media_attributes }: AttachedInput): ReadonlyMap<bigint, Uint8Array> =>
+export const thumbnailsOf = (input: AttachedInput): ReadonlyMap<bigint, Uint8Array> =>
   new Map(
-    Object.values(media_attributes ?? {}).flatMap(({ id, thumbnail }) =>
+    attributesOf(input).flatMap(({ id, thumbnail }) =>
       typeof thumbnail === "string" && thumbnail.startsWith("data:") && thumbnail.includes(base64Mark)
         ? [[id, Buffer.from(thumbnail.slice(thumbnail.indexOf(base64Mark) + base64Mark.length), "base64")]]
         : []

@@ -27,7 +27,7 @@ interface Needs extends Pick<Deps, "accounts" | "hydration" | "reader" | "settin
 
 const idsMax = 200
 
-const Verdict = Schema.optionalKey(Schema.NullOr(Schema.Literals(policyActions)))
+const Verdict = Input.maybe(Input.orBlank(Schema.Literals(policyActions)))
 const decodePolicy = Input.decoder(Schema.Struct({
   for_not_following: Verdict,
   for_not_followers: Verdict,

@@ -60,7 +60,7 @@ export const routes = (): ReadonlyArray<Route> => [
     answer: Output.file("image/png")
   }),
   documented(files(pngHeaderPath, "image/png", () => drawHeader), {
-    summary: "The default header of a profile, and the server's default picture",
+    summary: "The default header for phone apps, and the server's default picture",
     answer: Output.file("image/png")
   }),
   documented(files(`${fontFolder}/:name`, "font/woff2", fontNamed), {

@@ -16,6 +16,16 @@ export type Quirk =
   | "omitsEmptyMediaIds"
   /** Each edit has a `poll`, with `multiple_answers` for `multiple`. The editor does not show an ended poll. */
   | "alwaysSendsPoll"
+  /** Its editor presets a poll's duration to the next choice above the time that is left. It lacks `hide_totals`. */
+  | "roundsPollDuration"
+  /** Its editor presets a poll's duration to the time from the post to the poll's end. It lacks `hide_totals`. */
+  | "resendsPollDuration"
+  /** Its editor loads a content warning only if the post is `sensitive`. */
+  | "editsWarningIfSensitive"
+  /** Its editor does not load `sensitive`, so an edit cannot mean to clear it. */
+  | "editsWithoutSensitive"
+  /** It cannot show the default header as an SVG. */
+  | "lacksSvg"
   /** It opens a notification request with `account_id` and without `include_filtered`. */
   | "opensRequestsBySender"
   /** It decodes the `id` of a push subscription as a number. */
@@ -32,25 +42,40 @@ const ios: Quirks = new Set([
   "editsWithoutFiles",
   "omitsEmptyMediaIds",
   "alwaysSendsPoll",
+  "roundsPollDuration",
+  "editsWarningIfSensitive",
+  "lacksSvg",
   "opensRequestsBySender"
 ])
-const android: Quirks = new Set(["hidesFiles", "omitsEmptyMediaIds", "opensRequestsBySender", "htmlFallback"])
+const android: Quirks = new Set([
+  "hidesFiles",
+  "omitsEmptyMediaIds",
+  "resendsPollDuration",
+  "editsWithoutSensitive",
+  "lacksSvg",
+  "opensRequestsBySender",
+  "htmlFallback"
+])
 const iceCubes: Quirks = new Set([
   "hidesFiles",
   "editsContent",
   "editsWithoutPoll",
+  "editsWithoutSensitive",
+  "lacksSvg",
   "opensRequestsBySender",
   "numericPushId",
   "lacksBlur"
 ])
-const tusky: Quirks = new Set(["opensRequestsBySender"])
+const tusky: Quirks = new Set(["lacksSvg", "opensRequestsBySender"])
+const pachli: Quirks = new Set(["lacksSvg"])
 
 const byRedirectUri: ReadonlyMap<string, Quirks> = new Map([
   ["mastodon://joinmastodon.org/oauth", ios],
   ["org.joinmastodon.android-auth://callback", android],
   ["mastodon-android-auth://callback", android],
   ["icecubesapp://", iceCubes],
-  ["oauth2redirect://com.keylesspalace.tusky/", tusky]
+  ["oauth2redirect://com.keylesspalace.tusky/", tusky],
+  ["oauth2redirect://app.pachli/", pachli]
 ])
 
 /** Undefined for all other programs. */

@@ -19,7 +19,9 @@ export const PollInput = Input.maybe(Schema.Union([
       Schema.Union([Schema.Int, Schema.String.check(Schema.isPattern(/^[0-9]{1,10}$/)), Schema.Literal("")])
     ),
     multiple: Input.maybe(Input.Flag),
-    multiple_answers: Input.maybe(Input.Flag).annotateKey({ description: "Only in edits by Mastodon for iOS" }),
+    multiple_answers: Schema.optionalKey(Schema.Unknown).annotateKey({
+      description: "Only in edits by Mastodon for iOS"
+    }),
     hide_totals: Input.maybe(Input.Flag)
   })
 ]))
@@ -50,14 +52,18 @@ const optionsOf = ({ options }: NonNullable<Exclude<Given, "">>): ReadonlyArray<
 export const isBlank = (given: NonNullable<Exclude<Given, "">>): boolean =>
   optionsOf(given).length === 0 && (given.expires_in ?? "") === ""
 
+export const hasSameOptions = (given: NonNullable<Exclude<Given, "">>, current: Poll): boolean => {
+  const options = optionsOf(given)
+  return options.length === current.options.length && options.every((option, i) => option === current.options[i])
+}
+
 /**
  * Whether an edit leaves the poll alone. Clients send the poll again with each edit. If it has ended or soon will, the
  * time that is left is too short for a new poll, so it only says that nothing changes.
  */
 export const isKept = (given: Given, current: Poll | undefined): boolean => {
   if (!given || current === undefined || Number(given.expires_in ?? 0) >= Limits.pollSecondsMin) return false
-  const options = optionsOf(given)
-  return options.length === current.options.length && options.every((option, i) => option === current.options[i])
+  return hasSameOptions(given, current)
 }
 
 /**
@@ -77,9 +83,9 @@ export const pollOf = (given: Given, hasMedia: boolean): Effect.Effect<PollDraft
   })
 }
 
-/** For an edit that replaces the post: a missing poll is removed, and a whole one inherits no flags. */
+/** For an edit that replaces the post: a missing or emptied poll is removed, and a whole one inherits no flags. */
 export const asReplacement = (given: Given): Given => {
-  if (!given) return null
+  if (!given || (isBlank(given) && given.options !== undefined && given.options !== null)) return null
   const isWhole = Boolean(given.options) && Boolean(given.expires_in)
   return isWhole ? { ...given, multiple: given.multiple ?? false, hide_totals: given.hide_totals ?? false } : given
 }

@@ -8,7 +8,6 @@ import type { ServerResponse } from "node:http"
 import type { Duplex } from "node:stream"
 import type { WebSocket } from "ws"
 import type { Account } from "../auth/Identity.ts"
-import * as QuirkResponses from "../phoneApps/QuirkResponses.ts"
 import type { Quirks } from "../phoneApps/Quirks.ts"
 import * as Frames from "./Frames.ts"
 
@@ -80,15 +79,10 @@ const accepts = (client: Client, bufferMax: number): boolean => {
   return true
 }
 
-const frameFor = ({ quirks }: Client, shared: Frames.Frame): Frames.Frame => {
-  const payload = quirks && QuirkResponses.rewritten(quirks, shared.payload ?? "")
-  return payload === undefined ? shared : Frames.make(shared.event, payload)
-}
-
 /** Sends a frame of one stream. */
 export const send = (client: Client, shared: Frames.Frame, stream: string, bufferMax: number): void => {
   if (!accepts(client, bufferMax)) return
-  const frame = frameFor(client, shared)
+  const frame = client.quirks === undefined ? shared : Frames.withQuirks(shared, client.quirks)
   const { connection, socket } = client
   if (connection !== undefined) connection.write(Frames.wireMessage(frame, stream))
   else if (isWebSocket(socket)) socket.send(Frames.message(frame, stream), text)

@@ -5,6 +5,8 @@
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Presentation from "../../read/Presentation.ts"
 import type { ViewerStateByPost } from "../../read/ViewerState.ts"
+import * as QuirkResponses from "../phoneApps/QuirkResponses.ts"
+import type { Quirks } from "../phoneApps/Quirks.ts"
 import * as StreamNames from "./StreamNames.ts"
 
 export type EventName =
@@ -37,6 +39,19 @@ export const deleted = (id: bigint): Frame => make("delete", String(id))
 
 /** Says that the person's filters changed, so that the client reads them again. It has no content. */
 export const filtersChanged: Frame = make("filters_changed", undefined)
+
+const variants = new WeakMap<Frame, Map<Quirks, Frame>>()
+
+/** Returns the frame for a phone app. All streams of that app share it. */
+export const withQuirks = (frame: Frame, quirks: Quirks): Frame => {
+  const byApp = variants.get(frame) ?? new Map<Quirks, Frame>()
+  const known = byApp.get(quirks)
+  if (known !== undefined) return known
+  const payload = QuirkResponses.rewritten(quirks, frame.payload ?? "")
+  const variant = payload === undefined ? frame : make(frame.event, payload)
+  variants.set(frame, byApp.set(quirks, variant))
+  return variant
+}
 
 const once = (frame: Frame, key: string, encode: () => Buffer): Buffer => {
   const known = frame.encoded.get(key)

@@ -8,6 +8,8 @@ import * as QuirkEdits from "../../../src/features/phoneApps/QuirkEdits.ts"
 import * as QuirkResponses from "../../../src/features/phoneApps/QuirkResponses.ts"
 import * as Quirks from "../../../src/features/phoneApps/Quirks.ts"
 import * as PollInput from "../../../src/features/polls/PollInput.ts"
+import * as Frames from "../../../src/features/streaming/Frames.ts"
+import * as BufferPool from "../../../src/http/BufferPool.ts"
 import { eventually, noPages, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
 import { added, fetched, metadataOf, upload } from "../../fixtures/Pictures.ts"
@@ -51,6 +53,10 @@ const session = (redirect_uri, encoding, story) => () =>
       })
       const [app, script] = [callerOf(client, token), callerOf(client, ann.token)]
       assert.strictEqual((yield* app("GET v1/accounts/verify_credentials")).id, ann.id)
+      for (const [caller, name] of [[app, "missing.png"], [script, "missing.svg"]]) {
+        const { header, header_static } = yield* caller(`GET v1/accounts/${bob.id}`)
+        assert.deepStrictEqual([header, header_static].map((url) => url.split("/").at(-1)), [name, name])
+      }
       yield* Effect.scoped(Effect.gen(() => story({ ann, app, bob, client, script, token })))
       yield* send("/oauth/revoke", { client_id, client_secret, token })
       assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/home", { token })).status, 401)
@@ -77,10 +83,18 @@ const opensRequest = Effect.fnUntraced(function*({ app, bob, client, script }) {
   assert.isEmpty(yield* script(bySender))
 })
 
+const keepsSensitive = Effect.fnUntraced(function*({ ann, app, client }, always) {
+  const { id } = yield* client.post(ann, "Look", { sensitive: true })
+  for (const [spoiler_text, sensitive] of [[undefined, true], ["cw", true], [undefined, false]]) {
+    const json = { status: "Edited", spoiler_text, ...always }
+    assert.include(yield* app(`PUT v1/statuses/${id}`, { json }), { sensitive })
+  }
+})
+
 it.live(
   "Mastodon for iOS",
   session(ios, "json", function*(cast) {
-    const { ann, app, client } = cast
+    const { ann, app, bob, client } = cast
     const edit = ({ id }, more = {}) => app(`PUT v1/statuses/${id}`, {
       json: { status: "Edited", media_attributes: [], poll: { multiple_answers: false }, sensitive: false, ...more }
     })
@@ -93,9 +107,17 @@ it.live(
     assert.strictEqual(linkIn((yield* app("GET v1/timelines/home"))[0]), post.media_attachments[1].url)
 
     const poll = { options: ["a", "b"], expires_in: 3_600 }
-    const question = yield* client.post(ann, "Which?", { poll: { ...poll, multiple: true } })
+    const question = yield* client.post(ann, "Which?", { poll })
     assert.isTrue((yield* edit(question, { poll: { ...poll, multiple_answers: true } })).poll.multiple)
     assert.isNull((yield* edit(question)).poll)
+    const voted = yield* client.post(ann, "Which?", { poll: { ...poll, expires_in: 25 * 3_600 } })
+    yield* callerOf(client, bob.token)(`POST v1/polls/${voted.poll.id}/votes?choices[]=1`)
+    for (const sent of [{}, { poll: { ...poll, expires_in: 72 * 3_600, multiple_answers: false } }]) {
+      assert.include((yield* edit(voted, sent)).poll, { expires_at: voted.poll.expires_at, votes_count: 1 })
+    }
+    for (const [sensitive, spoiler_text] of [[false, "cw"], [true, ""]]) {
+      assert.include(yield* edit(yield* client.post(ann, "Hi", { spoiler_text: "cw", sensitive })), { spoiler_text })
+    }
 
     const save = (multipart) => app("PATCH v1/accounts/update_credentials", { multipart })
     assert.lengthOf((yield* save({ "fields_attributes[0][name]": "a", "fields_attributes[0][value]": "b" })).fields, 1)
@@ -131,6 +153,17 @@ it.live(
     const json = { status: "@club Edited", sensitive: false, visibility: "private", language: "en-US" }
     assert.deepStrictEqual(typesOf(yield* script(`PUT ${path}`, { json })), ["image", "unknown"])
     assert.isEmpty(typesOf(yield* app(`PUT ${path}`, { json })))
+
+    yield* keepsSensitive(cast, { sensitive: false })
+    const poll = { options: ["a", "b"], multiple: false }
+    const question = yield* client.post(ann, "Which?", { poll: { ...poll, expires_in: 86_400, hide_totals: true } })
+    const preset = Math.floor((Date.parse(question.poll.expires_at) - Date.parse(question.created_at)) / 1_000)
+    for (const expires_in of [preset, 3_600]) {
+      yield* app(`PUT v1/statuses/${question.id}`, { json: { status: "Which one?", poll: { ...poll, expires_in } } })
+      const { expires_at, options } = yield* callerOf(client, bob.token)(`GET v1/polls/${question.poll.id}`)
+      assert.strictEqual(expires_at === question.poll.expires_at, expires_in === preset)
+      assert.isNull(options[0].votes_count)
+    }
 
     const pages = {
       "/auth/edit": "/settings/account",
@@ -178,11 +211,13 @@ it.live(
     yield* callerOf(client, bob.token)(`POST v1/polls/${question.poll.id}/votes?choices[]=1`)
     const { poll } = yield* app(`PUT v1/statuses/${question.id}`, { json: { status: "Which one?", media_ids: [] } })
     assert.include(poll, { expires_at: question.poll.expires_at, votes_count: 1 })
+    yield* keepsSensitive({ ann, app, client }, {})
 
     const message = yield* client.post(bob, "@ann spiders", { visibility: "direct" })
-    yield* script("POST v2/filters", {
+    const filter = yield* script("POST v2/filters", {
       json: { title: "No", context: ["thread"], filter_action: "blur", keywords_attributes: [{ keyword: "spiders" }] }
     })
+    yield* app(`PUT v2/filters/${filter.id}`, { json: { title: "Never", filter_action: "warn" } })
     for (const [caller, action] of [[app, "warn"], [script, "blur"]]) {
       assert.strictEqual((yield* caller(`GET v1/statuses/${message.id}`)).filtered[0].filter.filter_action, action)
     }
@@ -191,7 +226,11 @@ it.live(
     })
     const owner = yield* Staff.member(client, yield* SqlClient.SqlClient, "zoe", "owner")
     yield* callerOf(client, owner.token)(`POST v1/admin/accounts/${bob.id}/action`, { json: { type: "suspend" } })
-    assert.deepStrictEqual(Groups.idsOf((yield* app("GET v1/conversations"))[0].accounts), [ann.id])
+    yield* client.post(ann, "Note", { visibility: "direct" })
+    assert.deepStrictEqual(
+      (yield* app("GET v1/conversations")).map(({ accounts, others_gone }) => [Groups.idsOf(accounts), others_gone]),
+      [[[ann.id], undefined], [[ann.id], true]]
+    )
   })
 )
 
@@ -231,7 +270,7 @@ it.live("empty and unknown parameters count as missing for every program", () =>
   withFront(Effect.fnUntraced(function*(client) {
     const [ann, bob] = yield* Effect.forEach(["ann", "bob"], client.signUp)
     const script = callerOf(client, ann.token)
-    for (const poll of [{}, { multiple: false }, { options: [""], expires_in: "" }]) {
+    for (const poll of [{}, { multiple: false, multiple_answers: "any" }, { options: [""], expires_in: "" }]) {
       assert.isNull((yield* client.post(ann, "Hi", { poll })).poll)
     }
     assert.lengthOf(yield* script("GET v1/timelines/home?limit="), 3)
@@ -239,7 +278,14 @@ it.live("empty and unknown parameters count as missing for every program", () =>
     assert.isEmpty(yield* script("GET v1/markers?timeline[]=home&timeline[]=notifications&timeline[]=direct"))
     assert.isEmpty((yield* script(`POST v1/reports?account_id=${bob.id}&status_ids[]=&rule_ids[]=`)).status_ids)
     assert.isNull((yield* script(`POST v1/accounts/${bob.id}/follow?languages[]=`)).languages)
-    assert.strictEqual((yield* script("POST v1/lists?title=A&replies_policy=")).replies_policy, "list")
+    const list = yield* script("POST v1/lists?title=A&replies_policy=")
+    assert.strictEqual(list.replies_policy, "list")
+    yield* script(`POST v1/lists/${list.id}/accounts?account_ids[]=&account_ids[]=${bob.id}`)
+    assert.lengthOf(yield* script(`GET v1/lists/${list.id}/accounts`), 1)
+    assert.isEmpty((yield* script("POST v2/filters?title=A&context[]=home&keywords_attributes=")).keywords)
+    assert.include(yield* script("PUT v2/notifications/policy?for_not_following="), { for_not_following: "accept" })
+    const { id } = yield* client.post(ann, "Which?", { poll: { options: ["a", "b"], expires_in: 3_600 } })
+    assert.isNull((yield* script(`PUT v1/statuses/${id}?status=No&media_attributes[]=&poll[options][]=`)).poll)
     for (const privacy of ["private", ""]) {
       const { source } = yield* script(`PATCH v1/accounts/update_credentials?source[privacy]=${privacy}`)
       assert.strictEqual(source.privacy, "private")
@@ -255,6 +301,22 @@ it("an edit on iOS keeps a poll that has ended", () => {
     2
   )
   assert.isUndefined(Effect.runSync(PollInput.editOf(PollInput.asReplacement(poll), post.poll, false, 2)))
+})
+
+it("the streams of an app share one rewritten frame", () => {
+  const frame = Frames.make("update", '{"filter_action":"blur"}')
+  const forApp = (uri) => Frames.withQuirks(frame, Quirks.ofApp([uri]))
+  assert.include(forApp("icecubesapp://").payload, "warn")
+  assert.strictEqual(forApp("icecubesapp://"), forApp("icecubesapp://"))
+  assert.strictEqual(forApp(ios), frame)
+})
+
+it("a rewritten page returns its buffer to the pool", () => {
+  const body = BufferPool.acquire(100_000).fill(" ")
+  body.write('{"filter_action":"blur"}')
+  const route = QuirkResponses.wrap({ access: {}, handle: () => Effect.succeed({ body, isPooled: true }) })
+  Effect.runSync(route.handle({ identity: { quirks: Quirks.ofApp(["icecubesapp://"]) } }))
+  assert.strictEqual(BufferPool.acquire(100_000).buffer, body.buffer)
 })
 
 it("custom fields that look like a status stay as they are", () => {

@@ -1,0 +1,45 @@
+/** Tells what the author changed in a poll from what a phone app's editor left out or filled in. */
+import type { Poll } from "@rookery/domain/internal/polls/Poll"
+import * as Parts from "@rookery/domain/internal/posts/Parts"
+import type { Post } from "@rookery/domain/internal/posts/Post"
+import * as PollInput from "../polls/PollInput.ts"
+import type { StatusInput } from "../posts/StatusInput.ts"
+import type { Quirks } from "./Quirks.ts"
+
+type Sent = Exclude<StatusInput["poll"], undefined>
+
+const hourSeconds = 3_600
+
+/** The choices of `roundsPollDuration` in seconds, and its preset for a poll that outlasts them all. */
+const durations = [0.5, 1, 6, 24, 72, 168].map((hours) => hours * hourSeconds)
+const fallbackDuration = 24 * hourSeconds
+
+/** The same options, without other fields, leave a poll and its votes alone. */
+const kept = ({ options }: Poll): Sent => ({ options })
+
+/** Seconds that the editor sends if the author leaves the duration alone. */
+const presetDuration = (quirks: Quirks, post: Post, { expiresAt }: Poll, now: number): number | undefined => {
+  if (quirks.has("resendsPollDuration")) return Math.floor((expiresAt - Parts.createdAt(post.id, post.parts)) / 1_000)
+  if (!quirks.has("roundsPollDuration")) return undefined
+  return durations.find((seconds) => now + seconds * 1_000 >= expiresAt) ?? fallbackDuration
+}
+
+const ofBlank = (quirks: Quirks, sent: Sent, current: Poll, now: number): Sent => {
+  if (quirks.has("editsWithoutPoll")) return kept(current)
+  if (!quirks.has("alwaysSendsPoll")) return sent
+  // An editor that failed to load the poll sends the same as one that removed it. Votes cannot be restored.
+  return current.expiresAt <= now || current.voters > 0 ? kept(current) : null
+}
+
+/** `now` is in milliseconds since 1970. */
+export const translate = (quirks: Quirks, sent: Sent, post: Post, now: number): Sent => {
+  const current = post.poll
+  if (!sent || PollInput.isBlank(sent)) return current === undefined ? null : ofBlank(quirks, sent, current, now)
+  const given = quirks.has("alwaysSendsPoll") ? { multiple: sent.multiple_answers === true, ...sent } : sent
+  if (current === undefined) return given
+  const preset = presetDuration(quirks, post, current, now)
+  if (preset === undefined) return given
+  const isUntouched = Number(given.expires_in) === preset && given.multiple === current.multiple &&
+    PollInput.hasSameOptions(given, current)
+  return isUntouched ? kept(current) : { hide_totals: current.hideTotals, ...given }
+}
