@@ -128,7 +128,7 @@ const caching = {
     integer("CACHE_MEGABYTES_MAX", 1, 64_000, {
       fallback: 512,
       doc:
-        "Memory of one front for cached posts, accounts, tokens, relations and lists. Keep it below half of Node's heap limit"
+        "Memory of one front for cached posts, accounts, tokens, relations and lists. Remote posts take up to half as much again. Keep the sum below half of Node's heap limit"
     }),
     "an eighth of the machine's or container's memory, divided by `--fronts`; at most a quarter of the heap limit"
   ),

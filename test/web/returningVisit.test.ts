@@ -1,25 +1,32 @@
 /** Holds the requests and statements of a visit by somebody who was here three hours ago. One more needs a reason. */
-import { assert, it } from "@effect/vitest"
+import { assert, inject, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import * as Front from "@rookery/front/internal/Front"
+import * as OtherDatacenters from "@rookery/front/internal/OtherDatacenters"
+import { readLog, skippingClock } from "@rookery/testkit/internal/caches/Caches"
+import * as SentStatements from "@rookery/testkit/internal/caches/SentStatements"
+import * as NoSnapshots from "@rookery/testkit/internal/NoSnapshots"
+import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import * as TestCluster from "@rookery/testkit/internal/TestCluster"
 import { ensureBuilt } from "@rookery/web/internal/Build"
 import { accountsKey, placeKey } from "@rookery/web/internal/StorageKeys"
 import * as Web from "@rookery/web/internal/Web"
-import { Effect } from "effect"
+import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
-import { drain } from "../../packages/front/test/fixtures/Background.ts"
-import { readLog } from "../../packages/front/test/fixtures/Caches.ts"
-import { skippingClock } from "../../packages/front/test/fixtures/Clock.ts"
-import { withFront } from "../../packages/front/test/fixtures/FrontFixture.ts"
-import * as SentStatements from "../../packages/front/test/fixtures/SentStatements.ts"
+import * as Fronts from "../datacenters/inProcess/Fronts.ts"
+import * as People from "../datacenters/People.ts"
 import { startTestBrowser } from "./Browser.ts"
 import { stopLongTimers } from "./FirstVisit.ts"
-import { soon, until, visit } from "./Site.ts"
+import { until, visit } from "./Site.ts"
 
 const [desk, phone] = [1_280, 390]
 
 /** Opens Home, scrolls, and closes the tab. Returns the number of requests before that, and the last place. */
 const read = async (site, me, width) => {
-  const value = JSON.stringify({ accounts: [{ ...me, acct: "ann", displayName: "", avatar: "" }], current: me.id })
+  const value = JSON.stringify({
+    accounts: [{ id: me.id, token: me.token, acct: "ann", displayName: "", avatar: "" }],
+    current: me.id
+  })
   const { page } = await visit(site, "about:blank", {
     viewport: { width, height: 800 },
     storageState: { cookies: [], origins: [{ origin: site.url, localStorage: [{ name: accountsKey, value }] }] }
@@ -44,48 +51,47 @@ const read = async (site, me, width) => {
   return result
 }
 
+const serve = Effect.gen(function*() {
+  const web = yield* Effect.promise(() => ensureBuilt(() => {}).then(Web.load))
+  const port = yield* findFreePort
+  const url = `http://127.0.0.1:${port}`
+  const settings = { ...yield* Fronts.settingsOf({ PUBLIC_URL: url, HOME_CHECK_MILLIS: "600000" }), port }
+  const services = yield* Layer.build(TestCluster.layer({
+    databaseUrl: yield* TestCluster.database(inject("postgresUrl")),
+    snapshots: NoSnapshots.layer,
+    // The runner must not take the jump of the clock for a pause of its process.
+    settings: { pauseMaxMillis: Number.MAX_SAFE_INTEGER }
+  }))
+  const front = Effect.flatMap(OtherDatacenters.none, (none) => Front.serve(settings, none, undefined, web))
+  return { url, ...yield* Effect.provideContext(Effect.all({ front, sql: SqlClient.SqlClient }), services) }
+})
+
 it.live("a returning reader's app asks little, and saves the place when its tab closes", () =>
   Effect.gen(function*() {
     const { record, sent } = SentStatements.make()
-    const web = yield* Effect.promise(() => ensureBuilt(() => {}).then(Web.load))
     const browser = yield* startTestBrowser
-    const port = yield* findFreePort
-    const settings = { port, publicUrl: `http://127.0.0.1:${port}` }
-    // The runner must not take the jump of the clock for a pause of its process.
-    const options = {
-      web,
-      settings,
-      entities: { pauseMaxMillis: Number.MAX_SAFE_INTEGER },
-      limits: { homeCheckMillis: 600_000 }
-    }
-    yield* withFront(
-      Effect.fnUntraced(function*(client) {
-        const [sql, skip] = [yield* SqlClient.SqlClient, yield* skippingClock]
-        const [ann, bob, eve] = yield* Effect.forEach(["ann", "bob", "eve"], client.signUp)
-        yield* client.ok("POST", `/api/v1/accounts/${bob.id}/follow`, ann)
-        yield* client.ok("POST", `/api/v1/accounts/${eve.id}/follow`, bob)
-        for (let i = 0; i < 39; i++) yield* client.post(bob, `Post ${i}`)
-        yield* drain(sql, "outbox")
-        const cost = Effect.fnUntraced(function*(width) {
-          yield* sql`DELETE FROM markers`
-          yield* readLog(client)
-          skip(3 * 3_600_000)
-          yield* readLog(client)
-          sent.length = 0
-          // Totals, trends and the visitors' start page are the same for everybody.
-          yield* client.ok("GET", "/")
-          const shared = new Set(sent)
-          const { place, requests } = yield* Effect.promise(() => read({ browser, url: client.base }, ann, width))
-          const saved = sql`SELECT FROM markers WHERE last_read_id = ${BigInt(place)}`
-          yield* Effect.promise(() => soon(async () => assert.lengthOf(await Effect.runPromise(saved), 1)))
-          return { requests, statements: sent.filter((text) => !shared.has(text)).length }
-        })
-        yield* cost(desk)
-        assert.deepStrictEqual(
-          { desk: yield* cost(desk), phone: yield* cost(phone) },
-          { desk: { requests: 12, statements: 10 }, phone: { requests: 10, statements: 7 } }
-        )
-      }),
-      options
-    ).pipe(record)
+    const { front, sql, url } = yield* record(serve)
+    const skip = yield* skippingClock
+    const [ann, bob, eve] = yield* Effect.forEach(["ann", "bob", "eve"], (name) => People.signUp(url, name))
+    yield* Effect.all([People.at(ann).follow(bob.id), People.at(bob).follow(eve.id)])
+    for (let i = 0; i < 39; i++) yield* People.at(bob).post(`Post ${i}`)
+    yield* eventually(sql`SELECT FROM outbox`, (rows) => rows.length === 0)
+    const cost = Effect.fnUntraced(function*(width) {
+      yield* sql`DELETE FROM markers`
+      yield* readLog(front)
+      skip(3 * 3_600_000)
+      yield* readLog(front)
+      sent.length = 0
+      // Totals, trends and the visitors' start page are the same for everybody.
+      yield* Effect.promise(() => fetch(url).then((response) => response.text()))
+      const shared = new Set(sent)
+      const { place, requests } = yield* Effect.promise(() => read({ browser, url }, ann, width))
+      yield* eventually(sql`SELECT FROM markers WHERE last_read_id = ${BigInt(place)}`, (rows) => rows.length === 1)
+      return { requests, statements: sent.filter((text) => !shared.has(text)).length }
+    })
+    yield* cost(desk)
+    assert.deepStrictEqual(
+      { desk: yield* cost(desk), phone: yield* cost(phone) },
+      { desk: { requests: 12, statements: 10 }, phone: { requests: 10, statements: 7 } }
+    )
   }), 300_000)

@@ -11,11 +11,11 @@ import { existsSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
 import type { RetryPolicy } from "../dependencies/AwaitDependency.ts"
+import * as CacheSizes from "../dependencies/CacheSizes.ts"
 import type { MediaPlace } from "../dependencies/MediaStorage.ts"
 import type * as Storage from "../dependencies/Storage.ts"
 import * as Keys from "../secrets/Keys.ts"
 import type { Knobs, Member } from "../sharding/ShardingSettings.ts"
-import * as CacheSizes from "./CacheSizes.ts"
 import { bucket } from "./DeriveBucket.ts"
 import { instanceSettings } from "./InstanceSettings.ts"
 import { version } from "./Version.ts"
@@ -251,8 +251,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
     ...defaultLimits,
     ...cacheLimits(configuration),
     ...CacheSizes.of(
-      configuration.cacheMegabytesMax ?? CacheSizes.defaultMegabytes(),
-      configuration.topology !== undefined
+      configuration.cacheMegabytesMax ?? CacheSizes.defaultMegabytes()
     ),
     ...waitLimit(configuration),
     ...clientLimits(configuration),

@@ -294,7 +294,7 @@ export const serve = (
     const listeners = [...features.listeners, AccountChanges.derivedListener(deps), live.listener]
     yield* Invalidations.listen(deps.bus, listeners.map(ChangeLog.sparedInOutages(renewal)))
     yield* Invalidations.revalidateWhenProcessesEnd(endedProcesses, { revalidatePosts: revalidate })
-    yield* ChangeLog.follow(yield* InstanceStore, renewal, listeners)
+    yield* ChangeLog.follow(yield* InstanceStore, renewal, listeners, limits.changeLogMillis)
     yield* SignedUrlExpiry.start(instance.mediaLinks, deps.hydration)
     yield* CacheAudit.start(renewal, overload.isSaving, limits)
     // Streams close first. That takes seconds, and they need invalidations until then.

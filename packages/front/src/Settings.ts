@@ -180,6 +180,8 @@ export interface FrontLimits {
   readonly drainMillis: number
   readonly readMillisMax: number
   readonly writeMillisMax: number
+  /** Time between two reads of the change log. */
+  readonly changeLogMillis: number
   readonly tokensCached: number
   readonly tokenMillis: number
   readonly postCacheBytes: number
@@ -283,6 +285,7 @@ export const defaultLimits: FrontLimits = {
   drainMillis: 5_000,
   readMillisMax: 5_000,
   writeMillisMax: 10_000,
+  changeLogMillis: 1_000,
   tokensCached: 100_000,
   tokenMillis: 30_000,
   postCacheBytes: 128 * 1024 * 1024,

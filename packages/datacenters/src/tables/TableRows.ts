@@ -79,7 +79,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TableRows => {
       SELECT attname::text FROM pg_attribute
       WHERE attrelid = to_regclass(quote_ident(name)) AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
     ) AS columns, EXISTS (
-      SELECT FROM pg_trigger WHERE tgrelid = to_regclass(quote_ident(name)) AND tgfoid <> 'replicated_changed'::regproc
+      SELECT FROM pg_trigger WHERE tgrelid = to_regclass(quote_ident(name))
+        AND tgfoid NOT IN ('replicated_changed'::regproc, 'cached_row_changed'::regproc)
     ) AS "hasTriggers" FROM replicated_tables WHERE name = ${name}`
 
   const changes = Effect.fnUntraced(function*(name: string, after: string) {

@@ -3,17 +3,17 @@
  * also has what a lost message, a command or plain SQL has changed.
  */
 import * as Jobs from "@rookery/observe/internal/Jobs"
-import type { Changes, Position } from "@rookery/store/internal/cache/CacheChanges"
-import type { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
+import type { CacheChanges, InstanceStore, LogPosition } from "@rookery/store/internal/instance/InstanceStore"
 import { Effect, type Scope } from "effect"
 import type { Listener } from "./Invalidations.ts"
 import type { Renewal } from "./Renewal.ts"
 
-const everyMillis = 1_000
+/** After so long without a read, the log can no longer show a change within 3 s. */
+const lateMillis = 2_000
 
 const apply = (
   to: Listener,
-  { account, all, bulk, counters, post, token, usernames, viewer }: Changes["keys"]
+  { account, all, bulk, counters, post, token, usernames, viewer }: CacheChanges["keys"]
 ): void => {
   if (all) return to.clear()
   if (bulk) to.Imported?.({ _tag: "Imported" })
@@ -30,7 +30,7 @@ export const sparedInOutages = (renewal: Renewal) => (listener: Listener): Liste
   listener.isLogged !== true ? listener : {
     ...listener,
     onOutage: () => {
-      if (performance.now() - renewal.renewedAt > 2 * everyMillis) (listener.onOutage ?? listener.clear)()
+      if (performance.now() - renewal.renewedAt > lateMillis) (listener.onOutage ?? listener.clear)()
     }
   }
 
@@ -38,9 +38,10 @@ export const sparedInOutages = (renewal: Renewal) => (listener: Listener): Liste
 export const follow = (
   store: Pick<InstanceStore["Service"], "cacheChanges">,
   renewal: Renewal,
-  listeners: ReadonlyArray<Listener>
+  listeners: ReadonlyArray<Listener>,
+  everyMillis: number
 ): Effect.Effect<void, never, Scope.Scope> => {
-  let position: Position | undefined
+  let position: LogPosition | undefined
   const read = Effect.suspend(() => {
     const began = performance.now()
     return Effect.map(store.cacheChanges(position), (changes) => {

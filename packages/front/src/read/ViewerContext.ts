@@ -174,6 +174,7 @@ export const make = (
         name: "relations",
         isSame: (cached, loaded) => Effect.succeed(isDeepStrictEqual(comparable(cached), comparable(loaded)))
       },
+      refreshesAhead: true,
       missingMillis: () => 0,
       slots: SlotAllocator.ofIds,
       batchMax: viewersPerQuery,

@@ -3,11 +3,10 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
+import { readLog, skippingClock, wrongEntries } from "@rookery/testkit/internal/caches/Caches"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { drain } from "../fixtures/Background.ts"
-import { readLog, wrongEntries } from "../fixtures/Caches.ts"
-import { skippingClock } from "../fixtures/Clock.ts"
 import { eventually, withFront, withFronts } from "../fixtures/FrontFixture.ts"
 
 const hour = 3_600_000
@@ -160,7 +159,7 @@ it.live("the audit runs in the background", () =>
       yield* sql`UPDATE authors SET statuses = 7`
       yield* eventually(shown, ({ account }) => account.statuses_count === 7)
     }),
-    { limits: { homeCheckMillis: 20, homeSettleMillis: 1_200, accountMillis: hour } }
+    { limits: { changeLogMillis: 100, homeCheckMillis: 20, homeSettleMillis: 1_200, accountMillis: hour } }
   ))
 
 it.live("a cached account gets new signed URLs when the signatures change", () =>

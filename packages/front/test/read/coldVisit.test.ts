@@ -1,10 +1,10 @@
 /** Holds the statements of a visit by somebody of whom the front has nothing in memory. One more needs a reason. */
 import { assert, it } from "@effect/vitest"
+import { readLog } from "@rookery/testkit/internal/caches/Caches"
+import * as SentStatements from "@rookery/testkit/internal/caches/SentStatements"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { readLog } from "../fixtures/Caches.ts"
 import { eventually, withFronts } from "../fixtures/FrontFixture.ts"
-import * as SentStatements from "../fixtures/SentStatements.ts"
 
 /** Nothing expires or checks a home timeline meanwhile, however slow the machine is. */
 const limits = { accountMillis: 600_000, tokenMillis: 600_000, homeCheckMillis: 600_000 }

@@ -1,12 +1,11 @@
 /** Holds the statements of a visit by somebody who was here three hours ago. One more needs a reason. */
 import { assert, it } from "@effect/vitest"
+import { readLog, skippingClock } from "@rookery/testkit/internal/caches/Caches"
+import * as SentStatements from "@rookery/testkit/internal/caches/SentStatements"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { drain } from "../fixtures/Background.ts"
-import { readLog } from "../fixtures/Caches.ts"
-import { skippingClock } from "../fixtures/Clock.ts"
 import { withFront } from "../fixtures/FrontFixture.ts"
-import * as SentStatements from "../fixtures/SentStatements.ts"
 
 /** The runner must not take the jump of the clock for a pause of its process. */
 const entities = { pauseMaxMillis: Number.MAX_SAFE_INTEGER }

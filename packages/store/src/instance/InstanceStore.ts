@@ -16,6 +16,7 @@ import * as RoleWrites from "../moderation/sanctions/RoleWrites.ts"
 import * as Secrets from "../secrets/Secrets.ts"
 import * as DoctorKey from "./DoctorKey.ts"
 
+export type { Changes as CacheChanges, Position as LogPosition } from "../cache/CacheChanges.ts"
 export type { Change as MailServerChange, MailServer } from "../mail/MailServerRows.ts"
 /** No secret may begin with it. */
 export { mark as encryptedMark } from "../secrets/Keyring.ts"

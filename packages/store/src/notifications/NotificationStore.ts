@@ -29,6 +29,7 @@ import type { GroupCounts, NotificationFilter, NotificationGroup, NotificationRo
 import * as PageSearch from "./PageSearch.ts"
 
 export * from "./NotificationTypes.ts"
+export type { Query as PageQuery } from "./PageSearch.ts"
 
 export const make = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient

@@ -33,13 +33,19 @@ const scannedMax = 1_000
 /** So many of a reply's first likes, and of its last, are checked for newcomers. */
 const sampleSize = 50
 
+/** Accounts that are older than all suspended ones need no lookup. Postgres finds that bound once for a statement. */
+const isActive = (account: string): string =>
+  `CASE WHEN ${account} >= (SELECT min(account) FROM authors WHERE disabled) THEN NOT ${
+    isSuspended(account)
+  } ELSE true END`
+
 const answers = (sql: SqlClient.SqlClient, post: PostId, author: AccountId) => sql`
   SELECT id, 'answer' AS reason, 0 AS likes FROM (
     SELECT id, reply_to_author ${repliesBy(sql, author, post, sql`id >= ${floorOf(post)}`)} LIMIT ${writtenMax}
-  ) written WHERE reply_to_author <> ${author} AND NOT ${sql.literal(isSuspended("reply_to_author"))}
+  ) written WHERE reply_to_author <> ${author} AND ${sql.literal(isActive("reply_to_author"))}
   LIMIT ${candidatesMax.answer}`
 
-const isShown = `deleted_at IS NULL AND NOT ${isSuspended("author")}`
+const isShown = `deleted_at IS NULL AND ${isActive("author")}`
 
 const firstReplies = (sql: SqlClient.SqlClient, post: PostId) => sql`
   SELECT id, author FROM (SELECT id, author, deleted_at ${
@@ -131,6 +137,6 @@ export const forViewer = (
     UNION ALL
     (SELECT id, 'followed', 0 FROM (
       SELECT id, author, reply_to ${repliesBy(sql, followees, post, isLater)} LIMIT ${writtenMax}
-    ) written WHERE reply_to = ${post} AND NOT ${sql.literal(isSuspended("author"))}
+    ) written WHERE reply_to = ${post} AND ${sql.literal(isActive("author"))}
     LIMIT ${candidatesMax.followed})`
 }

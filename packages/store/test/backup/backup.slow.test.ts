@@ -36,7 +36,7 @@ const restore = <E>(
 /** All rows of all tables and partitions, without what a restore changes on purpose. */
 const contents = Effect.gen(function*() {
   const tables = yield* values(
-    "SELECT tablename::text FROM pg_tables WHERE schemaname = 'public' AND tablename <> 'cluster_settings' ORDER BY 1"
+    "SELECT tablename::text FROM pg_tables WHERE schemaname = 'public' AND tablename NOT IN ('cache_changes', 'cluster_settings') ORDER BY 1"
   )
   return yield* Effect.forEach(
     tables.map(String),

@@ -6,9 +6,9 @@ import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
 import type {
   NotificationFilter,
   NotificationRow,
-  NotificationStore
+  NotificationStore,
+  PageQuery
 } from "@rookery/store/internal/notifications/NotificationStore"
-import type { Query } from "@rookery/store/internal/notifications/PageSearch"
 import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
@@ -122,7 +122,7 @@ export const show = (
 export const unread = (
   deps: NotificationDeps,
   viewer: Account,
-  read: (query: Query) => Effect.Effect<ReadonlyArray<NotificationRow>, StoreError>,
+  read: (query: PageQuery) => Effect.Effect<ReadonlyArray<NotificationRow>, StoreError>,
   limit: number
 ): Effect.Effect<number, StoreError> =>
   Counts.ofList(

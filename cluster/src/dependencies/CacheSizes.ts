@@ -28,11 +28,10 @@ type Sizes = Pick<
 >
 
 /** Posts and accounts get most, since a page that lacks one of them needs a statement. */
-export const of = (megabytes: number, hasRemotePosts: boolean): Sizes => {
+export const of = (megabytes: number): Sizes => {
   const percent = (share: number): number => Math.floor(megabytes * megabyte * share / 100)
   return {
-    // Remote posts have a second cache of this size.
-    postCacheBytes: percent(hasRemotePosts ? 25 : 50),
+    postCacheBytes: percent(50),
     accountCacheBytes: percent(17),
     // For each of three caches.
     viewerCacheBytes: percent(5),

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import * as CacheSizes from "../../src/programs/CacheSizes.ts"
+import * as CacheSizes from "../../src/dependencies/CacheSizes.ts"
 
 const gigabyte = 2 ** 30
 
@@ -12,9 +12,9 @@ it.each([[1, 0.5, 0.25, 64], [1, 4, 2, 512], [4, 4, 2, 128], [1, 64, 4, 1_024]])
     )
 )
 
-it.each([1, 2])("the caches add up to the setting, with %i caches of posts", (postCaches) => {
-  const sizes = CacheSizes.of(1_024, postCaches === 2)
-  const sum = postCaches * sizes.postCacheBytes + sizes.accountCacheBytes + 3 * sizes.viewerCacheBytes +
+it("the caches add up to the setting", () => {
+  const sizes = CacheSizes.of(1_024)
+  const sum = sizes.postCacheBytes + sizes.accountCacheBytes + 3 * sizes.viewerCacheBytes +
     600 * sizes.tokensCached + sizes.listFeedBytes + sizes.authorPageBytes
   assert.closeTo(sum, gigabyte, 1_000)
 })
