@@ -1,5 +1,6 @@
 /** Divides `CACHE_MEGABYTES_MAX` among the caches of a front. */
-import type { FrontLimits } from "@rookery/front/internal/Settings"
+import { defaultLimits, type FrontLimits } from "@rookery/front/internal/Settings"
+import { Record } from "effect"
 import { totalmem } from "node:os"
 import { getHeapStatistics } from "node:v8"
 
@@ -19,7 +20,7 @@ const ownMemory = (): Memory => ({
 })
 
 /** Leaves room for the garbage collector, and for a runner and Postgres on the same machine. */
-export const defaultMegabytes = (fronts = 1, { heap, total }: Memory = ownMemory()): number =>
+export const defaultMegabytes = (fronts: number, { heap, total }: Memory): number =>
   Math.ceil(Math.min(total / 8 / fronts, heap / 4) / megabyte)
 
 type Sizes = Pick<
@@ -32,11 +33,15 @@ export const of = (megabytes: number): Sizes => {
   const percent = (share: number): number => Math.floor(megabytes * megabyte * share / 100)
   return {
     postCacheBytes: percent(50),
-    accountCacheBytes: percent(17),
-    // For each of three caches.
-    viewerCacheBytes: percent(5),
+    accountCacheBytes: percent(16),
+    // For followees and for interactions, and twice for relations.
+    viewerCacheBytes: percent(4),
     tokensCached: Math.floor(percent(10) / tokenBytes),
     listFeedBytes: percent(6),
     authorPageBytes: percent(2)
   }
 }
+
+/** No cache is smaller than its fixed size up to 0.8, which existing servers rely on. */
+export const byDefault = (fronts: number, memory: Memory = ownMemory()): Sizes =>
+  Record.map(of(defaultMegabytes(fronts, memory)), (size, name) => Math.max(size, defaultLimits[name]))

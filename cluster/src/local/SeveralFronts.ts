@@ -11,7 +11,6 @@ import { Effect, Schedule, Schema, Scope } from "effect"
 import { join } from "node:path"
 import { isatty } from "node:tty"
 import { AdminError } from "../admin/AdminError.ts"
-import * as CacheSizes from "../dependencies/CacheSizes.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
 import * as Derive from "../programs/Derive.ts"
 import { CannotListen } from "../programs/ListenError.ts"
@@ -95,10 +94,9 @@ export const serve = Effect.fnUntraced(function*(given: Configuration, options: 
   const isPretty = Logs.isPretty({ format: given.logFormat, level: given.logLevel, isTerminal: isatty(1) })
   const env = {
     ...yield* startServers(configuration, supervision),
-    [ServerDefaults.partOfServer]: "true",
+    [ServerDefaults.partOfServer]: `${fronts}`,
     DATABASE_URL: postgresUrl,
     DATA_DIR: dataDir,
-    CACHE_MEGABYTES_MAX: `${configuration.cacheMegabytesMax ?? CacheSizes.defaultMegabytes(fronts)}`,
     TOPOLOGY: configuration.topology,
     PORT: `${port}`,
     RUNNER_HOST: "127.0.0.1",

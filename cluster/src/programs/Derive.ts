@@ -250,9 +250,9 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   limits: {
     ...defaultLimits,
     ...cacheLimits(configuration),
-    ...CacheSizes.of(
-      configuration.cacheMegabytesMax ?? CacheSizes.defaultMegabytes()
-    ),
+    ...configuration.cacheMegabytesMax === undefined
+      ? CacheSizes.byDefault(1)
+      : CacheSizes.of(configuration.cacheMegabytesMax),
     ...waitLimit(configuration),
     ...clientLimits(configuration),
     shutdownDelayMillis: configuration.shutdownDelayMillis,

@@ -1,10 +1,11 @@
 /** How the fronts of `rookery start` differ from those of a cluster, in one process and with `--fronts`. */
 import type { Configuration } from "@rookery/config/internal/Load"
 import type { FrontSettings } from "@rookery/front/internal/Settings"
+import * as CacheSizes from "../dependencies/CacheSizes.ts"
 import * as Derive from "./Derive.ts"
 import * as PushTokenSecret from "./PushTokenSecret.ts"
 
-/** `rookery start --fronts` sets this variable for its runner and fronts. */
+/** `rookery start --fronts` sets this variable for its runner and fronts, to the number of fronts. */
 export const partOfServer = "ROOKERY_PART_OF_SERVER"
 
 export const isPartOfServer: boolean = process.env[partOfServer] !== undefined
@@ -16,5 +17,11 @@ export const isPartOfServer: boolean = process.env[partOfServer] !== undefined
 export const front = (configuration: Configuration, frontId: string): FrontSettings => {
   const passwordGrant = configuration.passwordGrant ?? true
   const derived = Derive.front({ ...configuration, passwordGrant, shutdownDelayMillis: 0 }, frontId)
-  return { ...derived, pushTokenSecret: derived.pushTokenSecret ?? PushTokenSecret.inFolder(configuration.dataDir) }
+  const fronts = Number(process.env[partOfServer]) || 1
+  const limits = { ...derived.limits, ...configuration.cacheMegabytesMax === undefined && CacheSizes.byDefault(fronts) }
+  return {
+    ...derived,
+    limits,
+    pushTokenSecret: derived.pushTokenSecret ?? PushTokenSecret.inFolder(configuration.dataDir)
+  }
 }

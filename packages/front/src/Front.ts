@@ -27,6 +27,7 @@ import * as ChangeLog from "./cache/ChangeLog.ts"
 import * as Invalidations from "./cache/Invalidations.ts"
 import * as OwnWrites from "./cache/OwnWrites.ts"
 import * as Renewal from "./cache/Renewal.ts"
+import * as UncertainWrites from "./cache/UncertainWrites.ts"
 import * as WatchedTables from "./cache/WatchedTables.ts"
 import * as PartialAnswers from "./datacenters/PartialAnswers.ts"
 import type { Deps } from "./Deps.ts"
@@ -256,7 +257,8 @@ export const serve = (
     const services = yield* Effect.context<never>()
     const forwarder = AppRouting.addTo(others.forwarder, deps.tokens.grants, others.registry.appCells, services)
     const shareOf = RouteShares.make(limits, isWarmingUp)
-    const router = yield* makeRouter(features, overload, shareOf, others)
+    const routes = features.routes.map(yield* UncertainWrites.start(deps))
+    const router = yield* makeRouter({ ...features, routes }, overload, shareOf, others)
     const record = RequestLog.make({ accessLog: settings.accessLog, router, peers, addressOf, isStream, run })
     const handle = RequestHandler.make({
       forwarder,

@@ -191,7 +191,7 @@ export interface FrontLimits {
   /** Size of the cache of lists and the newest posts of their members. */
   readonly listFeedBytes: number
   readonly accountCacheBytes: number
-  /** Size of each cache about viewers: their relations, followees and interactions. */
+  /** Size of the caches of viewers' followees and interactions. That of their relations is twice as large. */
   readonly viewerCacheBytes: number
   /** This, `tokenMillis` and `postMillis` are lifetimes since an entry's load or last renewal (cache/Renewal.ts). */
   readonly accountMillis: number

@@ -41,3 +41,11 @@ test.each(["visibilitychange", "pagehide", "blur"])("%s sends the place until th
   }
   expect(sent).toEqual(["2", "2"])
 })
+
+test("a marker that failed long ago is not sent over another device's", async () => {
+  const { note, sent } = setUp(1)
+  note("1")
+  await vi.advanceTimersByTimeAsync(3_600_000)
+  window.dispatchEvent(new Event("blur"))
+  expect(sent).toEqual(["1"])
+})

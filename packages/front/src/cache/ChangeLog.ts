@@ -13,15 +13,15 @@ const lateMillis = 2_000
 
 const apply = (
   to: Listener,
-  { account, all, bulk, counters, post, token, usernames, viewer }: CacheChanges["keys"]
+  { account, all, counters, post, renamed, token, usernames, viewer }: CacheChanges["keys"]
 ): void => {
   if (all) return to.clear()
-  if (bulk) to.Imported?.({ _tag: "Imported" })
+  if (renamed) to.onRenamed?.()
   if (account) to.AccountChanged?.({ _tag: "AccountChanged", accountIds: account })
   if (viewer) to.RelationChanged?.({ _tag: "RelationChanged", accountIds: viewer })
   if (post) to.PostChanged?.({ _tag: "PostChanged", postIds: post, by: [] })
   if (counters) to.onCounters?.(counters)
-  if (usernames) to.onUsernames?.()
+  if (usernames) to.onUsernames?.(usernames)
   token?.forEach((tokenHash) => to.TokenRevoked?.({ _tag: "TokenRevoked", tokenHash }))
 }
 

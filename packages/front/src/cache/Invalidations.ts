@@ -22,7 +22,8 @@ export type Listener =
     readonly isLogged?: boolean
     /** Kinds of the change log for which the bus has no message (store/cache/CacheChanges.ts). */
     readonly onCounters?: (accountIds: ReadonlyArray<string>) => void
-    readonly onUsernames?: () => void
+    readonly onUsernames?: (buckets: ReadonlyArray<string>) => void
+    readonly onRenamed?: () => void
   }
 
 type Listeners = ReadonlyArray<Listener>

@@ -1,6 +1,7 @@
 /** Accounts as JSON that is the same for every viewer. They are cached separately from posts. */
 import { type AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Limits from "@rookery/domain/internal/Limits"
 import { isVisibleToAnyone, type Post } from "@rookery/domain/internal/posts/Post"
 import * as IdIndex from "@rookery/domain/internal/structures/IdIndex"
 import type { AccountRow, AccountStore } from "@rookery/store/internal/accounts/AccountStore"
@@ -14,13 +15,16 @@ import * as AccountJson from "../features/accounts/AccountJson.ts"
 import type { Addresses } from "../http/Addresses.ts"
 import type { FrontSettings } from "../Settings.ts"
 import * as JsonBytes from "./json/JsonBytes.ts"
+import * as ProfileNames from "./ProfileNames.ts"
 
 export interface RenderedAccount {
   readonly row: AccountRow
   /** UTF-8 JSON, with one character for each byte. */
   readonly json: string
-  /** Whether the profile has an `@`, and so depends on which usernames exist. */
-  readonly hasNames?: boolean
+  /** The buckets of the names in the profile (ProfileNames.ts). */
+  readonly names?: ReadonlyArray<string> | undefined
+  /** The loaded row may have included a post that was counted afterwards, since their times are from two clocks. */
+  readonly mayBeMiscounted?: boolean
   /** The newest posts that were added to the counter since the load. A front may hear of a post twice. */
   readonly countedPosts?: ReadonlyArray<bigint>
 }
@@ -31,13 +35,10 @@ const loadsMax = 1
 
 const countedPostsMax = 8
 
-const hasAtSign = (text: string): boolean => text.includes("@") || text.includes("\uff20")
-
 const render = (row: AccountRow, addresses: Addresses): RenderedAccount => {
   JsonBytes.begin()
   JsonBytes.json(JSON.stringify(AccountJson.entity(row, addresses)))
-  const hasNames = hasAtSign(row.note) || row.fields.some(({ name, value }) => hasAtSign(name + value))
-  return { row, json: JsonBytes.finish(), hasNames }
+  return { row, json: JsonBytes.finish(), names: ProfileNames.bucketsOf(row) }
 }
 
 /**
@@ -57,6 +58,7 @@ const withCounted = (
     ...account,
     row: { ...row, statuses, lastStatusAt },
     json: AccountJson.withStatuses(json, statuses, lastStatusAt),
+    mayBeMiscounted: account.mayBeMiscounted ?? lastStatusAt - (row.lastStatusAt ?? 0) <= Limits.clockSkewMillisMax,
     countedPosts: [...countedPosts, post].slice(-countedPostsMax)
   }
 }
@@ -76,8 +78,8 @@ export interface RenderedAccounts extends LoadingCache.LoadingCache<number, Rend
   readonly invalidateId: (id: bigint) => void
   /** Adds a new post to its author's counter, or drops the account. */
   readonly countPost: (author: bigint, post: bigint, isOpen: boolean | undefined) => void
-  /** Stops renewing the cached profiles that may link to others, so that they expire. `revalidate` does so for all. */
-  readonly revalidateNames: () => void
+  /** Stops renewing the cached profiles with these names, so that they expire. `revalidate` does so for all. */
+  readonly revalidateNames: (buckets: ReadonlyArray<string>) => void
   /** Returns the accounts that exist, by id. */
   readonly byIds: (ids: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyMap<AccountId, RenderedAccount>, StoreError>
 }
@@ -104,7 +106,7 @@ export const make = (
     const loadsById = SideLoads.make<bigint>()
 
     /** Entries that were loaded before these times are not renewed. */
-    const renewedFrom = { all: Number.NEGATIVE_INFINITY, withNames: Number.NEGATIVE_INFINITY }
+    const renewedFrom = { all: Number.NEGATIVE_INFINITY, byName: new Map<string, number>() }
 
     const indexRows = (rows: ReadonlyArray<AccountRow>): void => {
       if (numbers.size() > 2 * cache.size() + staleNumbersMax) {
@@ -130,8 +132,9 @@ export const make = (
       renewed: {
         name: "accounts",
         // The counters of a remote account come from its datacenter.
-        covers: ({ hasNames, row }, loadedAt) =>
-          !row.remote && loadedAt > renewedFrom.all && (!hasNames || loadedAt > renewedFrom.withNames),
+        covers: ({ mayBeMiscounted, names, row }, loadedAt) =>
+          !row.remote && loadedAt > renewedFrom.all && mayBeMiscounted !== true &&
+          names?.some((bucket) => loadedAt <= (renewedFrom.byName.get(bucket) ?? 0)) !== true,
         isSame: (cached, loaded) => Effect.succeed(isDeepStrictEqual(comparable(cached), comparable(loaded))),
         describe: ({ row }) => String(row.id)
       },
@@ -166,7 +169,8 @@ export const make = (
       }),
       fillAccountsDuring,
       revalidate: () => void (renewedFrom.all = performance.now() + Revalidation.commitMillis),
-      revalidateNames: () => void (renewedFrom.withNames = performance.now() + Revalidation.commitMillis),
+      revalidateNames: (buckets) =>
+        buckets.forEach((one) => renewedFrom.byName.set(one, performance.now() + Revalidation.commitMillis)),
       countPost: (author, post, isOpen) => {
         loadsById.invalidate(author)
         const no = numbers.get(author)

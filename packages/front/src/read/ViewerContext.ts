@@ -167,7 +167,7 @@ export const make = (
 ): Effect.Effect<ViewerContext & Fillable> =>
   Effect.zipWith(
     LoadingCache.make<AccountId, Known>({
-      bytesMax,
+      bytesMax: 2 * bytesMax,
       sizeOf,
       millis: knownMillis,
       renewed: {

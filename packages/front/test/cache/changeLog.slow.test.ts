@@ -1,8 +1,10 @@
 /** Changes that no message announces reach the caches with the next read of the change log. */
-import { assert, describe, it } from "@effect/vitest"
+import { assert, describe, it, vi } from "@effect/vitest"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
+import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
+import { StoreError } from "@rookery/store/internal/StoreError"
 import { readLog, skippingClock, wrongEntries } from "@rookery/testkit/internal/caches/Caches"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
@@ -175,3 +177,19 @@ it.live("a cached account gets new signed URLs when the signatures change", () =
     }),
     { limits: { homeCheckMillis: hour } }
   ))
+
+it.live("a bookmark shows although its commit got no response", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const skip = yield* skippingClock
+    const { ann, post, shown } = yield* setUp(client)
+    const store = yield* SavedPostStore
+    const { setBookmark } = store
+    const lost = new StoreError({ operation: "setBookmark", cause: new Error("connection reset") })
+    vi.spyOn(store, "setBookmark").mockImplementationOnce((...all) =>
+      Effect.andThen(setBookmark(...all), Effect.fail(lost))
+    )
+    assert.isAtLeast((yield* client.call("POST", `/api/v1/statuses/${post.id}/bookmark`, ann)).status, 500)
+    assert.isFalse((yield* shown).bookmarked)
+    skip(21_000)
+    yield* eventually(shown, ({ bookmarked }) => bookmarked)
+  })))

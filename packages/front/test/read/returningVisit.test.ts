@@ -29,8 +29,15 @@ it.live("a returning reader loads only what is new, also beside a member who cha
       const [first, second] = yield* Effect.forEach(["one", "two"], (text) => client.post(bob, text))
       yield* act(ann, `statuses/${first.id}/favourite`)
       yield* client.post(ann, "see you")
+      yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", {
+        token: bob.token,
+        json: { note: "bob@example.org" }
+      })
+      yield* sql`UPDATE authors SET last_status_at = last_status_at - interval '3 hours'`
+      yield* sql`SELECT FROM log_cache_change('all', '')`
       yield* cost(...home)
 
+      yield* client.ok("POST", "/api/x/groups", { token: eve.token, json: { username: "club" } })
       for (const verb of ["follow", "mute", "block", "unblock"]) yield* act(eve, `accounts/${fay.id}/${verb}`)
       yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: eve.token, json: { note: "new" } })
       yield* client.ok("DELETE", `/api/v1/statuses/${(yield* client.post(eve, "gone")).id}`, eve)

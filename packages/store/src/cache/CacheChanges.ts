@@ -13,10 +13,10 @@ export type Kind =
   | "post"
   /** The hash of a token that has no account. */
   | "token"
-  /** Without a key: an account has appeared or disappeared, so a name in any profile may link differently. */
+  /** The hash bucket of a username that has appeared or disappeared. */
   | "usernames"
-  /** Without a key: any post or account may have changed, as in an import. Nobody's access has. */
-  | "bulk"
+  /** Without a key: a username has changed, and with it the URLs of that account's posts. */
+  | "renamed"
   /** Without a key: anything may have changed. */
   | "all"
 

@@ -126,3 +126,6 @@ BEGIN
   RETURN NULL;
 END $function$;
 CREATE TRIGGER cached_viewer AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION cached_group_arrived();
+
+-- Logs the bucket of a username that has appeared or disappeared (ProfileNames.ts). The name itself must not outlast its account.
+CREATE FUNCTION cached_username_changed

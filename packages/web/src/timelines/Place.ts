@@ -40,6 +40,9 @@ const restMillis = 10_000
 /** During steady scrolling, the wait starts again only for so long, in milliseconds. */
 const postponedMillisMax = 60_000
 
+/** An older place is not sent, since it could replace a later one of another device. In milliseconds. */
+const ageMillisMax = 120_000
+
 /** Events of the window. Safari may close a tab without `visibilitychange`. */
 const leaving = ["visibilitychange", "pagehide", "blur"]
 
@@ -67,8 +70,8 @@ export const makeNote = (api: Api, account: string) => {
     unsentSince = Infinity
     unsent.delete(account)
     // Another tab may have a later place. After a log-out there is none.
-    const { post } = localPlace(account)
-    if (post === undefined) return
+    const { at = 0, post } = localPlace(account)
+    if (post === undefined || Date.now() - at > ageMillisMax) return
     sending = api.v1.markers.create({ home: { lastReadId: post } }, { requestInit: { keepalive: true } })
       .catch(() => unsent.set(account, send))
   }

@@ -43,6 +43,6 @@ export const derivedListener = ({ hydration }: Pick<Deps, "hydration">): Invalid
     accountIds.forEach((id, i) => hydration.countPost(BigInt(id), BigInt(postIds?.[i] ?? 0), areOpen?.[i])),
   Imported: () => hydration.revalidateAccounts(),
   onCounters: (accountIds) => accountIds.forEach((id) => hydration.dropAccount(BigInt(id))),
-  onUsernames: () => hydration.revalidateNames(),
+  onUsernames: (buckets) => hydration.revalidateNames(buckets),
   clear: () => hydration.clear()
 })

@@ -19,7 +19,6 @@ export const listener = (
   },
   FiltersChanged: ({ accountIds }) => accountIds.forEach((id) => sendFiltersChanged(BigInt(id))),
   TokenRevoked: ({ tokenHash }) => check.ofToken(tokenHash),
-  isLogged: true,
   onOutage: () => check.all(),
   clear: () => {
     lists.reload()

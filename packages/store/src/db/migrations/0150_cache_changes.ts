@@ -10,8 +10,7 @@ const anyWrite = "INSERT OR UPDATE OR DELETE"
 /** The table, its events, the kind of change, the columns with the keys, and a condition. */
 const logged: ReadonlyArray<readonly [string, string, string, ReadonlyArray<string>, string?]> = [
   ["accounts", "UPDATE OR DELETE", "account", ["id"]],
-  ["accounts", "INSERT OR DELETE", "usernames", []],
-  ["accounts", "UPDATE OF username", "bulk", [], "OLD.username <> NEW.username AND NOT NEW.remote"],
+  ["accounts", "UPDATE OF username", "renamed", [], "OLD.username <> NEW.username AND NOT NEW.remote"],
   ["account_roles", anyWrite, "account", ["account"]],
   ["restrictions", anyWrite, "account", ["account"]],
   ["sign_ups", "UPDATE OR DELETE", "account", ["account"]],
@@ -115,6 +114,13 @@ BEGIN
   END IF;
   RETURN NULL;
 END $$`,
+  `CREATE FUNCTION cached_username_changed() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  IF current_setting('rookery.importing', true) = 'on' THEN RETURN NULL; END IF;
+  PERFORM log_cache_change('usernames', left(encode(sha256(convert_to(name, 'UTF8')), 'hex'), 3))
+  FROM unnest(ARRAY[OLD.username_key, nullif(NEW.username_key, OLD.username_key)]) name;
+  RETURN NULL;
+END $$`,
   `CREATE FUNCTION cached_group_arrived() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM log_cache_change('viewer', follower::text) FROM follows WHERE followee = NEW.account AND active;
@@ -124,7 +130,8 @@ END $$`,
     EXECUTE FUNCTION cached_post_changed()`,
   `CREATE TRIGGER cached_username AFTER UPDATE OF username_key, disabled_at ON accounts FOR EACH ROW
     WHEN (OLD.username_key <> NEW.username_key OR OLD.disabled_at IS DISTINCT FROM NEW.disabled_at)
-    EXECUTE FUNCTION cached_row_changed('usernames')`,
+    EXECUTE FUNCTION cached_username_changed()`,
+  "CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_username_changed()",
   "CREATE TRIGGER cached_viewer AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION cached_group_arrived()",
   "CREATE TRIGGER cached_all AFTER TRUNCATE ON oauth_tokens EXECUTE FUNCTION cached_row_changed('all')",
   ...logged.map((
