@@ -76,9 +76,7 @@ BEGIN
 END $function$;
 CREATE TRIGGER cached_account AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
 CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'id');
-CREATE TRIGGER cached_bulk AFTER UPDATE OF username ON accounts FOR EACH ROW WHEN (old.username <> new.username AND NOT new.remote) EXECUTE FUNCTION cached_row_changed('bulk');
-CREATE TRIGGER cached_username AFTER UPDATE OF username_key, disabled_at ON accounts FOR EACH ROW WHEN (old.username_key <> new.username_key OR old.disabled_at IS DISTINCT FROM new.disabled_at) EXECUTE FUNCTION cached_row_changed('usernames');
-CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_row_changed('usernames');
+CREATE TRIGGER cached_renamed AFTER UPDATE OF username ON accounts FOR EACH ROW WHEN (old.username <> new.username AND NOT new.remote) EXECUTE FUNCTION cached_row_changed('renamed');
 CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON app_accounts FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
 CREATE TRIGGER cached_counters AFTER UPDATE OF followers, followers_elsewhere ON authors FOR EACH ROW WHEN (NOT is_remote(new.account)) EXECUTE FUNCTION cached_row_changed('counters', 'account');
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account', 'target');
@@ -128,4 +126,15 @@ END $function$;
 CREATE TRIGGER cached_viewer AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION cached_group_arrived();
 
 -- Logs the bucket of a username that has appeared or disappeared (ProfileNames.ts). The name itself must not outlast its account.
-CREATE FUNCTION cached_username_changed
+CREATE FUNCTION cached_username_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF current_setting('rookery.importing', true) = 'on' THEN RETURN NULL; END IF;
+  PERFORM log_cache_change('usernames', left(encode(sha256(convert_to(name, 'UTF8')), 'hex'), 3))
+  FROM unnest(ARRAY[OLD.username_key, nullif(NEW.username_key, OLD.username_key)]) name;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER cached_username AFTER UPDATE OF username_key, disabled_at ON accounts FOR EACH ROW WHEN (old.username_key <> new.username_key OR old.disabled_at IS DISTINCT FROM new.disabled_at) EXECUTE FUNCTION cached_username_changed();
+CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_username_changed();

@@ -148,9 +148,9 @@ CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW WHEN 
 CREATE TRIGGER attribution_changed AFTER UPDATE OF attribution_domains ON accounts FOR EACH ROW WHEN (old.attribution_domains <> new.attribution_domains AND NOT new.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER attribution_removed AFTER DELETE ON accounts FOR EACH ROW WHEN (old.attribution_domains <> '{}'::text[] AND NOT old.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'id');
-CREATE TRIGGER cached_bulk AFTER UPDATE OF username ON accounts FOR EACH ROW WHEN (old.username <> new.username AND NOT new.remote) EXECUTE FUNCTION cached_row_changed('bulk');
-CREATE TRIGGER cached_username AFTER UPDATE OF username_key, disabled_at ON accounts FOR EACH ROW WHEN (old.username_key <> new.username_key OR old.disabled_at IS DISTINCT FROM new.disabled_at) EXECUTE FUNCTION cached_row_changed('usernames');
-CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_row_changed('usernames');
+CREATE TRIGGER cached_renamed AFTER UPDATE OF username ON accounts FOR EACH ROW WHEN (old.username <> new.username AND NOT new.remote) EXECUTE FUNCTION cached_row_changed('renamed');
+CREATE TRIGGER cached_username AFTER UPDATE OF username_key, disabled_at ON accounts FOR EACH ROW WHEN (old.username_key <> new.username_key OR old.disabled_at IS DISTINCT FROM new.disabled_at) EXECUTE FUNCTION cached_username_changed();
+CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_username_changed();
 CREATE TRIGGER group_deleted AFTER DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION group_ended();
 CREATE TRIGGER group_gone AFTER UPDATE OF gone ON accounts FOR EACH ROW WHEN (new.gone AND NOT old.gone) EXECUTE FUNCTION group_ended();
 CREATE TRIGGER group_name_remembered AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION group_name_remembered();
