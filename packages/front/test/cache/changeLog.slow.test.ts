@@ -1,10 +1,9 @@
 /** Changes that no message announces reach the caches with the next read of the change log. */
-import { assert, describe, it, vi } from "@effect/vitest"
+import { assert, describe, it } from "@effect/vitest"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
 import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
-import { StoreError } from "@rookery/store/internal/StoreError"
 import { readLog, skippingClock, wrongEntries } from "@rookery/testkit/internal/caches/Caches"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
@@ -181,13 +180,10 @@ it.live("a cached account gets new signed URLs when the signatures change", () =
 it.live("a bookmark shows although its commit got no response", () =>
   withFront(Effect.fnUntraced(function*(client) {
     const skip = yield* skippingClock
-    const { ann, post, shown } = yield* setUp(client)
-    const store = yield* SavedPostStore
-    const { setBookmark } = store
-    const lost = new StoreError({ operation: "setBookmark", cause: new Error("connection reset") })
-    vi.spyOn(store, "setBookmark").mockImplementationOnce((...all) =>
-      Effect.andThen(setBookmark(...all), Effect.fail(lost))
-    )
+    const { ann, post, shown, sql } = yield* setUp(client)
+    // The commit and the failure, one after the other.
+    yield* (yield* SavedPostStore).setBookmark(BigInt(ann.id), BigInt(post.id), true)
+    yield* sql`ALTER TABLE bookmarks ADD CHECK (false) NOT VALID`
     assert.isAtLeast((yield* client.call("POST", `/api/v1/statuses/${post.id}/bookmark`, ann)).status, 500)
     assert.isFalse((yield* shown).bookmarked)
     skip(21_000)

@@ -37,7 +37,7 @@ it.live("a returning reader loads only what is new, also beside a member who cha
       yield* sql`SELECT FROM log_cache_change('all', '')`
       yield* cost(...home)
 
-      yield* client.ok("POST", "/api/x/groups", { token: eve.token, json: { username: "club" } })
+      yield* client.ok("POST", "/api/x/groups", { token: eve.token, json: { username: "club", visibility: "public" } })
       for (const verb of ["follow", "mute", "block", "unblock"]) yield* act(eve, `accounts/${fay.id}/${verb}`)
       yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: eve.token, json: { note: "new" } })
       yield* client.ok("DELETE", `/api/v1/statuses/${(yield* client.post(eve, "gone")).id}`, eve)
