@@ -84,7 +84,7 @@ export const entriesOf = (
     const lines: Stream.Stream<BackupFile.Line, AdminError | SqlError.SqlError, MediaStore | SqlClient.SqlClient> =
       pool === undefined ? inlineMedia(scan) : poolReferences(pool, scan)
     // The next backup reuses only recorded copies, so a failed backup saves its records too.
-    return lines.pipe(Stream.tapError(() => scan.save), Stream.onEnd(scan.save))
+    return Stream.onExit(lines, () => scan.save)
   }))
   return Stream.succeed(header).pipe(Stream.concat(rows), Stream.concat(hasPictures ? pictures : Stream.empty))
 }

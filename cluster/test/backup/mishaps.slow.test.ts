@@ -63,6 +63,8 @@ it.live("a backup keeps its uploads through outages, unless the bucket is full",
     const failAfter30 = (message) =>
       Effect.flip(server.night(withRoomFor(server, 30, Effect.fail(new AdminError({ message })))))
     for (const refusal of ["507: XMinioStorageFull", "403: QuotaExceeded"]) {
+      yield* failAfter30("the object store did not answer")
+      assert.isNotEmpty(server.pooled())
       yield* failAfter30(`PUT failed with status ${refusal}: `)
       assert.isEmpty(server.pooled())
     }
@@ -73,6 +75,14 @@ it.live("a backup keeps its uploads through outages, unless the bucket is full",
     assert.strictEqual(pool.repaired, 0)
     assert.lengthOf(server.pooled(), 36)
     assert.deepStrictEqual(yield* server.filesIn(address), server.files)
+  }), LIMIT_MS)
+
+it.live("an interrupted backup records its uploads", () =>
+  Effect.gen(function*() {
+    const server = yield* makeServer(pooled)
+    yield* Effect.replicateEffect(server.add(), 31)
+    yield* Effect.exit(server.night(withRoomFor(server, 30, killed)))
+    assert.isAtMost((yield* server.night()).pool.added, 1 + FILES_AT_ONCE)
   }), LIMIT_MS)
 
 it.live(

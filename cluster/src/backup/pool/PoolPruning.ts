@@ -113,12 +113,19 @@ export const afterInterruption = Effect.fnUntraced(function*(destination: Destin
   yield* prune(destination, own, copies.map(({ name }) => name))
 })
 
-/** Deletes all that a backup added before its space ran out, since the database may be on the same disk. */
+/**
+ * Deletes all that this and earlier unfinished backups have added, since the database may be on the same disk. Other
+ * recorded copies stay, in case a stored backup has lost its index.
+ */
 export const afterLackOfSpace = Effect.fnUntraced(
   function*(destination: Destination, own: ReadonlySet<string>, failed: Names.Name) {
     const copies = yield* MediaRecords.copies
-    const earlier = copies.filter(({ key, name }) => name !== PoolNames.nameOf(key, failed))
-    const prunedBackups = yield* prune(destination, own, earlier.map(({ name }) => name))
-    if (prunedBackups.includes(failed.name)) yield* destination.remove(Names.indexFileOf(failed.name))
+    const unstored = new Set((yield* ScheduledBackups.own).filter(({ isStored }) => !isStored).map(({ name }) => name))
+    const attempts = [failed, ...PoolIndex.backupsIn(yield* destination.list).filter(({ name }) => unstored.has(name))]
+    const spared = copies.filter(({ key, name }) => attempts.every((one) => name !== PoolNames.nameOf(key, one)))
+    const prunedBackups = yield* prune(destination, own, spared.map(({ name }) => name))
+    for (const name of prunedBackups.filter((one) => unstored.has(one))) {
+      yield* destination.remove(Names.indexFileOf(name))
+    }
   }
 )
