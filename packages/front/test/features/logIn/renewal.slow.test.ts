@@ -127,6 +127,11 @@ it.live("the cookies of 0.8 are replaced once it has stopped, and every account 
         assert.deepStrictEqual(yield* Effect.forEach(ids, phone.renew), tokens)
       }
       assert.deepStrictEqual(markers().map(({ account }) => account), ids.toReversed())
+
+      yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (10, 'silent', false, '{}')`
+      yield* eventually(levels.allEverywhere("boundCookies"), (all) => !all)
+      yield* phone.post("/log-in/remember", { access_token: tokens[3] })
+      assert.isEmpty(unbound(), "a datacenter that has not answered unbinds nothing")
     }),
     options
   ))

@@ -110,12 +110,15 @@ export const set = Effect.fnUntraced(function*(
   account: string,
   token: string
 ): Effect.fn.Return<SetCookies, StoreError> {
-  const isBound = deps.levels !== undefined && (yield* deps.levels.allEverywhere("boundCookies"))
+  const allCanBind = deps.levels !== undefined && (yield* deps.levels.allEverywhere("boundCookies"))
   const setAt = yield* Clock.currentTimeMillis
-  const others = LoginMarkers.markersIn(headers.cookie).filter((marker) => marker.account !== account)
+  const markers = LoginMarkers.markersIn(headers.cookie)
+  // A new datacenter has no level until it answers, which must not expose the token again.
+  const isBound = allCanBind || markers.some((marker) => marker.isBound)
+  const others = markers.filter((marker) => marker.account !== account)
   return [
     ...cookiesOf(deps, { account, setAt, isBound }, token),
-    ...isBound ? bindSome(deps, headers, others.slice(0, accountsMax - 1)) : [],
+    ...allCanBind ? bindSome(deps, headers, others.slice(0, accountsMax - 1)) : [],
     ...others.length >= accountsMax ? clear(deps, others.at(-1)!.account) : []
   ]
 })
