@@ -50,6 +50,8 @@ export const features = {
   movesReadingState: 4,
   /** Carries out batches that vouch for newcomers, and releases their held posts. */
   vouching: 5,
+  /** Tells a dismissed request's messages from those whose notifications were cleared. */
+  discardedMessages: 5,
   /** Reads login cookies that are limited to the renewal's path. */
   boundCookies: 5,
   /** Indexes words that only an invisible character separates. */

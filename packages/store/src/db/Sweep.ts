@@ -23,7 +23,7 @@ import { sweepMails } from "../mail/MailStore.ts"
 import * as BatchRows from "../moderation/batches/BatchRows.ts"
 import { sweepLeftovers } from "../moderation/Leftovers.ts"
 import { eraseEvidence, releaseCopies } from "../moderation/reports/EvidenceSweep.ts"
-import { holdsMessage } from "../notifications/Holds.ts"
+import { awaitsDecision } from "../notifications/Holds.ts"
 import { hasLocalReposts, removeReposts, repostsPerStep } from "../posts/PostChanges.ts"
 import { sweepRefused } from "../posts/ScheduledPostStore.ts"
 import * as AppDevices from "../push/AppDevices.ts"
@@ -169,7 +169,7 @@ const sweepNotifications = (sql: SqlClient.SqlClient, days: number) =>
     Effect.map(
       sql`
         WITH old AS MATERIALIZED (
-          SELECT account, id, ${sql.literal(holdsMessage)} AS must_stay FROM notifications n
+          SELECT account, id, ${sql.literal(awaitsDecision)} AS must_stay FROM notifications n
           WHERE created_at < now() - ${days}::int * interval '1 day'
           ORDER BY created_at LIMIT ${rowsPerStep} FOR UPDATE SKIP LOCKED
         ), renewed AS (
@@ -183,7 +183,9 @@ const sweepNotifications = (sql: SqlClient.SqlClient, days: number) =>
           WHERE r.account = g.account AND r.from_account = g.from_account AND NOT r.accepted
             AND r.updated_at < now() - ${days}::int * interval '1 day' AND NOT EXISTS (
               SELECT FROM notifications n
-              WHERE n.account = r.account AND n.from_account = r.from_account AND ${sql.literal(holdsMessage)} OFFSET 0)
+              WHERE n.account = r.account AND n.from_account = r.from_account AND ${
+                sql.literal(awaitsDecision)
+              } OFFSET 0)
         )
         SELECT 1 AS one FROM old`,
       (rows) => rows.length

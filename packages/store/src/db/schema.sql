@@ -2372,7 +2372,8 @@ CREATE TABLE sign_up_hold (
   networks cidr[] DEFAULT '{}'::cidr[] NOT NULL,
   actor bigint,
   surge_began_at timestamp with time zone,
-  ends_at timestamp with time zone NOT NULL
+  ends_at timestamp with time zone NOT NULL,
+  prolonged_at timestamp with time zone
 );
 ALTER TABLE sign_up_hold ADD CONSTRAINT sign_up_hold_pkey PRIMARY KEY (single);
 ALTER TABLE sign_up_hold ADD CONSTRAINT sign_up_hold_single_check CHECK (single);

@@ -5,7 +5,7 @@
  */
 import { numberOf } from "@rookery/domain/internal/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
-import { uniqueLookup } from "../db/Lookups.ts"
+import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { isMessage } from "../posts/AudienceSql.ts"
 import { insertConversations, storedAsAccepted } from "../posts/PublishMentionsAndTags.ts"
 
@@ -28,6 +28,11 @@ export const lacksMessage = `(n.kind = ${mention} AND NOT n.discarded AND NOT n.
 
 export const holdsMessage = `(n.filtered AND ${lacksMessage})`
 
+/** No request lists the message of a blocked or suspended sender, so it expires with its notification. */
+export const awaitsDecision = `(${holdsMessage}
+  AND NOT ${hasRow("blocks", "account = n.account AND target = n.from_account")}
+  AND NOT ${hasRow("restrictions", "account = n.from_account AND suspended_at IS NOT NULL")})`
+
 /** Posts that the recipient has subscribed to are never held. */
 export const isHoldable = `(n.kind IN (${filterable.join()}) AND NOT n.filtered AND NOT n.withdrawn
   AND (${numberOf("status")} = ANY(n.merged)) IS NOT TRUE AND n.from_account <> n.account
@@ -46,9 +51,14 @@ const isAmong = (sql: SqlClient.SqlClient, chosen: Statement.Fragment): Statemen
 /**
  * CTEs that move notifications to the requests, and their messages out of the conversations. `chosen` selects
  * `(account, id)`, and `held` has the rows that moved. The message of a deleted conversation is discarded, so that
- * accepting does not restore it. A conversation with several people may still have unread messages.
+ * accepting does not restore it. A conversation with several people may still have unread messages. So may any other
+ * with `leavesUnread`, which says that `chosen` has only some of a sender's unread messages.
  */
-export const hold = (sql: SqlClient.SqlClient, chosen: Statement.Fragment): Statement.Fragment => sql`
+export const hold = (
+  sql: SqlClient.SqlClient,
+  chosen: Statement.Fragment,
+  { leavesUnread = false }: { readonly leavesUnread?: boolean } = {}
+): Statement.Fragment => sql`
     held AS (
       UPDATE notifications n SET filtered = true, discarded = n.discarded OR ${sql.literal(lacksMessage)}
       WHERE ${isAmong(sql, chosen)} AND ${sql.literal(isHoldable)}
@@ -62,10 +72,11 @@ export const hold = (sql: SqlClient.SqlClient, chosen: Statement.Fragment): Stat
         SELECT (SELECT ctid FROM conversation_posts WHERE conversation = h.conversation AND post_id = h.object)
         FROM held h WHERE h.conversation IS NOT NULL))
     ), shortened AS (
-      UPDATE conversations v SET unread = v.unread AND cardinality(v.people) > 1, last_post = (
-        SELECT post_id FROM conversation_posts
-        WHERE conversation = ANY(ARRAY[v.id]) AND post_id <> ALL(ARRAY(SELECT object FROM held WHERE conversation = v.id))
-        ORDER BY conversation DESC, post_id DESC LIMIT 1)
+      UPDATE conversations v SET (unread, last_post) = (
+        SELECT v.unread AND (cardinality(v.people) > 1 OR ${leavesUnread} AND count(*) > 0), max(post_id) FROM (
+          SELECT post_id FROM conversation_posts
+          WHERE conversation = ANY(ARRAY[v.id]) AND post_id <> ALL(ARRAY(SELECT object FROM held WHERE conversation = v.id))
+          ORDER BY conversation DESC, post_id DESC LIMIT 1) remaining)
       WHERE v.id = ANY(ARRAY(SELECT conversation FROM held))
         AND (v.id, v.last_post) IN (SELECT conversation, object FROM held)
     )`

@@ -8,7 +8,7 @@ import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { idMax } from "../db/Paging.ts"
-import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
+import { int8s, operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 import * as Holds from "./Holds.ts"
 
 const rowsPerStep = 500
@@ -24,6 +24,8 @@ const isFromStranger = `NOT ${hasRow("account_roles", "account = n.from_account"
 interface Selection {
   readonly above: Statement.Fragment
   readonly condition: string
+  /** The search ends at a slice in which no row meets this condition. */
+  readonly isInRange: string
 }
 
 /** Reading a conversation does not move the marker of notifications, so both must say that a message is unread. */
@@ -31,26 +33,31 @@ const unread = (sql: SqlClient.SqlClient, account: AccountId): Selection => ({
   above: sql`coalesce((
     SELECT last_read_id FROM markers
     WHERE account = ${account} AND timeline = ${markerTimelines.indexOf("notifications")}::smallint), 0)`,
-  condition: `NOT n.dismissed AND ${Holds.ofConversation("unread")} IS NOT FALSE`
+  condition: `NOT n.dismissed AND ${Holds.ofConversation("unread")} IS NOT FALSE`,
+  isInRange: "true"
 })
 
 const requestOfSender = uniqueLookup("notification_requests", { account: "n.account", from_account: "n.from_account" })
 
+const isOfLastDay = "n.created_at > now() - interval '24 hours'"
+
 const recent = (sql: SqlClient.SqlClient): Selection => ({
   above: sql`0`,
-  condition: `CASE WHEN n.created_at > now() - interval '24 hours'
-    THEN NOT ${hasRow(`${requestOfSender} r`, "r.accepted")} AND NOT ${Holds.isInAnsweredChat} END`
+  condition: `CASE WHEN ${isOfLastDay}
+    THEN NOT ${hasRow(`${requestOfSender} r`, "r.accepted")} AND NOT ${Holds.isInAnsweredChat} END`,
+  isInRange: isOfLastDay
 })
 
-/** Returns a row with the next cursor if the slice was full. */
-const holdSlice = (sql: SqlClient.SqlClient, account: AccountId, { above, condition }: Selection, before: bigint) => {
+/** Returns a row with the next cursor if the slice was full and in range. */
+const holdSlice = (sql: SqlClient.SqlClient, account: AccountId, which: Selection, before: bigint) => {
+  const { above, condition, isInRange } = which
   const chosen = sql`SELECT n.account, n.id FROM slice n WHERE ${sql.literal(`${condition} AND ${isFromStranger}`)}`
   return sql<{ next: bigint }>`
     WITH slice AS MATERIALIZED (
       SELECT * FROM notifications WHERE account = ${account} AND id < ${before} AND id > ${above}
       ORDER BY id DESC LIMIT ${rowsPerStep}
     ), ${Holds.hold(sql, chosen)}
-    SELECT min(id) AS next FROM slice HAVING count(*) = ${rowsPerStep}::int`
+    SELECT min(id) AS next FROM slice n HAVING count(*) = ${rowsPerStep}::int AND bool_or(${sql.literal(isInRange)})`
 }
 
 const holdAll = Effect.fnUntraced(
@@ -73,12 +80,17 @@ const notificationOfPost = uniqueLookup("notifications", {
 
 /**
  * An edit puts new text into notifications and conversations. This moves the posts to the requests of those mentioned
- * or quoted people whose safety mode keeps the author out. `posts` selects ids. Call it before the edit.
+ * or quoted people whose safety mode keeps the author out. `posts` selects ids. Call it in the edit's transaction: before
+ * the edit, or after it with the people whom it no longer mentions.
  */
-export const holdEdited = (sql: SqlClient.SqlClient, posts: Statement.Fragment): Sql<void> => {
+export const holdEdited = (
+  sql: SqlClient.SqlClient,
+  posts: Statement.Fragment,
+  unmentioned: ReadonlyArray<bigint> = []
+): Sql<void> => {
   const chosen = sql`
     SELECT k.account, k.id FROM (${posts}) AS edited (id), post_by_id(edited.id) p, LATERAL (
-      SELECT account FROM post_mentions WHERE post_id = p.id
+      SELECT account FROM post_mentions WHERE post_id = p.id UNION SELECT unnest(${int8s(unmentioned)})
       UNION SELECT o.author FROM quotes q, post_by_id(q.quoted) o WHERE q.post_id = p.id
     ) reader, (VALUES (${numberOf("mention")}::int), (${numberOf("quote")}::int)) AS kinds (kind),
       LATERAL ${sql.literal(notificationOfPost)} k

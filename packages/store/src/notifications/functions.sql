@@ -362,7 +362,7 @@ BEGIN
     AND NOT EXISTS (SELECT FROM follows WHERE follower = person AND followee = other AND active);
 END $function$;
 
--- Counts a mention against the allowances of newcomers (docs/community/strangers.md). It is volatile, so that it sees
+-- Counts a mention against the daily allowances of newcomers (docs/community/strangers.md). It is volatile, so that it sees
 -- what its own statement has counted: one batch can have hundreds of mentions. A repeated call gives the same result.
 -- In its record, "counted" means that the mention has used the sender's allowance, and "in_crowd" that the crowd's applied.
 CREATE FUNCTION newcomer_verdict(hearer bigint, other bigint, post bigint, private boolean DEFAULT false)
@@ -393,7 +393,7 @@ BEGIN
   IF NOT is_exempt THEN
     SELECT count(*) FILTER (WHERE recipient = hearer) < 5
       AND count(DISTINCT recipient) FILTER (WHERE recipient <> hearer) < 5
-    INTO is_counted FROM newcomer_mentions m WHERE sender = other AND counted AND created_at > now() - interval '6 hours'
+    INTO is_counted FROM newcomer_mentions m WHERE sender = other AND counted AND created_at > now() - interval '24 hours'
       AND NOT EXISTS (SELECT FROM accounts WHERE id = m.recipient AND disabled_at IS NOT NULL OFFSET 0);
   END IF;
   IF is_counted THEN
@@ -467,14 +467,15 @@ BEGIN
       ) m, post_by_id(m.post_id) p WHERE p.author = hearer AND p.deleted_at IS NULL);
 END $function$;
 
--- How many more posts of a crowd of newcomers may notify a person now.
-CREATE FUNCTION crowd_allowance(hearer bigint)
+-- How many more posts of a crowd of newcomers may notify a person now. Posts from before the crowd use up the allowance too,
+-- except in the review of a surge, which decides about those very posts.
+CREATE FUNCTION crowd_allowance(hearer bigint, in_review boolean DEFAULT false)
  RETURNS integer
  LANGUAGE plpgsql
  STABLE
 AS $function$
 BEGIN
   RETURN 5 - count(*) FROM (
-    SELECT FROM newcomer_mentions WHERE recipient = hearer AND NOT held AND in_crowd AND created_at > now() - interval '6 hours'
-      AND is_active_newcomer(sender) LIMIT 5) shown;
+    SELECT FROM newcomer_mentions WHERE recipient = hearer AND NOT held AND created_at > now() - interval '24 hours'
+      AND (in_crowd OR counted AND NOT in_review) AND is_active_newcomer(sender) LIMIT 5) shown;
 END $function$;

@@ -8,6 +8,7 @@ import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
 import { notRevoked } from "../cluster/WriteFence.ts"
+import { hasRow } from "../db/Lookups.ts"
 import { int8s, type Sql, storable, texts } from "../db/Statement.ts"
 import { mentionedMembers, unlessSilenced } from "../groups/GroupWrites.ts"
 import { unusedHours } from "../media/AttachmentStore.ts"
@@ -23,7 +24,7 @@ import { isMessageOrInPrivateGroup, isPublic } from "./AudienceSql.ts"
 import { deleteReferences } from "./PostReferences.ts"
 import { isDeletedAmong, pollOptionsOf, postsOf, unprunedMatch } from "./PostRows.ts"
 import type { EditChange } from "./PostTypes.ts"
-import { mentionsOf } from "./PublishMentionsAndTags.ts"
+import { getsMessage, insertConversations, mentionsOf } from "./PublishMentionsAndTags.ts"
 
 /** Kinds in `post_changes`. `late` is a remote post that arrived long after it was written. */
 export const changeKinds = { late: 1, delete: 2, edit: 3 } as const
@@ -77,7 +78,7 @@ const repostersNotified = `(${notifyReposters} WHERE (SELECT count(*) FROM fresh
 /** CTEs that update the rows of mentions and tags from `named_people` and the new text of `changed`. */
 const updateMentionsAndTags = (sql: SqlClient.SqlClient, tags: PgTypes.Parameter) => sql`unmentioned AS (
         DELETE FROM post_mentions m USING changed
-        WHERE m.post_id = changed.id AND m.account NOT IN (SELECT account FROM named_people)
+        WHERE m.post_id = changed.id AND m.account NOT IN (SELECT account FROM named_people) RETURNING m.account
       ), mentioning AS (
         INSERT INTO post_mentions (account, post_id) SELECT n.account, changed.id FROM changed, named_people n
         ON CONFLICT DO NOTHING
@@ -113,6 +114,15 @@ const replaceMedia = (sql: SqlClient.SqlClient, media: ReadonlyArray<MediaEdit>)
         FROM replaced r, held_media h WHERE m.id = h.id
       )`
 
+const wasRecipient = hasRow("post_mentions", "account = who.account AND post_id = t.post_id")
+
+/** CTEs that deliver the message in `changed` to the people whom the edit adds. The others' conversations stay. */
+const deliverToAdded = (sql: SqlClient.SqlClient) => {
+  const receives = `CASE WHEN who.account <> t.author AND NOT ${wasRecipient} THEN ${getsMessage} END`
+  return sql`accepted AS (SELECT *, NULL::bigint AS wrapped FROM changed),
+    ${insertConversations(sql, sql.literal(receives))}`
+}
+
 /** Result of an edit with an unavailable picture. */
 export const mediaUnavailable = "no media"
 
@@ -125,14 +135,14 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
     const names = texts((change.mentions ?? []).map(storable))
     const parts = change.parts === undefined ? change.partsBefore : change.parts
     const tags = texts(Feeds.tagsWithText({ text: storable(change.text), parts }))
-    yield* holdEdited(sql, sql`SELECT ${id}::bigint`)
-    const [queued] = yield* sql<OutboxId>`
+    const [queued] = yield* sql<OutboxId & { readonly unmentioned: ReadonlyArray<string> }>`
       WITH fence AS MATERIALIZED (
         SELECT id, author, version, text, spoiler, sensitive, media, coalesce(edited_at, to_timestamp(0)) AS at FROM posts
         WHERE id = ${id} AND version = ${version} AND deleted_at IS NULL AND NOT is_remote(id)
           AND content = ${textLocations.inRow} AND ${notRevoked(sql, [change])} FOR UPDATE
       ), ${replaceMedia(sql, change.media ?? [])}, named_people AS MATERIALIZED (
-        SELECT id AS account, username FROM accounts WHERE username_key = ANY(${names}) AND disabled_at IS NULL
+        SELECT ${id}::bigint AS post_id, id AS account, username FROM accounts
+        WHERE username_key = ANY(${names}) AND disabled_at IS NULL
       ), changed AS (
         UPDATE posts p SET text = ${storable(change.text)}, spoiler = ${storable(change.spoiler)},
           sensitive = ${change.sensitive}, language = ${change.language}, edited_at = now(), version = p.version + 1,
@@ -144,7 +154,7 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
       ), kept AS (
         INSERT INTO post_edits (post_id, version, text, spoiler, sensitive, media, at, poll)
         SELECT id, version, text, spoiler, sensitive, media, at, ${sql.literal(pollOptionsOf("replaced"))} FROM replaced
-      ), ${changePoll(sql, change.poll)} ${updateMentionsAndTags(sql, tags)}, ${
+      ), ${changePoll(sql, change.poll)} ${updateMentionsAndTags(sql, tags)}, ${deliverToAdded(sql)}, ${
         insertNotifications(
           sql,
           unlessSilenced(
@@ -155,10 +165,14 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
           "changed"
         )
       }
-      ${insertOutboxRow(sql, taskKinds.Edited, changeKinds.edit, editPayload)}, ${sql.literal(repostersNotified)}`
-    if (queued !== undefined) return { post: yield* postById(sql, id), outboxId: queued.outboxId }
-    return change.media !== undefined && (yield* isAt(sql, id, version)) ? mediaUnavailable : undefined
-  })
+      ${insertOutboxRow(sql, taskKinds.Edited, changeKinds.edit, editPayload)}, ${sql.literal(repostersNotified)},
+        ARRAY(SELECT account::text FROM unmentioned) AS unmentioned`
+    if (queued === undefined) {
+      return change.media !== undefined && (yield* isAt(sql, id, version)) ? mediaUnavailable : undefined
+    }
+    yield* holdEdited(sql, sql`SELECT ${id}::bigint`, queued.unmentioned.map(BigInt))
+    return { post: yield* postById(sql, id), outboxId: queued.outboxId }
+  }).pipe(sql.withTransaction)
 
 /** Archived posts keep their parts in the row, so their text stays where it is. */
 export const setParts = (

@@ -1,5 +1,6 @@
 /** Parts of the publishing statement for mentions, hashtags and direct conversations. */
 import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
+import { numberOf } from "@rookery/domain/internal/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { int8s, storable, texts } from "../db/Statement.ts"
@@ -66,9 +67,17 @@ export const storedAsAccepted = (sql: SqlClient.SqlClient, ids: Statement.Fragme
 
 const followOfAuthor = uniqueLookup("follows", { follower: "who.account", followee: "t.author" })
 
+const mentionOfRecipient = uniqueLookup("notifications", {
+  account: "who.account",
+  kind: `${numberOf("mention")}::smallint`,
+  object: "t.post_id",
+  from_account: "t.author"
+})
+
 /** If the recipient follows the author, the policy applies only to the notification. */
-const getsMessage = `CASE WHEN who.account = t.author THEN NOT is_remote(t.author)
-  WHEN ${hasRow(`${followOfAuthor} f`, "f.active")} THEN hears(who.account, t.author)
+export const getsMessage = `CASE WHEN who.account = t.author THEN NOT is_remote(t.author)
+  WHEN ${hasRow(`${followOfAuthor} f`, "f.active")}
+    THEN hears(who.account, t.author) AND NOT ${hasRow(`${mentionOfRecipient} k`, "k.discarded")}
   ELSE mention_verdict(who.account, t.author, t.post_id, t.thread, true) = 0 END`
 
 /**

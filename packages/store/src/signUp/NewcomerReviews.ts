@@ -23,6 +23,8 @@ const withNotifications = `slice m, unnest(ARRAY[${kinds.join()}]::smallint[]) k
 const isFromCrowdOfStrangers = `is_active_newcomer(m.sender) AND joined_in_crowd(m.sender)
   AND NOT knows_newcomer(m.recipient, m.sender) AND NOT ${Holds.isInAnsweredChat}`
 
+const overAllowance = "SELECT account, id FROM ranked WHERE rank > crowd_allowance(account, in_review => true)"
+
 /** Returns whether there were mentions to review. */
 const holdSlice = (sql: SqlClient.SqlClient, limit: number): Sql<boolean> =>
   Effect.map(
@@ -32,7 +34,7 @@ const holdSlice = (sql: SqlClient.SqlClient, limit: number): Sql<boolean> =>
       ), ranked AS MATERIALIZED (
         SELECT n.account, n.id, row_number() OVER (PARTITION BY n.account ORDER BY n.id) AS rank
         FROM ${sql.literal(`${withNotifications} WHERE ${Holds.isHoldable} AND ${isFromCrowdOfStrangers}`)}
-      ), ${Holds.hold(sql, sql`SELECT account, id FROM ranked WHERE rank > crowd_allowance(account)`)}
+      ), ${Holds.hold(sql, sql.literal(overAllowance), { leavesUnread: true })}
       UPDATE newcomer_mentions
       SET in_crowd = true, held = (sender, recipient, post_id) IN (SELECT from_account, account, object FROM held)
       WHERE ctid = ANY(ARRAY(SELECT address FROM slice)) RETURNING 1`,

@@ -94,8 +94,9 @@ export const make = (sql: SqlClient.SqlClient) => operations("SignUpHold", {
   start: (hours: number, audit: ModerationLog.AuditInfo): Sql<void> =>
     sql.withTransaction(Effect.andThen(
       sql`
-        INSERT INTO sign_up_hold (actor, ends_at) VALUES (${audit.by}, now() + ${hours}::int * interval '1 hour')
-        ON CONFLICT (single) DO UPDATE SET networks = '{}', actor = excluded.actor, ends_at = excluded.ends_at`,
+        INSERT INTO sign_up_hold AS h (actor, ends_at) VALUES (${audit.by}, now() + ${hours}::int * interval '1 hour')
+        ON CONFLICT (single) DO UPDATE SET networks = '{}', actor = excluded.actor, ends_at = excluded.ends_at,
+          prolonged_at = CASE WHEN h.actor IS NULL THEN now() ELSE h.prolonged_at END`,
       ModerationLog.record(sql, audit, "hold_sign_ups", { subject: `${hours} h` })
     )),
   /** Also dismisses the surge. The row stays, so that the same sign-ups do not count again. */

@@ -17,6 +17,7 @@ END $function$;
 CREATE TRIGGER mail_surge AFTER INSERT OR UPDATE ON sign_up_hold FOR EACH ROW WHEN (new.actor IS NULL AND new.ends_at > now()) EXECUTE FUNCTION mail_surge();
 
 -- Queues a mail to the staff when an application arrives and no other one waits. A surge has its own mail.
+-- The first application after the staff has prolonged a surge's hold is mailed, even if those of the surge still wait.
 -- Another cell's hold may arrive after the application, so with cells and open sign-up a crowd counts as a surge.
 CREATE FUNCTION sign_up_applied()
  RETURNS trigger
@@ -34,6 +35,8 @@ AS $function$
     IF (TG_OP = 'INSERT' OR NOT OLD.confirmed) AND NOT EXISTS (
       SELECT FROM sign_ups u WHERE pending AND confirmed AND account <> NEW.account
         AND NOT EXISTS (SELECT FROM sign_up_decisions d WHERE d.account = u.account)
+        AND u.created_at >= coalesce(
+          (SELECT prolonged_at FROM sign_up_hold WHERE ends_at > now() AND prolonged_at <= NEW.created_at), '-infinity')
     ) THEN
       INSERT INTO mails (kind, login, language) VALUES ('applied', '', '');
     END IF;
@@ -229,21 +232,26 @@ BEGIN
   RETURN EXISTS (SELECT FROM unnest(people) who WHERE is_active_newcomer(who) OFFSET class_size);
 END $function$;
 
--- The lowest account id of the current surge. Null without a surge, or if its admitted accounts are no crowd.
+-- The lowest account id of the current surge. Null unless the admitted accounts alone make a surge and a crowd.
+-- Under a moderator's hold, a surge lasts no longer than its hour of sign-ups and the six hours of its own hold.
 CREATE FUNCTION surge_first_id()
  RETURNS bigint
  LANGUAGE plpgsql
  STABLE
 AS $function$
 DECLARE
+  surge_size CONSTANT integer := 50;
+  people bigint[];
   lowest bigint := (
-    SELECT (extract(epoch FROM surge_began_at) * 1000 - 1735689600000)::bigint << 22 FROM sign_up_hold WHERE ends_at > now());
+    SELECT (extract(epoch FROM surge_began_at) * 1000 - 1735689600000)::bigint << 22 FROM sign_up_hold
+    WHERE ends_at > now() AND (actor IS NULL OR surge_began_at > now() - interval '7 hours'));
 BEGIN
   IF lowest IS NULL OR NOT spam_protection() THEN RETURN NULL; END IF;
-  RETURN CASE WHEN is_crowd(ARRAY(
+  people := ARRAY(
     SELECT account FROM (
       SELECT account, pending FROM sign_ups WHERE account >= lowest ORDER BY account ASC LIMIT 1000
-    ) near WHERE NOT pending LIMIT 200)) THEN lowest END;
+    ) near WHERE NOT pending LIMIT 200);
+  RETURN CASE WHEN cardinality(people) >= surge_size AND is_crowd(people) THEN lowest END;
 END $function$;
 
 -- Vouching is an approval without a mail. Each datacenter releases the posts that it holds for its own members.

@@ -169,7 +169,7 @@ export const tables: Readonly<Record<string, Table>> = {
     purpose: "The hold that makes sign-ups wait for approval during a surge.",
     bound: "fixed",
     erasure: "temporary",
-    technical: "single networks actor surge_began_at ends_at"
+    technical: "single networks actor surge_began_at ends_at prolonged_at"
   },
   invitations: {
     purpose: "Invitation links, and the join links of groups.",

@@ -2,10 +2,13 @@
 import { assert, inject, it } from "@effect/vitest"
 import * as OnlineChanges from "@rookery/store/internal/db/online/OnlineChanges"
 import { sweep } from "@rookery/store/internal/db/Sweep"
+import * as SafetyModes from "@rookery/store/internal/notifications/SafetyModes"
+import * as PostChanges from "@rookery/store/internal/posts/PostChanges"
+import { insertConversations, storedAsAccepted } from "@rookery/store/internal/posts/PublishMentionsAndTags"
 import * as Replay from "@rookery/testkit/internal/Replay"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Effect } from "effect"
-import { SqlClient } from "effect/sql"
+import { SqlClient, Statement } from "effect/sql"
 import { withFront } from "../../fixtures/FrontFixture.ts"
 import * as Streams from "../../fixtures/Streams.ts"
 import { stepsOf } from "./Strangers.ts"
@@ -88,6 +91,60 @@ test("messages that 0.8 hid return as requests, unless they were dismissed", fun
   assert.deepStrictEqual(yield* ann.inbox, { notified: "eve", held: "", messages: "ann ann bob cat eve" })
 })
 
+test("a cleared message that 0.8 accepts during the upgrade returns afterwards", function*({ ann, eve, sql }) {
+  const fill = sql.withTransaction(OnlineChanges.finishWhileLocked(sql, "all tables"))
+  yield* setPolicy(ann, { for_private_mentions: "filter" })
+  yield* eve.message("@ann Tea?")
+  yield* sql`INSERT INTO machine_leases (machine, holder, marked_holder, expires_at)
+    VALUES (900, 'earlier', 'earlier', millis_of(now()) + 600000)`
+  yield* sql`INSERT INTO table_fills SELECT 'cleared_messages', min(id), min(id) - 1, 9223372036854775807 FROM accounts`
+  yield* fill
+  yield* sql`UPDATE notifications SET dismissed = true, filtered = false`
+  yield* sql`UPDATE notification_requests SET accepted = true`
+  yield* Effect.andThen(sql`DELETE FROM machine_leases WHERE machine = 900`, fill)
+  assert.deepStrictEqual(yield* heldFor(ann), { eve: 1 })
+})
+
+test("replication does not deliver a dismissed message after a follow", function*({ ann, eve, sql }) {
+  yield* setPolicy(ann, { for_private_mentions: "filter" })
+  const { id } = yield* eve.message("@ann Tea?")
+  yield* settleAll(ann, "dismiss")
+  yield* ann.send("POST", `v1/accounts/${eve.id}/follow`)
+  yield* sql`WITH ${storedAsAccepted(sql, sql`ARRAY[${BigInt(id)}::bigint]`)}, ${insertConversations(sql)} SELECT`
+  assert.isEmpty((yield* ann.inbox).messages)
+})
+
+test("a recipient whom an edit adds gets a chat or a request", function*({ ann, bob, cat, eve }) {
+  yield* setPolicy(cat, { for_private_mentions: "filter" })
+  const { id } = yield* eve.message("@bob Tea?")
+  yield* bob.send("DELETE", `v1/conversations/${(yield* bob.send("GET", "v1/conversations"))[0].id}`)
+  yield* eve.send("PUT", `v1/statuses/${id}`, { status: "@ann @bob @cat Tea?" })
+  assert.include(yield* ann.inbox, { held: "", messages: "eve" })
+  assert.include(yield* bob.inbox, { held: "", messages: "" })
+  assert.include(yield* cat.inbox, { held: "eve", messages: "" })
+})
+
+test("the held messages of blocked and suspended senders expire", function*({ ann, bob, cat, eve, sql }) {
+  yield* setPolicy(ann, { for_private_mentions: "filter" })
+  for (const sender of [bob, cat, eve]) yield* sender.message("@ann Tea?")
+  yield* ann.send("POST", `v1/accounts/${bob.id}/block`)
+  yield* ann.send("POST", `v1/accounts/${cat.id}/mute`)
+  yield* sql`INSERT INTO restrictions (account, suspended_at) VALUES (${BigInt(eve.id)}, now())`
+  yield* sql`UPDATE notifications SET created_at = now() - interval '91 days'`
+  yield* sweep({ notificationDays: 90 })
+  assert.deepStrictEqual(yield* sql`SELECT from_account::text AS id FROM notifications`, [{ id: cat.id }])
+})
+
+test("moving the last day stops at older notifications", function*({ ann, eve, sql }) {
+  yield* sql`
+    INSERT INTO notifications (account, kind, object, from_account, created_at)
+    SELECT ${BigInt(ann.id)}, 4, n, ${BigInt(eve.id)}, now() - interval '2 days' FROM generate_series(1, 1100) n`
+  let statements = 0
+  const counted = (statement) => Effect.as(Effect.sync(() => statements++), statement)
+  yield* Effect.provideService(SafetyModes.make(sql).holdRecent(BigInt(ann.id)), Statement.CurrentTransformer, counted)
+  assert.strictEqual(statements, 1)
+})
+
 const readAll = Effect.fnUntraced(function*(person) {
   const [{ id }] = yield* person.send("GET", "v1/notifications")
   yield* person.send("POST", "v1/markers", { notifications: { last_read_id: id } })
@@ -129,6 +186,17 @@ test("a stranger's edits do not pass safety mode", function*({ ann, bob, client,
   yield* Streams.events(stream, "status.update", 1)
   assert.notInclude(JSON.stringify(stream.received), "insult")
   assert.deepStrictEqual(yield* ann.inbox, { notified: "bob", held: "eve", messages: "bob eve" })
+})
+
+test("a refused edit moves nothing, but one that removes the mention does", function*({ ann, eve, sql }) {
+  const { id } = yield* eve.post("@ann Hello")
+  yield* readAll(ann)
+  yield* ann.send("PUT", "x/safety_mode", { duration: "day" })
+  const change = { text: "insult", spoiler: "", sensitive: false, language: null }
+  assert.isUndefined(yield* PostChanges.edit(sql, BigInt(id), 7, change))
+  assert.include(yield* ann.inbox, { notified: "eve", held: "" })
+  yield* eve.send("PUT", `v1/statuses/${id}`, { status: "insult" })
+  assert.deepStrictEqual(yield* sql`SELECT filtered FROM notifications`, [{ filtered: true }])
 })
 
 test("random steps lose no message, and bring back none", function*({ ann, bob, cat, eve, sql }) {

@@ -152,6 +152,50 @@ test("pending and suspended accounts make no crowd, and their surge moves nothin
   assert.deepStrictEqual([yield* chats(olga), yield* mentions(olga)], [30, 60])
 })
 
+test("unconfirmed sign-ups do not turn a launch into a surge that holds messages", function*(parts) {
+  const { addUnconfirmed, join, joinMany, olga, review, sql } = parts
+  yield* Wave.make(37)
+  yield* sql`UPDATE sign_ups SET ip = '127.0.0.1'`
+  const [last, ...people] = yield* joinMany(7, "person")
+  for (const one of people) yield* one.message("@olga Help")
+  yield* addUnconfirmed(6, "late")
+  assert.isUndefined(yield* join("held"))
+  yield* Effect.andThen(review, last.message("@olga Help"))
+  assert.strictEqual(yield* chats(olga), 7)
+})
+
+test("a moderator's hold revives no surge", function*({ joinMany, olga, review, sql }) {
+  const people = yield* joinMany(6, "person")
+  yield* Wave.make(50)
+  yield* sql`INSERT INTO sign_up_hold (surge_began_at, ends_at) VALUES (now() - interval '8 hours', now())`
+  for (const one of people) yield* one.message("@olga Help")
+  yield* Effect.andThen(olga.send("PUT", "x/admin/sign_up_hold", { hours: 1 }), review)
+  assert.strictEqual(yield* chats(olga), 6)
+})
+
+test("a chat stays unread when a surge moves a part of it", function*({ ann, joinMany, review, sql }) {
+  for (const one of yield* joinMany(2, "new")) {
+    const { id } = yield* one.message("@ann One")
+    for (const text of ["Two", "Three"]) yield* one.message(`@ann ${text}`, { in_reply_to_id: id })
+  }
+  yield* Wave.make(50)
+  yield* sql`INSERT INTO sign_up_hold (surge_began_at, ends_at) VALUES (now() - interval '1 hour', now() + interval '1 hour')`
+  yield* review
+  assert.include(yield* ann.inbox, { held: "new1" })
+  assert.deepStrictEqual((yield* ann.send("GET", "v1/conversations")).map(({ unread }) => unread), [true, true])
+})
+
+test("allowances last a day, and posts from before a crowd use up the crowd's", function*({ ann, joinMany, sql }) {
+  const [first, second] = yield* joinMany(2, "new")
+  const age = (hours) => sql`UPDATE newcomer_mentions SET created_at = now() - ${hours}::int * interval '1 hour'`
+  for (let n = 0; n < 5; n++) yield* first.post(`@ann Buy ${n}`)
+  yield* Effect.andThen(age(23), first.post("@ann More"))
+  yield* Effect.andThen(Wave.make(45), second.post("@ann Buy"))
+  assert.include(yield* ann.inbox, { held: "new0 new1" })
+  yield* Effect.andThen(age(25), first.post("@ann Again"))
+  assert.strictEqual(yield* mentions(ann), 6)
+})
+
 test("a suspended account uses up no allowance", function*({ ann, joinMany, olga }) {
   yield* Wave.make(45)
   const [spammer, honest] = yield* joinMany(2, "new")
@@ -178,10 +222,8 @@ test("the group link of a member who may not invite brings ordinary newcomers", 
 test("an application is mailed after the staff has prolonged a surge's hold", function*(parts) {
   const { addUnconfirmed, join, olga, sql } = parts
   yield* Effect.andThen(addUnconfirmed(50, "wave"), join("first"))
-  const { account_ids: [id] } = yield* olga.send("GET", "x/admin/accounts/selection?status=pending")
-  yield* olga.act({ id }, "reject")
   yield* olga.send("PUT", "x/admin/sign_up_hold", { hours: 48 })
-  yield* join("second")
+  yield* Effect.andThen(join("second"), join("third"))
   assert.lengthOf(yield* sql`SELECT FROM mails WHERE kind = 'applied'`, 1)
 })
 

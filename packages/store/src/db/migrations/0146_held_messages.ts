@@ -4,8 +4,9 @@ import { SqlClient } from "effect/sql"
 
 const statements = [
   "ALTER TABLE notifications ADD COLUMN discarded boolean NOT NULL DEFAULT false",
-  `INSERT INTO table_fills SELECT 'cleared_messages', min(account), min(account) - 1, max(account)
-   FROM notification_requests HAVING min(account) IS NOT NULL`,
+  // The range has no end, since processes of 0.8 still add accounts and requests.
+  `INSERT INTO table_fills SELECT 'cleared_messages', min(id), min(id) - 1, 9223372036854775807
+   FROM accounts HAVING min(id) IS NOT NULL`,
   `CREATE OR REPLACE FUNCTION notify_slice(work notification_fanouts, people bigint[], objects bigint[])
 RETURNS SETOF notifications LANGUAGE plpgsql AS $$
 BEGIN

@@ -14,6 +14,7 @@ const admitted = (range: string, order: "ASC" | "DESC"): string => `ARRAY(
 
 const signUps = [
   "ALTER TABLE sign_ups ADD COLUMN group_only boolean NOT NULL DEFAULT false",
+  "ALTER TABLE sign_up_hold ADD COLUMN prolonged_at timestamptz",
   `CREATE OR REPLACE FUNCTION is_newcomer(who bigint) RETURNS boolean LANGUAGE plpgsql STABLE STRICT AS $$
 DECLARE
   span CONSTANT interval := '72 hours';
@@ -49,6 +50,8 @@ END $$`,
     IF (TG_OP = 'INSERT' OR NOT OLD.confirmed) AND NOT EXISTS (
       SELECT FROM sign_ups u WHERE pending AND confirmed AND account <> NEW.account
         AND NOT EXISTS (SELECT FROM sign_up_decisions d WHERE d.account = u.account)
+        AND u.created_at >= coalesce(
+          (SELECT prolonged_at FROM sign_up_hold WHERE ends_at > now() AND prolonged_at <= NEW.created_at), '-infinity')
     ) THEN
       INSERT INTO mails (kind, login, language) VALUES ('applied', '', '');
     END IF;
@@ -77,11 +80,15 @@ BEGIN
 END $$`,
   `CREATE FUNCTION surge_first_id() RETURNS bigint LANGUAGE plpgsql STABLE AS $$
 DECLARE
+  surge_size CONSTANT integer := 50;
+  people bigint[];
   lowest bigint := (
-    SELECT (extract(epoch FROM surge_began_at) * 1000 - 1735689600000)::bigint << 22 FROM sign_up_hold WHERE ends_at > now());
+    SELECT (extract(epoch FROM surge_began_at) * 1000 - 1735689600000)::bigint << 22 FROM sign_up_hold
+    WHERE ends_at > now() AND (actor IS NULL OR surge_began_at > now() - interval '7 hours'));
 BEGIN
   IF lowest IS NULL OR NOT spam_protection() THEN RETURN NULL; END IF;
-  RETURN CASE WHEN is_crowd(${admitted("account >= lowest", "ASC")}) THEN lowest END;
+  people := ${admitted("account >= lowest", "ASC")};
+  RETURN CASE WHEN cardinality(people) >= surge_size AND is_crowd(people) THEN lowest END;
 END $$`,
   `CREATE OR REPLACE FUNCTION discounts_newcomers() RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 DECLARE
@@ -102,7 +109,7 @@ END $$`
 ]
 
 const allowance = 5
-const isRecent = "created_at > now() - interval '6 hours'"
+const isRecent = "created_at > now() - interval '24 hours'"
 
 const verdicts = [
   `ALTER TABLE newcomer_mentions
@@ -116,11 +123,12 @@ BEGIN
         SELECT post_id FROM post_mentions WHERE account = ANY (ARRAY[other]) ORDER BY account DESC, post_id DESC LIMIT 20
       ) m, post_by_id(m.post_id) p WHERE p.author = hearer AND p.deleted_at IS NULL);
 END $$`,
-  `CREATE FUNCTION crowd_allowance(hearer bigint) RETURNS integer LANGUAGE plpgsql STABLE AS $$
+  `CREATE FUNCTION crowd_allowance(hearer bigint, in_review boolean DEFAULT false)
+RETURNS integer LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN ${allowance} - count(*) FROM (
-    SELECT FROM newcomer_mentions WHERE recipient = hearer AND NOT held AND in_crowd AND ${isRecent}
-      AND is_active_newcomer(sender) LIMIT ${allowance}) shown;
+    SELECT FROM newcomer_mentions WHERE recipient = hearer AND NOT held AND ${isRecent}
+      AND (in_crowd OR counted AND NOT in_review) AND is_active_newcomer(sender) LIMIT ${allowance}) shown;
 END $$`,
   "DROP FUNCTION newcomer_verdict",
   `CREATE FUNCTION newcomer_verdict(hearer bigint, other bigint, post bigint, private boolean DEFAULT false)
