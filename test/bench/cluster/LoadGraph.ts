@@ -15,7 +15,7 @@ import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
 import type { FollowGraph } from "@rookery/testkit/internal/GraphGenerator"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Effect, Redacted } from "effect"
-import type { SqlClient, SqlError } from "effect/sql"
+import { SqlClient, type SqlError } from "effect/sql"
 import { hash } from "node:crypto"
 
 export interface LoadedGraph {
@@ -136,7 +136,7 @@ export const insertTokens = (
   })
 
 /** Sets the fan-out mode of authors whose followers exceed the threshold, and updates the planner's statistics. */
-const setFanoutModes = (sql: PgClient.PgClient) =>
+const setFanoutModes = (sql: SqlClient.SqlClient) =>
   Effect.gen(function*() {
     yield* sql`
       UPDATE authors SET mode = ${FanoutMode.modes.indexOf("pull")}::int, heading = 1
@@ -153,6 +153,6 @@ export const loadGraph = (postgresUrl: string, graph: FollowGraph, options: Load
     yield* insertFollows(ids, graph)
     yield* insertPosts(loaded, options)
     if (options.token !== undefined) yield* insertTokens(sql, ids, options.token)
-    yield* setFanoutModes(sql)
+    yield* setFanoutModes(yield* SqlClient.SqlClient)
     return loaded
   }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(postgresUrl), applicationName: "rookery bench" })))

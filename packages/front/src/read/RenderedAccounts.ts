@@ -12,10 +12,10 @@ import * as LoadingCache from "../cache/LoadingCache.ts"
 import * as Revalidation from "../cache/Revalidation.ts"
 import * as SideLoads from "../cache/SideLoads.ts"
 import * as AccountJson from "../features/accounts/AccountJson.ts"
+import * as ProfileNames from "../features/accounts/ProfileNames.ts"
 import type { Addresses } from "../http/Addresses.ts"
 import type { FrontSettings } from "../Settings.ts"
 import * as JsonBytes from "./json/JsonBytes.ts"
-import * as ProfileNames from "./ProfileNames.ts"
 
 export interface RenderedAccount {
   readonly row: AccountRow
