@@ -14,6 +14,9 @@ const hourSeconds = 3_600
 const durations = [0.5, 1, 6, 24, 72, 168].map((hours) => hours * hourSeconds)
 const fallbackDuration = 24 * hourSeconds
 
+/** The editor chose its preset when it opened, which may have been this long before the request. */
+const editingMillis = 600_000
+
 /** The same options, without other fields, leave a poll and its votes alone. */
 const kept = ({ options }: Poll): Sent => ({ options })
 
@@ -39,7 +42,8 @@ export const translate = (quirks: Quirks, sent: Sent, post: Post, now: number): 
   if (current === undefined) return given
   const preset = presetDuration(quirks, post, current, now)
   if (preset === undefined) return given
-  const isUntouched = Number(given.expires_in) === preset && given.multiple === current.multiple &&
+  const presets = [preset, presetDuration(quirks, post, current, now - editingMillis)]
+  const isUntouched = presets.includes(Number(given.expires_in)) && given.multiple === current.multiple &&
     PollInput.hasSameOptions(given, current)
-  return isUntouched ? kept(current) : { hide_totals: current.hideTotals, ...given }
+  return isUntouched ? kept(current) : { ...given, hide_totals: current.hideTotals }
 }

@@ -159,7 +159,9 @@ it.live(
     const question = yield* client.post(ann, "Which?", { poll: { ...poll, expires_in: 86_400, hide_totals: true } })
     const preset = Math.floor((Date.parse(question.poll.expires_at) - Date.parse(question.created_at)) / 1_000)
     for (const expires_in of [preset, 3_600]) {
-      yield* app(`PUT v1/statuses/${question.id}`, { json: { status: "Which one?", poll: { ...poll, expires_in } } })
+      yield* app(`PUT v1/statuses/${question.id}`, {
+        json: { status: "Which one?", poll: { ...poll, expires_in, hide_totals: false } }
+      })
       const { expires_at, options } = yield* callerOf(client, bob.token)(`GET v1/polls/${question.poll.id}`)
       assert.strictEqual(expires_at === question.poll.expires_at, expires_in === preset)
       assert.isNull(options[0].votes_count)
