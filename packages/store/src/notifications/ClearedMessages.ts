@@ -18,7 +18,9 @@ export const table: TableFill.Definition = {
     ), discarded AS (
       UPDATE notifications n SET discarded = true FROM owners o JOIN notification_requests r USING (account)
       WHERE n.account = r.account AND n.from_account = r.from_account AND n.dismissed AND ${sql.literal(holdsMessage)}
-        AND (r.dismissed OR n.id > o.oldest_shown AND n.created_at < r.updated_at)
+        AND (r.dismissed OR n.id > o.oldest_shown AND n.created_at < r.updated_at
+          -- Since the migration, this version holds messages whose notifications were dismissed one by one.
+          AND r.updated_at < (SELECT created_at FROM rookery_migrations WHERE migration_id = 146))
     )
     -- Accepting a sender did not deliver the messages whose notifications were cleared.
     UPDATE notifications n SET filtered = true FROM owners o JOIN notification_requests r USING (account)

@@ -81,11 +81,16 @@ test("messages that 0.8 hid return as requests, unless they were dismissed", fun
   yield* ann.message("@bob Dismissed")
   yield* store("notifications", ann, "dismissed = true")
   yield* ann.message("@bob Again")
+  yield* sql`UPDATE rookery_migrations SET created_at = now()`
+  // The same rows prove no dismissal if they are from after the upgrade.
+  yield* eve.message("@bob Kept")
+  yield* store("notifications", eve, "dismissed = true")
+  yield* eve.message("@bob Again")
 
   yield* sql`INSERT INTO table_fills SELECT 'cleared_messages', min(id), min(id) - 1, max(id) FROM accounts`
   yield* sql.withTransaction(OnlineChanges.finishWhileLocked(sql, "all tables"))
   assert.deepStrictEqual(yield* ann.inbox, { notified: "", held: "bob cat", messages: "ann ann" })
-  assert.deepStrictEqual(yield* heldFor(bob), { ann: 1 })
+  assert.deepStrictEqual(yield* heldFor(bob), { ann: 1, eve: 2 })
   yield* eve.message("@ann Again")
   yield* settleAll(ann, "accept")
   assert.deepStrictEqual(yield* ann.inbox, { notified: "eve", held: "", messages: "ann ann bob cat eve" })
