@@ -159,6 +159,11 @@ const harmless: ReadonlyArray<Exception> = [
       /\.log\(\)<0>\[\]\.account: new case null$|\.meta\.original: removed |^cluster\/backup\/BackupFile read\(\)<0>: new case /,
     why: "Only what 0.2 could not store has the new form: log entries about the server, audio, and pieces of clips"
   },
+  {
+    lines:
+      /(?:_attributes\[\]|\.limit): new case null$| (?:(?:Paging|Offsets)\.limit|Attached\.media_attributes)<0>\S*: changed /,
+    why: "The decoders read an empty text as null, which 0.8 refused. All other input has the same result"
+  },
   { lines: /\.attribution_domains: new case /, why: "The decoder accepts a form of the field that 0.2 refused" },
   {
     lines: /\.settings: removed (?:accessKeyId|secretAccessKey)$/,

@@ -111,7 +111,7 @@ export const make = <K, V>(
         if (state[slot] !== states.free) visit(value!)
       }),
     *keys() {
-      for (let slot = 0; slot < values.length; slot++) if (state[slot] !== states.free) yield slots.keyAt!(slot)
+      for (let slot = 0; slot < values.length; slot++) if (state[slot] !== states.free) yield slots.keyAt!(slot) as K
     },
     clear: () => {
       slots.clear()

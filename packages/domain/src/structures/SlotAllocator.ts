@@ -14,7 +14,7 @@ export interface SlotAllocator<K> {
   readonly clear: () => void
   readonly size: () => number
   /** Returns the key of a slot that is in use. Only a cache that lists its keys needs it. */
-  keyAt?(slot: number): K
+  readonly keyAt?: (slot: number) => unknown
 }
 
 /** Maps keys to slots, and slots to keys. */
@@ -77,7 +77,7 @@ export const ofAny = <K>(): SlotAllocator<K> => {
 const idsMin = 16
 
 /** Makes an allocator for ids. It stores them in typed arrays, which the garbage collector does not scan. */
-export const ofIds = <Id extends bigint = bigint>(): SlotAllocator<Id> => {
+export const ofIds = (): SlotAllocator<bigint> => {
   const slots = IdIndex.make()
   let ids = new BigUint64Array(idsMin)
   const grow = (): void => {
@@ -85,9 +85,9 @@ export const ofIds = <Id extends bigint = bigint>(): SlotAllocator<Id> => {
     ids = new BigUint64Array(old.length * 2)
     ids.set(old)
   }
-  return make<Id>({
+  return make<bigint>({
     get: slots.get,
-    keyAt: (slot) => ids[slot]! as Id,
+    keyAt: (slot) => ids[slot]!,
     add: (id, slot) => {
       if (slot === ids.length) grow()
       slots.set(id, slot)

@@ -8,6 +8,8 @@ export interface Entry {
   readonly identity: Identity
   /** Start of the query that loaded it, by `performance.now()`. */
   readAt: number
+  /** When the entry expires, unless it is renewed. */
+  readonly until: number
   /** The UTC day of that query, in days since 1970. */
   readonly day: number
 }
@@ -31,7 +33,7 @@ export interface TokenCache {
 export const today = (): number => Math.floor(Date.now() / 86_400_000)
 
 /** Beyond `entriesMax`, the entry that was loaded first is evicted. */
-export const make = (entriesMax: number): TokenCache => {
+export const make = (entriesMax: number, millis: number): TokenCache => {
   const entries = new Map<string, Entry>()
   /** Any client can change its account at any time, so a change must not search all tokens. */
   const byAccount = new Map<bigint, ReadonlyArray<Entry>>()
@@ -70,7 +72,9 @@ export const make = (entriesMax: number): TokenCache => {
           found.forEach((identity, i) => {
             if (identity === undefined) return remove(hashes[i]!)
             const { account, tokenHash } = identity
-            if (isCurrent(tokenHash) && (account === undefined || isCurrent(account.id))) put({ identity, readAt, day })
+            if (isCurrent(tokenHash) && (account === undefined || isCurrent(account.id))) {
+              put({ identity, readAt, until: readAt + millis, day })
+            }
           })
           return found
         })

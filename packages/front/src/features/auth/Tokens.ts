@@ -94,7 +94,7 @@ export const makeCached = (
   queryMissing: (hashes: ReadonlyArray<string>, areReturning: boolean) => ReturnType<Query> = (hashes) => query(hashes)
 ) =>
   Effect.gen(function*() {
-    const cache = TokenCache.make(entriesMax)
+    const cache = TokenCache.make(entriesMax, millis)
     const renewal = yield* Renewal.Current
     const load = cache.filledBy(query)
     const isReturning = (tokenHash: string): boolean =>
@@ -136,7 +136,7 @@ export const makeCached = (
       if (entry === undefined) return undefined
       const now = performance.now()
       const renewedAt = isRenewed(entry) || WithoutDatabase.isActive() ? renewal?.renewedAt : undefined
-      const until = Math.max(entry.readAt, renewedAt ?? entry.readAt) + millis
+      const until = renewedAt === undefined ? entry.until : Math.max(entry.until, renewedAt + millis)
       if (until + WithoutDatabase.graceMillis() <= now) return undefined
       refreshAhead(tokenHash, until, now)
       return entry.identity

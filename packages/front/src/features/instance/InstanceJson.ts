@@ -167,15 +167,20 @@ export const extendedDescription = (settings: FrontSettings, changedAt?: number)
   }
 }
 
-export const nodeinfo = (settings: FrontSettings, totals: Totals | undefined) => ({
+const nodeinfoWith = <Usage>(settings: FrontSettings, usage: Usage) => ({
   version: "2.0",
   software: { name: "rookery", version: settings.version },
   protocols: [],
   services: { outbound: [], inbound: [] },
-  usage: totals === undefined ? { users: {} } : {
-    users: { total: totals.accounts, activeMonth: totals.activeMonth },
-    localPosts: totals.posts
-  },
+  usage,
   openRegistrations: settings.registrationsOpen,
   metadata: { nodeName: settings.title, upstream: { name: "mastodon" } }
 })
+
+export const nodeinfo = (settings: FrontSettings, totals: Totals) =>
+  nodeinfoWith(settings, {
+    users: { total: totals.accounts, activeMonth: totals.activeMonth },
+    localPosts: totals.posts
+  })
+
+export const nodeinfoWithoutCounts = (settings: FrontSettings) => nodeinfoWith(settings, { users: {} })

@@ -36,7 +36,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const withTotals = (pattern: string, render: (totals: InstanceJson.Totals) => unknown) =>
     route("GET", pattern, open, () => Effect.map(totals, (now) => Answer.json(render(now))))
   const nodeinfo = (now: InstanceJson.Totals | undefined) =>
-    Answer.text(JSON.stringify(InstanceJson.nodeinfo(settings, now)), nodeinfoType)
+    Answer.text(
+      JSON.stringify(now ? InstanceJson.nodeinfo(settings, now) : InstanceJson.nodeinfoWithoutCounts(settings)),
+      nodeinfoType
+    )
   return [
     documented(core(withTotals("/api/v1/instance", (now) => InstanceJson.v1(settings, now, holdsAllSignUps()))), {
       summary: "About the server, for older clients",
