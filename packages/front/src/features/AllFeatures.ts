@@ -41,7 +41,7 @@ import * as OpenApiFeature from "./openApi/OpenApiFeature.ts"
 import * as OperationsFeature from "./operations/OperationsFeature.ts"
 import * as PageFeature from "./pages/PageFeature.ts"
 import type { WebApp } from "./pages/WebApp.ts"
-import * as PageRedirects from "./phoneApps/PageRedirects.ts"
+import * as PhoneAppFeature from "./phoneApps/PhoneAppFeature.ts"
 import * as QuirkResponses from "./phoneApps/QuirkResponses.ts"
 import * as PollFeature from "./polls/PollFeature.ts"
 import * as PostFeature from "./posts/PostFeature.ts"
@@ -130,7 +130,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* ModerationFeature.make(deps),
       yield* NotificationFeature.make(deps),
       PageFeature.make({ ...deps, ...server.shared }, web),
-      { routes: PageRedirects.routes(deps, hasWebApp) },
+      PhoneAppFeature.make(deps, hasWebApp),
       PollFeature.make(deps),
       yield* PostFeature.make({ ...deps, ...lists.shared, ...media.shared, ...timelines.shared }),
       yield* PushFeature.make(deps, instance.pushKeys),

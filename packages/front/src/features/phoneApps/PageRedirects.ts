@@ -26,7 +26,8 @@ export const routes = ({ settings }: Pick<Deps, "settings">, hasWebApp: boolean)
     // Apps use this address for both documents.
     redirect("/terms", "the terms, or else the privacy policy", () => {
       const { privacy, terms } = Documents.urlsOf(settings)
-      return terms === null && privacy !== null ? paths.privacy : paths.terms
+      if (terms !== null) return paths.terms
+      return privacy === null ? inWebApp(paths.about)() : paths.privacy
     })
   ]
 }

@@ -171,7 +171,7 @@ it.live(
       "/auth/edit": "/settings/account",
       "/auth/password/new": "/forgot-password",
       "/auth/confirmation/new": "/log-in",
-      "/terms": "/terms-of-service",
+      "/terms": "/about",
       "/disputes/strikes/1": "/settings/sanctions",
       "/settings/delete": "/settings/account"
     }
