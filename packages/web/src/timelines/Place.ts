@@ -57,6 +57,19 @@ const sendAll = ({ type }: Event): void => {
   if (type !== "visibilitychange" || document.hidden) unsent.forEach((send) => send())
 }
 
+export const storePlace = (account: string, post: string): Place => {
+  const place: Place = { post, newestRead: newerOf(post, localPlace(account).newestRead), at: Date.now() }
+  localStorage.setItem(keyOf(account), JSON.stringify(place))
+  return place
+}
+
+/** Sends the stored place, which may be that of another tab. After a log-out there is none. */
+export const sendMarker = (api: Api, account: string, onFailure: () => void): void => {
+  const { at = 0, post } = localPlace(account)
+  if (post === undefined || Date.now() - at > ageMillisMax) return
+  sending = api.v1.markers.create({ home: { lastReadId: post } }, { requestInit: { keepalive: true } }).catch(onFailure)
+}
+
 /**
  * Returns a function that notes which post is at the top of the screen. It sends the marker when the reader rests, or
  * leaves the tab.
@@ -69,15 +82,10 @@ export const makeNote = (api: Api, account: string) => {
     clearTimeout(timer)
     unsentSince = Infinity
     unsent.delete(account)
-    // Another tab may have a later place. After a log-out there is none.
-    const { at = 0, post } = localPlace(account)
-    if (post === undefined || Date.now() - at > ageMillisMax) return
-    sending = api.v1.markers.create({ home: { lastReadId: post } }, { requestInit: { keepalive: true } })
-      .catch(() => unsent.set(account, send))
+    sendMarker(api, account, () => unsent.set(account, send))
   }
   return (post: string): void => {
-    const place: Place = { post, newestRead: newerOf(post, localPlace(account).newestRead), at: Date.now() }
-    localStorage.setItem(keyOf(account), JSON.stringify(place))
+    const place = storePlace(account, post)
     if (post === latest) return
     latest = post
     unsent.set(account, send)
