@@ -17,6 +17,12 @@ const bounded = [
   allow("a page counts up to 1,001 notifications of each group", 5_005, "(group_key = reps.key)"),
   allow("a runner loads the recent post ids in pages", 10_000, "AS generation", "AS floor FROM"),
   allow("a front reads each logged change once, and the log prunes itself", 51_000, "FROM cache_changes WHERE xid"),
+  allow(
+    "the lookup of one group includes the buffers of a function, whose own scans are judged apart",
+    1,
+    "SELECT queue_webhooks(",
+    "using groups_pkey"
+  ),
   allow("finished outbox rows are deleted together", 20_000, "DELETE FROM outbox o", "Cond: (id = ANY"),
   allow(
     "512 claims are renewed together, and the index has their dead versions",
