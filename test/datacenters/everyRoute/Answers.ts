@@ -22,7 +22,7 @@ const nameOf = ({ content, reblog, username, account }: Json): string | undefine
 const masks: ReadonlyArray<readonly [RegExp, string]> = [
   [/\d{4}-\d\d-\d\dT[\d:.]{8,15}Z/g, "TIME"],
   [/\d\d?:\d\d(?::\d\d)?(?:\s[AP]M)?(?= UTC| GMT)/g, "TIME"],
-  [/=\d{13}; Path=/g, "=TIME; Path="],
+  [/=\d{13}(?=b?; Path=)/g, "=TIME"],
   [/media\/\w\w\//g, "media/ANY/"],
   [/\b\d-[\da-f]{16}\b/g, "KEY"],
   [/avatars\/default\/\w+/g, "avatars/default/ANY"],

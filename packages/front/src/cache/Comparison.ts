@@ -15,7 +15,7 @@ export interface Options<K, V> {
   readonly drop: (key: K) => void
   /** Default: deep equality. */
   readonly isSame?: (cached: V, loaded: V) => Effect.Effect<boolean, StoreError>
-  /** Whether a value that `load` no longer finds may stay, since no reader gets it. */
+  /** Whether a value may stay although it differs, since no reader gets it. */
   readonly isUnreachable?: (cached: V) => Effect.Effect<boolean, StoreError>
   /** Names an entry in the log. Default: its key. */
   readonly describe?: (value: V) => string
@@ -54,7 +54,7 @@ export const make = <K, V>(options: Options<K, V>): RenewedCache => {
       const found = yield* load(batch.map(([key]) => key))
       for (const [key, cached] of batch) {
         const loaded = found.get(key)
-        if (yield* loaded === undefined ? isUnreachable(cached) : isSame(cached, loaded)) continue
+        if ((loaded !== undefined && (yield* isSame(cached, loaded))) || (yield* isUnreachable(cached))) continue
         differences.push({
           key: describe?.(cached) ?? String(key),
           isStillCached: () => peek(key) === cached,

@@ -22,9 +22,10 @@ export const make = (
 ): Pick<Comparison.Options<bigint, RenderedPost>, "isSame" | "isUnreachable" | "name"> => ({
   name: "posts",
   isSame: (cached, loaded) => Effect.succeed(fields.every((field) => isDeepStrictEqual(cached[field], loaded[field]))),
-  // Each read looks up the group of a post, and leaves the post out if the group is deleted.
+  // Each read looks up the group of a post, and leaves the post out if the group is deleted. A remote group
+  // then keeps a disabled row without a name.
   isUnreachable: ({ groupNo }) =>
     groupNo === undefined
       ? Effect.succeed(false)
-      : Effect.map(accounts.all([groupNo]), ([group]) => group === undefined)
+      : Effect.map(accounts.all([groupNo]), ([group]) => group?.row.disabledAt !== null)
 })

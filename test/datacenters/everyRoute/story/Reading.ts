@@ -94,6 +94,7 @@ export const notifications = async ({ ann, bob, cat, dan, eve, fay, members }: C
   await fay("PATCH v1/notifications/policy", { filter_not_following: true })
   await fay("PUT v2/notifications/policy", { for_not_following: "filter" })
   for (const stranger of [ann, cat, dan, eve]) await post(stranger, `@fay it is me, ${stranger.self.username}`)
+  for (const stranger of [dan, eve]) await post(stranger, "@fay a word?", { visibility: "direct" })
   await fay("GET v2/notifications/policy")
   await fay.vary("v1/notifications/requests", paging)
   await fay.vary("x/conversations/requests", paging)
