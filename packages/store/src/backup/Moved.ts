@@ -37,7 +37,8 @@ export const repair = Effect.gen(function*() {
     yield* runAll([
       `UPDATE notifications SET arrived = '0' WHERE arrived >= ${next}`,
       `UPDATE posts SET arrived = '0' WHERE id >= ${recentPosts} AND arrived >= ${next}`,
-      `DELETE FROM cache_changes WHERE xid >= ${next}`,
+      // An empty log makes running fronts empty their caches.
+      "DELETE FROM cache_changes",
       "SELECT FROM keyword_restart()"
     ])
     yield* renumberChanges(sql)
