@@ -61,7 +61,7 @@ const columnOf = (lookup: Lookup, { cells, users }: (typeof sizes)[number]): Rec
     "memory for timelines and streams": inBytes(memory),
     "growth of the databases in a year": inBytes(growth),
     "sent to clients at the peak": inBytes(sent, "/s"),
-    "dollars a month for cores, traffic and a year's data": plain(dollars),
+    "dollars a month for cores, traffic and a year's data": cells === 1 ? plain(dollars) : "",
     "remote rows per second in each cell": ofCell(plain(remoteRows)),
     "links needed to receive these rows, at the measured rate of one link": ofCell(
       plain(Math.ceil(remoteRows / value("gossip", "rows")))
