@@ -47,6 +47,7 @@ export const starLeaves = async ({ query, settle, star }: Cast) => {
   await star(`POST v1/notifications/${id}/dismiss`)
   await star(`POST v2/notifications/${group_key}/dismiss`)
   await query(`DELETE FROM markers WHERE account = ${star.id}`)
+  await star("PUT x/safety_mode", { duration: "day" })
   await star("PUT x/safety_mode", { duration: "day", hold_recent: true })
   await star.reads("x/safety_mode", "v1/notifications/requests", "x/conversations/requests")
   await star("DELETE x/safety_mode")

@@ -41,7 +41,10 @@ export const isHoldable = `(n.kind IN (${filterable.join()}) AND NOT n.filtered 
 /** A dismissed request's message stays filtered, or replication would deliver it when it applies the post again. */
 export const isReleasable = "(n.filtered AND NOT (n.dismissed AND n.discarded))"
 
-export const isInAnsweredChat = `has_messaged(n.account, n.from_account, ${ofConversation("thread")})`
+/** Calls the function only for a message, since each call runs a statement. */
+export const isInAnsweredChat = `(
+  SELECT CASE WHEN thread IS NULL THEN false ELSE has_messaged(n.account, n.from_account, thread) END
+  FROM (SELECT ${ofConversation("thread")} AS thread OFFSET 0) chat)`
 
 /** Finds each row through the primary key under any plan. A row that another transaction changes meanwhile is skipped. */
 const isAmong = (sql: SqlClient.SqlClient, chosen: Statement.Fragment): Statement.Fragment => sql`n.ctid = ANY(ARRAY(

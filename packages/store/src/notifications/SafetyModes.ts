@@ -43,7 +43,7 @@ const isOfLastDay = "n.created_at > now() - interval '24 hours'"
 
 const recent = (sql: SqlClient.SqlClient): Selection => ({
   above: sql`0`,
-  condition: `CASE WHEN ${isOfLastDay}
+  condition: `CASE WHEN ${isOfLastDay} AND NOT n.filtered
     THEN NOT ${hasRow(`${requestOfSender} r`, "r.accepted")} AND NOT ${Holds.isInAnsweredChat} END`,
   isInRange: isOfLastDay
 })
