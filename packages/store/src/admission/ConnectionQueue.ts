@@ -191,7 +191,8 @@ export const make = (size: number, now: () => number = () => performance.now()):
   }
   const advanceClock = (): void => {
     const at = now()
-    clock.millis += Math.min(at - clock.answeredAt, stallMillisMax)
+    // A pool can outlive a simulated clock. A step back would suspend shedding for as long as the step.
+    clock.millis += Math.max(0, Math.min(at - clock.answeredAt, stallMillisMax))
     clock.answeredAt = at
     if (clock.millis - clock.shedAt < shedIntervalMillis) return
     clock.shedAt = clock.millis

@@ -115,6 +115,16 @@ describe("the queue for connections", () => {
   )
 
   it(
+    "still refuses late reads after the clock has gone back",
+    withPool(4, ({ pass, reads, time }) => {
+      const crowd = reads(2 + shedThreshold + 30, normal())
+      time.now -= 3_600_000
+      pass(2 * waitMillisMax)
+      assert.strictEqual(count(crowd, "refused"), 30)
+    })
+  )
+
+  it(
     "lets late writes wait, and marks their route until the crowd has gone",
     withPool(4, ({ pass, writes }) => {
       const route = normal()
