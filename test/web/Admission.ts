@@ -32,6 +32,7 @@ export const admitPeople = async (owner: Page, visitor: Page): Promise<void> => 
   assert.deepStrictEqual(await seriousProblems(visitor), [])
   await signUp(visitor, "bea")
   await visitor.getByRole("heading", { name: "Your account is waiting for approval" }).waitFor()
+  for (const name of ["Log in", "Back to"]) await visitor.getByRole("link", { name }).waitFor()
 
   await owner.goto("/settings/applications")
   await owner.getByText("I like rooks").waitFor()

@@ -15,6 +15,7 @@ export const interactions = async ({ fan, middle, names: { posts, viral }, newco
     const { id } = await fan("POST v1/statuses", { status: `@star #${hashtag}`, ...more })
     await fan(`PUT v1/statuses/${id}`, { status: "Never mind" })
   }
+  await star.reads(`x/statuses/${posts.replies.at(middle)}/barriers`)
   for (const method of ["PUT", "DELETE"]) await star(`${method} x/statuses/${posts.replies.at(middle)}/hidden`)
   await star(`POST ${path}/quotes/${posts.quotes.at(middle + 1)}/revoke`)
   for (const own of [posts.replies, posts.quotes, posts.tagged]) await fan(`DELETE v1/statuses/${own.at(middle)}`)

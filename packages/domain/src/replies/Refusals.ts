@@ -13,5 +13,5 @@ export const refusals = Object.keys(texts) as ReadonlyArray<Refusal>
 /** No status announces this one, since that would cost every read of a reply a look at its first post's author. */
 export const blocked = "A block between you and the author of this thread keeps you from replying"
 
-/** No status announces this one either, so that a crowd cannot see who has turned safety mode on. */
+/** No status announces this one either, so that no timeline shows who has turned safety mode on. */
 export const safetyMode = "For now, only people whom the author follows can reply or quote"

@@ -16,6 +16,11 @@ import { isMuteActive } from "./RelationRules.ts"
 import type { BlocksAndMutesRow, FullRelation, RelationList, RelationWrite } from "./RelationTypes.ts"
 import { limitedReasons, type Reason, reasons, relationsIn, rowOf } from "./ViewerRelations.ts"
 
+export interface OwnState {
+  readonly followRequests: number
+  readonly safetyModeEnd: Date | null
+}
+
 export * from "./RelationTypes.ts"
 
 interface RelationRow extends Omit<FullRelation, "mutingUntil"> {
@@ -137,13 +142,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     return Effect.map(rows, (found) => ({ accounts: newestFirst(query, found) }))
   }
 
-  /** Counts follow requests that wait for an answer. */
-  const requestCount = (account: AccountId): Sql<number> =>
+  /** The number of follow requests that wait, and the end of an active safety mode. Every start of an app reads them. */
+  const ownState = (account: AccountId): Sql<OwnState> =>
     Effect.map(
-      sql<{ count: bigint }>`SELECT count(*) AS count FROM follow_requests m WHERE target = ${account} AND ${
-        sql.literal(standing.follow_requests)
-      }`,
-      ([row]) => Number(row!.count)
+      sql<OwnState>`
+        SELECT count(*)::int AS "followRequests",
+          (SELECT ends_at FROM safety_modes WHERE account = ${account} AND ends_at > now()) AS "safetyModeEnd"
+        FROM follow_requests m WHERE target = ${account} AND ${sql.literal(standing.follow_requests)}`,
+      ([row]) => row!
     )
 
   return operations("RelationStore", {
@@ -160,7 +166,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     setNote: (account: AccountId, target: AccountId, note: string) => Effect.asVoid(setNote(account, target, note)),
     setEndorsed,
     list,
-    requestCount
+    ownState,
+    requestCount: (account: AccountId) => Effect.map(ownState(account), ({ followRequests }) => followRequests)
   })
 })
 

@@ -10,6 +10,7 @@ export const replyRules = async ({ ann, bob, cat, dan, eve, fay, members, visito
   await fay(`PUT ${path}/interaction_policy`, { reply_policy: "mentioned" })
   for (const id of [root.id, below.id]) {
     await members(`GET v1/statuses/${id}`)
+    await members(`GET x/statuses/${id}/barriers`)
     await bob("POST v1/statuses", { status: "The yew", in_reply_to_id: id }, refused)
   }
   await post(ann, "The beech", { in_reply_to_id: below.id })

@@ -91,7 +91,8 @@ export const CredentialAccount = entity("CredentialAccount", "The caller's own a
     }),
     "The defaults for new posts, and the texts as they were typed"
   ),
-  role: Role
+  role: Role,
+  safety_mode_ends_at: about(optional(Time), "Only while safety mode is on")
 }))
 
 export const Profile = entity("Profile", "What the caller can edit of their profile, as it was typed", () => ({

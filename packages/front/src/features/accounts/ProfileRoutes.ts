@@ -74,7 +74,10 @@ const removePicture = (deps: Needs, which: ProfilePicture, render: Render) =>
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const credentials: Render = (row) =>
-    Effect.map(deps.relations.requestCount(row.id), (requests) => AccountJson.credentials(row, deps.settings, requests))
+    Effect.map(deps.relations.ownState(row.id), ({ followRequests, safetyModeEnd }) => ({
+      ...AccountJson.credentials(row, deps.settings, followRequests),
+      ...safetyModeEnd && { safety_mode_ends_at: safetyModeEnd.toISOString() }
+    }))
   const profile: Render = (row) => Effect.succeed(AccountJson.profile(row, deps.settings))
   return [
     documented(core(read(deps, "/api/v1/accounts/verify_credentials", "profile", credentials)), {

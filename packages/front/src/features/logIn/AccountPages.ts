@@ -29,13 +29,25 @@ const formFields = (browser: BrowserSession, next: string): Markup =>
 export const linkTo = (path: string, next: string): string =>
   next === "/" ? path : `${path}?${new URLSearchParams({ next }).toString()}`
 
+/** The demo's start page cannot hold a form's token, so its buttons name a form of this page in their fragment. */
+const sendNamedForm = "document.forms.namedItem(location.hash.slice(1))?.submit()"
+
+const demoStarts = { member: "/", owner: "/admin/cluster" }
+
 /** Ordinary login forms, filled in. */
-const demoForms = ({ demoLogins }: Server, { demo }: Words, fields: Markup): Markup | undefined => {
+const demoForms = (
+  { demoLogins }: Server,
+  { demo }: Words,
+  browser: BrowserSession,
+  next: string
+): Markup | undefined => {
   if (demoLogins === undefined) return undefined
   const form = (role: keyof typeof demoLogins) =>
-    html`<form method="post" action="${logInPath}" class="demo">${fields}${
-      Object.entries(demoLogins[role]).map(([name, value]) => AuthorizePages.hidden(name, value))
-    }<button class="${role === "member" ? "first" : ""}">${demo[role]}</button></form>`
+    html`<form method="post" action="${logInPath}" class="demo" id="${role}">${
+      formFields(browser, next === "/" ? demoStarts[role] : next)
+    }${Object.entries(demoLogins[role]).map(([name, value]) => AuthorizePages.hidden(name, value))}<button class="${
+      role === "member" ? "first" : ""
+    }">${demo[role]}</button></form>`
   return html`<p>${demo.sample}</p>${form("member")}${form("owner")}`
 }
 
@@ -52,8 +64,9 @@ export const logIn = (
     status: options.status ?? 200,
     formAction: "'self'",
     headers: [...browser.headers, ...(options.headers ?? [])],
+    ...server.demoLogins && { script: sendNamedForm },
     body: html`<h1>${words.logInTo(server.title)}</h1>
-${AuthorizePages.problemLine(options.problem)}${demoForms(server, words, formFields(browser, options.next))}
+${AuthorizePages.problemLine(options.problem)}${demoForms(server, words, browser, options.next)}
 <form method="post" action="${logInPath}">${formFields(browser, options.next)}
 ${AuthorizePages.loginFields(words, options.name ?? "")}
 <button class="${server.demoLogins === undefined ? "first" : ""}">${words.logIn}</button></form>${options.ways}

@@ -3,7 +3,11 @@ import { ThreadStore } from "@rookery/store/internal/replies/ThreadStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
+import * as BarrierRoutes from "./BarrierRoutes.ts"
 import * as ReplyRoutes from "./ReplyRoutes.ts"
 
 export const make = (deps: Deps): Effect.Effect<Feature, never, ThreadStore> =>
-  Effect.map(ThreadStore, (threadStore) => ({ routes: ReplyRoutes.routes({ ...deps, threadStore }) }))
+  Effect.map(ThreadStore, (threadStore) => {
+    const needs = { ...deps, threadStore }
+    return { routes: [...ReplyRoutes.routes(needs), ...BarrierRoutes.routes(needs)] }
+  })

@@ -39,6 +39,9 @@ const logInLink = ({ hasWebApp, words }: View, next = "/"): Markup =>
     ? html`<p><a class="way" href="${AccountPages.linkTo(AccountPages.logInPath, next)}">${words.logIn}</a></p>`
     : html``
 
+const backLink = ({ hasWebApp, settings, words }: View): Markup =>
+  hasWebApp ? html`<p><a href="/">${words.backTo(settings.title)}</a></p>` : html``
+
 /** For an open account. `next` is its first page in the app. */
 export const ready = (view: View, next: string, isLoggedIn: boolean): Answer => {
   const texts = view.words.joining
@@ -51,7 +54,7 @@ export const ready = (view: View, next: string, isLoggedIn: boolean): Answer => 
 export const awaitsApproval = (view: View): Answer => {
   const texts = view.words.joining
   const hint = view.settings.mail === undefined ? texts.pendingHint : texts.pendingMailHint
-  return notice(view, texts.pending, html`<p>${hint}</p>`)
+  return notice(view, texts.pending, html`<p>${hint}</p>${logInLink(view)}${backLink(view)}`)
 }
 
 export const changed = (view: View, { email }: AddressState): Answer => {
@@ -59,8 +62,7 @@ export const changed = (view: View, { email }: AddressState): Answer => {
   return notice(
     view,
     texts.changed,
-    html`<p>${address(email)}</p>
-${view.hasWebApp ? html`<p><a href="/">${view.words.backTo(view.settings.title)}</a></p>` : html``}`
+    html`<p>${address(email)}</p>${backLink(view)}`
   )
 }
 
@@ -76,7 +78,7 @@ export const unconfirmed = (view: View, state: AddressState, key: string, email:
 ${problemLine(error?.status === 429 ? words.tooManyMails : undefined)}
 <form method="post" action="${StatusLink.path}">${hidden("key", key)}
 ${AccountPages.field(field, error === undefined ? {} : problemsOf(words, error))}
-<button>${texts.sendAgain}</button></form>`,
+<button>${texts.sendAgain}</button></form>${backLink(view)}`,
     error && { status: error.status, headers: headersOf(error) }
   )
 }
@@ -104,4 +106,4 @@ export const expired = (view: View): Answer =>
     status: 410
   })
 
-export const taken = (view: View): Answer => notice(view, view.words.joining.taken, html``, { status: 409 })
+export const taken = (view: View): Answer => notice(view, view.words.joining.taken, backLink(view), { status: 409 })

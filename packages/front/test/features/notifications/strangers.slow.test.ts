@@ -80,7 +80,18 @@ test("safety mode keeps strangers away until it ends", function*({ ann, bob, cli
   ]
   const results = (person) => Effect.map(Effect.forEach(ways, person.tries), (all) => [...new Set(all)].join())
   assert.deepStrictEqual(yield* Effect.forEach([eve, ann, bob, olga], results), ["safety_mode", "ok", "ok", "ok"])
+  const barriers = (person) =>
+    Effect.forEach([id, support.id, elsewhere.id], (post) => person.send("GET", `x/statuses/${post}/barriers`))
+  const none = { reply: false, quote: false }
+  assert.deepStrictEqual(yield* barriers(eve), [true, false, true].map((quote) => ({ reply: true, quote })))
+  for (const person of [ann, bob, olga]) assert.deepStrictEqual(yield* barriers(person), [none, none, none])
+  const ofMessage = `x/statuses/${(yield* ann.message("@eve Stop")).id}/barriers`
+  assert.deepStrictEqual(yield* eve.send("GET", ofMessage), none)
+  assert.strictEqual((yield* client.call("GET", `/api/${ofMessage}`, { token: bob.token })).status, 404)
+  assert.strictEqual((yield* ann.send("GET", "v1/accounts/verify_credentials")).safety_mode_ends_at, end)
   yield* sql`UPDATE safety_modes SET ends_at = now()`
+  assert.deepStrictEqual(yield* barriers(eve), [none, none, none])
+  assert.notProperty(yield* ann.send("GET", "v1/accounts/verify_credentials"), "safety_mode_ends_at")
   assert.deepStrictEqual(yield* ann.send("GET", "x/safety_mode"), { ends_at: null })
   assert.strictEqual(yield* results(eve), "ok")
 
