@@ -4,7 +4,9 @@ import { Effect, Schedule } from "effect"
 import { readdirSync } from "node:fs"
 import * as Manual from "../docs/Manual.ts"
 import * as Steps from "../docs/Steps.ts"
+import { startTestBrowser } from "../web/Browser.ts"
 import { makeCall } from "../web/Seed.ts"
+import { visit } from "../web/Site.ts"
 import * as Program from "./Program.ts"
 
 /** What the README's command passes to `rookery`. Through npm it would run the sources, which start much more slowly. */
@@ -12,6 +14,20 @@ const { scripts } = JSON.parse(Manual.read("package.json"))
 const args = scripts[Steps.demo.replace("npm run ", "")].split("bootstrap.mjs rookery ")[1].split(" ")
 
 const scope = "read write admin:read"
+
+/** Presses both buttons of the start page, in a language that few of the posts have. */
+const firstLook = async (site) => {
+  const { page } = await visit(site, "/", { locale: "de" })
+  await page.getByRole("link", { name: "Als Mitglied ausprobieren" }).click()
+  await page.locator(".menu-me").getByText("Robin").waitFor()
+  await page.locator("main .post").first().getByAltText("A grey heron").waitFor()
+  assert.strictEqual(await page.getByText("The nest count is on Sunday").count(), 0)
+  await page.locator("a[href='/for-you']").click()
+  assert.strictEqual(await page.locator(".ranked .post-text").first().getAttribute("lang"), "de")
+  const owner = await visit(site, "/")
+  await owner.page.getByRole("link", { name: "See the cluster as the owner" }).click()
+  await owner.page.locator(".cluster-verdict").waitFor()
+}
 
 it.live(
   "the demo prints a log-in to a living timeline, and touches nothing of a real server",
@@ -119,6 +135,10 @@ it.live(
       assert.closeTo(Date.parse(own.created_at), Date.now(), 60_000)
       yield* until(`/api/v1/statuses/${own.id}`, (post) => post.favourites_count > 0)
       yield* until(`/api/v1/timelines/public?since_id=${home[0].id}`, (posts) => posts.some(({ id }) => id !== own.id))
+
+      yield* Effect.scoped(
+        Effect.flatMap(startTestBrowser, (browser) => Effect.promise(() => firstLook({ browser, url })))
+      )
 
       const ownFolders = () => readdirSync(temporary).filter((name) => name.startsWith("rookery-demo-"))
       assert.lengthOf(ownFolders(), 1)

@@ -51,6 +51,6 @@ export const meetAcrossCells = async (site: Place): Promise<void> => {
   })
   assert.deepStrictEqual(await ines.locator("main .post:visible .post-text").allInnerTexts(), [
     "A heron by the river",
-    "@ines I saw it too"
+    "I saw it too"
   ])
 }

@@ -4,6 +4,7 @@
  */
 import { afterEach, assert, describe, it } from "@effect/vitest"
 import type { Locator, Page } from "playwright-core"
+import { openSearch } from "./PageSteps.ts"
 import { landscape } from "./Pictures.ts"
 import { password } from "./Seed.ts"
 import { hasTitle, postWith, type Site, until, type Visit, visit, withWorker } from "./Site.ts"
@@ -61,7 +62,7 @@ const signUp = async ({ page }: Visit, name: string): Promise<void> => {
 }
 
 const follow = async ({ page }: Visit, name: string): Promise<void> => {
-  await goTo(page, page.viewportSize()!.width < 700 ? "Explore" : "Search")
+  await openSearch(page)
   await enter(page.getByRole("main").getByRole("searchbox"), name)
   await page.keyboard.press("Enter")
   await page.getByRole("heading", { name: "People" }).waitFor()

@@ -21,3 +21,10 @@ export const audienceIs = (page: Page, text: string): Promise<void> =>
   soon(async () => assert.deepStrictEqual(await page.locator(".audience:visible").allTextContents(), [text]))
 
 export const isAccessible = async (page: Page): Promise<void> => assert.deepStrictEqual(await seriousProblems(page), [])
+
+/** Opens a page with the search field. A phone's bar has none. */
+export const openSearch = async (page: Page): Promise<void> => {
+  if (page.viewportSize()!.width >= 700) return page.locator(".menu").getByRole("link", { name: "Search" }).click()
+  await page.locator(".menu-me").click()
+  await choose(page, "Explore")
+}

@@ -6,6 +6,7 @@ import { afterEach, assert, describe, it } from "@effect/vitest"
 import type { BrowserContextOptions, Locator, Page } from "playwright-core"
 import sharp from "sharp"
 import { seriousProblems } from "./Accessibility.ts"
+import { openSearch } from "./PageSteps.ts"
 import { portrait } from "./Pictures.ts"
 import { makeCall, password } from "./Seed.ts"
 import { hasTitle, postWith, soon, until, useSite, type Visit, visit, withWorker } from "./Site.ts"
@@ -30,7 +31,7 @@ const back = async (page: Page, path: string): Promise<void> => {
   await isAt(page, path)
   await soon(async () => assert.strictEqual(await overlays(page).count(), 0))
   await rests(page)
-  await mainMenu(page).getByRole("link", { name: "Explore" }).click({ trial: true })
+  await mainMenu(page).getByRole("link", { name: "Messages" }).click({ trial: true })
 }
 
 /** Opens an overlay, and closes it with Back. */
@@ -106,7 +107,7 @@ describe("the first day of three people", () => {
   it("each finds and follows the others", async () => {
     const follow = async (page: Page, ...names: ReadonlyArray<string>): Promise<void> => {
       for (const name of names) {
-        await goTo(page, page.viewportSize()!.width < 700 ? "Explore" : "Search")
+        await openSearch(page)
         await page.getByRole("main").getByRole("searchbox").fill(name)
         await page.keyboard.press("Enter")
         await page.getByRole("heading", { name: "People" }).waitFor()

@@ -44,7 +44,7 @@ it("safety mode moves read messages to the requests in Messages, where a selecti
   const { page, problems } = await visitAs(site(), "ada", "/settings/notifications")
   await page.getByRole("button", { name: /a day/ }).click()
   await page.getByRole("button", { name: "Turn off" }).waitFor()
-  await page.locator(".menu a[href='/notifications']").click()
+  await page.locator(".menu").getByRole("img", { name: "Safety mode is on until" }).click()
   await page.getByRole("link", { name: "Mentions" }).waitFor()
   await page.getByText("Safety mode is on until").filter({ visible: true }).waitFor()
   await page.locator(".menu a[href='/conversations']").click()

@@ -194,7 +194,6 @@ const takeHome = Effect.scoped(Effect.gen(function*() {
     await page.setViewportSize({ width: 1_440, height: 860 })
     await page.goto("/log-in")
     await page.getByRole("button", { name: "Try it as a member" }).click()
-    await page.locator("main").getByRole("button", { name: "Dismiss", exact: true }).click()
     await page.locator("article").first().waitFor()
     await page.reload({ waitUntil: "networkidle" })
     await save(page, [1_440, "light"], join(docs, "home.webp"))

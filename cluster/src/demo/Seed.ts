@@ -66,11 +66,22 @@ const report = async ({ as, idOf }: Town, post: Post, id: string, ruleIds: Reado
   if (appeal !== undefined) await as(post.by, "POST", `/api/x/sanctions/${sanction!.id}/appeal`, { text: appeal })
 }
 
-/** Leaves the newest few notifications unread. */
-const catchUp = async ({ as }: Town): Promise<void> => {
+/**
+ * Leaves the newest few notifications unread. Home opens at the newest story, whatever is posted before the visitor
+ * comes, and the announcement stays on the about page.
+ */
+const catchUp = async ({ as }: Town, newestId: string, announcementId: string): Promise<void> => {
   for (const name of [owner, member]) {
     const read = (await as<ReadonlyArray<{ id: string }>>(name, "GET", "/api/v1/notifications?limit=6")).at(-1)!
-    await as(name, "POST", "/api/v1/markers", { notifications: { last_read_id: read.id } })
+    await as(name, "POST", "/api/v1/markers", {
+      home: { last_read_id: newestId },
+      notifications: { last_read_id: read.id }
+    })
+    await until(
+      "the announcement",
+      async () => (await as<ReadonlyArray<unknown>>(name, "GET", "/api/v1/announcements")).length > 0
+    )
+    await as(name, "POST", `/api/v1/announcements/${announcementId}/dismiss`)
   }
 }
 
@@ -104,7 +115,7 @@ export const seed = async (
     if (post.report !== undefined) await report(town, post, made.id, ruleIds)
   }
   past.goTo(undefined)
-  await as(owner, "POST", "/api/x/admin/announcements", { text: announcement })
+  const announced = await as(owner, "POST", "/api/x/admin/announcements", { text: announcement })
   for (const [name, title, people] of lists) {
     const { id } = await as(name, "POST", "/api/v1/lists", { title })
     await as(name, "POST", `/api/v1/lists/${id}/accounts`, { account_ids: people.map(town.idOf) })
@@ -113,5 +124,5 @@ export const seed = async (
     if (!post!.text.includes("https://")) continue
     await until("a link preview", async () => (await as(owner, "GET", `/api/v1/statuses/${id}`)).card !== null)
   }
-  await catchUp(town)
+  await catchUp(town, [...ids.values()].at(-1)!, announced.id)
 }

@@ -222,7 +222,8 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
     }]
   }],
   [2.4, { by: "lena", text: `Dreihundert Jahre, und endlich wieder Licht. ${links.bridge}`, language: "de", likes: 6 }],
-  [1.7, {
+  // The newest conversation opens Home.
+  [0.4, {
     by: "sam",
     text: "A heron stood on the tracks and looked at my tram until I apologised. #birds",
     pictures: [{ scene: "heron", description: "A grey heron stands between two rails" }],
@@ -238,7 +239,7 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
       { by: "tomas", text: "@sam He does the same to my ferry. I go around." }
     ]
   }],
-  [0.4, {
+  [1.7, {
     by: "ada",
     text: "This morning's count: 94 nests, six more than last time. :rook: #birds",
     pictures: [{ scene: "nests", description: "Three bare trees full of dark nests, in front of a low sun" }],

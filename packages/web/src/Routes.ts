@@ -14,6 +14,8 @@ const personal = (name: string, pattern: string, load: Route["load"]): Route => 
   load
 })
 
+const loadRequests: Route["load"] = () => import("./notifications/NotificationRequestsPage.tsx")
+
 /** The first route that matches a path wins. */
 const routes: ReadonlyArray<Route> = [
   open("start", "/", () => import("./timelines/StartPage.tsx")),
@@ -46,6 +48,7 @@ const routes: ReadonlyArray<Route> = [
   personal("community", "/explore/community", () => import("./trends/CommunityPage.tsx")),
   personal("conversations", "/conversations", () => import("./conversations/ConversationsPage.tsx")),
   personal("new-message", "/conversations/new", () => import("./conversations/NewMessagePage.tsx")),
+  personal("message-requests", "/conversations/requests", loadRequests),
   personal("chat", "/conversations/@:name", () => import("./conversations/ChatPage.tsx")),
   personal("favourites", "/favourites", () => import("./posts/FavouritesPage.tsx")),
   personal("follow-requests", "/follow-requests", () => import("./relations/FollowRequestsPage.tsx")),
@@ -59,11 +62,7 @@ const routes: ReadonlyArray<Route> = [
   personal("report", "/moderation/reports/:id", () => import("./moderation/reports/ReportPage.tsx")),
   personal("moderated-person", "/moderation/people/:id", () => import("./moderation/ModeratedPersonPage.tsx")),
   personal("notifications", "/notifications", () => import("./notifications/NotificationsPage.tsx")),
-  personal(
-    "notification-requests",
-    "/notifications/requests",
-    () => import("./notifications/NotificationRequestsPage.tsx")
-  ),
+  personal("notification-requests", "/notifications/requests", loadRequests),
   personal("operations", "/operations", () => import("./admin/MovedPage.tsx")),
   personal("settings", "/settings", () => import("./settings/SettingsPage.tsx")),
   personal("settings-section", "/settings/:section", () => import("./settings/SettingsPage.tsx")),

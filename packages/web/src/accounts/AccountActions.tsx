@@ -2,6 +2,9 @@
  * What one can do about a person, as items for menus: on their profile, and on each of their posts. `useAccountItems`
  * is empty until the relation is known, so put these items at the end of a menu.
  */
+import noteIcon from "@phosphor-icons/core/assets/regular/note-pencil.svg?raw"
+import speakerSlashIcon from "@phosphor-icons/core/assets/regular/speaker-slash.svg?raw"
+import starIcon from "@phosphor-icons/core/assets/regular/star.svg?raw"
 import { useQuery } from "@tanstack/react-query"
 import { lazy } from "react"
 import type { Account, Post, Relationship } from "../api/Api.ts"
@@ -56,7 +59,7 @@ const followItems = ({ account, change, relation, words }: Context): ReadonlyArr
     },
     {
       id: "feature",
-      icon: "star",
+      drawing: starIcon,
       label: endorsed ? texts.notFeature : texts.feature,
       run: () => change({ endorsed: !endorsed }, (target) => endorsed ? target.unendorse() : target.endorse())
     }
@@ -72,7 +75,7 @@ const noteItems = ({ account, relation, words }: Context): ReadonlyArray<MenuIte
   },
   {
     id: "note",
-    icon: "note",
+    drawing: noteIcon,
     label: relation.note ? words.relations.editNote : words.relations.note,
     run: () =>
       openDialog(words.relations.noteAbout(nameOf(account)), (close) => (
@@ -90,10 +93,10 @@ const distanceItems = ({ account, change, post, relation, words }: Context): Rea
     change({ blocking: false }, (target) => target.unblock(), () => say(texts.done.unblocked(name)))
   return [
     relation.muting
-      ? { id: "unmute", icon: "speakerSlash", label: texts.unmute(name), startsGroup: true, run: unmute }
+      ? { id: "unmute", drawing: speakerSlashIcon, label: texts.unmute(name), startsGroup: true, run: unmute }
       : {
         id: "mute",
-        icon: "speakerSlash",
+        drawing: speakerSlashIcon,
         label: texts.mute(name),
         startsGroup: true,
         run: () => openDialog(texts.mute(name), (close) => <MuteDialog account={account} onClose={close} />)

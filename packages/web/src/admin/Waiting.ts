@@ -42,12 +42,13 @@ export interface Waiting {
 }
 
 /** A new report arrives as a notification. Polling finds the rest, and the work of other moderators. */
-export const useWaiting = (): UseQueryResult<Waiting> => {
+export const useWaiting = (enabled = true): UseQueryResult<Waiting> => {
   const call = useAdmin()
   const { code: language } = useLocale()
   return useQuery({
     queryKey: ["admin", "overview", language],
     queryFn: async () => (await call("GET", "overview", { language })).data as Waiting,
+    enabled,
     staleTime: 0,
     refetchInterval: 60_000,
     refetchOnWindowFocus: true
@@ -69,6 +70,9 @@ export const countsOf = (waiting: Waiting | undefined): Readonly<Record<string, 
     status: (waiting.problems?.length ?? 0) + newlyFailing(waiting).length + (waiting.away?.length ?? 0),
     ...waiting.shutOffWebhooks ? { webhooks: waiting.shutOffWebhooks } : {}
   }
+
+export const totalOf = (waiting: Waiting | undefined): number =>
+  Object.values(countsOf(waiting)).reduce((sum, one) => sum + one, 0)
 
 /** The server stops counting at 100. */
 export const countText = (count: number, language: string): string =>

@@ -65,6 +65,7 @@ interface Additions {
   readonly statuses: {
     readonly $select: (id: string) => {
       readonly reaction: { readonly update: (params: { readonly emoji: string }) => Promise<Post> }
+      readonly barriers: { readonly fetch: () => Promise<Readonly<Record<"quote" | "reply", boolean>>> }
       readonly reactedBy: Paged<Account>
     }
   }

@@ -1,8 +1,10 @@
 /** The menu at the person's own picture. */
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
+import { totalOf, useWaiting } from "../admin/Waiting.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/PeopleQueries.ts"
+import { useNews } from "../groups/useNews.ts"
 import { listsOf } from "../lists/Texts.ts"
 import { logOut } from "../logIn/LogOut.ts"
 import { loadDocument, navigate } from "../navigation/History.ts"
@@ -16,9 +18,10 @@ import { type SignedIn, switchTo, useAccounts, useMe } from "./Accounts.ts"
 import { isModerator } from "./Roles.ts"
 
 /** Phones have no room for these in the bar at the bottom. */
-const pages = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
+const pages = (words: Words, me: SignedIn, unreadGroups: number): ReadonlyArray<MenuItem> => [
   { id: "profile", icon: "user", label: words.profile, href: pathOfAccount(me) },
-  { id: "groups", icon: "users", label: words.group.title, href: "/groups" },
+  { id: "explore", icon: "compass", label: words.explore, href: "/explore" },
+  { id: "groups", icon: "users", label: words.group.title, href: "/groups", count: unreadGroups },
   { id: "lists", icon: "list", label: words.listsTitle, href: "/lists" },
   { id: "tags", icon: "hash", label: listsOf(words).tags, href: "/followed-tags" },
   { id: "bookmarks", icon: "bookmark", label: words.bookmarks, href: "/bookmarks" },
@@ -27,8 +30,8 @@ const pages = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
   { id: "about", icon: "info", label: words.about, href: "/about" }
 ]
 
-const moderatorPages = (words: Words): ReadonlyArray<MenuItem> => [
-  { id: "admin", icon: "shield", label: words.setup.administration, href: "/admin", startsGroup: true }
+const moderatorPages = (words: Words, count: number): ReadonlyArray<MenuItem> => [
+  { id: "admin", icon: "shield", label: words.setup.administration, href: "/admin", count, startsGroup: true }
 ]
 
 /** Opens the start page first, since the other account may not see this one. */
@@ -42,6 +45,9 @@ export default function OwnMenu(frame: MenuFrame): ReactNode {
   const me = useMe()!
   const { accounts } = useAccounts()
   const { data: own } = useQuery({ ...ownAccountQuery(useApi()), staleTime: 600_000 })
+  const unreadGroups = useNews()
+  // `AdminItem` keeps it current.
+  const waiting = totalOf(useWaiting(false).data)
   const requests = own?.source.followRequestsCount ?? 0
   const others = accounts.filter(({ id }) => id !== me.id)
   const leave = (): void => void logOut(me).then((isDone) => isDone ? navigate("/") : say(words.notDone))
@@ -54,8 +60,8 @@ export default function OwnMenu(frame: MenuFrame): ReactNode {
         href: "/follow-requests"
       }]
       : []),
-    ...pages(words, me),
-    ...(isModerator(own) ? moderatorPages(words) : []),
+    ...pages(words, me, unreadGroups),
+    ...(isModerator(own) ? moderatorPages(words, waiting) : []),
     ...others.map((account, i) => ({
       id: account.id,
       picture: account.avatar,

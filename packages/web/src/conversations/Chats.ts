@@ -68,3 +68,10 @@ export const withoutAddress = (html: string): string => {
   }
   return rest.replace(/^<p><\/p>/, "")
 }
+
+/** Removes one name from the start of a text, unless that would leave no text. */
+export const withoutFirstName = (html: string, acct: string): string => {
+  const match = firstMention.exec(html)
+  if (match?.[1]!.toLowerCase() !== acct.toLowerCase()) return html
+  return `<p>${html.slice(match[0].length)}`.replace(/^<p><\/p>/, "") || html
+}

@@ -99,7 +99,7 @@ const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
 const useRequestCount = (): string | undefined => {
   const { data, hasNextPage } = useInfiniteQuery(requestsQuery(useApi(), "messages"))
   const count = data === undefined ? 0 : itemsOf(data).length
-  return count === 0 ? undefined : `${count}${hasNextPage ? "+" : ""}`
+  return count === 0 ? undefined : hasNextPage ? `${count - 1}+` : `${count}`
 }
 
 export default function ConversationsPage(): ReactNode {
@@ -115,7 +115,7 @@ export default function ConversationsPage(): ReactNode {
         {!isEmpty && <a className="button button-main" href="/conversations/new">{texts.write}</a>}
       </PageHeader>
       {requests !== undefined && (
-        <a className="line-link" href="/notifications/requests?show=messages">
+        <a className="line-link" href="/conversations/requests">
           <span>
             <strong>{texts.requests(requests)}</strong>
           </span>

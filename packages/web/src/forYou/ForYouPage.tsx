@@ -11,12 +11,13 @@ import { NextStep } from "../parts/NextStep.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { PostView } from "../posts/PostView.tsx"
+import { useIsDemo } from "../shell/DemoNote.tsx"
 import { KindContext } from "../timelines/Kind.ts"
 import { useTexts } from "../words/Areas.ts"
 import { forYou } from "../words/en/forYou.ts"
-import { useWords } from "../words/Words.ts"
+import { useLocale, useWords } from "../words/Words.ts"
 import { HomeTabs, useIsOff } from "./HomeTabs.tsx"
-import { type Reason, timelineKey, timelineQuery } from "./Queries.ts"
+import { type RankedPage, type Reason, timelineKey, timelineQuery } from "./Queries.ts"
 import { sentenceOf } from "./Reasons.ts"
 import { type Reporter, useReporter, useSeen } from "./Seen.ts"
 
@@ -33,15 +34,23 @@ const RankedPost = ({ post, reason, reporter }: RankedPostProps): ReactNode => (
   </div>
 )
 
+/** The demo's people write in six languages, and its visitor has chosen none. Later pages do not change the order. */
+const withLanguageFirst = (pages: ReadonlyArray<RankedPage>, code: string): Array<Post> => {
+  const { items, reasons } = pages[0]!
+  const readable = items.filter(({ id, language }) => language === code && !reasons[id]!.earlier)
+  return itemsOf({ pages: [{ items: readable, next: undefined }, ...pages] })
+}
+
 const Ranked = (): ReactNode => {
-  const words = useWords()
+  const { code, words } = useLocale()
+  const isDemo = useIsDemo()
   const texts = useTexts("forYou", forYou)
   const queries = useQueryClient()
   const api = useApi()
   const reporter = useReporter(api)
   const query = useInfiniteQuery(timelineQuery(api))
   if (query.data === undefined) return query.isError ? <Failed onRetry={() => void query.refetch()} /> : <Loading />
-  const posts = itemsOf(query.data)
+  const posts = isDemo ? withLanguageFirst(query.data.pages, code.split("-")[0]!) : itemsOf(query.data)
   const reasons = new Map(query.data.pages.flatMap((page) => Object.entries(page.reasons)))
   const firstEarlier = posts.find(({ id }) => reasons.get(id)!.earlier)
   const startAgain = async (): Promise<void> => {

@@ -50,7 +50,7 @@ export const routesOf = (api: Api): Routes =>
   (api.x.timelines as unknown as { readonly $select: (name: string) => Routes }).$select("for-you")
 
 /** The reasons stand beside the posts, since a like or an edit replaces a post. */
-interface RankedPage extends Page<Post> {
+export interface RankedPage extends Page<Post> {
   readonly reasons: Readonly<Record<string, Reason>>
 }
 

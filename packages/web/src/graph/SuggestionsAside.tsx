@@ -1,5 +1,5 @@
 /** Suggestions for the side column. Narrow screens hide it, so they load neither the people nor the code. */
-import { lazy, type ReactNode, Suspense, useSyncExternalStore } from "react"
+import { lazy, type ReactNode, Suspense, useState, useSyncExternalStore } from "react"
 import { Guard } from "../parts/Late.tsx"
 
 const WhoToFollow = lazy(async () => ({ default: (await import("./Suggestions.tsx")).WhoToFollow }))
@@ -13,11 +13,19 @@ const onChange = (listener: () => void): () => void => {
   return () => query.removeEventListener("change", listener)
 }
 
-export const SuggestionsAside = (): ReactNode =>
-  useSyncExternalStore(onChange, () => matchMedia(wide).matches) && (
+/** Pages on which nobody looks for people. */
+const quietPaths = ["/admin", "/conversations", "/settings"]
+
+export const SuggestionsAside = ({ path }: { readonly path: string }): ReactNode => {
+  // The dialog for writing leaves the page below it as it is.
+  const [page, setPage] = useState(path)
+  if (path !== page && path !== "/write") setPage(path)
+  const isWide = useSyncExternalStore(onChange, () => matchMedia(wide).matches)
+  return isWide && !quietPaths.some((start) => page.startsWith(start)) && (
     <Guard failed={null}>
       <Suspense>
         <WhoToFollow />
       </Suspense>
     </Guard>
   )
+}

@@ -12,6 +12,7 @@ import { Icon } from "../parts/Icon.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useQuoted } from "../quotes/DraftQuote.tsx"
 import { rulesOf } from "../replies/Rules.ts"
+import { useBarrier } from "../replies/useBarrier.ts"
 import { useWords } from "../words/Words.ts"
 import { type Draft, formatSent, type Part, type Visibility } from "../write/drafts/Draft.ts"
 import { isBlank, partsOf } from "../write/drafts/ThreadParts.ts"
@@ -63,6 +64,8 @@ export const useAudience = (draft: Draft, parent: Post | undefined, published: D
   })
   const named = addressed[0]?.named
   const quoted = useQuoted(draft).data
+  const replyBarrier = useBarrier("reply", isPublished ? undefined : parent)
+  const quoteBarrier = useBarrier("quote", isPublished ? undefined : quoted)
   const { id, isFree, visibilities } = placeOf({ draft, isPublished, named: named?.id, parent, quoted })
   const inherited = parent && groupOf(parent)?.id
   const own = mine.find((group) => group.id === id)
@@ -94,7 +97,7 @@ export const useAudience = (draft: Draft, parent: Post | undefined, published: D
     isGone,
     groups: [...new Set([...isFree ? mine : mine.filter((one) => one.id === inherited), ...group ? [group] : []])],
     visibilities,
-    problem: problemOf()
+    problem: problemOf() ?? replyBarrier ?? quoteBarrier
   }
 }
 

@@ -2,10 +2,12 @@
 import "../styles/notifications.css"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
-import { type ReactNode, useState } from "react"
+import { type ReactNode, useContext, useState } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
-import type { PageProps } from "../navigation/Page.ts"
+import { useMe } from "../auth/Accounts.ts"
+import { withoutFirstName } from "../conversations/Chats.ts"
+import { MatchContext } from "../navigation/Page.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
@@ -23,6 +25,7 @@ const excerptMax = 160
 
 const Request = ({ request }: { readonly request: mastodon.v1.NotificationRequest }): ReactNode => {
   const words = useWords()
+  const me = useMe()!
   const api = useApi()
   const queries = useQueryClient()
   const { account, id, lastStatus, notificationsCount } = request
@@ -36,7 +39,7 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
     }, (error: unknown) => say(explainFailure(error, words)))
   }
   const text = lastStatus
-    ? lastStatus.spoilerText || excerpt(lastStatus.content, excerptMax)
+    ? lastStatus.spoilerText || excerpt(withoutFirstName(lastStatus.content, me.acct), excerptMax)
     : notifiedOf(words).count(notificationsCount)
   return (
     <PersonRow account={account} reason={text}>
@@ -50,9 +53,9 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
   )
 }
 
-export default function NotificationRequestsPage(page: PageProps): ReactNode {
+export default function NotificationRequestsPage(): ReactNode {
   const texts = notifiedOf(useWords())
-  const list = page.query.get("show") === "messages" ? "messages" : "all"
+  const list = useContext(MatchContext)?.route.name === "message-requests" ? "messages" : "all"
   const query = useInfiniteQuery(requestsQuery(useApi(), list))
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set())
   const toggle = (id: string): void =>

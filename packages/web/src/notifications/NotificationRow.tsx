@@ -6,6 +6,7 @@ import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { wasDeleted } from "../api/Cache.ts"
 import { postQuery } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { Name } from "../community/CustomEmoji.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon, type IconName } from "../parts/Icon.tsx"
@@ -116,6 +117,8 @@ const WithPost = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
   // It came with the list, unless the reader may not see it.
   const parent = useQuery({ ...postQuery(useApi(), post?.inReplyToId ?? ""), enabled: false }).data
   const isAnswer = group.kind === "mention" && parent !== undefined && !wasDeleted(parent)
+  // The excerpt does not name its author, so a reply to somebody else still has to.
+  const isOwnParent = parent?.account.id === useMe()!.id
   if (post === undefined) return null
   if (group.important === true) return <ImportantRow post={post} />
   return (
@@ -137,7 +140,7 @@ const WithPost = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
           <Excerpt post={parent} />
         </blockquote>
       )}
-      <PostView post={post} />
+      <PostView post={post} above={isAnswer && isOwnParent ? "excerpt" : undefined} />
     </>
   )
 }

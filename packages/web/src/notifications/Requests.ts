@@ -7,7 +7,8 @@ import { type Cursor, readPage } from "../api/Pages.ts"
 /** All requests, or those that hold a message. */
 export type RequestList = "all" | "messages"
 
-const pageSize = 20
+/** One more than Messages counts, so that "20+" means more than 20. */
+const pageSize = 21
 
 export const requestsQuery = (api: Api, list: RequestList) =>
   infiniteQueryOptions({

@@ -18,8 +18,8 @@ interface State {
 const path = "/api/x/safety_mode"
 const queryKey = ["safety-mode"]
 
-/** Turning it on moves notifications and messages, also if the request then fails. */
-const affected = [queryKey, ["notifications"], ["notified"], ["posts", "messages"]]
+/** Turning it on moves notifications and messages, also if the request then fails. The bell reads the own account. */
+const affected = [queryKey, ["own-account"], ["notifications"], ["notified"], ["posts", "messages"]]
 
 const Controls = ({ endsAt }: State): ReactNode => {
   const words = useWords()

@@ -5,7 +5,6 @@
 import repostFill from "@phosphor-icons/core/assets/bold/repeat-bold.svg?raw"
 import bookmarkFill from "@phosphor-icons/core/assets/fill/bookmark-simple-fill.svg?raw"
 import heartFill from "@phosphor-icons/core/assets/fill/heart-fill.svg?raw"
-import redraft from "@phosphor-icons/core/assets/regular/arrow-counter-clockwise.svg?raw"
 import arrowLeft from "@phosphor-icons/core/assets/regular/arrow-left.svg?raw"
 import arrowRight from "@phosphor-icons/core/assets/regular/arrow-right.svg?raw"
 import bellSlash from "@phosphor-icons/core/assets/regular/bell-slash.svg?raw"
@@ -33,11 +32,9 @@ import lock from "@phosphor-icons/core/assets/regular/lock-simple.svg?raw"
 import search from "@phosphor-icons/core/assets/regular/magnifying-glass.svg?raw"
 import megaphone from "@phosphor-icons/core/assets/regular/megaphone.svg?raw"
 import minus from "@phosphor-icons/core/assets/regular/minus-circle.svg?raw"
-import note from "@phosphor-icons/core/assets/regular/note-pencil.svg?raw"
 import pencil from "@phosphor-icons/core/assets/regular/pencil-simple.svg?raw"
 import plus from "@phosphor-icons/core/assets/regular/plus.svg?raw"
 import prohibit from "@phosphor-icons/core/assets/regular/prohibit.svg?raw"
-import pulse from "@phosphor-icons/core/assets/regular/pulse.svg?raw"
 import pin from "@phosphor-icons/core/assets/regular/push-pin.svg?raw"
 import question from "@phosphor-icons/core/assets/regular/question.svg?raw"
 import quotes from "@phosphor-icons/core/assets/regular/quotes.svg?raw"
@@ -45,8 +42,6 @@ import repost from "@phosphor-icons/core/assets/regular/repeat.svg?raw"
 import shield from "@phosphor-icons/core/assets/regular/shield.svg?raw"
 import signIn from "@phosphor-icons/core/assets/regular/sign-in.svg?raw"
 import signOut from "@phosphor-icons/core/assets/regular/sign-out.svg?raw"
-import speakerSlash from "@phosphor-icons/core/assets/regular/speaker-slash.svg?raw"
-import star from "@phosphor-icons/core/assets/regular/star.svg?raw"
 import trash from "@phosphor-icons/core/assets/regular/trash.svg?raw"
 import userPlus from "@phosphor-icons/core/assets/regular/user-plus.svg?raw"
 import user from "@phosphor-icons/core/assets/regular/user.svg?raw"
@@ -82,24 +77,19 @@ const icons = {
   megaphone,
   minus,
   more,
-  note,
   pencil,
   picture,
   pin,
   plus,
   prohibit,
-  pulse,
   question,
   quotes,
-  redraft,
   repost,
   repostFill,
   search,
   shield,
   signIn,
   signOut,
-  speakerSlash,
-  star,
   trash,
   user,
   userPlus,

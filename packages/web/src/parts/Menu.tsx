@@ -7,7 +7,7 @@ import { Menu as AriaMenu, MenuItem as AriaMenuItem } from "react-aria-component
 import { Modal, ModalOverlay } from "react-aria-components/Modal"
 import { Popover } from "react-aria-components/Popover"
 import { navigate } from "../navigation/History.ts"
-import { useWords } from "../words/Words.ts"
+import { useLocale } from "../words/Words.ts"
 import { Avatar } from "./Avatar.tsx"
 import { Drawing, Icon } from "./Icon.tsx"
 import type { MenuFrame, MenuItem } from "./MenuItem.ts"
@@ -27,7 +27,7 @@ const classOf = ({ isDangerous = false, startsGroup = false }: MenuItem): string
   `menu-line${isDangerous ? " menu-line-danger" : ""}${startsGroup ? " menu-line-first" : ""}`
 
 export default function Menu({ children, items: outer, label, mayGrow, onClose, trigger }: MenuProps): ReactNode {
-  const words = useWords()
+  const { code, words } = useLocale()
   const isSheet = useIsSheet()
   const [opened, setOpened] = useState<string>()
   const items = outer.find(({ id }) => id === opened)?.inner ?? outer
@@ -54,6 +54,7 @@ export default function Menu({ children, items: outer, label, mayGrow, onClose, 
             {item.drawing !== undefined && <Drawing svg={item.drawing} />}
             {item.picture !== undefined && <Avatar account={{ avatar: item.picture }} size={20} />}
             <span>{item.label}</span>
+            {item.count ? <span className="menu-count">{item.count.toLocaleString(code)}</span> : null}
             {item.inner !== undefined && <Icon name="caretRight" />}
           </AriaMenuItem>
         ))}

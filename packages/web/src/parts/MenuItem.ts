@@ -10,6 +10,8 @@ export interface MenuItem {
   readonly drawing?: string
   /** The address of a person's picture, in place of an icon. */
   readonly picture?: string
+  /** How many things wait on its page. */
+  readonly count?: number
   readonly href?: string
   readonly run?: () => void
   /** The items that take the place of the menu's when it is chosen. */

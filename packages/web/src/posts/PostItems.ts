@@ -1,4 +1,5 @@
 /** What one can do with a post, as items for its menu. */
+import redraftIcon from "@phosphor-icons/core/assets/regular/arrow-counter-clockwise.svg?raw"
 import { type QueryClient, useQueryClient } from "@tanstack/react-query"
 import { useContext } from "react"
 import type { Api, Post } from "../api/Api.ts"
@@ -79,7 +80,7 @@ const deleteItems = (context: Context): ReadonlyArray<MenuItem> => {
   return [
     {
       id: "rewrite",
-      icon: "redraft",
+      drawing: redraftIcon,
       label: words.write.rewrite,
       startsGroup: true,
       isDangerous: true,

@@ -2,6 +2,7 @@
 import { memo, type ReactNode, useCallback, useContext } from "react"
 import type { Post } from "../api/Api.ts"
 import { Name } from "../community/CustomEmoji.tsx"
+import { withoutFirstName } from "../conversations/Chats.ts"
 import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
 import { GroupNote } from "../groups/GroupNote.tsx"
 import { IfImportant } from "../groups/important/IfImportant.tsx"
@@ -75,6 +76,8 @@ interface PostViewProps {
   readonly isMain?: boolean
   /** Whether the post that it answers stands above it. */
   readonly isAnswer?: boolean
+  /** What stands above it in place of the post that it answers. */
+  readonly above?: "excerpt" | "gap" | undefined
   /** Whether a line leads to the reply below it. */
   readonly isJoined?: boolean
   /** For a first post in a group: the replies of its whole thread. Without it, such a post shows no number. */
@@ -123,6 +126,14 @@ const ReplyNote = ({ post }: { readonly post: Post }): ReactNode => {
   )
 }
 
+/** The parent or `ReplyNote` names whom a reply answers. A message keeps all names, since they are its recipients. */
+const withoutParentName = (post: Post): Post => {
+  const parent = post.mentions.find(({ id }) => id === post.inReplyToAccountId)
+  return parent && post.visibility !== "direct"
+    ? { ...post, content: withoutFirstName(post.content, parent.acct) }
+    : post
+}
+
 /** Marks a hidden reply, and a locked thread at its first post and at the opened one. */
 const RulesNote = ({ isMain, post }: { readonly post: Post; readonly isMain: boolean }): ReactNode => {
   const words = useWords().replyRules
@@ -135,22 +146,23 @@ const RulesNote = ({ isMain, post }: { readonly post: Post; readonly isMain: boo
   )
 }
 
-/** Links to the people who liked and reposted the post, and to its quotes. */
+/** An opened post has its reactions in one row, with links to who liked, reposted and quoted it. */
 const ReactionLinks = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
   const { favouritesCount, quotesCount, reblogsCount } = post
-  return favouritesCount + reblogsCount + quotesCount > 0 && (
-    <p className="post-reactions">
+  return (
+    <div className="post-reactions">
+      <ReactionChips post={post} />
       {favouritesCount > 0 && <a href={`${pathOfPost(post)}/likes`}>{words.likedBy(favouritesCount)}</a>}
       {reblogsCount > 0 && <a href={`${pathOfPost(post)}/reposts`}>{words.repostedBy(reblogsCount)}</a>}
       {quotesCount > 0 && <a href={`${pathOfPost(post)}/quotes`}>{words.quote.count(quotesCount)}</a>}
-    </p>
+    </div>
   )
 }
 
 /** Shows a post. For a repost, it shows the original post and who reposted it. */
 export const PostView = memo((
-  { isAnswer = false, isJoined = false, isMain = false, post: entry, threadCount }: PostViewProps
+  { above, isAnswer = false, isJoined = false, isMain = false, post: entry, threadCount }: PostViewProps
 ): ReactNode => {
   const words = useWords()
   const post = entry.reblog ?? entry
@@ -173,20 +185,20 @@ export const PostView = memo((
         </p>
       )}
       {group && kind !== "group" && (!isAnswer || isMain) && <GroupNote group={group} />}
-      {!isAnswer && <ReplyNote post={post} />}
+      {!isAnswer && above !== "excerpt" && <ReplyNote post={post} />}
       <RulesNote post={post} isMain={isMain} />
       <a className="post-avatar" href={pathOfAccount(account)} tabIndex={-1} aria-hidden="true">
         <Avatar account={account} />
       </a>
       <div className="post-body">
         <Byline post={post} />
-        <Content post={post} isMain={isMain} />
+        <Content post={above === "gap" ? post : withoutParentName(post)} isMain={isMain} />
         {isMain && (
           <p className="post-date">
             <FullTime at={post.createdAt} />
           </p>
         )}
-        <ReactionChips post={post} />
+        {!isMain && <ReactionChips post={post} />}
         <PostActions post={post} entry={entry} threadCount={threadCount} />
         {isMain && <ReactionLinks post={post} />}
       </div>

@@ -83,12 +83,13 @@ const useArranged = (post: Post, replies: ReadonlyArray<Post>, keepsOrder: boole
 
 interface MainPostProps {
   readonly post: Post
+  readonly above: "gap" | undefined
   readonly isJoined: boolean
   readonly threadCount: number | undefined
 }
 
 /** The post that the page is about. If earlier posts push it off the screen, the page opens at it. */
-const MainPost = ({ isJoined, post, threadCount }: MainPostProps): ReactNode => {
+const MainPost = ({ above, isJoined, post, threadCount }: MainPostProps): ReactNode => {
   const me = useMe()
   const frame = useRef<HTMLDivElement>(null)
   const hasOpened = useRef(false)
@@ -99,7 +100,7 @@ const MainPost = ({ isJoined, post, threadCount }: MainPostProps): ReactNode => 
   }, [post.inReplyToId])
   return (
     <div ref={frame}>
-      <PostView post={post} isMain isAnswer isJoined={isJoined} threadCount={threadCount} />
+      <PostView post={post} above={above} isMain isAnswer isJoined={isJoined} threadCount={threadCount} />
       {me !== undefined && (
         <div className="reply-box">
           <Guard failed={<Broken />}>
@@ -127,8 +128,10 @@ const Loaded = ({ post, query }: Pick<PageProps, "query"> & { readonly post: Pos
   // A page without scripts cannot load more.
   const lacksReplies = later.hasNextPage ? isServer : pages.some(({ truncated }) => truncated)
   const hasHidden = pages.some(({ hasHiddenReplies }) => hasHiddenReplies)
-  const lacksEarlier = data !== undefined &&
-    [...ancestors, post].some(({ inReplyToId }, i) => inReplyToId && inReplyToId !== ancestors[i - 1]?.id)
+  const gaps = [...ancestors, post].map(({ inReplyToId }, i) =>
+    inReplyToId && inReplyToId !== ancestors[i - 1]?.id ? "gap" : undefined
+  )
+  const lacksEarlier = data !== undefined && gaps.includes("gap")
   const earlierNote = ancestors.length >= ancestorsMax ? words.beginsEarlier : words.earlierMissing
   const thread: ThreadState = {
     root: post,
@@ -142,9 +145,12 @@ const Loaded = ({ post, query }: Pick<PageProps, "query"> & { readonly post: Pos
     <>
       <PartialNote of={pages} />
       {lacksEarlier && <p className="thread-gap">{earlierNote}</p>}
-      <div className="ancestors">{ancestors.map((one) => <PostView key={one.id} post={one} isAnswer isJoined />)}</div>
+      <div className="ancestors">
+        {ancestors.map((one, i) => <PostView key={one.id} post={one} above={gaps[i]} isAnswer isJoined />)}
+      </div>
       <MainPost
         post={post}
+        above={gaps.at(-1)}
         isJoined={own.length > 0 && written.length === 0}
         threadCount={later.hasNextPage || lacksReplies ? undefined : replies.filter(groupOf).length}
       />

@@ -5,10 +5,11 @@ import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { useWords } from "../words/Words.ts"
 
+export const useIsDemo = (): boolean => "demo" in (useQuery(instanceQuery(useApi())).data ?? {})
+
 export const DemoNote = (): ReactNode => {
   const { demo } = useWords()
-  const { data: instance } = useQuery(instanceQuery(useApi()))
-  return instance !== undefined && "demo" in instance && (
+  return useIsDemo() && (
     <p className="demo-note">
       {demo.sample} <a href="/log-in">{demo.choose}</a>
     </p>

@@ -3,6 +3,7 @@ import { type ReactNode, useLayoutEffect } from "react"
 import { InstallOffer } from "../install/InstallOffer.tsx"
 import { useAppBadge } from "../install/useAppBadge.ts"
 import { useEntry } from "../navigation/History.ts"
+import { catchLostFocus } from "../navigation/LostFocus.ts"
 import { anchorScroll } from "../navigation/ScrollAnchor.ts"
 
 const PageAnchor = (): ReactNode => {
@@ -13,6 +14,7 @@ const PageAnchor = (): ReactNode => {
 export const Extras = (): ReactNode => {
   const { key, path } = useEntry()
   useAppBadge()
+  useLayoutEffect(() => catchLostFocus(document.getElementById("main")!), [])
   return (
     <>
       <PageAnchor key={key} />

@@ -9,7 +9,6 @@ import { type SignedIn, useMe } from "../auth/Accounts.ts"
 import { isModerator } from "../auth/Roles.ts"
 import { useChats } from "../conversations/Queries.ts"
 import { SuggestionsAside } from "../graph/SuggestionsAside.tsx"
-import { myGroupsQuery } from "../groups/Queries.ts"
 import { useNews } from "../groups/useNews.ts"
 import { useIsShutOut } from "../logIn/MembersOnly.ts"
 import { useLogInPath } from "../logIn/Return.ts"
@@ -47,11 +46,11 @@ const visitorMenu = (words: Words, isShutOut: boolean, logIn: string): ReadonlyA
   item("signIn", words.logIn, logIn, true)
 ]
 
-const memberMenu = (words: Words, me: SignedIn, hasGroups: boolean): ReadonlyArray<MenuItem> => [
+const memberMenu = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
   item("house", words.home, "/", true),
-  item("compass", words.explore, "/explore", true),
+  item("compass", words.explore, "/explore"),
   item("search", words.search, "/search"),
-  item("users", words.group.title, groupsPath, hasGroups),
+  item("users", words.group.title, groupsPath),
   item("bell", words.notifications, notificationsPath, true),
   item("envelope", words.messagesTitle, messagesPath, true),
   item("bookmark", words.bookmarks, "/bookmarks"),
@@ -87,6 +86,19 @@ const StaffItem = ({ path }: { readonly path: string }): ReactNode =>
     </Guard>
   )
 
+const SafetyMark = lazy(() => import("../notifications/SafetyMark.tsx"))
+
+const IfSafetyMode = (): ReactNode => {
+  const { data: own } = useQuery({ ...ownAccountQuery(useApi()), enabled: false })
+  return own && "safetyModeEndsAt" in own && (
+    <Guard failed={null}>
+      <Suspense>
+        <SafetyMark endsAt={String(own.safetyModeEndsAt)} />
+      </Suspense>
+    </Guard>
+  )
+}
+
 /** A longer name of the server needs more than two lines, and is set smaller. */
 const shortTitleMax = 28
 
@@ -96,9 +108,8 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
   const { data: instance } = useQuery(instanceQuery(useApi()))
   const isShutOut = useIsShutOut()
   const logIn = useLogInPath()
-  const { data: groups = [] } = useQuery({ ...myGroupsQuery(useApi()), enabled: me !== undefined })
   const isLive = useHasBegun()
-  const items = me === undefined ? visitorMenu(words, isShutOut, logIn) : memberMenu(words, me, groups.length > 0)
+  const items = me === undefined ? visitorMenu(words, isShutOut, logIn) : memberMenu(words, me)
   return (
     <nav className="menu" aria-label={words.mainMenu}>
       <a
@@ -119,6 +130,7 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
           <Icon name={icon} />
           <span>{label}</span>
           {isLive && target === notificationsPath && <UnreadNotifications />}
+          {target === notificationsPath && <IfSafetyMode />}
           {target === groupsPath && <UnreadGroups />}
           {isLive && target === messagesPath && <UnreadChats />}
         </a>
@@ -135,13 +147,13 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
   )
 }
 
-const Aside = (): ReactNode => {
+const Aside = ({ path }: { readonly path: string }): ReactNode => {
   const words = useWords()
   const me = useMe()
   return (
     <aside className="aside">
       <SearchBox />
-      {me !== undefined && <SuggestionsAside />}
+      {me !== undefined && <SuggestionsAside path={path} />}
       <Trends />
       <p className="aside-links">
         <a href="/about">{words.about}</a>
@@ -169,7 +181,7 @@ export const Shell = ({ children, path }: { readonly children: ReactNode; readon
         <DemoNote />
         {children}
       </main>
-      {!isShutOut && <Aside />}
+      {!isShutOut && <Aside path={path} />}
     </div>
   )
 }

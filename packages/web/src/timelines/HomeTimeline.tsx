@@ -3,10 +3,13 @@
  * end. After a break, a card says what happened meanwhile.
  */
 import { useQuery } from "@tanstack/react-query"
-import { type ReactNode, useMemo } from "react"
+import { lazy, type ReactNode, Suspense, useMemo } from "react"
 import { useApi } from "../api/ApiContext.ts"
+import { ownAccountQuery } from "../api/PeopleQueries.ts"
 import { home } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { isOwner } from "../auth/Roles.ts"
+import { Guard } from "../parts/Late.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { NextStep } from "../parts/NextStep.tsx"
 import { Empty } from "../parts/States.tsx"
@@ -17,16 +20,32 @@ import { makeNote } from "./Place.ts"
 import { Popular } from "./Popular.tsx"
 import { Timeline } from "./Timeline.tsx"
 
+const UnlessAlone = lazy(async () => ({ default: (await import("../welcome/FirstPeople.tsx")).UnlessAlone }))
+
 const FirstSteps = (): ReactNode => {
   const words = useWords()
+  const { data: own } = useQuery({ ...ownAccountQuery(useApi()), enabled: false })
+  const steps = (
+    <>
+      <p>{words.homeEmptyHint}</p>
+      <p className="state-actions">
+        <NextStep to="people" />
+        <NextStep to="write" />
+      </p>
+    </>
+  )
   return (
     <>
       <Empty title={words.homeEmpty}>
-        <p>{words.homeEmptyHint}</p>
-        <p className="state-actions">
-          <NextStep to="people" />
-          <NextStep to="write" />
-        </p>
+        {isOwner(own) ?
+          (
+            <Guard failed={steps}>
+              <Suspense>
+                <UnlessAlone>{steps}</UnlessAlone>
+              </Suspense>
+            </Guard>
+          ) :
+          steps}
       </Empty>
       <Popular isExtra />
     </>

@@ -10,9 +10,11 @@ import { useMe } from "../auth/Accounts.ts"
 import { isOwner } from "../auth/Roles.ts"
 import { Announcements } from "../community/Announcements.tsx"
 import { HomeTabs } from "../forYou/HomeTabs.tsx"
+import { Icon } from "../parts/Icon.tsx"
 import { Guard } from "../parts/Late.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { setTitle } from "../parts/Title.ts"
+import { useIsDemo } from "../shell/DemoNote.tsx"
 import { Postponed } from "../welcome/Postponed.tsx"
 import { SuggestionsAboveHome } from "../welcome/SuggestionsAboveHome.tsx"
 import { useWords } from "../words/Words.ts"
@@ -28,7 +30,11 @@ const Home = (): ReactNode => {
   const words = useWords()
   return (
     <>
-      <PageHeader title={words.home} />
+      <PageHeader title={words.home}>
+        <a className="button-icon home-explore" href="/explore" aria-label={words.explore}>
+          <Icon name="compass" />
+        </a>
+      </PageHeader>
       <HomeTabs current="/" />
       <HomeBox />
       <Announcements />
@@ -49,6 +55,7 @@ const Home = (): ReactNode => {
 const Welcome = (): ReactNode => {
   const words = useWords()
   const { data: instance } = useQuery(instanceQuery(useApi()))
+  const isDemo = useIsDemo()
   const title = instance?.title ?? ""
   useEffect(() => setTitle(title), [title])
   return (
@@ -56,12 +63,21 @@ const Welcome = (): ReactNode => {
       <section className="welcome">
         <h1>{words.welcome(title)}</h1>
         <p>{instance?.description}</p>
-        <p className="welcome-actions">
-          {instance?.registrations.enabled === true && (
-            <a className="button button-main" href="/sign-up">{words.signUp}</a>
+        {isDemo ?
+          (
+            <p className="welcome-actions">
+              <a className="button button-main" href="/log-in#member">{words.demo.member}</a>
+              <a className="button" href="/log-in#owner">{words.demo.owner}</a>
+            </p>
+          ) :
+          (
+            <p className="welcome-actions">
+              {instance?.registrations.enabled === true && (
+                <a className="button button-main" href="/sign-up">{words.signUp}</a>
+              )}
+              <a className="button" href="/log-in">{words.logIn}</a>
+            </p>
           )}
-          <a className="button" href="/log-in">{words.logIn}</a>
-        </p>
       </section>
       <Popular />
     </>

@@ -42,6 +42,23 @@ const useRows = (count: number) => {
   return { rows, isError: isError || directory.isError, retry: () => void (isError ? refetch() : directory.refetch()) }
 }
 
+const Invite = (): ReactNode => (
+  <>
+    <p>{useWords().setup.firstSteps.aloneHint}</p>
+    <p className="state-actions">
+      <NextStep to="invite" />
+      <NextStep to="write" />
+    </p>
+  </>
+)
+
+/** Offers to invite people, in place of `children`, while there is nobody to find. */
+export const UnlessAlone = ({ children }: { readonly children: ReactNode }): ReactNode => {
+  const { isError, rows } = useRows(shortLength)
+  if (isError) return children
+  return rows && (rows.length === 0 ? <Invite /> : children)
+}
+
 /** The list of the page that welcomes a new member, and of the page of people while there are no suggestions. */
 export const FirstPeople = (): ReactNode => {
   const { relations, setup: { firstSteps } } = useWords()
@@ -52,11 +69,7 @@ export const FirstPeople = (): ReactNode => {
   if (isError) return <Failed onRetry={retry} />
   return rows === undefined ? <Loading /> : (
     <Empty title={firstSteps.alone}>
-      <p>{firstSteps.aloneHint}</p>
-      <p className="state-actions">
-        <NextStep to="invite" />
-        <NextStep to="write" />
-      </p>
+      <Invite />
     </Empty>
   )
 }

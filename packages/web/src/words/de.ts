@@ -55,7 +55,12 @@ export const de: Required<Words> = {
   about: "Über uns",
   logIn: "Anmelden",
   signUp: "Konto erstellen",
-  demo: { sample: "Eine Demo mit Beispieldaten.", choose: "Konto wählen" },
+  demo: {
+    sample: "Eine Demo mit Beispieldaten.",
+    choose: "Konto wählen",
+    member: "Als Mitglied ausprobieren",
+    owner: "Cluster als Eigentümer ansehen"
+  },
   skipToContent: "Zum Inhalt springen",
   back: "Zurück",
   mainMenu: "Hauptmenü",

@@ -51,7 +51,12 @@ export const en = {
   about: "About",
   logIn: "Log in",
   signUp: "Create account",
-  demo: { sample: "A demo with sample data.", choose: "Choose an account" },
+  demo: {
+    sample: "A demo with sample data.",
+    choose: "Choose an account",
+    member: "Try it as a member",
+    owner: "See the cluster as the owner"
+  },
   skipToContent: "Skip to content",
   back: "Back",
   mainMenu: "Main menu",

@@ -56,7 +56,12 @@ export const es: Required<Words> = {
   about: "Acerca de",
   logIn: "Iniciar sesión",
   signUp: "Crear cuenta",
-  demo: { sample: "Una demo con datos de ejemplo.", choose: "Elegir una cuenta" },
+  demo: {
+    sample: "Una demo con datos de ejemplo.",
+    choose: "Elegir una cuenta",
+    member: "Probar como miembro",
+    owner: "Ver el clúster como propietario"
+  },
   skipToContent: "Ir al contenido",
   back: "Atrás",
   mainMenu: "Menú principal",

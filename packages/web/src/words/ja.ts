@@ -52,7 +52,12 @@ export const ja: Required<Words> = {
   about: "このサーバーについて",
   logIn: "ログイン",
   signUp: "アカウントを作成",
-  demo: { sample: "サンプルデータのデモです。", choose: "アカウントを選ぶ" },
+  demo: {
+    sample: "サンプルデータのデモです。",
+    choose: "アカウントを選ぶ",
+    member: "メンバーとして試す",
+    owner: "オーナーとしてクラスターを見る"
+  },
   skipToContent: "本文へ移動",
   back: "戻る",
   mainMenu: "メインメニュー",

@@ -52,7 +52,12 @@ export const zh: Required<Words> = {
   about: "关于",
   logIn: "登录",
   signUp: "注册",
-  demo: { sample: "这是使用示例数据的演示。", choose: "选择账号" },
+  demo: {
+    sample: "这是使用示例数据的演示。",
+    choose: "选择账号",
+    member: "以成员身份试用",
+    owner: "以站长身份查看集群"
+  },
   skipToContent: "跳到正文",
   back: "返回",
   mainMenu: "主菜单",

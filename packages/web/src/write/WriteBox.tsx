@@ -9,6 +9,7 @@ import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { directionOf } from "../posts/Direction.ts"
 import { rulesOf } from "../replies/Rules.ts"
+import { useBarrier } from "../replies/useBarrier.ts"
 import { useWords } from "../words/Words.ts"
 import { Composer } from "./Composer.tsx"
 import { empty, replyTo } from "./drafts/Draft.ts"
@@ -29,6 +30,7 @@ const Box = ({ group, me, onSent, post }: WriteBoxProps): ReactNode => {
   const texts = useGroupTexts()
   const hasSettings = useHasSettings()
   const isBanned = useIsBanned(post)
+  const barrier = useBarrier("reply", post)
   const [isOpen, setOpen] = useState(false)
   // A hidden page does not learn what happens to the draft meanwhile.
   useEffect(() => () => setOpen(false), [])
@@ -51,7 +53,7 @@ const Box = ({ group, me, onSent, post }: WriteBoxProps): ReactNode => {
     )
   }
   const refusal = post && rulesOf(post).replyRefusal
-  const reason = isBanned ? texts.states.banned : refusal && replyRules[refusal]
+  const reason = isBanned ? texts.states.banned : refusal ? replyRules[refusal] : barrier
   if (reason !== undefined) {
     return (
       <p className="audience">

@@ -7,6 +7,10 @@ export const replies = {
     mentioned: "Erwähnte dürfen antworten",
     nobody: "Keine Antworten"
   },
+  barred: {
+    reply: "Du kannst auf diesen Beitrag zurzeit nicht antworten.",
+    quote: "Du kannst diesen Beitrag zurzeit nicht zitieren."
+  },
   inGroup: { everybody: "Mitglieder dürfen antworten", followers: "Nur meine Follower antworten" },
   hint:
     "Das gilt für den ganzen Thread. Bestehende Antworten bleiben. Wenn Follower antworten dürfen, dürfen es auch Erwähnte. Du selbst darfst es immer.",

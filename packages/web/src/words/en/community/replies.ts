@@ -7,6 +7,7 @@ export const replies = {
     mentioned: "Mentioned people can reply",
     nobody: "No replies"
   },
+  barred: { reply: "You can’t reply to this post right now.", quote: "You can’t quote this post right now." },
   inGroup: { everybody: "Members can reply", followers: "Only my followers can reply" },
   hint:
     "This holds for the whole thread. Replies that exist already stay. People you mentioned can reply whenever followers can, and you always can.",

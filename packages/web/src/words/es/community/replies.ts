@@ -7,6 +7,7 @@ export const replies = {
     mentioned: "Responden los mencionados",
     nobody: "Sin respuestas"
   },
+  barred: { reply: "Ahora no puedes responder a esta publicación.", quote: "Ahora no puedes citar esta publicación." },
   inGroup: { everybody: "Responden los miembros", followers: "Solo responden mis seguidores" },
   hint:
     "Vale para todo el hilo. Las respuestas que ya existen se quedan. Si pueden responder tus seguidores, también pueden las personas que mencionaste. Tú siempre puedes.",

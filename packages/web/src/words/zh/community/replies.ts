@@ -7,6 +7,7 @@ export const replies = {
     mentioned: "被提及的人可回复",
     nobody: "不可回复"
   },
+  barred: { reply: "你目前无法回复这条帖子。", quote: "你目前无法引用这条帖子。" },
   inGroup: { everybody: "成员可回复", followers: "仅我的粉丝可回复" },
   hint: "此设置适用于整段对话。已有的回复会保留。粉丝可以回复时，你提及的人也可以。你自己始终可以回复。",
   hide: "在我的对话中隐藏这条回复",
