@@ -130,7 +130,7 @@ const caching = {
       doc:
         "Memory of one front for cached posts, accounts, tokens, relations and lists. Remote posts take up to half as much again. Keep the sum below half of Node's heap limit"
     }),
-    "an eighth of the machine's or container's memory, divided by `--fronts`; at most a quarter of the heap limit, but at least about 470"
+    "an eighth of the machine's or container's memory, divided by `--fronts`; at most a quarter of the heap limit, but at least about 470, which is also the size on a server that began before 0.9"
   ),
   edgeCacheSeconds: integer("EDGE_CACHE_SECONDS", 60, 180, {
     fallback: 60,

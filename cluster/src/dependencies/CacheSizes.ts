@@ -1,6 +1,9 @@
 /** Divides `CACHE_MEGABYTES_MAX` among the caches of a front. */
-import { defaultLimits, type FrontLimits } from "@rookery/front/internal/Settings"
-import { Record } from "effect"
+import type { Configuration } from "@rookery/config/internal/Load"
+import { defaultLimits, type FrontLimits, type FrontSettings } from "@rookery/front/internal/Settings"
+import { beganBefore09 } from "@rookery/store/internal/db/ServerAge"
+import { Effect, Record } from "effect"
+import { SqlClient, type SqlError } from "effect/sql"
 import { totalmem } from "node:os"
 import { getHeapStatistics } from "node:v8"
 
@@ -42,6 +45,21 @@ export const of = (megabytes: number): Sizes => {
   }
 }
 
-/** No cache is smaller than its fixed size up to 0.8, which existing servers rely on. */
-export const byDefault = (fronts: number, memory: Memory = ownMemory()): Sizes =>
+/** No cache is smaller than in `defaultLimits`. */
+export const byDefault = (fronts: number, memory: Memory): Sizes =>
   Record.map(of(defaultMegabytes(fronts, memory)), (size, name) => Math.max(size, defaultLimits[name]))
+
+/** Without the setting, sizes the caches by the memory. A server that began before 0.9 keeps `defaultLimits`. */
+export const withDefault = (
+  settings: FrontSettings,
+  { cacheMegabytesMax }: Pick<Configuration, "cacheMegabytesMax">,
+  fronts: number,
+  memory: Memory = ownMemory()
+): Effect.Effect<FrontSettings, SqlError.SqlError, SqlClient.SqlClient> =>
+  Effect.map(
+    SqlClient.SqlClient.use(beganBefore09),
+    (isOld) =>
+      isOld || cacheMegabytesMax !== undefined
+        ? settings
+        : { ...settings, limits: { ...settings.limits, ...byDefault(fronts, memory) } }
+  )

@@ -250,9 +250,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   limits: {
     ...defaultLimits,
     ...cacheLimits(configuration),
-    ...configuration.cacheMegabytesMax === undefined
-      ? CacheSizes.byDefault(1)
-      : CacheSizes.of(configuration.cacheMegabytesMax),
+    ...configuration.cacheMegabytesMax !== undefined && CacheSizes.of(configuration.cacheMegabytesMax),
     ...waitLimit(configuration),
     ...clientLimits(configuration),
     shutdownDelayMillis: configuration.shutdownDelayMillis,

@@ -5,6 +5,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import * as DemoFronts from "../demo/cells/DemoFronts.ts"
+import * as CacheSizes from "../dependencies/CacheSizes.ts"
 import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
 import * as WebApp from "../dependencies/WebApp.ts"
 import * as CheckJob from "../health/CheckJob.ts"
@@ -32,13 +33,14 @@ const logSetupLink = (setupLink: Effect.Effect<string | undefined, StoreError>):
 export const program = Effect.gen(function*() {
   const configuration = yield* Effect.flatMap(load, withPorts)
   const { isPartOfServer } = ServerDefaults
-  const settings = {
+  const derived = {
     ...(isPartOfServer ? ServerDefaults : Derive).front(configuration, Member.addressOf(configuration)),
     ...yield* Effect.promise(DemoFronts.variant)
   }
   const web = yield* Effect.provide(WebApp.load(configuration), Logs.layer(configuration))
   const serve = Effect.fnUntraced(function*(others: OtherDatacenters) {
     const ended = Stream.provideService(MemberExits.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
+    const settings = yield* CacheSizes.withDefault(derived, configuration, ServerDefaults.frontCount)
     const ports = yield* others.connectFront(settings)
     const { readiness, setupLink } = yield* serveClients(settings, ports, ended, web)
     yield* Effect.forkScoped(StartWarnings.log(configuration))

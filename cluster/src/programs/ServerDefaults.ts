@@ -1,7 +1,6 @@
 /** How the fronts of `rookery start` differ from those of a cluster, in one process and with `--fronts`. */
 import type { Configuration } from "@rookery/config/internal/Load"
 import type { FrontSettings } from "@rookery/front/internal/Settings"
-import * as CacheSizes from "../dependencies/CacheSizes.ts"
 import * as Derive from "./Derive.ts"
 import * as PushTokenSecret from "./PushTokenSecret.ts"
 
@@ -10,6 +9,8 @@ export const partOfServer = "ROOKERY_PART_OF_SERVER"
 
 export const isPartOfServer: boolean = process.env[partOfServer] !== undefined
 
+export const frontCount: number = Number(process.env[partOfServer]) || 1
+
 /**
  * The password grant is allowed, so that people can try any client. `shutdownDelayMillis` does not apply, since no
  * front stays for the clients. The secret for push is kept in the data folder.
@@ -17,11 +18,5 @@ export const isPartOfServer: boolean = process.env[partOfServer] !== undefined
 export const front = (configuration: Configuration, frontId: string): FrontSettings => {
   const passwordGrant = configuration.passwordGrant ?? true
   const derived = Derive.front({ ...configuration, passwordGrant, shutdownDelayMillis: 0 }, frontId)
-  const fronts = Number(process.env[partOfServer]) || 1
-  const limits = { ...derived.limits, ...configuration.cacheMegabytesMax === undefined && CacheSizes.byDefault(fronts) }
-  return {
-    ...derived,
-    limits,
-    pushTokenSecret: derived.pushTokenSecret ?? PushTokenSecret.inFolder(configuration.dataDir)
-  }
+  return { ...derived, pushTokenSecret: derived.pushTokenSecret ?? PushTokenSecret.inFolder(configuration.dataDir) }
 }

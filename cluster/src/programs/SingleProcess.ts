@@ -17,6 +17,7 @@ import { SqlClient } from "effect/sql"
 import { join } from "node:path"
 import type { AdminError } from "../admin/AdminError.ts"
 import * as AdminInvalidations from "../admin/AdminInvalidations.ts"
+import * as CacheSizes from "../dependencies/CacheSizes.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
 import * as OtherDatacenters from "../dependencies/OtherDatacenters.ts"
 import * as ProcessName from "../dependencies/ProcessName.ts"
@@ -131,7 +132,8 @@ export const serve = (
         Layer.provide(Layer.succeedContext(infrastructure))
       )
     )
-    const front = { ...ServerDefaults.front(configuration, "one"), ...variant?.front }
+    const derived = { ...ServerDefaults.front(configuration, "one"), ...variant?.front }
+    const front = yield* Effect.provideContext(CacheSizes.withDefault(derived, configuration, 1), infrastructure)
     const web = yield* WebApp.load(configuration)
     const listening = yield* Effect.flatMap(
       others.connectFront(front),

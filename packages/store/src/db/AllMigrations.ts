@@ -121,6 +121,7 @@ import crowdsAndVouching from "./migrations/0147_crowds_and_vouching.ts"
 import searchSeparators from "./migrations/0148_search_separators.ts"
 import agedServers from "./migrations/0149_aged_servers.ts"
 import cacheChanges from "./migrations/0150_cache_changes.ts"
+import cacheSizes from "./migrations/0151_cache_sizes.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -244,5 +245,6 @@ export const migrations = {
   "0147_crowds_and_vouching": crowdsAndVouching,
   "0148_search_separators": searchSeparators,
   "0149_aged_servers": agedServers,
-  "0150_cache_changes": cacheChanges
+  "0150_cache_changes": cacheChanges,
+  "0151_cache_sizes": cacheSizes
 }

@@ -13,3 +13,7 @@ export const beganBefore06 = (sql: SqlClient.SqlClient): Sql<boolean> =>
 /** Whether the server had accounts before 0.7. The migration `0136_crowd_caching` marks those. */
 export const beganBefore07 = (sql: SqlClient.SqlClient): Sql<boolean> =>
   Effect.map(sql`SELECT FROM cluster_settings WHERE name = 'predatesCrowdCaching'`, (rows) => rows.length > 0)
+
+/** Whether the server had accounts before 0.9. The migration `0151_cache_sizes` marks those. */
+export const beganBefore09 = (sql: SqlClient.SqlClient): Sql<boolean> =>
+  Effect.map(sql`SELECT FROM cluster_settings WHERE name = 'predatesCacheSizes'`, (rows) => rows.length > 0)
