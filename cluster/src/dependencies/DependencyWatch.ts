@@ -52,7 +52,7 @@ const seconds = (millis: number): number => Math.round(millis / 1_000)
 const todo = "bring it back; this process reconnects by itself"
 
 /** Probes the server once. Logs changes of its state, and reminders during an outage. */
-const makeLook = <R>(watched: Watched<R>) => {
+const makeHealthCheck = <R>(watched: Watched<R>) => {
   const { breaker, meanwhile, name, part, probe, url } = watched
   const { probeMillis = probeMillisDefault, slowMillis = Number.POSITIVE_INFINITY } = watched
   const state = Outages.stateOf(name)
@@ -135,7 +135,7 @@ export const layer = <R>(watched: Watched<R>): Layer.Layer<never, never, R> => {
         state.goneSince = undefined
       })
     )
-    const look = makeLook(watched)
+    const healthCheck = makeHealthCheck(watched)
     yield* Jobs.start(
       { name: `dependency:${name}`, everyMillis, isDelayed: true, due: state.due },
       Effect.suspend(() => {
@@ -145,7 +145,7 @@ export const layer = <R>(watched: Watched<R>): Layer.Layer<never, never, R> => {
           dependencyUp.at(watched.part).value = 1
           return Effect.succeed(Jobs.after(millisLeft))
         }
-        return Effect.map(look, () => state.goneSince === undefined ? undefined : Jobs.after(lookMillisDefault))
+        return Effect.map(healthCheck, () => state.goneSince === undefined ? undefined : Jobs.after(lookMillisDefault))
       })
     )
   }))

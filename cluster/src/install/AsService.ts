@@ -38,8 +38,8 @@ const needsRootsFiles = (args: ReadonlyArray<string>, uid: number): boolean =>
     isAbsolute(one) && existsSync(one) && (statSync(one).uid !== uid || one.startsWith("/root/"))
   )
 
-/** Containers often lack the capability. */
-const mayLendReading = (): boolean =>
+/** Containers often lack `CAP_DAC_READ_SEARCH` in their bounding set. */
+const canGrantReadCapability = (): boolean =>
   (BigInt(`0x${/^CapBnd:\s(\w{1,16})/m.exec(readFileSync("/proc/self/status", "utf8"))?.[1] ?? 0}`) &
     CAP_DAC_READ_SEARCH) !== 0n
 
@@ -70,7 +70,7 @@ const become = (all: ReadonlyArray<string>): void => {
     `--reuid=${uid}`,
     `--regid=${gid}`,
     "--init-groups",
-    ...needsRootsFiles(args, uid) && mayLendReading() ? reading : [],
+    ...needsRootsFiles(args, uid) && canGrantReadCapability() ? reading : [],
     join(import.meta.dirname, "../../deploy/rookery"),
     ...args
   ], { PATH: SERVICE_PATH.join(":"), HOME, USER, LOGNAME: USER, LANG, TERM, NODE_COMPILE_CACHE: CACHE, ...settings })

@@ -97,7 +97,7 @@ export const layer = (millis: number | undefined) =>
       (members) =>
         members.flatMap(([member, healthy]) => healthy && !Equal.equals(member.address, self) ? [member] : [])
     )
-    /** Steps need another runner, and are only worth their time if there is a front. */
+    /** Moving in steps needs another runner, and is worth the time only if a front serves clients. */
     const mayStep = Effect.map(
       others,
       (members) =>

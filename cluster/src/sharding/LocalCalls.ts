@@ -1,6 +1,6 @@
 /**
  * Hands frequent messages straight to the handlers of a running actor in this process, which saves the layers of RPC.
- * As there, the payload is checked, the process must hold the shard, and the handler has a fiber of its own.
+ * As with RPC, the payload is checked, the process must hold the shard, and the handler has a fiber of its own.
  * Everything else takes the usual way: the message that starts an actor, and those of traced requests.
  */
 import * as Tracing from "@rookery/observe/internal/Tracing"
@@ -10,8 +10,8 @@ import * as Headers from "effect/http/Headers"
 import type { Rpc } from "effect/rpc"
 
 /**
- * Messages by the type of their actor. It must handle any number at once, and there must be few such actors, since they
- * never close for being idle. A handler must return a plain effect, and gets no request id.
+ * The messages to call directly, by type of actor. Such an actor must have unbounded concurrency. Its type must have
+ * few instances, since they are never closed as idle. A handler must return a plain effect, and gets no request id.
  */
 export type Messages = Readonly<Record<string, ReadonlyArray<Rpc.AnyWithProps>>>
 

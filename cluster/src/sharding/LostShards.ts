@@ -7,10 +7,10 @@
 import { type Duration, Effect, Layer } from "effect"
 import { RunnerStorage } from "effect/cluster"
 
-const orderlyMillis = 5_000
+const gracefulMillis = 5_000
 /**
- * Milliseconds after the loss in which this holds. The first runner that returns also takes the shards of the others,
- * and must hand them back as quickly.
+ * Milliseconds after the loss during which actors end at once. The first runner that returns also takes the shards of
+ * the others, and must hand them back as quickly.
  */
 const afterLossMillis = 10_000
 
@@ -19,11 +19,11 @@ let lostAt = Number.NEGATIVE_INFINITY
 /** For `entityTerminationTimeout`. Effect reads it anew for each actor that ends. */
 export const terminationTimeout: Duration.Input = {
   get milliseconds() {
-    return performance.now() - lostAt < afterLossMillis ? 0 : orderlyMillis
+    return performance.now() - lostAt < afterLossMillis ? 0 : gracefulMillis
   }
 }
 
-/** Notices the loss. It must wrap `ReadOnlyShards`, which reports it. */
+/** Records when all locks were lost. This layer must wrap `ReadOnlyShards`, which reports the loss. */
 export const layer: Layer.Layer<RunnerStorage.RunnerStorage, never, RunnerStorage.RunnerStorage> = Layer.effect(
   RunnerStorage.RunnerStorage,
   Effect.map(RunnerStorage.RunnerStorage, (storage) =>

@@ -7,15 +7,18 @@ import { Effect, Queue, Stream } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
 
-const lookMillis = 2_000
+const pollMillis = 2_000
 
-/** Returns whether a member disappeared since the last call. A member that only lost its connection counts too. */
+/**
+ * Makes a check that returns whether a member has disappeared since its last run. A member that only lost its
+ * connection counts too.
+ */
 export const makeLook = () => {
   let known = new Set<string>()
   return Effect.map(DatabaseLock.memberSessions, (now) => {
-    const isMissed = [...known].some((session) => !now.has(session))
+    const hasExited = [...known].some((session) => !now.has(session))
     known = now
-    return isMissed
+    return hasExited
   })
 }
 
@@ -23,6 +26,6 @@ export const makeLook = () => {
 export const stream: Stream.Stream<void, never, SqlClient.SqlClient> = Stream.callback((ended) =>
   Jobs.run(
     // Without the database nobody commits anything, so nothing is missed.
-    { name: "member-exits", everyMillis: lookMillis, isQuiet: true, failure: "Reading the members failed" },
-    Effect.map(makeLook(), (isMissed) => isMissed && Queue.offerUnsafe(ended, undefined))
+    { name: "member-exits", everyMillis: pollMillis, isQuiet: true, failure: "Reading the members failed" },
+    Effect.map(makeLook(), (hasExited) => hasExited && Queue.offerUnsafe(ended, undefined))
   ), { bufferSize: 1, strategy: "sliding" })

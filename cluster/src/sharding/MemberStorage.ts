@@ -51,14 +51,14 @@ export const layer = (
 const queuedReleases = (
   storage: RunnerStorage.RunnerStorage["Service"]
 ): Pick<RunnerStorage.RunnerStorage["Service"], "release" | "releaseAll"> => {
-  const turns = Semaphore.makeUnsafe(RELEASES_AT_ONCE)
+  const permits = Semaphore.makeUnsafe(RELEASES_AT_ONCE)
   let timesAllReleased = 0
   return {
     release: (address, shard) =>
       Effect.suspend(() => {
         const before = timesAllReleased
         // After `releaseAll` the lock is gone, and the runner may have taken it again.
-        return turns.withPermit(
+        return permits.withPermit(
           Effect.suspend(() => timesAllReleased === before ? storage.release(address, shard) : Effect.void)
         )
       }),

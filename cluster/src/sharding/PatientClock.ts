@@ -1,15 +1,15 @@
 /**
  * A clock whose time limits for operations on shard locks outlast a stall of this process. Node runs overdue timers
- * before it reads sockets. So after a stall the limit would end although the answer is there, and a runner would close
- * its lock connection and lose all its shards.
+ * before it reads sockets. So after a stall the operation would time out although its response has arrived, and a
+ * runner would close its lock connection and lose all its shards.
  */
 import { type Clock, Duration, Effect } from "effect"
 
 const ticksPerLimit = 20
-/** The first ticks are one timer. The others each need a turn of the event loop. */
+/** So many ticks share one timer. Each later tick takes a turn of the event loop, in which Node reads sockets. */
 const ticksAtOnce = 14
 
-/** Changes the sleeps that are as long as one of `limitsMillis`. Those must be within a quarter of the longest. */
+/** Splits each sleep that equals one of `limitsMillis` into ticks. No limit may be below 75 % of the longest. */
 export const make = (clock: Clock.Clock, limitsMillis: ReadonlyArray<number>): Clock.Clock => {
   const tickMillis = Math.max(...limitsMillis) / ticksPerLimit
   const ticks = (count: number) => clock.sleep(Duration.millis(count * tickMillis))

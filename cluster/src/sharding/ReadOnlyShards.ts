@@ -23,9 +23,7 @@ export const limitsOf = (knobs: Pick<Knobs, "lockExpirationMillis" | "lockRefres
 
 const retries = Schedule.spaced("100 millis")
 
-/**
- * Effect replaces a lost lock connection only after an operation has waited for it in vain. So one waits this briefly.
- */
+/** Effect replaces a lost lock connection only after an operation has timed out. This timeout triggers that. */
 const reconnectMillis = 100
 
 /** Wraps the refresh of locks. `millisMax` is the cluster's time limit for it. */

@@ -16,7 +16,7 @@ import { takesShards } from "./RunnerWeights.ts"
 const CONNECT_LIMIT_MS = 1000
 const ATTEMPTS = 3
 const BETWEEN_ATTEMPTS = "100 millis"
-/** Pauses between two looks: usually, and for as long after a suspicion. */
+/** The usual pause between checks. For `REST_MS` after `suspect`, the pause is `WATCH_INTERVAL_MS` instead. */
 const REST_MS = 5000
 const WATCH_INTERVAL_MS = 400
 /**
@@ -29,7 +29,7 @@ const due = Latch.makeUnsafe()
 let suspectedAt = Number.NEGATIVE_INFINITY
 export const isSuspicious = (): boolean => performance.now() - suspectedAt < REST_MS
 
-/** Makes this runner look at once. Run it when a connection to a runner breaks, or a ping is late. */
+/** Makes this runner check its neighbours at once. Run it when a connection to a runner breaks, or a ping is late. */
 export const suspect: Effect.Effect<void> = Effect.sync(() => {
   if (!isSuspicious()) due.openUnsafe()
   suspectedAt = performance.now()
@@ -70,7 +70,7 @@ export const layerWatch = (self: RunnerAddress.RunnerAddress): Layer.Layer<never
         Effect.annotateLogs({ runner: nameOf(address) }),
         Effect.andThen(storage.setRunnerHealth(address, false))
       )
-    const look = Effect.gen(function*() {
+    const check = Effect.gen(function*() {
       const gone = yield* Effect.filter(
         yield* neighboursOf(self),
         (address) => Effect.map(isAlive(address), (alive) => !alive),
@@ -83,7 +83,7 @@ export const layerWatch = (self: RunnerAddress.RunnerAddress): Layer.Layer<never
     })
     // Without the database, leases decide.
     const failure = "Checking the runners failed"
-    yield* Jobs.start({ name: "ended-runners", everyMillis: WATCH_INTERVAL_MS, due, isQuiet: true, failure }, look)
+    yield* Jobs.start({ name: "ended-runners", everyMillis: WATCH_INTERVAL_MS, due, isQuiet: true, failure }, check)
   }))
 
 /** Returns the runners that `self` watches. None if it counts as gone itself: then its own network may be at fault. */

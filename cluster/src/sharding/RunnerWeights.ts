@@ -1,7 +1,7 @@
 /**
  * Lets a runner change its weight, and so its share of the shards (decision 172).
  *
- * Effect takes a runner with a new weight for another runner. It puts the new entry into its hash ring, and then
+ * Effect treats a runner with a new weight as a different runner. It puts the new entry into its hash ring, and then
  * removes the previous entry from the rings of that entry's groups. Both have the same address, so the runner would
  * lose all shards. Therefore we empty those groups first.
  */
@@ -29,8 +29,8 @@ export const ownEntry = (config: ShardingConfig.ShardingConfig["Service"], share
   })
 
 /**
- * The list of members as sharding must see it. Provide it to nothing else, since each read prepares the entries of the
- * previous one.
+ * The list of members as sharding must see it. Provide it to nothing else, since each read mutates the entries that the
+ * previous read returned.
  */
 export const layer = Layer.effect(
   RunnerStorage.RunnerStorage,

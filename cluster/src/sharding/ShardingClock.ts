@@ -12,7 +12,7 @@
 import { type Clock, Duration, Effect, type Latch, References } from "effect"
 
 export interface Pauses {
-  /** The very object that is `refreshAssignmentsInterval` in the settings of sharding. */
+  /** The `refreshAssignmentsInterval` of the sharding settings. It is compared by identity. */
   readonly membersInterval: Duration.Input
   /** Opens when the members have changed. */
   readonly membersChanged: Latch.Latch
@@ -25,7 +25,10 @@ export interface Pauses {
 const LOCK_FIBER = "Shard acquisition loop"
 const LOCK_PAUSE_MS = 1000
 
-/** Releases inherit the annotation of the fiber that locks shards, and their time limit may be a second too. */
+/**
+ * Keeps the timeout of a shard's release from being shortened. A release inherits the annotation of the fiber that
+ * locks shards, and its timeout may be a second too.
+ */
 export const withFullSleeps = <A, E>(release: Effect.Effect<A, E>): Effect.Effect<A, E> =>
   Effect.annotateLogs(release, "fiber", "Shard release")
 

@@ -15,7 +15,7 @@ const PING_INTERVAL_MS = 500
 const LIST_INTERVAL_MS = 1000
 
 /** Waits 1.2 s in several steps. If this process itself was paused, it reads the answer before the last step. */
-const patience = Effect.repeat(Effect.delay(RunnerProbe.suspect, 200), { times: 5 })
+const pingTimeout = Effect.repeat(Effect.delay(RunnerProbe.suspect, 200), { times: 5 })
 
 /** Keeps the runner's name in `silent` while the runner does not answer. */
 const watchOne = (runners: Runners.Runners["Service"], address: RunnerAddress.RunnerAddress, silent: Set<string>) => {
@@ -29,7 +29,7 @@ const watchOne = (runners: Runners.Runners["Service"], address: RunnerAddress.Ru
       silent.add(runner)
       return Effect.logWarning(Logs.names.runnerSilent)
     })
-    const timer = patience.pipe(Effect.andThen(warn), Effect.andThen(Effect.never))
+    const timer = pingTimeout.pipe(Effect.andThen(warn), Effect.andThen(Effect.never))
     // A broken connection is no silence: `RunnerProbe` reports runners that have ended.
     const hasAnswered = yield* Effect.raceFirst(Effect.isSuccess(runners.ping(address)), timer)
     if (!hasAnswered || silentSince === undefined) return
@@ -46,8 +46,9 @@ const watchOne = (runners: Runners.Runners["Service"], address: RunnerAddress.Ru
 }
 
 /**
- * Watches the next runner after `self` until the scope closes, and the next few while there is reason to: a runner that
- * hangs watches nobody. Fronts always watch a few, since a cluster may have only one runner.
+ * Watches the next runner after `self` until the scope closes, and the next few after a late ping or a broken
+ * connection, since a hanging runner no longer watches its own neighbour. Fronts always watch a few, since a cluster
+ * may have only one runner.
  */
 export const watch = Effect.fnUntraced(function*(self: RunnerAddress.RunnerAddress) {
   const runners = yield* Runners.Runners

@@ -1,7 +1,7 @@
 /**
  * Lets a process wait for a round trip to the bus. After it, the bus has this process's earlier messages, and this
- * process has all that the bus had before. So if a writer passes a barrier before it answers, and a reader before it
- * trusts its cache, the reader has seen the writer's invalidation.
+ * process has every message that the bus had received earlier. So if a writer passes a barrier before it answers, and a
+ * reader before it trusts its cache, the reader has seen the writer's invalidation.
  */
 import { Effect, Exit } from "effect"
 import type { Bus } from "./Bus.ts"
@@ -22,7 +22,7 @@ export const isNeeded = ({ ping }: Pick<Bus["Service"], "ping">): boolean => pin
 
 export const make = ({ ping }: Pick<Bus["Service"], "ping">): Barrier => {
   if (!isNeeded({ ping })) return passed
-  /** Callers of the next round trip. One that is in flight began too early for them. */
+  /** Callers of the next round trip. A round trip in flight may have begun before their messages. */
   let waiting: Array<Caller> = []
   let isInFlight = false
   let isAnswering = true

@@ -17,13 +17,13 @@ export type Delivery =
 export interface SubscribeOptions {
   readonly bufferMax?: number
   /**
-   * Gets each delivery as it arrives, instead of the stream. So it has them all when a later `ping` ends. It must not
-   * throw.
+   * Gets each delivery as it arrives, instead of the stream. So all earlier messages have been handled when a `ping`
+   * ends. It must not throw.
    */
   readonly onDelivery?: (delivery: Delivery) => void
   /**
-   * Runs every 2 s while this process, or a sender of invalidations, cannot reach the bus. Drop what the messages keep
-   * current. It must not throw. Only a bus that `BusOutages.ts` in `cluster` has wrapped calls it.
+   * Runs every 2 s while this process, or a sender of invalidations, cannot reach the bus. Drop the caches that depend
+   * on the messages. The callback must not throw. Only a bus that `BusOutages.ts` in `cluster` has wrapped calls it.
    */
   readonly onOutage?: () => void
 }

@@ -1,6 +1,6 @@
 /**
- * Tells which datacenter owns an id, and which one decides who gets a username. The machine number in the id gives the
- * first, the slot that the name hashes to gives the second.
+ * Tells which datacenter owns an id, and which one decides who gets a username. The owner follows from the id's machine
+ * number, and the decider from the slot that the name hashes to.
  */
 import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
@@ -23,7 +23,7 @@ export interface Datacenters {
   readonly slotOwners: Int16Array
   /** The name of this datacenter's site, if it is a cell. */
   readonly site: string | undefined
-  /** The numbers of the datacenters at this site, ascending, with its own. Without a site, only its own. */
+  /** The numbers of the datacenters at this site, ascending, including this one. Without a site, only this one. */
   readonly cells: ReadonlyArray<number>
   /** Each is called with the number of a datacenter that was added. See `Topology.forEachOther`. */
   readonly listeners: Set<(added: number) => Effect.Effect<void>>

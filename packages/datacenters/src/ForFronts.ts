@@ -45,7 +45,7 @@ const announcingAccounts = (bus: Bus["Service"], registry: RegistryPort): Regist
     )
 })
 
-/** The connection ends with the scope. `more` replaces single limits. */
+/** The connection ends with the scope. `more` overrides individual limits. */
 export const connect = (
   { limits, publicUrl, trustedProxies = [] }: FrontSettings,
   topology: Topology,

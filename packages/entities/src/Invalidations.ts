@@ -8,7 +8,10 @@ import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimel
 import * as BusMessages from "@rookery/protocol/internal/BusMessages"
 import { Effect } from "effect"
 
-/** The messages are plain JSON, and their types are checked already. Their schemas would take several times as long. */
+/**
+ * The messages are plain JSON, and their types are checked already. Encoding with their schemas would take several
+ * times as long.
+ */
 const encode = (message: BusMessages.Invalidation | BusMessages.PublicTimelineEvent): Uint8Array =>
   Buffer.from(JSON.stringify(message))
 
@@ -26,7 +29,7 @@ export const postsChanged = (bus: Bus["Service"], ids: ReadonlyArray<PostId>): E
 
 /**
  * Announces that the accounts `by` have changed their likes, reposts or votes of these posts. Ends when the bus has the
- * message, so that an answer to them cannot overtake it. With `likes`, fronts can keep their copies.
+ * message, so that the response to those accounts cannot overtake it. With `likes`, fronts can keep their copies.
  */
 export type Interacted = (
   ids: ReadonlyArray<PostId>,

@@ -18,7 +18,7 @@ export interface ReplicationRunner {
   /** Looks for new outbox rows and notifications at once. */
   readonly wake: () => void
   readonly publicTimelines: Pick<PublicTimelineDelivery, "toCaches">
-  /** These start the work of an outbox row that replication has written and claimed. */
+  /** This function and the next process an outbox row that replication has written and claimed. */
   readonly deliverPosts: (outboxId: bigint, posts: ReadonlyArray<RemotePost>) => void
   readonly deliverNotifications: (outboxId: bigint, notifications: ReadonlyArray<Announced>) => void
 }
@@ -41,7 +41,7 @@ export interface Replication {
    * Asks the owners of remote accounts whom these follow (graph/RemoteFollowees.ts). Undefined for a single datacenter.
    */
   readonly followeesElsewhere?: FolloweesElsewhere
-  /** Takes its place, and also knows followers and popular accounts. */
+  /** Replaces `followeesElsewhere`, and also knows followers and popular accounts. */
   readonly followsElsewhere?: FollowsElsewhere
   /** Drops the cached content of remote posts. */
   readonly dropCopies?: (ids: ReadonlyArray<PostId>) => Effect.Effect<void, StoreError>

@@ -88,7 +88,7 @@ export const make = (
 ): SendReady => {
   const routes = RunnerRoutes.make()
   const routesInFlight = new Set<number>()
-  /** Shards on runners that take only one shard's batch in a message, and when to try the other kind again. */
+  /** Shards on runners that take only one shard's batch in a message, and when to try a `RunnerBatch` again. */
   const separateUntil = new Map<number, number>()
 
   const isSeparate = (shard: number): boolean => {

@@ -73,7 +73,7 @@ export const make = (bytesMax: number, actors = ActorLists.none, elsewhere?: Rem
       findPopular,
       (exit) => Exit.isSuccess(exit) ? popularLife(exit.value.length) : 0
     )
-    // The search goes on if its question times out. Otherwise each question on a large server would start it in vain.
+    // The search goes on if the request times out. Otherwise each request on a large server would start it in vain.
     const popular = Effect.flatMap(Effect.forkDetach(cachedPopular), Fiber.join)
     const viewerOf = ({ hidden, no }: Asker) => Viewer.make(lists, no, hidden)
 

@@ -16,8 +16,8 @@ const decode = Schema.decodeUnknownEffect(Schema.fromJsonString(Invalidation))
 /** Waiting messages. Beyond it, the subscriber learns that messages were lost. */
 const waitingMax = 16_384
 
-/** Oldest lists that an answer may use while the bus is unavailable. */
-const awayMillis = 30_000
+/** How often all lists are dropped while the bus is unavailable. */
+const outageClearMillis = 30_000
 
 /** Most messages are about posts. Looking for these words is much cheaper than decoding. */
 const isRelevant = (data: Buffer): boolean => data.includes('"RelationChanged"') || data.includes('"AccountChanged"')
@@ -60,5 +60,5 @@ export const listen = (graph: FollowGraph) =>
       if (isDown || hadOutage) graph.lists.clear()
       hadOutage = false
     })
-    yield* Jobs.start({ name: "graph-without-bus", everyMillis: awayMillis }, clearWithoutBus)
+    yield* Jobs.start({ name: "graph-without-bus", everyMillis: outageClearMillis }, clearWithoutBus)
   })

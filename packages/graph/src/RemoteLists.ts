@@ -38,7 +38,7 @@ export interface FollowsElsewhere {
   readonly popular: (limit: number) => Effect.Effect<ReadonlyArray<MostFollowed> | undefined>
 }
 
-/** Programs of earlier releases pass the second. */
+/** Programs of earlier releases pass a `FolloweesElsewhere`. */
 export type Elsewhere = FollowsElsewhere | RemoteFollowees.FolloweesElsewhere
 
 export const portOf = (elsewhere: Elsewhere): FollowsElsewhere =>
@@ -54,7 +54,7 @@ export const portOf = (elsewhere: Elsewhere): FollowsElsewhere =>
 /** Finding the most followed accounts reads all accounts. They rarely change, except on a new server. */
 export const popularLife = { short: "30 seconds", full: "10 minutes" } as const
 
-/** The ids of one read are shared among its lists, so a single list is as long as one of this datacenter. */
+/** Maximum ids in one response, divided among its lists. A single list may thus be as long as a local list. */
 export const idsPerAnswer = graphListMax
 const listMin = 200
 /** Lists that one read fetches, and reads that fetch at the same time. Others take what is in memory. */
@@ -62,10 +62,10 @@ const fetchedMax = 1_000
 const fetchesMax = 16
 const bytesMax = 8 * 1024 * 1024
 
-/** A list in memory begins with the end of its life, in tenths of a second, and the limit that it was fetched with. */
+/** A list in memory begins with its expiry time, in tenths of a second, and the limit that it was fetched with. */
 const headerWords = 2
 const tenths = (): number => Math.floor(performance.now() / 100)
-/** One second, and longer for a list that costs more to fetch, up to a minute. */
+/** A list's time to live in tenths of a second: from a second for a short list, up to a minute for a long one. */
 const lifeOf = (list: Uint32Array): number => 10 + Math.min(590, Math.floor(list.length / 2))
 
 const kinds: Readonly<Record<Kind, number>> = { followees: 0, followers: 1 }
@@ -109,7 +109,7 @@ const makeRead = (local: FollowLists, store: GraphStore["Service"], elsewhere: F
 export const complete = Effect.fnUntraced(function*(local: FollowLists, elsewhere: FollowsElsewhere) {
   const store = yield* GraphStore
   const lists: FollowLists = { ...local, read: makeRead(local, store, elsewhere) }
-  // One question to each datacenter is exact, and cheaper than the lists of all followees.
+  // One request to each datacenter is exact, and cheaper than the lists of all followees.
   const familiar: FollowLists["familiar"] = Effect.fnUntraced(function*(viewer, followees, accounts) {
     const remote = accounts.length === 0 ? [] : yield* store.remoteAmong(accounts)
     if (remote.length === 0) return yield* followersAmong(local, followees, accounts)
@@ -129,7 +129,10 @@ export const complete = Effect.fnUntraced(function*(local: FollowLists, elsewher
   return completed
 })
 
-/** Returns the most followed accounts of all datacenters. Without one of them, it uses the copies of their counters. */
+/**
+ * Returns the most followed accounts of all datacenters. If a datacenter does not respond, the result comes from the
+ * local copies of the counters.
+ */
 export const popular = Effect.fnUntraced(
   function*(store: GraphStore["Service"], elsewhere: FollowsElsewhere, limit: number) {
     const others = yield* elsewhere.popular(limit)

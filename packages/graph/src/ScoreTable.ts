@@ -1,9 +1,9 @@
 /**
- * Sums scores by account number, for one question at a time. Its arrays are reused, since a new `Map` of 30,000 entries
+ * Sums scores by account number, for one query at a time. Its arrays are reused, since a new `Map` of 30,000 entries
  * takes longer than the search.
  */
 
-/** Must be larger than the number of accounts that one question can touch. */
+/** Must be larger than the number of accounts that one query can touch. */
 const places = 2 ** 16
 
 export interface ScoreTable {

@@ -55,16 +55,16 @@ interface Caller<A, B, E> {
 }
 
 interface Queue<A, B, E> {
-  /** Oldest first. May contain callers that have left. */
+  /** Oldest first. May contain interrupted callers. */
   waiting: Array<Caller<A, B, E>>
-  /** How many in `waiting` have left. */
+  /** The number of interrupted callers in `waiting`. */
   left: number
   inFlight: number
   /** The next batch waits for more items. */
   isCollecting: boolean
 }
 
-const removeLeft = <A, B, E>(queue: Queue<A, B, E>): void => {
+const removeInterrupted = <A, B, E>(queue: Queue<A, B, E>): void => {
   if (queue.left === 0) return
   queue.waiting = queue.waiting.filter(({ resume }) => resume !== undefined)
   queue.left = 0
@@ -72,7 +72,7 @@ const removeLeft = <A, B, E>(queue: Queue<A, B, E>): void => {
 
 /** Removes and returns the oldest callers, at most `max`. */
 const take = <A, B, E>(queue: Queue<A, B, E>, max: number): ReadonlyArray<Caller<A, B, E>> => {
-  removeLeft(queue)
+  removeInterrupted(queue)
   const { waiting } = queue
   const isAll = waiting.length <= max
   queue.waiting = isAll ? [] : waiting.slice(max)
@@ -109,7 +109,7 @@ export const makeKeyed = <K, A, B, E>(
         collect(key, queue)
       })
     }
-    /** Sends a batch for each free place in flight. The remaining items join the next batch. */
+    /** Sends batches until `inFlightMax` are in flight. The remaining items join the next batch. */
     const sendCollected = (key: K, queue: Queue<A, B, E>): void => {
       for (let free = inFlightMax - queue.inFlight; free > 0 && queue.waiting.length > queue.left; free--) {
         sendBatch(key, queue)
@@ -134,7 +134,7 @@ export const makeKeyed = <K, A, B, E>(
       pending--
       queue.left++
       // Rebuild the list only when more than half have left. So the cost per caller stays constant.
-      if (queue.left * 2 > queue.waiting.length) removeLeft(queue)
+      if (queue.left * 2 > queue.waiting.length) removeInterrupted(queue)
     }
     const queueOf = (key: K): Queue<A, B, E> => {
       const known = queues.get(key)

@@ -36,7 +36,10 @@ export const AuthorsPosted = Schema.Struct({
   _tag: Schema.tag("AuthorsPosted"),
   accountIds: Schema.Array(Schema.String),
   postIds: Schema.optionalKey(Schema.Array(Schema.String)),
-  /** Whether each post is public or unlisted, and so has raised its author's counter. Without it, fronts reload that. */
+  /**
+   * Whether each post is public or unlisted, and so has raised its author's counter. Without it, fronts reload the
+   * counters.
+   */
   areOpen: Schema.optionalKey(Schema.Array(Schema.Boolean))
 })
 
@@ -85,7 +88,7 @@ const invalidationTags: ReadonlySet<string> = new Set(
 const decodeKnown = Schema.decodeUnknownResult(Schema.fromJsonString(Invalidation))
 const decodeTag = Schema.decodeUnknownOption(Schema.fromJsonString(Schema.Struct({ _tag: Schema.String })))
 
-/** Decodes JSON. Undefined for a kind of a later version, which is about something that this one does not cache. */
+/** Decodes JSON. Undefined for a kind of a later version, which is about something that this version does not cache. */
 export const parseInvalidation = (json: string): Result.Result<Invalidation | undefined, Schema.SchemaError> => {
   const known = decodeKnown(json)
   return Result.isFailure(known) && Option.exists(decodeTag(json), ({ _tag }) => !invalidationTags.has(_tag))
@@ -122,7 +125,7 @@ export const invalidationSubject = "invalidate"
 
 const SentEvent = Schema.Tuple([Schema.Literals(Object.values(kinds)), Schema.BigIntFromString, Schema.Int])
 
-/** How far the streams of a person had come when their front stopped. Times are in milliseconds since 1970. */
+/** The position of a person's streams when their front stopped. Times are in milliseconds since 1970. */
 const ClosedStream = Schema.Struct({
   /** The person's local number. */
   person: Schema.Int,

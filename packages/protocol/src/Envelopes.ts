@@ -10,14 +10,14 @@ import { Publisher } from "./Publisher.ts"
 import * as RunnerRoutes from "./RunnerRoutes.ts"
 import type { ShardDirectory } from "./ShardDirectory.ts"
 
-/** A message is answered after its commit. Meanwhile others bring the items of the next one. */
+/** A message is answered after its commit. Meanwhile further messages carry the items of the next commit. */
 const inFlightMax = 4
-/** How long a runner has to name its shards, and the pause after one did not, in milliseconds. */
+/** The timeout of a request for a runner's shards, and the pause after a failure, in milliseconds. */
 const askMillis = 1_000
 
 export interface Options<A, B> {
   readonly itemsMax: number
-  /** Limits the time of a message. */
+  /** The timeout of one message. */
   readonly millisMax: number
   /** The entity id of the actor that an item is for. */
   readonly actorOf: (item: A) => string
@@ -38,7 +38,7 @@ export const make = <A, B>(
     const client = yield* Publisher.client
     const run = yield* FiberSet.makeRuntime()
     const runnerAt = (shard: number) => client(directory.timelineShardId(shard))
-    /** These answers do not name their runner, so the shard that was asked stands for it. */
+    /** Responses do not identify their runner, so the queried shard serves as the runner's id. */
     let routes = RunnerRoutes.make()
     let isAsking = false
 

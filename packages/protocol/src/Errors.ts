@@ -18,8 +18,9 @@ export class Unavailable extends Schema.TaggedError<Unavailable>()("Unavailable"
 export const awaitingLocks = "this runner must confirm its shard locks before it reads"
 
 /**
- * A runner that loses a shard interrupts the requests that its actors do not finish in time, and the cluster passes that
- * on as an interruption of the caller. This makes it an error that can be retried. The caller's own interruption stays one.
+ * A runner that loses a shard interrupts the requests that its actors do not finish in time, and the cluster passes
+ * that on as an interruption of the caller. This makes it an error that can be retried. The caller's own interruption
+ * is not converted.
  */
 export const failIfActorStops = <A, E, R>(call: Effect.Effect<A, E, R>): Effect.Effect<A, E | Unavailable, R> =>
   Effect.catchCause(call, (cause): Effect.Effect<never, E | Unavailable> =>

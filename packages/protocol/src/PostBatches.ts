@@ -15,7 +15,7 @@ import type { ShardDirectory } from "./ShardDirectory.ts"
 /** Returns undefined if the post must be sent alone. After a timeout it may have been published. */
 export type PostBatches = (post: NewPost) => Effect.Effect<Post | undefined, NotFound | Refused | Cause.TimeoutError>
 
-/** `millisMax` limits the time of a message. */
+/** `millisMax` is the timeout of one message. */
 export const make = (
   directory: ShardDirectory,
   millisMax: number

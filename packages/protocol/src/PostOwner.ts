@@ -79,7 +79,10 @@ export const Moderate = Rpc.make("Moderate", {
   error: PostError
 })
 
-/** Sets whether `by` likes the post. Idempotent. Without `emoji`, a like keeps its own. Returns the post with its new counts. */
+/**
+ * Sets whether `by` likes the post. Idempotent. Without `emoji`, an existing like keeps its emoji. Returns the post
+ * with its new counts.
+ */
 export const SetLike = Rpc.make("SetLike", {
   payload: { by: AccountId, liked: Schema.Boolean, emoji: Schema.optionalKey(Schema.String) },
   success: Post,

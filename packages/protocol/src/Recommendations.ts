@@ -11,7 +11,7 @@ import { Unavailable } from "./Errors.ts"
 
 const Bytes = Schema.Uint8Array
 
-/** One more value for each of the posts. */
+/** The `related` signal of each post, as 32-bit floats. */
 const related = Schema.optionalKey(Bytes)
 
 /** Goes to the reader's shard, which asks all other runners. Null while that runner is loading its engagement. */

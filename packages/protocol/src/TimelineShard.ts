@@ -44,7 +44,7 @@ export const ReadMemory = Rpc.make("ReadMemory", {
   error: Unavailable
 })
 
-/** Sets the fan-out modes of authors. Returns when every window of the shard is ready to be read by them. */
+/** Sets the fan-out modes of authors. Returns when every window of the shard is ready for reads in the new modes. */
 export const ApplyModes = Rpc.make("ApplyModes", { payload: { modes: Schema.Array(ModeRow) }, error: Unavailable })
 
 /**

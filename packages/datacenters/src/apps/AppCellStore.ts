@@ -1,4 +1,4 @@
-/** Which cell has an app's id for a person. */
+/** Maps an app's external ids of people to the cells that have their accounts. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { byAccount, byExternalId } from "@rookery/store/internal/apps/AppAccountSql"
 import { int2s, int8s, operations, texts } from "@rookery/store/internal/db/Statement"
@@ -6,7 +6,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 export interface Known {
-  /** Only the app's cell stores it, and only for ids that it has got as a cell. */
+  /** Stored only in the app's cell, and only for ids that were first used after the server became a cell. */
   readonly cell: number | null
   readonly account: AccountId | null
   /** Also true if the account was deleted. */

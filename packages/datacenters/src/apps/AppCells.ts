@@ -1,6 +1,7 @@
 /**
- * Implements the port `AppCells` of fronts (docs/decisions/0211). The app's cell gives each new id a cell, for good.
- * That cell creates and deletes the id's account, so one primary key still decides between concurrent first uses.
+ * Implements the port `AppCells` of fronts (docs/decisions/0211). The app's cell assigns each new external id to a
+ * cell, permanently. That cell creates and deletes the id's account, so one primary key still decides between
+ * concurrent first uses.
  */
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
 import type { AppCells, DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
@@ -18,10 +19,12 @@ type Ids = ReadonlyArray<string>
 /** Null for an id that has no cell. */
 type Cells = ReadonlyArray<number | null>
 
-/** Returns a cell for each of so many new accounts, or none if no cell is open. */
+/** Returns a cell for each of `count` new accounts, or none if no cell is open. */
 export type Choose = (count: number) => Effect.Effect<ReadonlyArray<number>, StoreError>
 
-/** For the app's own cell. Returns the function that finds the cells of ids, and gives others one if it can `choose`. */
+/**
+ * For the app's own cell. Returns the function that finds the cells of ids, and assigns new ids if `choose` is given.
+ */
 export const makeDecide = Effect.fnUntraced(function*({ datacenters }: Placement.Limited) {
   const store = yield* AppCellStore.make
   // An account without an entry is from before the site, or its entry was lost in a restore.
@@ -36,10 +39,10 @@ export const makeDecide = Effect.fnUntraced(function*({ datacenters }: Placement
   })
 })
 
-/** So many of the longest ids fit into a question. */
+/** Maximum ids in one request. Even ids of the maximum length then fit. */
 const idsAtOnce = 200
 
-/** The app's cell may wait for one that hangs. */
+/** Allows for the time that the app's cell waits for a hanging cell. */
 const askMillis = 5_000
 
 const cachedMax = 100_000
@@ -58,7 +61,7 @@ export const make = Effect.fnUntraced(function*(topology: Placement.Limited) {
   const [apps, store] = yield* Effect.all([AppStore, AppCellStore.make])
   const [decide, spread] = yield* Effect.all([makeDecide(topology), Placement.makeSpread(topology)])
 
-  /** Reads the option from the database, since the copies in the fronts follow it one after the other. */
+  /** Reads the option from the database, since the fronts' cached copies change at different times. */
   const chooseFor = (id: bigint): Choose => (count) =>
     Effect.flatMap(apps.find(String(id)), (app) => {
       if (app?.isOwn !== true) return Effect.succeed([])

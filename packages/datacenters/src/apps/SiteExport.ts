@@ -20,7 +20,7 @@ export const sources = <E>(
     })
   )
 
-/** Of a row in an answer, apart from its key and its data. */
+/** The overhead of a row in a response, apart from its key and its data. */
 const frameBytes = 100
 
 /** Returns the first rows of a page that fit into an answer, and at least one. */

@@ -24,7 +24,7 @@ import * as LikedPosts from "./LikedPosts.ts"
 
 type Post = ImportPosts.EarlierPost
 
-/** Below the limit of a question. */
+/** Below the size limit of a request. */
 const partBytesMax = 48_000
 
 const whileCopying = Schedule.spaced(250).pipe(Schedule.upTo({ duration: "10 minutes" }))
@@ -32,8 +32,8 @@ const whileCopying = Schedule.spaced(250).pipe(Schedule.upTo({ duration: "10 min
 const sum = (counts: ReadonlyArray<number>): number => counts.reduce((a, b) => a + b, 0)
 
 /**
- * Splits off the posts that can be written now. A reply needs the id of its post, so it waits if another cell has yet to
- * write that.
+ * Splits off the posts that can be written now. A reply needs the id of its parent, so it waits if another cell has yet
+ * to write the parent.
  */
 const nextWave = (posts: ReadonlyArray<Post>, cellOf: (account: AccountId) => number) => {
   const [now, later] = [[] as Array<Post>, [] as Array<Post>]
@@ -129,13 +129,13 @@ export const make = Effect.fnUntraced(
 
     /** Adds the posts that these reply to, if they may be in another cell. */
     const withParents = Effect.fnUntraced(function*(posts: ReadonlyArray<Post>) {
-      const isFar = ({ author, parent }: Post): boolean =>
+      const mayHaveRemoteParent = ({ author, parent }: Post): boolean =>
         others.length > 0 && parent !== undefined &&
         (parent.author === null || cellOf(parent.author) !== cellOf(author))
-      const wanted = new Set(posts.filter(isFar).map(({ parent }) => parent!.externalId))
+      const wanted = new Set(posts.filter(mayHaveRemoteParent).map(({ parent }) => parent!.externalId))
       const known = ImportPosts.indexOf(yield* findIn([own, ...others], [...wanted]))
       return posts.map((post): Post =>
-        isFar(post) ? { ...post, parent: { ...post.parent!, found: known.get(post.parent!) } } : post
+        mayHaveRemoteParent(post) ? { ...post, parent: { ...post.parent!, found: known.get(post.parent!) } } : post
       )
     })
 

@@ -29,7 +29,7 @@ type Lists = <Q, A>(
   times?: Gathering.Times
 ) => Effect.Effect<(question: Q, scope?: Gathering.Scope) => Effect.Effect<ReadonlyArray<A>>>
 
-const together = <A, B, C, E>(
+const mergeWithRemote = <A, B, C, E>(
   local: Effect.Effect<A, E>,
   others: Effect.Effect<B>,
   merge: (local: A, others: B) => C
@@ -42,7 +42,7 @@ const tagSearch = Effect.fnUntraced(function*(lists: Lists) {
   const widen: Discovery["search"] = (store) => ({
     ...store,
     tags: (prefix, limit) =>
-      together(store.countedTags(prefix, limit), found({ prefix }), (local, others) => {
+      mergeWithRemote(store.countedTags(prefix, limit), found({ prefix }), (local, others) => {
         const sums = new Map<string, number>()
         for (const { posts, tag } of [...local, ...others.flatMap(({ indexed }) => indexed)]) {
           sums.set(tag, tag === prefix ? Infinity : (sums.get(tag) ?? 0) + posts)
@@ -50,13 +50,13 @@ const tagSearch = Effect.fnUntraced(function*(lists: Lists) {
         return [...sums].sort(([a, ofA], [b, ofB]) => ofB - ofA || (a < b ? -1 : 1)).slice(0, limit).map(([tag]) => tag)
       }),
     hasTag: (prefix) =>
-      together(
+      mergeWithRemote(
         store.hasTag(prefix),
         found({ prefix }),
         (local, others) => local || others.some(({ exists }) => exists)
       ),
     recentTags: (prefix, limit) =>
-      together(store.recentTags(prefix, limit), found({ prefix }), (local, others) =>
+      mergeWithRemote(store.recentTags(prefix, limit), found({ prefix }), (local, others) =>
         [
           // Only the owner of a post has its text, and so the spelling.
           ...new Map([...local, ...others.flatMap(({ recent }) => recent)].map((one) => [one.tag, one])).values()
@@ -80,20 +80,20 @@ const accounts = Effect.fnUntraced(function*(topology: Topology.Linked, lists: L
   const widen: Discovery["accounts"] = (store) => ({
     ...store,
     directory: (order, isLocal, limit) =>
-      together(
+      mergeWithRemote(
         store.directoryEntries({ order, isLocal, limit, cells: Topology.otherCells(topology) }),
         order === "new" ? Effect.succeed([]) : active({ limit }, isLocal ? site : {}),
         (local, others) =>
           [...local, ...others.flatMap((one) => one.accounts)].sort((a, b) => b.at - a.at || descending(a.id, b.id))
             .slice(0, limit).map(({ id }) => id)
       ),
-    totals: together(store.totals, totals({}, site), (local, others) =>
+    totals: mergeWithRemote(store.totals, totals({}, site), (local, others) =>
       others.reduce((a, b) => ({
         accounts: a.accounts + b.accounts,
         posts: a.posts + b.posts,
         activeMonth: a.activeMonth + b.activeMonth
       }), local)),
-    activity: together(
+    activity: mergeWithRemote(
       store.activity,
       activity({}, site),
       (local, others) =>
@@ -115,19 +115,21 @@ const links = Effect.fnUntraced(function*(lists: Lists) {
   const widen: Discovery["links"] = (store) => ({
     ...store,
     describe: (ids) =>
-      ids.length === 0 ? Effect.succeed([]) : together(store.describe(ids), described({ ids }), (local, others) => {
-        const byId = Map.groupBy(others.flatMap((one) => one.links), ({ id }) => id)
-        return local.map(({ days, id, posts }) => {
-          const parts = byId.get(id) ?? []
-          return {
-            id,
-            posts: [...posts, ...parts.flatMap((part) => part.posts)].sort(descending).slice(0, samplesMax),
-            days: withOthers(new Map([[id, days]]), parts.map((part) => new Map([[id, part.days]]))).get(id)!
-          }
-        })
-      }),
+      ids.length === 0 ?
+        Effect.succeed([]) :
+        mergeWithRemote(store.describe(ids), described({ ids }), (local, others) => {
+          const byId = Map.groupBy(others.flatMap((one) => one.links), ({ id }) => id)
+          return local.map(({ days, id, posts }) => {
+            const parts = byId.get(id) ?? []
+            return {
+              id,
+              posts: [...posts, ...parts.flatMap((part) => part.posts)].sort(descending).slice(0, samplesMax),
+              days: withOthers(new Map([[id, days]]), parts.map((part) => new Map([[id, part.days]]))).get(id)!
+            }
+          })
+        }),
     isShared: (url) =>
-      together(
+      mergeWithRemote(
         store.isShared(url),
         shared({ url }),
         (local, others) => local || others.some(({ isShared }) => isShared)
@@ -141,13 +143,13 @@ const forYou = Effect.fnUntraced(function*(lists: Lists) {
   const widen: Discovery["forYou"] = (store) => ({
     ...store,
     newest: (newAccountMillis) =>
-      together(
+      mergeWithRemote(
         store.newest(newAccountMillis),
         newest({ newAccountMillis }),
         (local, others) => [...local, ...others.flatMap(({ ids }) => ids)].sort(descending).slice(0, newestMax)
       ),
     backedByEstablished: (ids, newAccountMillis) =>
-      together(
+      mergeWithRemote(
         store.backers(ids, newAccountMillis, "unasked"),
         backed({ ids, newAccountMillis }),
         (local, others) =>

@@ -25,7 +25,7 @@ const statisticsMillis = 30_000
 
 /**
  * Answers with an expensive result that all datacenters ask for. It is computed once in each period of `millisOf`, and
- * the computation goes on if an asker gives up.
+ * the computation goes on if a request times out.
  */
 const answerShared = Effect.fnUntraced(function*<Q, A>(
   topology: Linked,

@@ -1,4 +1,4 @@
-/** Searches the posts of all datacenters. Each has the index of its own. */
+/** Searches the posts of all datacenters. Each datacenter indexes its own posts. */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { PostHit, PostHits, PostSearch, SearchStore } from "@rookery/store/internal/search/SearchStore"
 import { Clock, Effect } from "effect"
@@ -11,8 +11,8 @@ import type { Gathering } from "./Gathering.ts"
 const travelMillis = 500
 
 /**
- * Each datacenter has searched as far as its limit and its time allowed. The result ends where the first of them stopped,
- * since the next page must find what that one has beyond.
+ * Each datacenter has searched as far as its limit and its time allowed. The result ends at the earliest point where a
+ * datacenter stopped, or the next page would skip that datacenter's further hits.
  */
 export const merge = (
   { limit, upwards }: Pick<PostSearch, "limit" | "upwards">,

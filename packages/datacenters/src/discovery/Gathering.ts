@@ -29,9 +29,9 @@ export type Gather<Q, A> = (question: Q, scope?: Scope) => Effect.Effect<Gathere
 
 /** Milliseconds. */
 export interface Times {
-  /** How long equal requests share an answer. With 0, only those that are under way together do. */
+  /** How long equal requests share an answer. With 0, only concurrent requests do. */
   readonly cacheMillis: number
-  /** For slow requests. Their failures say nothing about other kinds. */
+  /** The timeout for a slow kind of request. It gets its own guard, so that its failures block no other kind. */
   readonly waitMillis?: number
 }
 
@@ -87,7 +87,7 @@ export const make = (topology: Linked, retention: RetentionWatch, shared = Owner
   return {
     of,
     isSparse: Effect.map(asked, (all) => all.length > 0),
-    /** Whether the link to one of them is down. */
+    /** Whether the link to any of the asked datacenters is down. */
     isCutOff: Effect.map(asked, (all) => all.some((to) => !topology.links.state(nameOf(topology, to)).connected))
   }
 }

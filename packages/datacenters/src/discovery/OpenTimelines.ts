@@ -24,7 +24,7 @@ const cut = (ids: Ids, query: PageQuery): Ids => {
   return upwards ? within.slice(-query.limit) : within.slice(0, query.limit)
 }
 
-/** Whether the older posts that are not in this head cannot belong on the page. */
+/** Whether a datacenter's newest posts (`head`) suffice for the page, so that no older posts are needed. */
 const covers = (ids: Ids, query: PageQuery): boolean => {
   const { above, upwards } = boundsOf(query)
   return ids.length < head.limit || ids.at(-1)! <= above || (!upwards && cut(ids, query).length === query.limit)

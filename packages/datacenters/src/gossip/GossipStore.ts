@@ -142,7 +142,10 @@ const make = (settings: Settings) =>
         retention: Retention.read(sql),
         localNeeds: (owner: number, author: bigint, tag: string) => LocalInterests.page(sql, owner, author, tag),
         withoutRow: (ids: ReadonlyArray<PostId>) => LocalInterests.withoutRow(sql, ids),
-        /** Whether no process of an earlier version runs here or in this datacenter, as `TableReplication` last heard. */
+        /**
+         * Whether both this datacenter and the given one have the feature `referencesWithPosts`, as `TableReplication`
+         * last heard.
+         */
         readsReferences: (datacenter: number) =>
           Effect.map(
             sql`SELECT FROM gossip_datacenters WHERE number = ${datacenter} AND reads_references`,

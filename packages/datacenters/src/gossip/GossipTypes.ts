@@ -34,7 +34,7 @@ export interface ClaimedFanout {
   readonly posts: ReadonlyArray<ReplicatedPost>
 }
 
-/** The same for notifications. */
+/** Notifications that share an outbox row, which the writer has claimed. */
 export interface ClaimedNotifications {
   readonly outboxId: bigint
   readonly notifications: ReadonlyArray<Announced>

@@ -25,7 +25,7 @@ export const ownRange = (
   ...(rowsFrom === undefined ? {} : { rowsFrom: BigInt(rowsFrom) })
 })
 
-/** A later version may compare more kinds of records. This one has none of them. */
+/** A later version may compare more kinds of records. Ranges of such kinds are empty here. */
 const isKnown = ({ kind }: ReplicationRequests.Range): boolean => kind < gossipKinds.length
 const emptyDigest: GossipDigest = { count: 0, hash: 0n, isWhole: true }
 
@@ -44,8 +44,8 @@ export const changesIn = (
 const digestsAtOnce = 2
 
 /**
- * Answers with records that are built in parallel. Each contains thousands. A request that waits too long times out and
- * is repeated.
+ * Maximum responses with records that are built concurrently. Each has thousands of records. A request that waits too
+ * long times out and is repeated.
  */
 const recordAnswersAtOnce = 4
 

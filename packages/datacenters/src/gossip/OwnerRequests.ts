@@ -1,6 +1,6 @@
 /**
  * Requests records from the datacenter that owns them, and applies them in the same way as changes that arrive by
- * themselves.
+ * gossip.
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -79,7 +79,7 @@ export const changesOfRange = (
 ): Effect.Effect<ReadonlyArray<ReplicatedChange>, AskError | WrongAnswer> =>
   requestChanges(context, range.origin, { _tag: "Range", range: rangeOf(range) })
 
-/** Maximum changes in one transaction. It takes some 60 ms, and changes that arrive by themselves wait for it. */
+/** Maximum changes in one transaction. It takes some 60 ms, and changes that arrive by gossip wait for it. */
 const appliedMax = 2_500
 
 /**

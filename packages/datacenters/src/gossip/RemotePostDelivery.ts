@@ -45,7 +45,7 @@ const rememberedMax = 20_000
  * A post without a row may be announced twice, and its deletion names no timelines. So this drops repeats of recent
  * posts, and adds their timelines to deletions.
  */
-const makeRecall = () => {
+const makeDeduplicate = () => {
   const recent = new Map<PostId, RemotePostEvent>()
   return (event: RemotePostEvent): ReadonlyArray<RemotePostEvent> => {
     const known = recent.get(event.id)
@@ -77,11 +77,11 @@ const toStreams = (
 export const make = (bus: Bus["Service"], publicTimelines: Pick<PublicTimelineDelivery, "toCaches">) =>
   Effect.gen(function*() {
     const waiting = yield* Queue.dropping<ReadonlyArray<RemotePostEvent>>(waitingMax)
-    const recall = makeRecall()
+    const deduplicate = makeDeduplicate()
     const deliver = (posts: ReadonlyArray<RemotePostEvent>) =>
       Effect.gen(function*() {
         const now = yield* Clock.currentTimeMillis
-        const events = posts.flatMap(recall)
+        const events = posts.flatMap(deduplicate)
         const messages = events.filter(({ recipients }) => recipients.length > 0)
         yield* Effect.forEach(messages, (one) => toStreams(bus, one, now), { discard: true })
         const selected = chosen(events.filter(({ recipients }) => recipients.length === 0))

@@ -105,7 +105,7 @@ const abilityCheckMillis = 500
 /** Runs one comparison at a time for each origin, so that two loops do not fetch the same records. */
 type Compare = (pass: Repair.Pass, ranges: ReadonlyArray<GossipRange>) => Effect.Effect<void, Repair.RepairError>
 
-const inTurn = (turn: Semaphore.Semaphore): Compare => (pass, ranges) =>
+const serialized = (turn: Semaphore.Semaphore): Compare => (pass, ranges) =>
   turn.withPermits(1)(Repair.compare(pass, ranges))
 
 /**
@@ -124,7 +124,10 @@ const readiness = (context: GossipContext, origin: number) => {
   })
 }
 
-/** Skips `round` until `origin` is ready. The job runs meanwhile, so that monitoring knows it during a cut. */
+/**
+ * Skips `round` until `origin` is ready. The job runs meanwhile, so that monitoring lists the job while the link is
+ * down.
+ */
 const whenReady = <E>(context: GossipContext, origin: number, round: Effect.Effect<number, E>) =>
   Effect.flatMap(readiness(context, origin), (isReady) => isReady ? round : Effect.succeed(abilityCheckMillis))
 
@@ -152,7 +155,8 @@ const recent = (context: GossipContext, listener: ApplyListener, origin: number,
     if (rounds % 4 === 0) yield* compare(pass, between(2 * hour, hour / 6))
     if (rounds % 40 === 0) yield* compare(pass, between(26 * hour, 2 * hour))
     if (rounds % 4 === 0) yield* Repair.placeholders(pass)
-    // For a stream that was lost while its link seemed to be up. Otherwise the full scan is earlier.
+    // For a stream that was lost while its link seemed to be up. After a known outage, the full scan finds the posts
+    // sooner.
     if (rounds % 40 === 39) yield* MissedPosts.fetch(pass, Snowflake.floorAt(now - 2 * hour), Snowflake.idMax)
     rounds++
     return context.settings.repairMillis
@@ -165,7 +169,7 @@ const recent = (context: GossipContext, listener: ApplyListener, origin: number,
   )
 }
 
-/** With more origins, each scan takes longer pauses, so that together they cost what this many do. */
+/** With more origins, each scan takes longer pauses, so that the total cost stays that of this many scans. */
 const originsAtFullSpeed = 3
 
 const fullScan = (context: GossipContext, listener: ApplyListener, origin: number, compare: Compare) => {
@@ -227,7 +231,7 @@ export const start = (context: GossipContext, listener: ApplyListener) =>
   forEachOther(context, (origin) => {
     // Start with new state each time this runner gets the singleton.
     const loops = Effect.suspend(() => {
-      const compare = inTurn(Semaphore.makeUnsafe(1))
+      const compare = serialized(Semaphore.makeUnsafe(1))
       return Effect.all([recent(context, listener, origin, compare), fullScan(context, listener, origin, compare)], {
         concurrency: "unbounded",
         discard: true

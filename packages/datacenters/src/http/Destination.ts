@@ -72,7 +72,7 @@ const keyPaths = new Set([
   UnsubscribeLink.path
 ])
 
-/** Whether the route's address has a secret. Any other datacenter would call it expired. */
+/** Whether the route's address has a secret. Any other datacenter would report the secret as expired. */
 export const isKeyed = ({ pattern }: Route): boolean =>
   keyPaths.has(pattern) || pattern === LogInPaths.ssoCallback || pattern === downloadPath
 

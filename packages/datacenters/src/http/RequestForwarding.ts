@@ -120,7 +120,7 @@ const answerOf = (from: IncomingMessage, body: Buffer): Answer => {
   const all = ForwardedHeaders.ofAnswer(from)
   for (let i = 0; i + 1 < all.length; i += 2) {
     const [name, value] = [all[i]!, all[i + 1]!]
-    // An answer with a policy of its own counts as a page, and would get no CORS headers.
+    // An answer with its own content security policy counts as a page, and would get no CORS headers.
     const isOwn = ownHeaders.has(name) || (name === SecurityHeaders.policyName && value === SecurityHeaders.policy[1])
     if (!isOwn && name !== "content-type" && name !== "cache-control") headers.push(name, value)
   }
@@ -137,7 +137,8 @@ const answerOf = (from: IncomingMessage, body: Buffer): Answer => {
 export const make = ({ addressOf, limits, run, topology }: RequestForwardingOptions): RequestForwarding => {
   const { own: ownNumber } = topology.datacenters
   const by = Topology.nameOf(topology, ownNumber)
-  // The other front gives a slow upload so long to arrive. It may then wait for memory before it is processed.
+  // The other front allows `uploadMillisMax` for an upload to arrive. The upload may then wait for memory before it is
+  // processed.
   const uploadMillis = 2 * limits.uploadMillisMax
   const sender = UpstreamClient.make({
     connectMillis: limits.connectMillis,

@@ -42,8 +42,8 @@ export interface UpstreamClient {
 export interface UpstreamClientLimits {
   readonly connectMillis: number
   /**
-   * Maximum time from the connection to the last byte of the request, in milliseconds. It begins again for a body that
-   * comes as fast as a video must. The other front ends those that are too large.
+   * Maximum time from the connection to the last byte of the request, in milliseconds. The timer restarts while the
+   * body keeps the minimum rate of a video upload. The other front refuses bodies that are too large.
    */
   readonly bodyMillis: number
   /** Maximum number of connections to one front, without streams. Further requests wait for a free one. */

@@ -98,9 +98,9 @@ export const make = ({ addressOf, by, limits }: WebSocketForwardingOptions): Web
       WebSockets.refuse(request, socket, badRequest(error.message))
   )
   const pairs = new Set<Pair>()
-  let entering = 0
+  let handshakes = 0
 
-  const carry = (from: WebSocket, to: WebSocket): void => {
+  const relay = (from: WebSocket, to: WebSocket): void => {
     from.on("message", (data, isBinary) => {
       if (!isOpen(to)) return
       if (to.bufferedAmount > limits.socketBufferMax) to.close(Client.closeCodes.tryAgainLater, "slow")
@@ -114,8 +114,8 @@ export const make = ({ addressOf, by, limits }: WebSocketForwardingOptions): Web
   const join = (client: WebSocket, upstream: WebSocket): void => {
     const pair: Pair = { client, upstream, alive: new Set([client, upstream]) }
     pairs.add(pair)
-    carry(client, upstream)
-    carry(upstream, client)
+    relay(client, upstream)
+    relay(upstream, client)
     for (const socket of pair.alive) socket.on("pong", () => pair.alive.add(socket))
     client.on("close", () => pairs.delete(pair))
   }
@@ -160,12 +160,12 @@ export const make = ({ addressOf, by, limits }: WebSocketForwardingOptions): Web
   ): void => {
     const target = to.pick(tried)
     if (target === undefined) {
-      entering--
+      handshakes--
       return WebSockets.refuse(request, socket, unreachable(to.retryAfter()))
     }
     const upstream = tryOpen(target, request)
     if (upstream === undefined) {
-      entering--
+      handshakes--
       return WebSockets.refuse(request, socket, badRequest("The subprotocols are malformed"))
     }
     let isDecided = false
@@ -182,19 +182,19 @@ export const make = ({ addressOf, by, limits }: WebSocketForwardingOptions): Web
     upstream.once("open", () => {
       if (!decide()) return
       to.answered(target)
-      entering--
+      handshakes--
       if (socket.destroyed) return upstream.terminate()
       server.handleUpgrade(request, socket, head, (client) => join(client, upstream))
     })
     upstream.once("unexpected-response", (_, from) => {
       if (!decide()) return
       to.answered(target)
-      entering--
+      handshakes--
       relayRefusal(from, request, socket)
     })
     upstream.on("error", () => {
       if (!decide()) return
-      if (socket.destroyed) return void entering--
+      if (socket.destroyed) return void handshakes--
       to.failed(target)
       tried.add(target)
       connect(to, tried, request, socket, head)
@@ -208,8 +208,8 @@ export const make = ({ addressOf, by, limits }: WebSocketForwardingOptions): Web
       if (request.headers[ForwardedHeaders.forwardedBy] !== undefined) {
         return WebSockets.refuse(request, socket, forwardingLoop)
       }
-      if (pairs.size + entering >= limits.socketsMax) return WebSockets.refuse(request, socket, unavailable())
-      entering++
+      if (pairs.size + handshakes >= limits.socketsMax) return WebSockets.refuse(request, socket, unavailable())
+      handshakes++
       connect(to, new Set(), request, socket, head)
     },
     closeAll: () => {

@@ -41,7 +41,8 @@ export const serve = (
     Effect.gen(function*() {
       const found = yield* accounts.credentials(mail.login)
       if (found === undefined) return { known: false }
-      // With the address, two accounts that spell it differently could pass the mail back and forth.
+      // Queue by username. By address, two datacenters with different spellings of it could pass the mail back and
+      // forth.
       return (yield* mails.add({ ...mail, login: found.username }))
         ? { known: true }
         : yield* Effect.fail("too many mails wait")

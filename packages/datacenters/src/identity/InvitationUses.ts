@@ -1,7 +1,7 @@
 /**
  * Counts the uses of an invitation in the datacenter that made it, so that their number is exact. While a cell is
- * unavailable, its first quorum peer counts on its replicated copy. That may lack the last uses, but with two counters
- * an invitation admits at most twice its limit.
+ * unavailable, its first quorum peer counts the uses in its replicated copy. The copy may lack the last uses, but with
+ * two counters an invitation admits at most twice its limit.
  */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"

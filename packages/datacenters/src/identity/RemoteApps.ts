@@ -1,6 +1,6 @@
 /**
- * Finds client programs that other datacenters registered, and stores a copy of each. Also answers other datacenters'
- * questions about programs and e-mail addresses.
+ * Finds OAuth apps (client programs) that other datacenters registered, and stores a copy of each. Also answers other
+ * datacenters' questions about programs and e-mail addresses.
  */
 import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"

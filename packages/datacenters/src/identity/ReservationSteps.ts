@@ -176,7 +176,7 @@ const atPeer = (deps: Deps, decider: number, peer: number, millis?: number): Ste
         (claims) => ask(deps.topology, peer, PeerRequests.reservation, { decider, step, claims }, millis)
       )
 
-/** A reservation needs the answer of one peer. The later steps are only told to them. */
+/** A reservation needs the answer of one peer. Confirmations and releases go to both peers, best effort. */
 const atOwnPeers = (deps: Deps): StepAt =>
   Effect.fnUntraced(function*(step, reservations) {
     const { topology, usernameReservations: { deputies: peers } } = deps

@@ -18,7 +18,7 @@ export const make = (topology: Topology.Linked): Cells => {
           name,
           cutAt: connected ? undefined : since,
           incoming: pending,
-          // The page shows a NATS server that does not answer by itself.
+          // Ignores the error, since the cluster page reports an unavailable NATS separately.
           outgoing: Effect.suspend(() => links.waitingFor?.(name) ?? Effect.undefined).pipe(
             Effect.orElseSucceed(() => undefined)
           )

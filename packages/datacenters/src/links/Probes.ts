@@ -14,7 +14,7 @@ import { askAll } from "./AskAll.ts"
 const job: Jobs.Job = { name: "datacenter-probes", everyMillis: 3_000, hasJitter: true }
 /** The pause while a datacenter is unavailable, so that its return shows soon. */
 const retryMillis = 500
-/** A busy datacenter is not a missing one. */
+/** Long enough that a busy datacenter does not count as unavailable. */
 const deadline = { millis: 5_000 }
 
 export interface Probes extends Availability {

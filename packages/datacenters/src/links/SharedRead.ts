@@ -10,7 +10,7 @@ export interface Shared<A> {
 /** No `asker` gets the same read twice, so a datacenter that asks again sees what has changed meanwhile. */
 export type SharedRead<A, E> = (asker?: number) => Effect.Effect<Shared<A>, E>
 
-/** Counts from the start of a read, so a read that fails or hangs is replaced as soon as any other. */
+/** How long a read is shared. The time counts from its start, so a read that fails or hangs expires like any other. */
 export const lifeMillis = 1_000
 
 interface Read<A, E> {

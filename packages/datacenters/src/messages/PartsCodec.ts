@@ -1,6 +1,7 @@
 /**
  * Sends the parts of posts as extensions (Extensions.ts) of contents and histories. Only for a process that asks for
- * them, since the releases refuse an answer with extensions. Such a process also gets clips and files (AttachmentCodec.ts).
+ * them, since releases 0.1 and 0.2 refuse an answer with extensions. Such a process also gets clips and files
+ * (AttachmentCodec.ts).
  */
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import * as AttachmentCodec from "./AttachmentCodec.ts"
@@ -25,7 +26,7 @@ export const putAll = (out: ByteCodec.ByteWriter, items: ReadonlyArray<Item>): v
   })
 }
 
-/** Reads the rest of an answer, and returns the items with their parts. An item stays without unreadable ones. */
+/** Reads the rest of an answer, and returns the items with their parts. Unreadable parts are left out. */
 export const takeAll = <A extends Item>(from: ByteCodec.ByteReader, plain: ReadonlyArray<A>): ReadonlyArray<A> => {
   const items = AttachmentCodec.takeAll(from, plain)
   const values = Extensions.take(from, field)

@@ -20,7 +20,7 @@ const optionsMax = 100
 /** Most bytes of versions in one answer. */
 const bytesMax = 300 * 1024
 
-/** Extensions of a request. `parts` has no value: the asker reads parts. The releases refuse such a request. */
+/** Extensions of a request. `parts` has no value: the asker reads parts. Releases 0.1 and 0.2 refuse such a request. */
 const requestFields = { parts: 1 } as const
 
 export const encodeRequest = (id: PostId, readsParts = false): Uint8Array => {

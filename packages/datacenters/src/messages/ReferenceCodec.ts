@@ -13,7 +13,7 @@ import type { ReplicatedChange, ReplicatedPost } from "./ReplicatedChange.ts"
 
 const fields = { quoted: 1, link: 2, group: 3, imported: 4, reactions: 5, custom: 6 } as const
 
-/** A name in the DNS has at most 253. */
+/** A name in the DNS has at most 253 characters. */
 const hostBytesMax = 2_048
 
 const valueOf = (id: bigint, host?: string): Uint8Array => {
@@ -79,7 +79,7 @@ const groupOf = (value: Uint8Array): Pick<ReplicatedPost, "group" | "groupMentio
   return { group, groupMentions }
 }
 
-/** Reads the rest of a message. Returns a function that completes the change in a place. */
+/** Reads the rest of a message. Returns a function that adds the extensions to the change at position `item`. */
 export const take = (from: ByteCodec.ByteReader): (change: ReplicatedChange, item: number) => ReplicatedChange => {
   const customs = Extensions.take({ ...from }, fields.custom)
   const groups = Extensions.take({ ...from }, fields.group)

@@ -71,7 +71,10 @@ export interface ReplicatedPost {
   readonly group?: AccountId
   /** Only with `group`: the people whom a post in a private group mentions. */
   readonly groupMentions?: ReadonlyArray<AccountId>
-  /** An import wrote it, so it is no news. Earlier versions leave it out. */
+  /**
+   * Set for an imported post, which causes no notifications and no events in public streams. Earlier versions leave it
+   * out.
+   */
   readonly imported?: true
 }
 

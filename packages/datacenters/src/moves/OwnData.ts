@@ -176,7 +176,8 @@ export const receive = Step.make(
     UPDATE account_moves SET received = substr(received, 1, ${part.offset}::int) || ${part.bytes}::bytea WHERE former = ${part.former}
     RETURNING CASE WHEN ${part.isLast} THEN convert_from(received, 'UTF8') END AS json`
     if (page!.json !== null) yield* write(context, part.successor, part.table, page!.json)
-    // Secrets must not stay here in plain text. They fit into one part, and a repeat of that needs no earlier one.
+    // Secrets must not stay here in plain text. Their pages have a single part, so a repeated request does not need
+    // `received`.
     if (part.isLast && part.offset === 0) {
       yield* sql`UPDATE account_moves SET received = '' WHERE former = ${part.former}`
     }

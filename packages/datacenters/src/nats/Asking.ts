@@ -74,7 +74,7 @@ export const asker = (connection: NatsConnection, datacenter: string, state: () 
     Effect.suspend((): Effect.Effect<Uint8Array, AskError> => {
       const { connected, since } = state()
       if (!connected) return Effect.fail(new LinkDown({ datacenter, reason: "down" }))
-      // A link that was cut explains the earlier timeouts.
+      // After a reconnect, close the breakers: the outage of the link explains the earlier timeouts.
       if (since !== connectedSince) breakers.forEach((breaker) => breaker.setOpen(false))
       connectedSince = since
       return send(kind, data, timeoutMillis)

@@ -47,13 +47,13 @@ const sizeOf = ({ meanBytes }: PullWindow): number =>
 export const nextBatchSize = (window: PullWindow, now: number, waiting: number): number => {
   window.requests = window.requests.filter(({ at, left }) => left > 0 && at + holdMillis > now)
   const size = sizeOf(window)
-  let ordered = 0
+  let requested = 0
   let fresh = 0
   for (const { at, left } of window.requests) {
-    ordered += left
+    requested += left
     if (at + renewMillis > now) fresh += left
   }
-  const batch = Math.min(Math.floor(size / 2), size - ordered - waiting)
+  const batch = Math.min(Math.floor(size / 2), size - requested - waiting)
   if (fresh > size / 4 || batch < size / 8) return 0
   window.requests.push({ left: batch, at: now })
   return batch

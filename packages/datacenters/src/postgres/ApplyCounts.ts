@@ -9,7 +9,7 @@ import type { ChangedLike } from "./ApplyEdges.ts"
 export const reactionsOf = (changes: ReadonlyArray<ReplicatedPostCounts>) =>
   texts(changes.map(({ reactions }) => reactions === undefined ? null : JSON.stringify(reactions)))
 
-/** Counts the likes that no report covers. */
+/** Counts single likes from datacenters that have reported no totals for the post. */
 export const countLikes = (
   sql: SqlClient.SqlClient,
   changed: ReadonlyArray<ChangedLike>

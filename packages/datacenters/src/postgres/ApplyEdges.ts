@@ -76,15 +76,15 @@ export interface ChangedLike {
   readonly post: bigint
   readonly active: boolean
   readonly step: number
-  /** Whether its emoji is another than before, and whether that is all that has changed. */
+  /** Whether the like's emoji has changed, and whether nothing else has. */
   readonly hasOtherEmoji?: boolean
   readonly isOnlyEmoji?: boolean
 }
 
 /**
  * Withdraws the notifications of likes that ended. A sparse datacenter counts a like itself, unless the liker's
- * datacenter reports its share of the post's counters (ApplyCounts.ts). A known version counts again if its emoji
- * differs, since a process of an earlier version may have dropped that.
+ * datacenter reports its share of the post's counters (ApplyCounts.ts). A known version is applied again if its emoji
+ * differs, since an earlier release may have dropped the emoji.
  */
 const likes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedLike>): Sql<ReadonlyArray<ChangedLike>> => {
   const [accounts, posts] = pairColumns(changes.map((change) => [change.account, change.post]))

@@ -59,25 +59,25 @@ export interface AppliedPosts {
 
 const classify = (
   set: ChangeSet,
-  standing: ReadonlyMap<PostId, number>,
+  storedVersions: ReadonlyMap<PostId, number>,
   oldBelow: bigint,
   selection: RowSelection
 ): Sorted => {
   const { deliver = [], skip = [], store = [] } = Object.groupBy(
-    set.Post.filter(({ id }) => !standing.has(id)),
+    set.Post.filter(({ id }) => !storedVersions.has(id)),
     selection.of
   )
-  const isLive = ({ id }: ReplicatedTombstone) => (standing.get(id) ?? 0) > 0
+  const isLive = ({ id }: ReplicatedTombstone) => (storedVersions.get(id) ?? 0) > 0
   return {
     fresh: deliver.filter((change) => change.id >= oldBelow),
     stored: store,
     skipped: skip,
     unknownOld: deliver.filter((change) => change.id < oldBelow).map((change) => change.id),
     edited: set.Post.filter((change) =>
-      (standing.get(change.id) ?? 0) > 0 && change.version > standing.get(change.id)!
+      (storedVersions.get(change.id) ?? 0) > 0 && change.version > storedVersions.get(change.id)!
     ),
     ended: set.Tombstone.filter(isLive),
-    early: set.Tombstone.filter((change) => !standing.has(change.id))
+    early: set.Tombstone.filter((change) => !storedVersions.has(change.id))
   }
 }
 
@@ -108,7 +108,7 @@ const hourMillis = 3_600_000
 const endOfHour = (now: number): bigint => Snowflake.floorAt(Math.ceil(now / hourMillis) * hourMillis)
 
 /**
- * Leaves out the announcements of posts that have had a row. Only late ones can have lost it. Call it after
+ * Leaves out the announcements of posts that have had a row. Only a late post's row can have expired. Call it after
  * `standingOf`, which waits for an expiry that is in progress.
  */
 const withoutRepeated = (
@@ -122,8 +122,8 @@ const withoutRepeated = (
 }
 
 /**
- * Inserts new posts. Only authors with followers here need a fan-out. Returns the posts that have one. A post in a group
- * always gets a row of its own, since the stream of a public group has readers who are no members.
+ * Inserts new posts. Only authors with followers here need a fan-out. Returns the posts that have one. A post in a
+ * group always gets its own outbox row, since the stream of a public group has readers who are no members.
  */
 const insert = (
   sql: SqlClient.SqlClient,
@@ -181,7 +181,10 @@ const leaveConversations = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Rep
     ), ${deleteFromConversations(sql)} SELECT`
 }
 
-/** The CTE `changed`, for use before `update`. A version with the same time of its edit, as for a link's card, is no edit. */
+/**
+ * The CTE `changed`, for use before `update`. A new version with an unchanged `edited_at`, such as one that adds a link
+ * card, is not an edit.
+ */
 const editedByAuthors = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => sql`
     ${inputOf(sql, changes)}, changed AS MATERIALIZED (
       SELECT p.id, p.author, p.parts FROM input i JOIN posts p ON ${sql.literal(unprunedMatch("p.id", "i.id"))}
@@ -324,16 +327,17 @@ export const posts = (
 ): Sql<AppliedPosts> =>
   Effect.gen(function*() {
     const now = yield* Clock.currentTimeMillis
-    const standing = yield* standingOf(sql, set)
-    const sorted = classify(set, standing, oldBelowOf(settings, confirmed, now), selection)
+    const storedVersions = yield* standingOf(sql, set)
+    const sorted = classify(set, storedVersions, oldBelowOf(settings, confirmed, now), selection)
     const { early, edited, ended, stored, unknownOld } = sorted
     const fresh = selection.isSparse && !confirmed ? yield* withoutRepeated(sql, sorted.fresh, now) : sorted.fresh
-    // Posts without rows may still be in caches and streams. Answers to requests are no news to those.
-    const passing = confirmed ? [] : sorted.skipped
-    const withoutRows = selection.isSparse ? [...passing.filter(({ version }) => version > 1), ...early] : []
+    // Posts without rows may still be in caches and streams. Changes that we requested need no invalidations or live
+    // events.
+    const announcedOnly = confirmed ? [] : sorted.skipped
+    const withoutRows = selection.isSparse ? [...announcedOnly.filter(({ version }) => version > 1), ...early] : []
     const expired = withoutRows.filter(selection.mayHaveExpired)
     if (early.length > 0) yield* insertTombstones(sql, early)
-    const goneFrom = yield* ApplyTags.deletionEventsOf(sql, ended)
+    const deletionEvents = yield* ApplyTags.deletionEventsOf(sql, ended)
     if (ended.length > 0) yield* markDeleted(sql, ended)
     if (stored.length > 0) yield* sql`WITH ${inputOf(sql, stored)}, ${sql.literal(storedRows)} SELECT`
     const fanned = fresh.length > 0
@@ -342,12 +346,12 @@ export const posts = (
     if (edited.length > 0) yield* holdEdited(sql, sql`WITH ${editedByAuthors(sql, edited)} SELECT id FROM changed`)
     yield* leaveConversations(sql, edited)
     if (edited.length > 0) yield* Effect.andThen(notifyReposters(sql, edited), update(sql, edited))
-    const known = set.Post.filter((change) => isInGroup(change) && standing.has(change.id))
+    const known = set.Post.filter((change) => isInGroup(change) && storedVersions.has(change.id))
     if (known.length > 0) yield* addGroups(sql, known)
     const inGroups = [...fresh, ...edited].filter(isInGroup).map(({ id }) => id)
     if (expired.length > 0) yield* announceWithoutRows(sql, expired)
     const unchanged = selection.isSparse && confirmed
-      ? set.Post.filter(({ id, version }) => standing.get(id) === version)
+      ? set.Post.filter(({ id, version }) => storedVersions.get(id) === version)
       : []
     yield* writeTags(sql, selection, [...fresh, ...stored, ...unchanged], edited)
     const mentioning = yield* updateMentions(sql, settings, [...fresh, ...edited], edited)
@@ -355,16 +359,17 @@ export const posts = (
     const reposting = fresh.filter((change) => isOwn(change.repostOf)).map((change) => change.id)
     const fannedIds = new Set(fanned.map(({ id }) => id))
     const imported = new Set(set.Post.filter((change) => change.imported).map(({ id }) => id))
-    const authors = yield* ApplyTags.taggedAuthors(sql, [...fresh, ...edited, ...passing])
-    const withEvents = new Set(goneFrom.map(({ id }) => id))
+    const authors = yield* ApplyTags.taggedAuthors(sql, [...fresh, ...edited, ...announcedOnly])
+    const withEvents = new Set(deletionEvents.map(({ id }) => id))
     const liveEvents = [
-      ...[...fresh, ...passing.filter(({ version }) => version === 1)].filter(({ id }) => !imported.has(id)).flatMap(
-        ApplyTags.eventsOf("update", isOwn, authors)
-      ),
-      ...[...edited, ...passing.filter(({ version }) => version > 1)].flatMap(
+      ...[...fresh, ...announcedOnly.filter(({ version }) => version === 1)].filter(({ id }) => !imported.has(id))
+        .flatMap(
+          ApplyTags.eventsOf("update", isOwn, authors)
+        ),
+      ...[...edited, ...announcedOnly.filter(({ version }) => version > 1)].flatMap(
         ApplyTags.eventsOf("edit", isOwn, authors)
       ),
-      ...goneFrom,
+      ...deletionEvents,
       // The delivery remembers the timelines that recent posts went to.
       ...(selection.isSparse ? [...early, ...ended] : []).filter(({ id }) => !withEvents.has(id))
         .map(({ id }): RemotePostEvent => ({ id, kind: "delete", timelines: [], recipients: [] }))

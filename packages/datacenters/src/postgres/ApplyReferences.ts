@@ -35,7 +35,10 @@ const remove = (sql: SqlClient.SqlClient, tombstones: ReadonlyArray<ReplicatedTo
     WITH unquoted AS (DELETE FROM quotes WHERE post_id = ANY(${idsOf(tombstones)}))
     DELETE FROM post_links WHERE post_id = ANY(${idsOf(tombstones)})`
 
-/** Call it after the posts are stored. It also completes posts that an earlier version has stored without these. */
+/**
+ * Call it after the posts are stored. It also completes posts that an earlier version has stored without their quotes
+ * and links.
+ */
 export const references = Effect.fnUntraced(function*(
   sql: SqlClient.SqlClient,
   posts: ReadonlyArray<ReplicatedPost>,

@@ -69,7 +69,7 @@ export const eventsOf =
       : [{ id: change.id, kind, timelines, recipients, ...(authorNo === undefined ? {} : { authorNo }) }]
   }
 
-interface Standing {
+interface StoredPost {
   readonly id: PostId
   readonly author: AccountId
   readonly authorNo: number
@@ -86,7 +86,7 @@ export const deletionEventsOf = (
   ended: ReadonlyArray<ReplicatedTombstone>
 ): Sql<ReadonlyArray<RemotePostEvent>> =>
   ended.length === 0 ? Effect.succeed([]) : Effect.map(
-    sql<Standing>`
+    sql<StoredPost>`
       SELECT id, author, visibility, reply_to AS "replyTo", reply_to_author AS "replyToAuthor", repost_of AS "repostOf",
         coalesce((SELECT no FROM authors WHERE account = ${sql.literal(groupOf("p"))}), author_no) AS "authorNo",
         (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) AS tags

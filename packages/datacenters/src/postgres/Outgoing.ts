@@ -25,7 +25,7 @@ interface Unsent extends GossipBatch {
   readonly rows: ReadonlyArray<Row>
 }
 
-/** The time counts too, since a restored database repeats the ids of rows. */
+/** The key includes the time, since a restored database repeats the ids of rows. */
 const keyOf = ({ createdAt, id }: Row): string => `${id} ${createdAt.getTime()}`
 
 /** The stream drops a message whose id it has seen, so an id must stand for these rows alone. */
@@ -91,8 +91,8 @@ export const backlog = (sql: SqlClient.SqlClient) =>
   )
 
 /**
- * Locks the rows before it deletes their marks. A concurrent change waits for the lock and then marks the row again.
- * Unless a datacenter keeps all counters, only the owner of a post gets the report.
+ * Locks the rows before it deletes their dirty flags (`gossip_marks`). A concurrent change waits for the lock and then
+ * marks the row again. Unless a datacenter keeps all counters, only the owner of a post gets the report.
  */
 const postCounts = (sql: SqlClient.SqlClient, own: number, limit: number): Sql<number> =>
   sql.withTransaction(Effect.gen(function*() {

@@ -23,8 +23,8 @@ const postPayload =
   }) || gossip_group(r.parts) ELSE gossip_tombstone(r.id, r.author, r.deleted_at) END`
 
 /**
- * Condition: the asker keeps the live post `p`. Both sides must find the same, so it leaves out posts that the asker
- * keeps for reasons which the origin does not know, such as a followed hashtag or the members of a group.
+ * Condition: the asker keeps the live post `p`. Both sides must select the same posts, so it leaves out posts that the
+ * asker keeps for reasons which the origin does not know, such as a followed hashtag or the members of a group.
  */
 const isKept = (sql: SqlClient.SqlClient, { asker, rowsFrom }: GossipRange, post: string): Statement.Fragment => {
   if (rowsFrom === undefined) return sql`true`
@@ -37,7 +37,10 @@ const isKept = (sql: SqlClient.SqlClient, { asker, rowsFrom }: GossipRange, post
     OR EXISTS (SELECT FROM quotes k WHERE k.post_id = ${p}.id AND home_of(k.quoted) = ${there} OFFSET 0)) IS TRUE`
 }
 
-/** Condition: the post `p` is in a group, and both sides know groups. Each side has heard that of the other only. */
+/**
+ * Condition: the post `p` is in a group, and both sides support groups. A database records that only for other
+ * datacenters, so one matching row suffices.
+ */
 const isInGroup = (
   sql: SqlClient.SqlClient,
   { asker, origin }: GossipRange,
@@ -142,11 +145,11 @@ const pairs =
     [writer, other]: readonly [string, string],
     [one, two]: readonly [string, string],
     state: string,
-    stands: string
+    exists: string
   ) =>
   (sql: SqlClient.SqlClient, { asker, from, origin, to }: GossipRange) => sql`SELECT ${sql.literal(one)} AS key, ${
     sql.literal(two)
-  } AS other, ${sql.literal(state)} AS state, ${sql.literal(stands)}
+  } AS other, ${sql.literal(state)} AS state, ${sql.literal(exists)}
         AND home_of(${sql.literal(writer)}) = ${origin}::smallint AND home_of(${
           sql.literal(other)
         }) = ${asker}::smallint AS asked, r

@@ -23,5 +23,8 @@ export const rowsOfInput = (arrived: string = "pg_current_xact_id()"): string =>
     ON CONFLICT (account, post_id) DO UPDATE SET wrapper = greatest(r.wrapper, excluded.wrapper)
   )`
 
-/** For posts that get a row and nothing else. Streams have sent those that had one before. */
+/**
+ * For posts that get a row and nothing else. Resumable streams skip a post whose earlier row expired, since they have
+ * sent it already.
+ */
 export const storedRows = rowsOfInput(`CASE WHEN ${ExpiredPosts.has("i.id")} THEN NULL ELSE pg_current_xact_id() END`)

@@ -13,8 +13,8 @@ interface Position {
 const start: Position = { at: "-infinity", id: 0n }
 
 /**
- * Each run looks at the next `rows` expired tombstones, and returns how many it deleted. Those that stay pile up over
- * the years, so it goes on after them, and begins again only at the end.
+ * Each run looks at the next `rows` expired tombstones, and returns how many it deleted. Tombstones with replies
+ * accumulate, so a cursor skips them, and restarts only at the end.
  */
 export const makeSweep = (sql: SqlClient.SqlClient, tombstoneMillis: number, rows = 5_000): Sql<number> => {
   let after = start

@@ -34,7 +34,7 @@ const ask = (
       askMillis
     )
   return send(true).pipe(
-    // The releases refuse a request that asks for parts.
+    // Releases 0.1 and 0.2 refuse a request that asks for parts.
     Effect.catchTag("AskRefused", () => send(false)),
     Effect.flatMap((bytes) => Effect.try({ try: () => PostHistoryCodec.decodeAnswer(bytes), catch: (error) => error })),
     Effect.tapError((error) => Effect.logDebug("the history of a remote post is unavailable", error)),

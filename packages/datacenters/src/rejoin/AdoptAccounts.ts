@@ -84,8 +84,8 @@ export const profiles = Effect.fnUntraced(
 )
 
 /**
- * Opens the accounts that were adopted as suspended `since` then, if their sanction has ended meanwhile. Only this
- * datacenter could have changed their copies.
+ * Unsuspends the accounts that the rejoin has suspended after `since`, if their sanction has ended. Their copies still
+ * say suspended, since only this datacenter could have updated them.
  */
 export const endPastSuspensions = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, since: Date) {
   const ended = yield* sql<{ id: AccountId }>`
@@ -99,7 +99,7 @@ export const endPastSuspensions = Effect.fnUntraced(function*(sql: SqlClient.Sql
 /**
  * Stores moves that began after the backup, so that they can be finished. A move to this datacenter is done here if its
  * account is open. A move away must run again, since local followers are back with the former account. Returns the
- * usernames of those.
+ * usernames of the moves away.
  */
 export const moves = (
   sql: SqlClient.SqlClient,

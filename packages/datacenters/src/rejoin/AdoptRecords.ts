@@ -35,8 +35,8 @@ const likes = (sql: SqlClient.SqlClient, copies: ChangeSet["Like"]) => sql`
     INSERT INTO gossip_marks (kind, key) SELECT 0, post_id FROM counted ON CONFLICT DO NOTHING`
 
 /**
- * The copies may count lost actions. So they become only the last report, and a mark makes the runner report the real
- * counters.
+ * The copies may count lost actions. So they become only the last report, and a row in `gossip_marks` makes the runner
+ * report the real counters.
  */
 const postCounts = (sql: SqlClient.SqlClient, own: number, copies: ChangeSet["Counts"]) => sql`
     WITH newer AS (

@@ -1,7 +1,7 @@
 /**
- * Brings a datacenter back whose database comes from a backup (decision 177). The others have heard later changes of
- * it, and it has forgotten changes of theirs. Every step compares before it writes, so an interrupted rejoin can run
- * again.
+ * Brings a datacenter back whose database comes from a backup (decision 177). The other datacenters have copies of its
+ * later changes, and it lacks their recent changes. Every step compares before it writes, so an interrupted rejoin can
+ * run again.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { markRestored, mustRejoin } from "@rookery/store/internal/backup/Restored"
@@ -122,7 +122,7 @@ const fetchTables = Effect.fnUntraced(function*(context: GossipContext, { others
 })
 
 /** Creates the accounts that the copies name, and adopts all copies except profiles and posts. */
-const adoptQuietly = (sql: SqlClient.SqlClient, settings: Settings, copies: ChangeSet.ChangeSet) =>
+const adoptWithoutReplication = (sql: SqlClient.SqlClient, settings: Settings, copies: ChangeSet.ChangeSet) =>
   sql.withTransaction(Effect.gen(function*() {
     const accounts = ChangeSet.accountsOf(copies)
     yield* sql`SELECT set_config('rookery.quiet', 'on', true)`
@@ -132,8 +132,9 @@ const adoptQuietly = (sql: SqlClient.SqlClient, settings: Settings, copies: Chan
   }))
 
 /**
- * Brings the own records up to the copies of all `options.others`. Nothing changes until all have sent them. The records
- * of others are fetched only from `current`: one that is restored too would call posts deleted that it may yet recover.
+ * Updates this datacenter's records from the copies in `options.others`. Nothing changes until all copies have arrived.
+ * Remote records are fetched only from `current`, since a datacenter that was restored too would report posts as
+ * deleted that it may yet recover.
  */
 export const recover = Effect.fnUntraced(function*(
   context: GossipContext,
@@ -172,7 +173,7 @@ export const recover = Effect.fnUntraced(function*(
   yield* table.forEachPage(
     "Account",
     Effect.fnUntraced(function*(copies) {
-      yield* adoptQuietly(sql, settings, copies)
+      yield* adoptWithoutReplication(sql, settings, copies)
       const created = yield* sql.withTransaction(AdoptAccounts.profiles(sql, copies.Account))
       for (const { username } of created) {
         yield* report(`  ${username} is newer than the backup, and has no password now`)
@@ -183,7 +184,7 @@ export const recover = Effect.fnUntraced(function*(
   yield* fetchTables(context, options)
   yield* AdoptAccounts.endPastSuspensions(sql, clock!.now)
   for (const kind of ["Block", "Follow", "Answer", "Like", "Counts", "AccountCounts"] as const) {
-    yield* table.forEachPage(kind, (copies) => adoptQuietly(sql, settings, copies))
+    yield* table.forEachPage(kind, (copies) => adoptWithoutReplication(sql, settings, copies))
   }
 
   // Our answers to follows are back now. Without them, we would accept a follower again whom somebody has removed.
@@ -197,7 +198,7 @@ export const recover = Effect.fnUntraced(function*(
   yield* table.forEachPage(
     "Post",
     Effect.fnUntraced(function*(copies) {
-      yield* adoptQuietly(sql, settings, copies)
+      yield* adoptWithoutReplication(sql, settings, copies)
       for (const outcome of yield* adoptPosts(sql, copies, (posts) => CopyRequests.contents(context, others, posts))) {
         summary[outcome]++
       }
@@ -205,7 +206,7 @@ export const recover = Effect.fnUntraced(function*(
   )
 
   yield* report("recovering polls and usernames")
-  yield* table.forEachPage("Poll", (copies) => adoptQuietly(sql, settings, copies))
+  yield* table.forEachPage("Poll", (copies) => adoptWithoutReplication(sql, settings, copies))
   yield* fetchVotes(sql, context, others)
   yield* fetchUsernames(sql, context, current)
 

@@ -21,7 +21,7 @@ export const unasked = (sql: SqlClient.SqlClient) =>
     ([row]): ReadonlyArray<number> => row === undefined ? [] : JSON.parse(row.value)
   )
 
-/** The same by name. */
+/** The names of the `unasked` datacenters. */
 export const unaskedNames = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const rows = yield* sql<{ name: string }>`

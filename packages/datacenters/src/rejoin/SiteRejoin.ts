@@ -40,7 +40,7 @@ export interface Options extends Pick<Rejoin.Options, "acceptOldBackup" | "repor
 export interface Result {
   /** In the order of the cells. */
   readonly summaries: ReadonlyArray<Rejoin.Summary>
-  /** What differed to the end, for people. Empty if the cells agree. */
+  /** The differences after the last round, as texts for the operator. Empty if the cells agree. */
   readonly differences: ReadonlyArray<string>
 }
 

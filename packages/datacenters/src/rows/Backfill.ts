@@ -50,8 +50,8 @@ const next = (sql: SqlClient.SqlClient, owner: number) =>
   )
 
 /**
- * Waits for transactions that store posts of this owner, since they may count on the reload. Authors without posts
- * change no timeline.
+ * Waits for transactions that store posts of this owner, since they may skip the fan-out and rely on this reload of the
+ * timelines. Authors without posts change no timeline.
  */
 const finish = (sql: SqlClient.SqlClient, owner: number, done: ReadonlyArray<Waiting>) =>
   sql.withTransaction(Effect.gen(function*() {

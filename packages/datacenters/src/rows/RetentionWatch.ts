@@ -20,8 +20,8 @@ export const make = Effect.gen(function*() {
   let last = Retention.complete
   let until = 0
   /** Closed during the first renewal after an idle time, when `last` may be of any age. */
-  const awake = Latch.makeUnsafe(true)
-  const known = Effect.map(awake.await, () => last)
+  const renewedAfterIdle = Latch.makeUnsafe(true)
+  const known = Effect.map(renewedAfterIdle.await, () => last)
   const renew = Retention.read(sql).pipe(
     Effect.map((read) => last = read),
     Effect.catch((error) => Effect.as(Effect.logDebug("the retention of remote rows could not be read", error), last))
@@ -36,7 +36,9 @@ export const make = Effect.gen(function*() {
       const wasIdle = now > until + freshMillis
       until = now + freshMillis
       const renewed = Effect.timeoutOrElse(renew, { duration: waitMillis, orElse: () => Effect.succeed(last) })
-      return wasIdle ? Effect.acquireUseRelease(awake.close, () => renewed, () => awake.open) : renewed
+      return wasIdle
+        ? Effect.acquireUseRelease(renewedAfterIdle.close, () => renewed, () => renewedAfterIdle.open)
+        : renewed
     })
   }
   return watch

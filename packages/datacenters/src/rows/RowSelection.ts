@@ -36,7 +36,7 @@ export const everything: RowSelection = {
   isSparse: false
 }
 
-/** How the changes have come. */
+/** Why the changes are being applied. */
 export interface Arrival {
   /** Whether this datacenter requested the changes from the owner. */
   readonly confirmed: boolean
@@ -91,7 +91,7 @@ const concernsUs = (datacenters: Datacenters, retention: Retention.Retention, po
     id !== null && !Retention.isAsked(datacenters, retention, id)
   )
 
-/** For the changes of an owner that this datacenter asks. */
+/** Selects the rows for the changes of an owner in `askedOwners`. */
 export const find = Effect.fnUntraced(function*(
   sql: SqlClient.SqlClient,
   datacenters: Datacenters,

@@ -58,8 +58,8 @@ const postOf = ({ announced, poll }: PostStates.State, local: Local, authorNo: L
 })
 
 /**
- * The totals may lack a like, a reaction or a repost of somebody here, and viewer state is read only for posts with counters above 0.
- * `bookmarks` serves just that test.
+ * The totals may lack a like, a reaction or a repost of somebody here, and viewer state is read only for posts with
+ * counters above 0. `bookmarks` is used only for that check.
  */
 const shown = (post: Post, state: PostStates.State, local: Local): Post => {
   const counted = PostStates.withTotals(post, state)

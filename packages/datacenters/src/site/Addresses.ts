@@ -30,7 +30,7 @@ export interface Deps {
 export const makeDeps = (topology: Topology.Linked) =>
   Effect.map(Effect.all({ store: CellStore.make, peers: PeerStore.make }), (all): Deps => ({ ...all, topology }))
 
-/** A lock that a crash has left ends by itself. Its holder gives up long before. */
+/** A lock expires after this time, in case its holder has crashed. A live holder gives up after `holdMillis`. */
 export const lockMillis = 60_000
 const holdMillis = 20_000
 const whileLocked = Schedule.spaced(100).pipe(Schedule.upTo({ times: 30 }))
@@ -113,7 +113,7 @@ const lock = (deps: Deps, decider: number, claim: Claim): Call<Lock | null> => {
     Effect.map(atDecider, (cells) => cells && { required: [...cells, decider], unlock }),
     (pair) => {
       const [lockAt, unlockAt] = [lockAtPeer(deps, decider, claim), unlockAtPeer(deps, claim)]
-      // The peers have copied only the decider's own addresses, and not whom it has given the others.
+      // The peers have copied only the decider's own addresses, not its records of other cells' addresses.
       const others = topology.datacenters.cells.filter((cell) => cell !== decider)
       return Effect.map(
         lockBoth(lockAt(pair[0]), lockAt(pair[1]), unlockAt(pair[0])),
@@ -127,8 +127,10 @@ const lock = (deps: Deps, decider: number, claim: Claim): Call<Lock | null> => {
 export const isElsewhere = ({ topology }: Deps, email: string, required: ReadonlyArray<number> = []): Call<boolean> =>
   Effect.flatMap(askCells(topology, IdentityRequests.emailAddress, { email }), (answers) => {
     if (answers.some(({ answer }) => answer?.known)) return Effect.succeed(true)
-    const away = answers.find(({ answer, cell }) => answer === undefined && required.includes(cell))
-    return away ? Effect.fail(unanswered(topology, away.cell, "it may have the address")) : Effect.succeed(false)
+    const unreachable = answers.find(({ answer, cell }) => answer === undefined && required.includes(cell))
+    return unreachable
+      ? Effect.fail(unanswered(topology, unreachable.cell, "it may have the address"))
+      : Effect.succeed(false)
   })
 
 /** Runs `write`, which gives an account of this cell the address, unless another cell has it. Then undefined. */

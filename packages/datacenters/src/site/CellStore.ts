@@ -17,7 +17,7 @@ export interface AddressClaim {
 export const readerMillis = 10_000
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
-  // A process that has been silent for three turns has ended.
+  // A process that has been silent for three intervals has ended.
   const readersSince = sql.literal(`now() - interval '${3 * readerMillis} milliseconds'`)
   const lockAddress = Effect.fnUntraced(function*({ cell, key, lock }: AddressClaim, millis: number) {
     yield* sql`SELECT pg_advisory_xact_lock(hashtext('address_claims'), ${key}::int)`
@@ -44,7 +44,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ),
     setTakesAccounts: (takes: boolean) =>
       Effect.asVoid(sql`UPDATE gossip_datacenters SET takes_accounts = ${takes} WHERE own`),
-    /** Leaves it closed if an operator has closed it meanwhile. */
+    /** Opens the cell for new accounts, unless an operator has closed it meanwhile. */
     finishJoining: () =>
       Effect.asVoid(sql`UPDATE gossip_datacenters SET takes_accounts = true WHERE own AND takes_accounts IS NULL`),
     /** Records how many datacenters a process knows. Repeat it every `readerMillis`. */

@@ -27,7 +27,7 @@ const makeDeps = Effect.fnUntraced(function*(topology: Topology.Linked) {
 
 type Deps = Effect.Success<ReturnType<typeof makeDeps>>
 
-/** A page of apps ends with the one that exceeds this. An answer may have twice as much. */
+/** A page ends with the app that takes it over this size. A response may be twice as large. */
 const appBytesMax = 256 * 1_024
 
 const appsAfter = Effect.fnUntraced(function*({ store, topology }: Deps, after: bigint) {
@@ -43,7 +43,7 @@ const appsAfter = Effect.fnUntraced(function*({ store, topology }: Deps, after: 
   return { apps, lastApp }
 })
 
-const newsFor = Effect.fnUntraced(function*(deps: Deps, peer: number, lastApp: bigint) {
+const updatesFor = Effect.fnUntraced(function*(deps: Deps, peer: number, lastApp: bigint) {
   const { cell, store, topology: { datacenters } } = deps
   const enrolment = yield* store.enrolment(peer, Addresses.lockMillis)
   if (enrolment?.isQuiet === true) {
@@ -91,7 +91,7 @@ const polling = (deps: Deps, cell: number) => {
       copy = yield* store.copyOf(cell)
       recheckAt = performance.now() + recheckMillis
     }
-    // The cell will need an answer from the fronts here.
+    // Enrol only after the upgrade, since the cell's decisions will then depend on the fronts here.
     if (copy === undefined && !(yield* levels.allEverywhere("deputies"))) return undefined
     const { news } = yield* ask(topology, cell, PeerRequests.poll, { lastApp: copy?.lastApp ?? 0n })
     if (news === null) return undefined
@@ -118,7 +118,7 @@ export const start = Effect.fnUntraced(function*(topology: Topology.Linked) {
   yield* answerCells(
     topology,
     PeerRequests.poll,
-    ({ lastApp }, peer) => Effect.map(newsFor(deps, peer, lastApp), (news) => ({ news }))
+    ({ lastApp }, peer) => Effect.map(updatesFor(deps, peer, lastApp), (news) => ({ news }))
   )
   yield* answerCells(topology, PeerRequests.page, ({ after, part }) => pageOf(deps, part, after))
   yield* Topology.forEachOther(topology, (cell) => {

@@ -61,7 +61,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           SELECT username_key AS key, id AS account, email, id::text AS place FROM accounts
           WHERE id > ${BigInt(after ?? 0)} AND NOT remote ORDER BY id LIMIT ${rowsMax}`
         : byKey(part === "retired" ? "retired_usernames" : "username_claims", after),
-    /** Leaves out those of the last second, since one with a lower id may still commit. */
+    /** Leaves out the apps of the last second, since an app with a lower id may still commit. */
     appsAfter: (id: bigint) => sql<OAuthApp>`
       SELECT id, client_id AS "clientId", secret_hash AS "secretHash", name, website, redirect_uris AS "redirectUris", scopes
       FROM oauth_apps WHERE id > ${id} AND created_at < now() - interval '1 second' ORDER BY id LIMIT ${appsMax}`,

@@ -25,7 +25,7 @@ export type Limited = Topology.Linked & Pick<Topology.Topology, "cellAccountsMax
 export const isFull = ({ cellAccountsMax = 0 }: Pick<Limited, "cellAccountsMax">, accounts: number): boolean =>
   cellAccountsMax > 0 && accounts >= cellAccountsMax
 
-/** A large cell counts seldom, since that takes long: with 2.5 million accounts, every 25 s. */
+/** Counting is slow in a large cell, so the count is cached in proportion: for 25 s with 2.5 million accounts. */
 const accountsPerMilli = 100
 
 /** Returns the effect that makes this cell's offer. */
@@ -48,7 +48,10 @@ interface Offer {
   readonly id: AccountId
 }
 
-/** Returns the offers among which to choose, in random order: those who ask at the same moment see the same counts. */
+/**
+ * Returns the offers among which to choose, in random order: concurrent sign-ups see the same counts, and should break
+ * ties differently.
+ */
 const collect = Effect.fnUntraced(function*(
   topology: Limited,
   offer: Effect.Success<ReturnType<typeof makeOffer>>,

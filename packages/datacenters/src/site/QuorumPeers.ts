@@ -45,7 +45,7 @@ const askMillis = 1_000
 export const atOne = <A>([first, second]: Pair, call: (peer: number, millis?: number) => Call<A>): Call<A> =>
   Effect.catchTag(call(first, askMillis), "DatacenterUnreachable", () => call(second))
 
-/** Tells both peers something that they can do without: their locks and reservations end by themselves. */
+/** Calls both peers, best effort: their locks and reservations expire anyway. */
 export const tell = (pair: Pair, call: (peer: number, millis: number) => Call<unknown>): Effect.Effect<void> =>
   Effect.forEach(
     pair,
@@ -68,7 +68,7 @@ export const instead = <A>(
   )
 }
 
-/** Fails unless this cell may act for the decider: at its own request, or with a copy of all its decisions. */
+/** Fails unless this cell may act for the decider: at the decider's request, or with a copy of all its decisions. */
 export const requireMandate = (
   topology: Topology.Linked,
   store: PeerStore,

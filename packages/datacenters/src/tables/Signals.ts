@@ -1,4 +1,4 @@
-/** How a datacenter says its feature level. Releases before the level say single features, and read only those. */
+/** How a datacenter reports its feature level. Releases without `featureLevel` send and read only the two flags. */
 import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
 
 export interface Signals {
@@ -13,6 +13,8 @@ export const of = (level: number): Required<Signals> => ({
   answersReads: FeatureLevels.has(level, "sparseRows")
 })
 
-/** The level that the signals prove. A datacenter of 0.4 says both features, unless an earlier process runs there. */
+/**
+ * The level that the signals prove. A datacenter of 0.4 reports both features, unless an earlier process runs there.
+ */
 export const levelOf = ({ answersReads, featureLevel, readsReferences }: Signals): number =>
   featureLevel ?? (readsReferences === true && answersReads === true ? FeatureLevels.features.sparseRows : 0)

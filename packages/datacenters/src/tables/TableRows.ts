@@ -32,7 +32,7 @@ interface Table {
   readonly name: string
   readonly key: ReadonlyArray<string>
   readonly columns: ReadonlyArray<string>
-  /** Apart from those that record its changes. */
+  /** Ignores the triggers that record changes for replication and caches. */
   readonly hasTriggers: boolean
 }
 

@@ -2,8 +2,9 @@
  * The state of an `Author` actor, and every change of it: its row, its followers, and its mailbox of new posts. The row
  * and the followers are loaded again from the database when they may be stale.
  *
- * The actor is a plain object, so that a post can afford to start it (docs/decisions/0192). `Authors.ts` starts and stops
- * the actors of a runner, and gives their posts turns. `AuthorLive.ts` handles all other messages.
+ * The actor is a plain object, so that a post can afford to start it (docs/decisions/0192). `Authors.ts` starts and
+ * stops the actors of a runner, and schedules their commits. An actor's part in one batched commit is called a turn.
+ * `AuthorLive.ts` handles all other messages.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
@@ -38,9 +39,12 @@ export type Answer = Post | Unavailable | NotFound | Refused
 export interface AuthorActor extends AuthorState {
   /** Posts that wait for a turn, oldest first. */
   mailbox: Array<Submission>
-  /** Whether it waits for a turn or has one. It has one at a time, so its posts commit in the order of the mailbox. */
+  /**
+   * Whether the actor is queued for a commit or in one. It is in one commit at a time, so its posts commit in the order
+   * of the mailbox.
+   */
   isBusy: boolean
-  /** The cluster's entities that pass messages to it now: one or none, except while one replaces another. */
+  /** The number of cluster entities attached to the actor: 0 or 1, except while an entity is being replaced. */
   entities: number
   /** When it last had a post, in milliseconds since 1970. */
   usedAt: number
@@ -72,7 +76,7 @@ export const make = (account: AccountId, source: FollowerCache): AuthorState => 
 export const makeActor = (account: AccountId, source: FollowerCache): AuthorActor =>
   Object.assign(make(account, source), { mailbox: [], isBusy: false, entities: 0, usedAt: 0 })
 
-/** Takes the row as it is now. With undefined, the next use loads it. */
+/** Sets the cached row. After undefined, the next use loads the row. */
 export const setRow = (state: AuthorState, row: AuthorRow | undefined): void => {
   state.row = row
 }
@@ -184,7 +188,10 @@ export const endFanout = (state: AuthorState): void => {
   state.backlog--
 }
 
-/** The actor may have missed edges. From now on it gets them all, since the entity ends with its shard. */
+/**
+ * Drops the cached row and followers, since an actor without an entity misses changes of its followers (edges). An
+ * entity gets every edge, and ends when its shard moves.
+ */
 export const attachEntity = (actor: AuthorActor): void => {
   forget(actor)
   actor.entities++
@@ -217,7 +224,7 @@ export const withdraw = (submission: Submission): void => {
   if (at >= 0) mailbox.splice(at, 1)
 }
 
-/** Nobody knows whether the commit happened. So the version is unknown too. */
+/** Fails a post whose commit has an unknown outcome, and forgets the row version. */
 export const onFailure = ({ answer, state }: Submission, error: Unavailable): void => {
   state.row = undefined
   answer(error)

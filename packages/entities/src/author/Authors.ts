@@ -1,6 +1,6 @@
 /**
  * The `Author` actors of one runner. An actor starts with its first message and stops when it is idle. Actors with new
- * posts take their turns together, and share one commit.
+ * posts share one commit.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"
@@ -52,8 +52,8 @@ const failAll = (submissions: ReadonlyArray<Submission>, cause: Cause.Cause<unkn
   })
 
 /**
- * Learns what a commit did with a post. Returns the post if it exists now, and otherwise answers. `generation` is that
- * of the follower cache before the commit.
+ * Applies the commit's result for one post. Returns the post if it is stored, and otherwise sends the refusal.
+ * `generation` is that of the follower cache before the commit.
  */
 const onResult = (
   { answer, state, trace }: Submission,
@@ -61,7 +61,8 @@ const onResult = (
   generation: number
 ): NewPosts.NewPost | undefined => {
   if (result._tag === "Published") {
-    // Without an entity it gets no edges, and cannot tell whether its shard was on another runner meanwhile.
+    // Without an entity the actor gets no changes of its followers, and cannot tell whether its shard was on another
+    // runner meanwhile.
     if (state.entities === 0) AuthorState.forgetOlderThan(state, result.author)
     AuthorState.learn(state, result.author, generation)
     return { state, post: result.post, outboxId: result.outboxId, trace, answer }

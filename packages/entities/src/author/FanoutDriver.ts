@@ -165,7 +165,7 @@ const runAll = (effects: ReadonlyArray<Effect.Effect<void, DriveError>>) =>
     Effect.flatMap((exits) => Effect.all(exits, { discard: true }))
   )
 
-/** A post in a group has two rows: the group's reaches the members, and the author's does the rest. */
+/** A post in a group has two outbox rows: the group's reaches the members, and the author's does the rest. */
 const isDeliveredBy = (post: Post, account: AccountId): boolean =>
   Audience.reachesFollowers(Audience.of(post)) || Groups.of(post) === account
 
@@ -189,7 +189,7 @@ export const deliverRemote = (
 /** Delivers a new post or an edit to everybody who gets it. */
 const deliverPost = (runner: Needs, state: AuthorState.AuthorState, row: Task, postId: PostId, change?: "edit") =>
   Effect.flatMap(runner.readPost(postId), (post) => {
-    // It was deleted meanwhile, or is an old remote post without a row. Fronts decide who gets the edit of that.
+    // The post is deleted, or is an old remote post without a row. Fronts decide who gets such an edit.
     if (post === undefined) {
       return change ? deliverToFollowers(runner, state, row.progress, postId, change) : Effect.void
     }

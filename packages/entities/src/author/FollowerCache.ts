@@ -42,7 +42,7 @@ export interface FollowerCache {
   readonly raiseGeneration: () => void
 }
 
-/** The cache outside this folder. It can be told that it is stale, but gives no set to change. */
+/** The view for code outside this folder, which can invalidate the cache but not change a follower set. */
 export interface ReadonlyFollowerCache extends Pick<FollowerCache, "raiseGeneration"> {
   readonly peek: (author: AccountId) => ReadOnly<CachedFollowers> | undefined
 }

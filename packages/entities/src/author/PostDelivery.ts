@@ -1,4 +1,4 @@
-/** What the authors of one runner share to deliver posts: their followers, and the ways to the timelines. */
+/** What the authors of one runner share to deliver posts: their followers, and the delivery queues. */
 import { Bus } from "@rookery/bus/internal/Bus"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"

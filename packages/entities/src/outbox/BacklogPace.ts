@@ -13,8 +13,8 @@ export const rows = { min: 4, max: 512 }
 export const millisMax = 1_000
 
 /**
- * Length of a pause as a multiple of its slice: for an event loop that mostly rests, and for one that never rests. With
- * at least 2, most requests meet no slice.
+ * Length of a pause as a multiple of its slice: for an idle event loop, and for a saturated one. With at least 2, most
+ * requests overlap no slice.
  */
 const pauseTimes = { calm: 2, busy: 9 }
 /** Longest pause for each recent request, so that an occasional request hardly slows the backlog. */

@@ -17,10 +17,10 @@ const deletedMax = 1_000
  */
 const deleteWaitMillis = 50
 
-/** The same for rows that nobody waits for. It is the store's limit. */
+/** Maximum rows of `finishOutboxRowLater` that one write deletes. This is the store's limit. */
 const deletedLaterMax = 10_000
 
-/** How long a runner that stops, or gives up a shard, tries to delete those, in milliseconds. */
+/** How long a runner that stops, or gives up a shard, tries to delete its finished rows, in milliseconds. */
 const stopMillisMax = 1_000
 
 /** Maximum rows that the store releases in one write. */
@@ -30,8 +30,8 @@ export interface OutboxClaims {
   /** Claims a row for this runner. Undefined if the row is finished. */
   readonly claimOutboxRow: (outboxId: bigint) => Effect.Effect<OutboxRow | undefined, StoreError>
   /**
-   * Claims a row and processes it, unless it is finished or this runner is at it already. Its writer and the sweeper may
-   * ask at the same time, and an edit that is delivered twice reaches streams twice.
+   * Claims a row and processes it, unless it is finished or this runner is processing it already. Its writer and the
+   * sweeper may ask at the same time, and an edit that is delivered twice reaches streams twice.
    */
   readonly withOutboxRow: <E>(
     outboxId: bigint,
@@ -40,13 +40,13 @@ export interface OutboxClaims {
   /** Deletes a finished row. */
   readonly finishOutboxRow: (outboxId: bigint) => Effect.Effect<void, StoreError>
   /**
-   * Has a finished row deleted within half of `sweepMillis`, together with all others of that time. For posts and likes:
-   * a commit for each of them would cost half as much as the write itself. After a crash, their work is repeated.
+   * Queues a finished row for a batched deletion within half of `sweepMillis`. For posts and likes: a commit for each
+   * of them would cost half as much as the write itself. After a crash, their work is repeated.
    */
   readonly finishOutboxRowLater: (outboxId: bigint) => void
   /** Deletes the rows of `finishOutboxRowLater` now. */
   readonly deleteFinishedOutboxRows: Effect.Effect<void, StoreError>
-  /** The same before another runner takes over, which would repeat their work. It gives up soon. */
+  /** Deletes finished rows before another runner takes over and repeats their work. Waits `stopMillisMax` at most. */
   readonly handOverOutboxRows: Effect.Effect<void>
   /**
    * Releases a row, with the shards that it has reached. It can be claimed again after `retryMillis`; the wait doubles
@@ -106,7 +106,7 @@ export const make = (settings: Settings): Effect.Effect<OutboxClaims, never, Out
         )
     })
     const driving = new Map<bigint, Uint8Array>()
-    /** Unlike `driving`, it has a row from before its claim. */
+    /** The rows in `withOutboxRow`. Unlike `driving`, this set includes rows whose claim is still in flight. */
     const taken = new Set<bigint>()
     return {
       claimOutboxRow: claims.request,

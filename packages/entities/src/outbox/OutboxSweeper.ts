@@ -63,7 +63,7 @@ const invalidateAccount = (
 /** Returns the work for each of the rows that were claimed together. */
 const workFor = Effect.fnUntraced(function*(runner: Needs, bus: Bus["Service"], rows: ReadonlyArray<OutboxRow>) {
   outboxSwept.value += rows.length
-  // It runs once for all deletions, and only they wait for it.
+  // One call serves all deletions of the claim. Other rows do not wait for it.
   const deletions = yield* Effect.cached(
     (yield* OutboxStore).finishDeletions(rows.flatMap((row) => deletedBy(row) ?? []))
   )
@@ -140,7 +140,7 @@ const makeGained = ({ directory: { shardCount } }: Needs, sharding: Sharding.Sha
 
 /**
  * Releases the claims on rows of gained shards. If this runner already processes such a row, the next claim notices it
- * and does nothing. Those that it has finished are deleted first, or they would be processed again.
+ * and does nothing. Rows that this runner has finished are deleted first, or they would be processed again.
  */
 const makeTakeover = (runner: Needs, sharding: Sharding.Sharding["Service"]) => {
   const gained = makeGained(runner, sharding)

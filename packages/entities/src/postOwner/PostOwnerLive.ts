@@ -1,6 +1,6 @@
 /**
  * Handles the messages to one `PostOwner`. The actor's state, and the order of its changes, are in `PostOwnerState.ts`.
- * The likes of an envelope use the same.
+ * Batched likes (`PublisherLive.ts`) use the same state.
  */
 import { Bus } from "@rookery/bus/internal/Bus"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
@@ -107,8 +107,8 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
       const posts = yield* PostStore
       const bus = yield* Bus
 
-      /** Runs a change in a turn of its own. The actor keeps the post that it returns, unless that is deleted now. */
-      const alone = (change: Effect.Effect<Post, unknown>, isDeletion = false) =>
+      /** Runs a change exclusively. The actor caches the resulting post, except after a deletion. */
+      const exclusively = (change: Effect.Effect<Post, unknown>, isDeletion = false) =>
         owners.inTurn(
           id,
           "alone",
@@ -154,7 +154,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
         invalidate(kind, written.post).pipe(
           Effect.andThen(PostEvents.send(bus, posts, kind, written.post)),
           Effect.andThen(driveLater(written.post.author, written.outboxId)),
-          // Its group has a row of its own.
+          // The post's group has a separate outbox row.
           Effect.map(() => Groups.of(written.post) === null ? undefined : OutboxSweeper.wake(runner))
         )
 
@@ -216,7 +216,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
        * Answers a repeated deletion like the first one: with the deleted post as it was. `author` limits this to posts
        * of that author. Without `again`, the client has repeated its request, and gets 404.
        */
-      const orAsBefore = (again = false, author?: AccountId) =>
+      const orAlreadyDeleted = (again = false, author?: AccountId) =>
         Effect.catchIf(
           (error: unknown) => error === gone,
           () =>
@@ -230,10 +230,10 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
         )
 
       const remove = ({ again, by }: { readonly by: AccountId; readonly again?: boolean }) =>
-        Effect.andThen(owned(by), removeNow()).pipe(orAsBefore(again, by))
+        Effect.andThen(owned(by), removeNow()).pipe(orAlreadyDeleted(again, by))
 
       const moderate = ({ again, ...act }: AuditInfo & { readonly again?: boolean }) =>
-        removeNow(act).pipe(orAsBefore(again))
+        removeNow(act).pipe(orAlreadyDeleted(again))
 
       const setLike = (account: AccountId, liked: boolean, emoji: string | undefined, ticket: bigint | undefined) =>
         Effect.flatMap(
@@ -257,10 +257,10 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
 
       return PostOwner.of({
         Edit: ({ headers, payload: { basedOn, by, ...change } }) =>
-          alone(StaleVersions.retry(editOnce(by, { ...change, ticket: ticketOf(headers) }, basedOn))),
-        SetParts: ({ headers, payload }) => alone(StaleVersions.retry(setPartsOnce(payload, ticketOf(headers)))),
-        Delete: ({ payload }) => alone(remove(payload), true),
-        Moderate: ({ payload }) => alone(moderate(payload), true),
+          exclusively(StaleVersions.retry(editOnce(by, { ...change, ticket: ticketOf(headers) }, basedOn))),
+        SetParts: ({ headers, payload }) => exclusively(StaleVersions.retry(setPartsOnce(payload, ticketOf(headers)))),
+        Delete: ({ payload }) => exclusively(remove(payload), true),
+        Moderate: ({ payload }) => exclusively(moderate(payload), true),
         SetLike: ({ headers, payload }) =>
           Effect.mapError(setLike(payload.by, payload.liked, payload.emoji, ticketOf(headers)), asAnswer),
         Vote: ({ headers, payload }) => Effect.mapError(vote(payload, ticketOf(headers)), asAnswer)

@@ -1,5 +1,6 @@
 /**
- * The state of a `PostOwner` actor, and every change of it: what it knows of its post, and whose turn it is.
+ * The state of a `PostOwner` actor, and every change of it: its cached post, and a readers-writer lock whose grants are
+ * called turns.
  *
  * The changes of a post get their turns in the order of their arrival. Likes and votes that follow each other share a
  * turn, and so a commit (`Liking.ts`). An edit or a deletion has one of its own (`PostOwnerLive.ts`). `PostOwners.ts`
@@ -19,7 +20,7 @@ export interface Waiting {
 
 export interface Owner {
   readonly id: PostId
-  /** As of the actor's last commit or read. Each commit of likes corrects them by what others have written. */
+  /** As of the actor's last commit or read. Each commit of likes corrects them for the writes of other processes. */
   counters: Counters.PostCounters | undefined
   /** The whole post with these counters, if a change needed it, and until when it may be used. */
   copy: { readonly post: Post; readonly until: number } | undefined
@@ -39,7 +40,10 @@ export const make = (id: PostId): Owner => ({
   waiting: []
 })
 
-/** How long a post's content is used, in milliseconds. Like the front's copy, it only lacks changes without a version. */
+/**
+ * How long a post's content is used, in milliseconds. Like a front's copy, it can miss only changes that do not raise
+ * the version.
+ */
 const copyMillis = 1_000
 
 /** Takes the post as it was just read or written. Undefined if it is gone. */
@@ -48,7 +52,10 @@ export const setPost = (owner: Owner, post: Post | undefined): void => {
   owner.copy = post && { post, until: performance.now() + copyMillis }
 }
 
-/** Takes the counters that a commit returned. The content goes if somebody else has changed or deleted the post. */
+/**
+ * Stores the counters that a commit returned. The cached content is dropped if somebody else has changed or deleted the
+ * post.
+ */
 export const setCounters = (owner: Owner, counters: Counters.PostCounters | undefined): void => {
   owner.counters = counters
   if (owner.copy === undefined) return
@@ -91,8 +98,8 @@ export const withdraw = (owner: Owner, change: Waiting): boolean => {
 }
 
 /**
- * Starts the changes whose turn has come, and returns false if there are none. All are counted first, since one may end
- * at once.
+ * Starts the changes whose turn has come, and returns false if there are none. All count as running before the first
+ * starts, since a change may end synchronously.
  */
 export const startWaiting = (owner: Owner): boolean => {
   let count = 0

@@ -22,25 +22,25 @@ export interface PostOwners {
   readonly count: () => number
 }
 
-/** Actors without work that are kept for their content. */
-const restingMax = 256
+/** Maximum idle actors that are kept for their cached post. */
+const idleMax = 256
 
 export const make = (): PostOwners => {
   const working = new Map<PostId, Owner>()
-  const resting = new Map<PostId, Owner>()
+  const idle = new Map<PostId, Owner>()
 
   const ownerOf = (id: PostId): Owner => {
     const known = working.get(id)
     if (known !== undefined) return known
-    const owner = resting.get(id) ?? PostOwnerState.make(id)
-    resting.delete(id)
+    const owner = idle.get(id) ?? PostOwnerState.make(id)
+    idle.delete(id)
     working.set(id, owner)
     return owner
   }
   const advance = (owner: Owner): void => {
     if (PostOwnerState.startWaiting(owner) || owner.running > 0) return
     working.delete(owner.id)
-    if (owner.copy !== undefined) RecentKeys.put(resting, owner.id, owner, restingMax)
+    if (owner.copy !== undefined) RecentKeys.put(idle, owner.id, owner, idleMax)
   }
   const leave = (owner: Owner): void => {
     PostOwnerState.end(owner)
@@ -53,14 +53,14 @@ export const make = (): PostOwners => {
       return PostOwnerState.tryBegin(owner, "shared") ? owner : undefined
     },
     leave,
-    count: () => working.size + resting.size,
+    count: () => working.size + idle.size,
     inTurn: (id, kind, change) =>
       Effect.uninterruptibleMask((restore) => {
         const owner = ownerOf(id)
         const started = Latch.makeUnsafe(PostOwnerState.tryBegin(owner, kind))
-        const place = { kind, start: () => void started.openUnsafe() }
-        if (!started.isOpen()) PostOwnerState.wait(owner, place)
-        const end = Effect.sync(() => PostOwnerState.withdraw(owner, place) ? advance(owner) : leave(owner))
+        const waiter = { kind, start: () => void started.openUnsafe() }
+        if (!started.isOpen()) PostOwnerState.wait(owner, waiter)
+        const end = Effect.sync(() => PostOwnerState.withdraw(owner, waiter) ? advance(owner) : leave(owner))
         return Effect.ensuring(restore(Effect.andThen(started.await, () => change(owner))), end)
       })
   }

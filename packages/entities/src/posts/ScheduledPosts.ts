@@ -49,8 +49,9 @@ const isFinal = (error: unknown): error is NotFound | Refused =>
   (error._tag === "NotFound" || error._tag === "Refused")
 
 /**
- * Whether a draft outside of groups begins with the name of a private one. An earlier version may have accepted it, or
- * the group is newer than the draft. The database itself keeps a post private that plainly addresses a living group.
+ * Whether a draft outside of groups begins with the name of a private group. An earlier version may have accepted the
+ * draft, or the group is newer than the draft. The database itself keeps a post private that plainly addresses a group
+ * that still exists.
  */
 const missesItsGroup = Effect.fnUntraced(function*(store: ScheduledPostStore["Service"], draft: PostDraft) {
   if (Groups.of(draft) !== null || Audience.meansMessage(draft.visibility)) return false

@@ -34,7 +34,10 @@ type Signals = Queue.Dequeue<Uint8Array, Unavailable>
  */
 const channelOpened = Stream.make(new Uint8Array(0))
 
-/** The channels of a dead front end one after the other. Those of this many milliseconds are reported together. */
+/**
+ * The channels of a dead front end one after the other. Channels that end within this many milliseconds are reported
+ * together.
+ */
 const collectMillis = 50
 
 /** The cluster asks a stream for more only when the front has acknowledged the last chunk. */
@@ -54,7 +57,7 @@ const chunksOf = (
 
 export const make = ({ now, runFork }: Pick<Runtime, "now" | "runFork">): OpenChannel => {
   const channels = new Map<string, SharedChannel.SharedChannel>()
-  /** People of dead fronts who are not reported yet. */
+  /** People who were connected to a dead front, and are not reported yet. */
   const cutOff = new Map<SharedChannel.SharedChannel, Array<ReadonlyArray<number>>>()
 
   const report = Effect.fnUntraced(

@@ -1,6 +1,6 @@
 /**
- * The chunks of live events that a front got in its last seconds. If it dies, they tell how far its people have come
- * (decision 173).
+ * The chunks of live events that a front got in its last seconds. If the front dies, the chunks show where its streams
+ * must resume (decision 173).
  */
 import { type ClosedStream, closedStreamEventsMax } from "@rookery/protocol/internal/BusMessages"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
@@ -10,7 +10,7 @@ export interface SentChunks {
   /** Oldest first. */
   readonly chunks: Array<{ readonly bytes: Uint8Array; readonly at: number }>
   bytes: number
-  /** It has all chunks that were sent after this time. */
+  /** `chunks` has all chunks that were sent after this time. */
   completeAfter: number
   /** When the oldest chunk was sent that the front has not acknowledged. */
   unacknowledgedSince: number | undefined
@@ -47,7 +47,10 @@ export const acknowledge = (sent: SentChunks): void => {
   sent.unacknowledgedSince = undefined
 }
 
-/** Returns how far these people have certainly come, if their front was found dead at `endedAt`. */
+/**
+ * Returns the position up to which each person has certainly received events, if their front was found dead at
+ * `endedAt`.
+ */
 export const closedStreams = (
   { chunks, completeAfter, unacknowledgedSince }: SentChunks,
   people: ReadonlyArray<number>,

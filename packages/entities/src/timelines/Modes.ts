@@ -1,7 +1,7 @@
 /**
  * Keeps this runner's table of pulled authors. An author tells the shards of their followers about each change, so a
- * runner misses one only while it has no such shard. Timelines stay right then: a pulled post of an unknown author is
- * written to the windows, and so is a pushed post of one who still counts as pulled.
+ * runner misses a change only while it has no such shard. Timelines stay right then: a pulled post of an unknown author
+ * is written to the windows, and so is a pushed post of an author who still counts as pulled.
  */
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"

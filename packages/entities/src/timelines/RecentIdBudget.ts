@@ -6,7 +6,7 @@
 export interface Budget {
   /** Lookups of cold windows since `countedSince`, while there was no index. */
   demand: number
-  /** Milliseconds since 1970. It is in the future while the index steps aside. */
+  /** Milliseconds since 1970. It is in the future while the index is suspended. */
   countedSince: number
   /** What the index has saved lately, less what it has cost. */
   balance: number
@@ -22,9 +22,9 @@ export interface Work {
 }
 
 const demandMillis = 60_000
-const asideMillis = 600_000
+const suspendedMillis = 600_000
 
-/** Earlier savings excuse this much loss. */
+/** Caps `balance`, so that earlier savings offset at most this much loss. */
 const balanceMax = 50_000
 
 const costs = { visitedRow: 0.02, returnedRow: 0.1, statement: 40 } as const
@@ -34,12 +34,12 @@ export const make = (): Budget => ({ demand: 0, countedSince: 0, balance: balanc
 /** Counts the lookups of a load. Returns those of the current minute. */
 export const addDemand = (budget: Budget, lookups: number, now: number): number => {
   const age = now - budget.countedSince
-  if (age < 0 && age >= -asideMillis) return 0
+  if (age < 0 && age >= -suspendedMillis) return 0
   if (Math.abs(age) > demandMillis) Object.assign(budget, { demand: 0, countedSince: now })
   return budget.demand += lookups
 }
 
-/** Records one statement. Returns whether the index still pays. */
+/** Records one statement. Returns whether the index still saves more than it costs. */
 export const settle = (budget: Budget, { followees, hasFallenShort, rowsReturned, rowsVisited }: Work): boolean => {
   const cost = rowsVisited * costs.visitedRow + rowsReturned * costs.returnedRow +
     (hasFallenShort ? costs.statement : 0)
@@ -48,4 +48,4 @@ export const settle = (budget: Budget, { followees, hasFallenShort, rowsReturned
 }
 
 /** A budget that ignores all demand for ten minutes. */
-export const aside = (now: number): Budget => ({ ...make(), countedSince: now + asideMillis })
+export const aside = (now: number): Budget => ({ ...make(), countedSince: now + suspendedMillis })

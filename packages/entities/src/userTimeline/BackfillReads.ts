@@ -10,7 +10,7 @@ type Wanted = Parameters<NewestOf>[0]
 /** Maximum callers of one query. */
 const batchMax = 64
 
-/** Each author once, as far back as anybody wants their posts. */
+/** Merges the requests into one for each author, with the lowest `since`. */
 const widest = (wanted: Wanted): Wanted => {
   const lowest = new Map<AccountId, bigint>()
   for (const { author, since } of wanted) if (since <= (lowest.get(author) ?? since)) lowest.set(author, since)

@@ -10,7 +10,7 @@ export interface OnlineFollowers {
   readonly followeesOf: Map<number, Uint32Array>
   /** Most authors have one such follower on a shard, stored without an array. */
   readonly byAuthor: Map<number, number | Array<number>>
-  /** The version of the table of pulled authors when the first of these readers came. */
+  /** The version of the table of pulled authors when `followeesOf` got its first reader. */
   since: number
   /** Authors who were pulled only after that, and whose followers have been looked up. */
   readonly lookedUp: WeakSet<PulledAuthor>

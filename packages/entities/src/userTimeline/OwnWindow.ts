@@ -10,7 +10,10 @@ import type { TimelineMemory } from "./TimelineMemory.ts"
 
 type Needs = Runtime & TimelineMemory & Pick<ActorClients, "directory">
 
-/** Fails while the shard moves. A shard that hosts nothing yet needs no change: a window that loads later has it. */
+/**
+ * Fails while the shard moves. A shard that hosts nothing yet needs no change: a window that loads later reads the
+ * change from Postgres.
+ */
 const change = <E>(
   runner: Needs,
   shardNo: number,

@@ -25,7 +25,7 @@ export interface TimelineMemory {
   readonly loader: WindowLoader.WindowLoader
 }
 
-/** The same for code outside this folder. */
+/** The read-only view for code outside this folder. */
 export interface ReadonlyTimelineMemory extends Pick<TimelineMemory, "followedTags" | "guard" | "pulled"> {
   readonly shards: ReadonlyMap<number, ShardWindows.ReadonlyShard>
 }

@@ -93,7 +93,7 @@ const actors = (runner: Needs, follows: FollowCommits.FollowCommits) =>
       const relations = yield* RelationStore
       const bus = yield* Bus
       const turn = Semaphore.makeUnsafe(1)
-      /** Each commit names this version, so Postgres refuses those of a former owner. */
+      /** Each commit names this version, so Postgres refuses the commits of a former owner. */
       let known: Reader | undefined
 
       const loadReader = Effect.gen(function*() {

@@ -101,8 +101,8 @@ export const make = (
 })
 
 /**
- * Binary search: returns the index of the last number in `numbers[from…end)` that is at most `no`. The number at `from`
- * must be.
+ * Binary search: returns the index of the last number in `numbers[from…end)` that is at most `no`. Requires
+ * `numbers[from] <= no`.
  */
 const lastUpTo = (numbers: Uint32Array, no: number, from: number, end: number): number => {
   let to = end
@@ -350,7 +350,7 @@ export const evictedOf = (resident: ResidentWindow, table: PulledAuthors): Reado
     ? noAuthors
     : pulledOf(resident, table).filter(({ evictedAt }) => evictedAt > resident.evictionsCovered)
 
-/** Read `evictions` before the load that has brought their posts. */
+/** Records that the window has the posts of evicted feed caches. Read `evictions` before loading those posts. */
 export const coverEvictions = (resident: ResidentWindow, evictions: number): void => {
   resident.evictionsCovered = Math.max(resident.evictionsCovered, evictions)
 }

@@ -35,8 +35,8 @@ export interface Discovery {
   readonly links: Widen<LinkTrendStore["Service"]>
   readonly forYou: Widen<ForYouStore["Service"]>
   /**
-   * Whether merged lists that are cached now may lack a datacenter. Read it after the lists. Pages of timelines and of
-   * found posts know that themselves.
+   * Whether merged lists that are cached now may lack a datacenter. Read it after the lists. Timeline pages and search
+   * results carry their own flag.
    */
   readonly isPartial: Effect.Effect<boolean>
   /** The same, for lists that contain trends. */

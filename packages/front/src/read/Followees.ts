@@ -1,6 +1,6 @@
 /**
- * Caches whom viewers follow. Home timelines need it to choose replies and reposts. They come with the token, or
- * else with the first page that needs them.
+ * Caches whom viewers follow. Home timelines need it to choose replies and reposts. The list is loaded with the
+ * viewer's token, or else for the first page that needs it.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"

@@ -82,7 +82,7 @@ export interface Hydration {
   /** Drops the posts and accounts that contain one of these ASCII texts. It looks at all that are cached. */
   readonly dropContaining: (texts: ReadonlyArray<string>) => void
   readonly clear: () => void
-  /** Reloads cached posts little by little (Revalidation.ts), because announcements of changes may be lost. */
+  /** Reloads cached posts gradually (Revalidation.ts), because announcements of changes may be lost. */
   readonly revalidatePosts: () => void
   readonly revalidateAccounts: () => void
   readonly revalidateNames: RenderedAccounts.RenderedAccounts["revalidateNames"]
@@ -169,7 +169,7 @@ const makePosts = (
 
 type Cache<K, V> = Pick<LoadingCache.LoadingCache<K, V>, "forEach" | "invalidate">
 
-/** `keyIfStale` returns the key of a value that must go. */
+/** `keyIfStale` returns the key of a value to invalidate, or false. */
 const dropFrom = <K, V>(cache: Cache<K, V>, keyIfStale: (value: V) => K | false): void => {
   const keys: Array<K> = []
   cache.forEach((value) => {
@@ -180,7 +180,7 @@ const dropFrom = <K, V>(cache: Cache<K, V>, keyIfStale: (value: V) => K | false)
 }
 
 /** With more texts to look for, everything is dropped: each takes one pass over the caches. */
-const soughtMax = 8
+const searchTextsMax = 8
 
 export const make = (
   stores: { readonly posts: PostStore["Service"]; readonly accounts: AccountStore["Service"] },
@@ -254,7 +254,7 @@ export const make = (
       },
       dropAccount: accounts.invalidateId,
       dropContaining: (texts) => {
-        const has = (text: string): boolean => texts.length > soughtMax || texts.some((one) => text.includes(one))
+        const has = (text: string): boolean => texts.length > searchTextsMax || texts.some((one) => text.includes(one))
         for (const cache of postCaches) {
           dropFrom(
             cache,

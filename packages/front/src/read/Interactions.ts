@@ -17,7 +17,7 @@ import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
 import { defaultLimits } from "../Settings.ts"
 
-/** What somebody can do with a post. `Known` has their sums. */
+/** Bit flags for what a viewer has done with a post. */
 export const actions = { liked: 1, reposted: 2, bookmarked: 4, voted: 8 } as const
 
 /** The interactions of one viewer. */
@@ -45,7 +45,7 @@ export interface Interactions {
 }
 
 export interface Fillable {
-  /** Runs somebody else's query. `offer` caches the interactions that it has read, unless they have changed meanwhile. */
+  /** Fills the cache from another module's query. `offer` caches a row unless it was invalidated during the query. */
   readonly fillDuring: <A, E>(
     query: (offer: (row: RecentInteractionsRow) => void) => Effect.Effect<A, E>
   ) => Effect.Effect<A, E>

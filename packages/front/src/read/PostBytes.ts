@@ -1,5 +1,5 @@
 /**
- * Packs posts into bytes, which the garbage collector does not search. A post of 140 characters takes some 200 bytes.
+ * Packs posts into bytes, which the garbage collector does not scan. A post of 140 characters takes some 200 bytes.
  * Posts with pictures or polls, and revoked quotes, are not packed.
  */
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
@@ -34,7 +34,7 @@ const bits = {
 /** The visibility and the quote policy take two bits of the flags each. */
 const visibilityShift = 7
 const quotePolicyShift = 14
-/** The flags are full, so this one is in the number of mentions. */
+/** All 16 flags are taken, so this flag is the top bit of the number of mentions. */
 const reactionsBit = 0x8000
 const authorNoAt = 4
 const authorAt = 28

@@ -11,7 +11,7 @@ const open = 0x5b
 const close = 0x5d
 const comma = 0x2c
 
-/** One status for one viewer. Its size and its copy both read these, so slots are filled once. */
+/** One status for one viewer. `sizeOf` and `copy` both read these pieces, so slots are filled once. */
 interface Pieces {
   readonly prefix: string
   readonly author: string
@@ -22,7 +22,7 @@ interface Pieces {
   readonly inner: Pieces | undefined
 }
 
-/** The app in the place of `null`. It belongs to the reposted post, not to the repost. */
+/** The JSON of `application`, or `null`. It belongs to the reposted post, not to the repost. */
 const applicationOf = ({ inner, state }: Pieces): Buffer =>
   inner === undefined && state?.application !== undefined ? state.application : StatusJson.nullBytes
 
@@ -36,7 +36,7 @@ const prefixOf = ({ author, inner, rendered }: Hydrated, state: ViewerState | un
   const forced = author.row.sensitized === true ? sensitized : undefined
   const given = own?.quote?.head ?? own?.head
   if (given !== undefined) {
-    // A prefix that a program gives begins like the shared one, so only the first slot is still in its place.
+    // A caller's own prefix (`ViewerState.head`) begins like the shared one, so only the first slot's offset is valid.
     const slotted = { prefix: given, slots: rendered.slots }
     return forced === undefined ? given : Slots.filled(slotted, forced).prefix
   }
@@ -74,8 +74,8 @@ const replace = (out: Buffer, from: number, to: number, end: number, bytes: Buff
 }
 
 /**
- * Inserts what has no fixed length into the tail, and returns where the tail ends. Starts with the last place, since
- * the rest moves.
+ * Inserts the values of variable length into the tail, and returns the tail's new end. Works backwards, since an
+ * insertion shifts later offsets.
  */
 const insert = (
   out: Buffer,
@@ -124,7 +124,7 @@ const copy = (out: Buffer, start: number, pieces: Pieces, isAnonymous: boolean):
 const viewerStateOf = (item: Hydrated, states: ViewerStateByPost): ViewerState | undefined =>
   states.size === 0 ? undefined : states.get((item.inner ?? item).rendered.id)
 
-/** Without the poll and all that depends on the viewer, so that nothing is rendered for it. */
+/** An item's size without its poll and viewer state, which would have to be rendered first. */
 const sharedSizeOf = (item: Hydrated): number =>
   prefixOf(item, undefined).length + item.author.json.length + item.rendered.tail.length +
   (item.inner === undefined ? 0 : sharedSizeOf(item.inner) + StatusJson.repostEnd.length)

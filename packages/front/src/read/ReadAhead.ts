@@ -6,7 +6,10 @@ import { repostDistance } from "@rookery/domain/internal/timelines/TimelineRules
 import { Effect } from "effect"
 import type { SkeletonRead } from "./Reader.ts"
 
-/** The entries that decide about repeats, and some for hidden posts. `firstLoadEntries` of runners allows for them. */
+/**
+ * Extra ids to read: enough to detect repeated reposts, and to replace some hidden posts. `firstLoadEntries` of runners
+ * allows for them.
+ */
 export const idsAhead = repostDistance + 12
 
 /** Ids to hydrate with a page. Home hides most replies, and filling their gaps later would take two more queries. */

@@ -117,8 +117,8 @@ export interface Timeline<E> {
 
 export interface TimelineQuery extends PageQuery {
   /**
-   * Only posts of these types. No index has them, so others count as hidden posts that the database cannot leave out:
-   * `Refill.ts` bounds how many a page reads.
+   * Only posts of these types. Types are not indexed, so posts of other types count as hidden posts that the database
+   * cannot leave out: `Refill.ts` bounds how many a page reads.
    */
   readonly activityTypes?: ReadonlyArray<string>
 }

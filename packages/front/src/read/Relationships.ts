@@ -24,9 +24,9 @@ export interface Viewpoint {
   readonly follows: Follows
   readonly blocksAndMutes: ViewerContext.Bits
   readonly readsRepliesTo: ReadsRepliesTo
-  /** Whether `follows` has all groups that the viewer is in, of those that matter. */
+  /** Whether `follows` includes the viewer's memberships in the groups of the posts being checked. */
   readonly loadsMemberships?: boolean
-  /** The groups that the viewer moderates, of those where that matters. */
+  /** The groups that the viewer moderates, among those that `withRoles` has looked up. */
   readonly moderated?: ReadonlySet<AccountId>
 }
 

@@ -23,7 +23,10 @@ export interface RenderedAccount {
   readonly json: string
   /** The buckets of the names in the profile (ProfileNames.ts). */
   readonly names?: ReadonlyArray<string> | undefined
-  /** The loaded row may have included a post that was counted afterwards, since their times are from two clocks. */
+  /**
+   * Whether a post may be counted twice. Its time is too close to the row's `lastStatusAt`, which is from another
+   * clock, to tell whether the row included the post.
+   */
   readonly mayBeMiscounted?: boolean
   /** The newest posts that were added to the counter since the load. A front may hear of a post twice. */
   readonly countedPosts?: ReadonlyArray<bigint>
@@ -85,7 +88,9 @@ export interface RenderedAccounts extends LoadingCache.LoadingCache<number, Rend
 }
 
 export interface Fillable {
-  /** Runs somebody else's query. `offer` caches the accounts that it has read, unless they have changed meanwhile. */
+  /**
+   * Fills the cache from another module's query. `offer` caches the rows that were not invalidated during the query.
+   */
   readonly fillAccountsDuring: <A, E>(
     query: (offer: (rows: ReadonlyArray<AccountRow>) => void) => Effect.Effect<A, E>
   ) => Effect.Effect<A, E>

@@ -24,7 +24,7 @@ const isRepost = (item: Hydrated): boolean => item.inner !== undefined
  */
 export const remoteSkewMillis = 3_600_000
 
-/** An id below the reposted posts and all their reposts. Those are newer than their post, as far as clocks agree. */
+/** An id below the reposted posts and all their reposts. A repost is newer than its post, apart from clock skew. */
 const belowOriginals = (items: ReadonlyArray<Hydrated>, skewMillis: number): bigint => {
   const oldest = Math.min(
     ...items.map(({ inner }) => inner === undefined ? Infinity : Snowflake.millisOf(inner.rendered.id))
@@ -32,12 +32,12 @@ const belowOriginals = (items: ReadonlyArray<Hydrated>, skewMillis: number): big
   return Snowflake.floorAt(oldest - skewMillis)
 }
 
-/** Returns those of the reposts whose post the timeline may have a second time. */
+/** Returns the reposts whose original may occur in the timeline a second time. */
 export type Suspects<E> = (reposts: ReadonlyArray<Hydrated>) => Effect.Effect<ReadonlyArray<Hydrated>, E>
 
 /**
- * Home gets a post from its author, its group, a hashtag or a reposter. A list of reposters that lacks this one is
- * older than the repost, and may lack others too.
+ * Home gets a post from its author, its group, a hashtag or a reposter. A cached list of reposters that lacks this
+ * repost's author is stale, and may lack others too.
  */
 export const inHomeOf = (viewer: Account, context: ViewerContext): Suspects<StoreError> => (reposts) =>
   WithoutDatabase.isActive() || reposts.every(({ inner }) => inner!.rendered.reposters === undefined)

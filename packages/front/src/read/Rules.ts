@@ -188,8 +188,8 @@ const addPrivate = (viewer: Account, item: Hydrated, authors: Array<AccountId>):
 }
 
 /**
- * Loads which authors the viewer follows, only for authors of private posts, and for limited ones and groups where that matters.
- * While Postgres is unavailable, cached followees must do.
+ * Loads which authors the viewer follows, only for authors of private posts, and for limited ones and groups where that
+ * matters. While Postgres is unavailable, the cached followees are used instead.
  */
 const followsAmong = (
   { blocksAndMutes, follows }: Relations,

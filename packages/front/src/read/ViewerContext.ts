@@ -56,7 +56,9 @@ export interface ViewerContext {
 }
 
 export interface Fillable {
-  /** Runs somebody else's query. `offer` caches the relations that it has read, unless they have changed meanwhile. */
+  /**
+   * Fills the cache from another module's query. `offer` caches the rows that were not invalidated during the query.
+   */
   readonly fillDuring: <A, E>(
     query: (offer: (rows: ReadonlyArray<BlocksAndMutesRow>) => Effect.Effect<void, StoreError>) => Effect.Effect<A, E>
   ) => Effect.Effect<A, E>

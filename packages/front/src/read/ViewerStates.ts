@@ -42,7 +42,7 @@ const lookupsMax = 50
 
 const none: ViewerStateByPost = new Map()
 
-/** Without `interactions`, every post that has any needs a query. */
+/** Without the cache `interactions`, every post with likes, reposts or bookmarks needs a query. */
 export const make = (
   { oauth, polls, posts }: {
     readonly oauth: OAuthStore["Service"]

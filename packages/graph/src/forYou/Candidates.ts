@@ -1,6 +1,6 @@
 /**
- * Finds the posts that the recent engagement speaks for. Each runner searches the engagement of its own shards. All
- * that one account did is in one place, so the results of several runners can simply be added.
+ * Finds candidates for "For you" in the recent engagement. Each runner searches the engagement of its own shards. All
+ * engagements of an account are on one runner, so the results of several runners can simply be added.
  */
 import * as Score from "@rookery/domain/internal/forYou/Score"
 import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
@@ -22,7 +22,7 @@ export interface Question {
 /** The result of one runner. Its values of `similar` are sums, which `merge` divides by `similarity`. */
 export interface Found {
   readonly posts: ReadonlyArray<Score.Engaged>
-  /** The sum of the similarities of all people who were asked. */
+  /** The sum of the similarities of all people whose engagements were read. */
   readonly similarity: number
 }
 
@@ -45,22 +45,22 @@ export const bounds = {
   others: 300,
   ofOther: 5,
   popular: 200,
-  /** Of more, the last ones count. */
+  /** Maximum excluded posts. A longer list is cut from the front. */
   excluded: 3_000,
   /** Posts in the result, besides the offered ones. */
   results: 200
 } as const
 
 /**
- * Returns the part of the bounds that a search may use in a log of this size. A small log fits into the processor's
- * cache. In a large one, each step waits for memory and costs several times as much.
+ * Returns the factor by which `bounds` are scaled for a log of this size. A small log fits into the processor's cache.
+ * In a large one, each step waits for memory and costs several times as much.
  */
 export const depthOf = (engagements: number): number => engagements <= 100_000 ? 2 : engagements <= 500_000 ? 1 : 1 / 4
 
-/** The seed at this place counts half for `related_posts`. */
+/** The seed at this index counts half for `related_posts`. */
 export const seedsHalf = 4
 
-/** Which posts go together changes this many times more slowly than what people engage with. */
+/** The signal `related_posts` fades this many times more slowly than `similar_likes`. */
 export const relatedSlowness = 64
 
 /** Counts as one more person who engaged with nothing, so that a weak similarity gives a weak signal. */
@@ -91,7 +91,7 @@ const mostPopular = ({ posts }: EngagementLog): ReadonlyArray<bigint> => {
   return Tally.highest(sums, bounds.popular).sort((a, b) => sums[b]! - sums[a]!).map(posts.idOf)
 }
 
-/** Sets how the log fades. `share` is the part of all accounts that it has. */
+/** Also sets the log's rates of fading. `share` is the fraction of all accounts that the log covers. */
 export const make = (log: EngagementLog, settings: Score.Settings, share = 1): Candidates => {
   const { posts } = log
   const { fadeMillis, paceMillis, weights } = Tuning.apply(settings)
@@ -181,7 +181,7 @@ export const make = (log: EngagementLog, settings: Score.Settings, share = 1): C
   /** The score of each row, as far as this runner knows it. */
   const estimates = (similarity: number): Float64Array => {
     const scores = new Float64Array(tally.size())
-    // In a loop of their own, these reads wait for memory at the same time.
+    // A separate loop lets the cache misses of these reads overlap.
     for (let row = 0; row < scores.length; row++) scores[row] = posts.countOf(tally.slot[row]!)
     for (let row = 0; row < scores.length; row++) {
       const slot = tally.slot[row]!

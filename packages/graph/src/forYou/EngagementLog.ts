@@ -88,7 +88,7 @@ const recountedMax = 300_000
 const searchMax = 1_000
 
 /** Accounts whose entries are fetched together. Their memory pages must fit into the processor's TLB. */
-const together = 16
+const prefetchGroupMax = 16
 
 const minuteAt = (words: Uint32Array, at: number): number =>
   (words[at + 2]! >>> linkBits) | ((words[at + 3]! >>> linkBits) << 6) | ((words[at + 1]! >>> 29) << 12)
@@ -97,7 +97,7 @@ const slotIn = (word: number): number => (word >>> slotShift) & linkMask
 
 const offsetOf = (position: number): number => (position & chunkMask) * entryWords
 
-/** Returns a table of what is left at each age. */
+/** Tabulates a decay function for each age in minutes. */
 export const byMinute = (at: (ageMillis: number) => number): Float64Array =>
   Float64Array.from({ length: minuteMask + 1 }, (_, age) => at(age * 60_000))
 
@@ -169,7 +169,7 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
 
   const bytes = (): number => chunkCount * chunkBytes + newestOf.bytes() + posts.bytes()
 
-  /** Memory returns only in whole chunks. The tables never shrink, so the log gives way to them. */
+  /** Memory returns only in whole chunks. The tables never shrink, so the log gets the memory that they leave. */
   const isFull = (): boolean => size > chunkMask && (bytes() > bytesMax || size >= linkMask - chunkMask)
 
   const add: EngagementLog["add"] = (engagement) => {
@@ -225,11 +225,11 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
     return read
   }
 
-  const starts = new Int32Array(together)
-  const positions = new Int32Array(together)
+  const starts = new Int32Array(prefetchGroupMax)
+  const positions = new Int32Array(prefetchGroupMax)
   /**
-   * Brings the entries into the processor's cache. Each step of one walk waits for memory, but the steps of different
-   * accounts wait at the same time.
+   * Brings the entries into the processor's cache. Each step along an account's links is a cache miss, but the misses
+   * of different accounts overlap.
    */
   const prefetch = (count: number, max: number): void => {
     positions.set(starts)
@@ -245,8 +245,8 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
   }
 
   const ofAccounts: EngagementLog["ofAccounts"] = (accounts, max, use) => {
-    for (let first = 0; first < accounts.length; first += together) {
-      const count = Math.min(together, accounts.length - first)
+    for (let first = 0; first < accounts.length; first += prefetchGroupMax) {
+      const count = Math.min(prefetchGroupMax, accounts.length - first)
       for (let i = 0; i < count; i++) starts[i] = newestOf.get(accounts[first + i]!, 0)
       prefetch(count, max)
       for (let i = 0; i < count; i++) use(accounts[first + i]!, walk(starts[i]!, max, true))

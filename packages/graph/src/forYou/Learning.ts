@@ -1,4 +1,4 @@
-/** Finds the weights that would have foreseen a server's engagements best. */
+/** Finds the weights that would have predicted a server's engagements best. */
 import * as Score from "@rookery/domain/internal/forYou/Score"
 import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
 import { Effect } from "effect"
@@ -26,7 +26,7 @@ const scorer = (weights: Tuning.Weights) => {
   return (signals: Float32Array, at: number): number => a * signals[at]! + b * signals[at + 1]! + c * signals[at + 2]!
 }
 
-/** `merit` counts a hit by its place. It changes more smoothly than `hits`, so that luck matters less. */
+/** `merit` weights each chosen post by its rank. It changes more smoothly than `hits`, so that luck matters less. */
 const judge = (trials: ReadonlyArray<Trial>, weights: Tuning.Weights) => {
   const scoreAt = scorer(weights)
   const width = Tuning.learned.length
@@ -43,7 +43,7 @@ const judge = (trials: ReadonlyArray<Trial>, weights: Tuning.Weights) => {
 }
 
 /** The sum of the best score of each trial. */
-const heightOf = (trials: ReadonlyArray<Trial>, weights: Tuning.Weights): number => {
+const sumOfBestScores = (trials: ReadonlyArray<Trial>, weights: Tuning.Weights): number => {
   const scoreAt = scorer(weights)
   return trials.reduce((sum, { signals }) => {
     let best = 0
@@ -75,13 +75,21 @@ const fit = Effect.fnUntraced(function*(trials: ReadonlyArray<Trial>, settings: 
       }
     }
   }
-  // Only the ratios matter to the trials. Together, the sources must weigh as before against those of followees.
+  // Only the ratios matter to the trials. Rescale, so that the learned sources keep their total weight relative to the
+  // followees' sources.
   const hasAnchor = Tuning.learned.some((source) => !free.includes(source) && from[source] > 0)
   if (hasAnchor || best.weights === from) return best.weights
-  return scaled(best.weights, free, heightOf(trials, settings.weights) / heightOf(trials, best.weights) || 1)
+  return scaled(
+    best.weights,
+    free,
+    sumOfBestScores(trials, settings.weights) / sumOfBestScores(trials, best.weights) || 1
+  )
 })
 
-/** Local numbers rise with each new account. So a ring cannot join the older half without outnumbering the rest. */
+/**
+ * New weights must not be worse for the older half of the accounts either. Local numbers rise with each new account, so
+ * colluding new accounts reach that half only by outnumbering the rest.
+ */
 const isBetter = (trials: ReadonlyArray<Trial>, weights: Tuning.Weights, than: Tuning.Weights): boolean => {
   const accounts = [...new Set(trials.map(({ account }) => account))].sort((a, b) => a - b)
   if (trials.length < evidence.trials || accounts.length < evidence.accounts) return false

@@ -72,7 +72,7 @@ export const make = (fadeSince: (minute: number) => number): PostTable => {
     count: (slot, count, weight, minute) => {
       const at = slot * rowWords
       words[at + 3]! += count
-      // Rounding must leave neither a rest nor a debt.
+      // Despite rounding errors, popularity is never negative, and is 0 without engagements.
       floats[at + 4] = words[at + 3] === 0 ? 0 : Math.max(0, popularityOf(slot) + weight)
       words[at + 5] = minute
     },

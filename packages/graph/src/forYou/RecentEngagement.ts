@@ -28,7 +28,7 @@ export interface RecentEngagement {
 const updateMillis = 5_000
 const idleMillis = 3_600_000
 
-/** How long a reader waits for an update. Of a load, they wait only for the first moments. */
+/** How long a reader waits for an update. Once an update has run for longer, readers no longer wait. */
 const waitMillis = 400
 
 /** The pause after a failure, so that readers do not cause one attempt after the other. */

@@ -32,7 +32,7 @@ interface Needs {
 /** A runner that takes longer is left out, and the ranking lacks what the people of its shards did. */
 const peerMillis = 500
 
-/** How long it is known which shards are on the same runner. */
+/** How long the list of other runners is cached. */
 const peersMillis = 5_000
 
 /** The search for runners ends after this many shards without an answer, such as those of an earlier version. */

@@ -21,7 +21,7 @@ export const pageLength = 20
 
 const trialsMax = 2_000
 
-/** However much an account does, it has only this many votes on the pace, and on the weights. */
+/** Maximum engagements of one account that count for the pace and the weights. They are called its votes. */
 const votesMax = 20
 
 /** The pace is measured over the latest 5,000 votes. */
@@ -30,7 +30,7 @@ const pace = { engagements: Tuning.paceEngagements, over: 5_000, millisMin: 5 * 
 /** Adding this many engagements to a log takes about as long as a search. */
 const addedAtOnce = 2_000
 
-/** Returns the places of the engagements from `from` on that have a vote, newest first. */
+/** Returns the indexes of the engagements from `from` on that have a vote, newest first. */
 const votesIn = (history: ReadonlyArray<Engagement>, from: number): ReadonlyArray<number> => {
   const counts = new Map<number, number>()
   const votes: Array<number> = []

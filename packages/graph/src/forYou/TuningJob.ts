@@ -1,4 +1,7 @@
-/** Learns from the latest engagement once an hour, on one runner. It only looks whether there is any while nobody acts. */
+/**
+ * Learns from the latest engagement once an hour, on one runner. Without new engagement, a round ends after checking
+ * for it.
+ */
 import * as RelatedPosts from "@rookery/domain/internal/forYou/RelatedPosts"
 import * as Score from "@rookery/domain/internal/forYou/Score"
 import * as Jobs from "@rookery/observe/internal/Jobs"
@@ -13,10 +16,10 @@ const everyMillis = 3_600_000
 /** The pause at the start, and until there is something to learn from. */
 const firstMillis = 300_000
 
-/** It reads this long a time first, and then longer ones until it has enough. */
+/** The first time span that a round reads. The span grows until it has `historyMax` engagements. */
 const spanMillisMin = 600_000
 
-/** A longer time than expected may have many more engagements. Beyond this number, it keeps the shorter one. */
+/** If a longer span has this many engagements, the round keeps the previous span. */
 const readMax = 4 * historyMax
 
 /** Returns the engagements of established accounts that were not taken back, oldest first. */

@@ -23,8 +23,8 @@ export interface Settings {
 }
 
 /** How often the runner looks for requests. */
-const lookMillis = 1_000
-/** Longer than a job with a condition ever pauses. */
+const pollMillis = 1_000
+/** The job polls from this long before the daily start. This exceeds the longest pause of a job with `when`. */
 const nearMillis = 180_000
 /** How often a run shows its progress. It does so in long steps too, so that nobody takes it for dead. */
 const reportMillis = 2_000
@@ -147,15 +147,15 @@ export const start = (settings: Settings) =>
       yield* store.requestUnlessSince(since)
       asked = since
     })
-    // The condition does not show that the daily start has come.
+    // The job's `when` does not cover the daily start, so poll while that is near.
     const pause = Effect.map(
       Clock.currentTimeMillis,
       (now) =>
-        minute !== undefined && latestStart(now + nearMillis, minute) !== asked ? Jobs.after(lookMillis) : undefined
+        minute !== undefined && latestStart(now + nearMillis, minute) !== asked ? Jobs.after(pollMillis) : undefined
     )
     const failure = "looking for work on the follow graph failed; trying again"
     yield* Jobs.singleton(
-      { name: "graph-job", everyMillis: lookMillis, when: PendingWork.graphRuns, failure },
+      { name: "graph-job", everyMillis: pollMillis, when: PendingWork.graphRuns, failure },
       Effect.provideService(askDaily.pipe(Effect.andThen(work(settings)), Effect.andThen(pause)), GraphRunStore, store)
     )
   })

@@ -180,18 +180,18 @@ const choose = (tally: Tally, gains: Float64Array, best: number, own: number, ra
   return own
 }
 
-/** Room for the edges of a smaller graph. */
-type Room = Omit<WeightedRows, "starts">
+/** Buffers for the edges of a smaller graph. */
+type EdgeBuffers = Omit<WeightedRows, "starts">
 
 /**
- * Each graph is made from the one before, so two rooms serve them all in turn. The first graphs are nearly as large as
- * the whole one, and new arrays for each would pile up until the next garbage collection.
+ * Each graph is made from the one before, so two sets of buffers are used alternately. The first graphs are nearly as
+ * large as the whole one, and new arrays for each would pile up until the next garbage collection.
  */
-const makeRooms = (edges: number): ReadonlyArray<Room> =>
+const makeBuffers = (edges: number): ReadonlyArray<EdgeBuffers> =>
   Array.from({ length: 2 }, () => ({ nodes: new Int32Array(edges), weights: new Int32Array(edges) }))
 
 /** Makes each part one node. `part` has the numbers 0 to `parts` - 1. */
-const aggregate = (level: Level, part: Int32Array, parts: number, { nodes, weights }: Room): Level => {
+const aggregate = (level: Level, part: Int32Array, parts: number, { nodes, weights }: EdgeBuffers): Level => {
   const { rows, strengths, total } = level
   const firsts = new Uint32Array(parts + 1)
   for (const group of part) firsts[group + 1]!++
@@ -228,7 +228,7 @@ const aggregate = (level: Level, part: Int32Array, parts: number, { nodes, weigh
 const improve = (
   whole: Level,
   community: Int32Array,
-  rooms: ReadonlyArray<Room>,
+  buffers: ReadonlyArray<EdgeBuffers>,
   random: Random,
   report: (share: number) => void
 ): Int32Array => {
@@ -250,7 +250,7 @@ const improve = (
     const following = new Int32Array(parts)
     for (let node = 0; node < part.length; node++) following[part[node]!] = current[node]!
     for (let node = 0; node < size; node++) nodeOf[node] = part[nodeOf[node]!]!
-    level = aggregate(level, part, parts, rooms[depth % 2]!)
+    level = aggregate(level, part, parts, buffers[depth % 2]!)
     current = following
     report(1 - count(level) / size)
   }
@@ -285,10 +285,10 @@ export const leiden = (rows: WeightedRows, seed: number, report: (share: number)
   }
   const level: Level = { rows, strengths, total: strengths.reduce((sum, strength) => sum + strength, 0) }
   const random = makeRandom(seed)
-  const rooms = makeRooms(rows.nodes.length)
+  const buffers = makeBuffers(rows.nodes.length)
   let community = identity(strengths.length)
   for (let pass = 0; pass < passes; pass++) {
-    community = improve(level, community, rooms, random, (share) => report((pass + share) / passes))
+    community = improve(level, community, buffers, random, (share) => report((pass + share) / passes))
   }
   const communities = renumber(community)
   sortBySize(community, communities)

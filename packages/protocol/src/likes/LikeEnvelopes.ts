@@ -30,7 +30,7 @@ export interface LikedPost {
 /** Returns undefined if the like must be sent to its `PostOwner` as `SetLike`. */
 export type LikeEnvelopes = (like: NewLike) => Effect.Effect<LikedPost | undefined, NotFound | Cause.TimeoutError>
 
-/** `millisMax` limits the time of a message. */
+/** `millisMax` is the timeout of one message. */
 export const make = (
   directory: ShardDirectory,
   millisMax: number
@@ -58,8 +58,8 @@ export const make = (
   )
 
 /**
- * Returns a function that makes one attempt to set a like: in an envelope, or else alone. Its copy of a post is the
- * last answer, as a front has one of a popular post.
+ * Returns a function that makes one attempt to set a like: in an envelope, or else alone. The function keeps the last
+ * returned post as its `copy`, as a front caches a popular post.
  */
 export const makeSender = Effect.fnUntraced(function*(directory: ShardDirectory, millisMax: number) {
   const [envelopes, postOwner] = [yield* make(directory, millisMax), yield* PostOwner.client]

@@ -6,7 +6,7 @@ import { Account, kind, Post } from "../JsonMessage.ts"
 
 const app = Schema.BigIntFromString
 
-/** Asks the app's cell which cells have these ids of the app. With `place`, it gives one to each that has none. */
+/** Asks the app's cell which cells have these ids of the app. With `place`, it assigns a cell to each new id. */
 export const cells = kind(
   "app-cells",
   { app, externalIds: Schema.Array(Schema.String), place: Schema.Boolean },

@@ -9,8 +9,8 @@ export const names = { digest: "copy-digest", changes: "copy-changes", content: 
 export const ChangesRequest = Schema.fromJsonString(Range)
 
 /**
- * Is refused while messages of the asker still wait to be applied. `isBehind`: the one who answers has rejoined without
- * the asker.
+ * Is refused while messages of the asker still wait to be applied. `isBehind`: the responding datacenter has rejoined
+ * without the asker.
  */
 export const ready = kind("copy-ready", {}, { isBehind: Schema.optionalKey(Schema.Boolean) })
 

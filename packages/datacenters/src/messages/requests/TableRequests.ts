@@ -28,7 +28,7 @@ export const positions = kind(
     /** The age of a shared answer. */
     ageMillis: Schema.optionalKey(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 1_000 }))),
     positions: Schema.Record(Schema.String, Id),
-    /** The lowest of its processes. The next two keys repeat it for 0.4 (tables/Signals.ts). */
+    /** The lowest level among the datacenter's processes. The next two keys repeat it for 0.4 (tables/Signals.ts). */
     featureLevel: Schema.optionalKey(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 32_767 }))),
     readsReferences: Schema.optionalKey(Schema.Boolean),
     answersReads: Schema.optionalKey(Schema.Boolean),
