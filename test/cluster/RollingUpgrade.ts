@@ -87,7 +87,7 @@ const keysInUse = (postgresUrl: string) =>
 
 /**
  * Before 0.4, runners interrupt a post whose shard moves during its commit, and fronts do not repeat it
- * (docs/operations/upgrade.md). The old front is the balancer's first.
+ * (CHANGELOG.md, "While 0.3 runs"). The old front is the balancer's first.
  */
 const isFaultOfReleases = (error: string) => /^503 from front1 for \S+\/statuses .*took too long/.test(error)
 
