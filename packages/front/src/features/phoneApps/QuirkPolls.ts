@@ -16,6 +16,8 @@ const fallbackDuration = 24 * hourSeconds
 
 /** The editor chose its preset when it opened, which may have been this long before the request. */
 const editingMillis = 600_000
+/** The editor opened at least this long after the post was last saved. A poll starts slightly later than its post. */
+const openingMillis = 2_000
 
 /** The same options, without other fields, leave a poll and its votes alone. */
 const kept = ({ options }: Poll): Sent => ({ options })
@@ -42,7 +44,9 @@ export const translate = (quirks: Quirks, sent: Sent, post: Post, now: number): 
   if (current === undefined) return given
   const preset = presetDuration(quirks, post, current, now)
   if (preset === undefined) return given
-  const presets = [preset, presetDuration(quirks, post, current, now - editingMillis)]
+  const savedAt = post.editedAt ?? Parts.createdAt(post.id, post.parts)
+  const earliestOpening = Math.max(now - editingMillis, savedAt + openingMillis)
+  const presets = [preset, presetDuration(quirks, post, current, earliestOpening)]
   const isUntouched = presets.includes(Number(given.expires_in)) && given.multiple === current.multiple &&
     PollInput.hasSameOptions(given, current)
   return isUntouched ? kept(current) : { ...given, hide_totals: current.hideTotals }

@@ -109,6 +109,8 @@ it.live(
     const poll = { options: ["a", "b"], expires_in: 3_600 }
     const question = yield* client.post(ann, "Which?", { poll })
     assert.isTrue((yield* edit(question, { poll: { ...poll, multiple_answers: true } })).poll.multiple)
+    const longer = yield* edit(question, { poll: { ...poll, expires_in: 6 * 3_600, multiple_answers: true } })
+    assert.isAbove(Date.parse(longer.poll.expires_at), Date.now() + 5 * 3_600_000)
     assert.isNull((yield* edit(question)).poll)
     const voted = yield* client.post(ann, "Which?", { poll: { ...poll, expires_in: 25 * 3_600 } })
     yield* callerOf(client, bob.token)(`POST v1/polls/${voted.poll.id}/votes?choices[]=1`)
