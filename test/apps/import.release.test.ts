@@ -6,6 +6,7 @@ import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
 import * as SearchStore from "@rookery/store/internal/search/SearchStore"
 import { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
 import { Effect, References, type Scope, Stream } from "effect"
+import { SqlClient } from "effect/sql"
 import { gzipSync } from "node:zlib"
 import * as Deployment from "../datacenters/inProcess/Deployment.ts"
 import * as Fronts from "../datacenters/inProcess/Fronts.ts"
@@ -43,6 +44,13 @@ const quietly = <A, E>(test: Effect.Effect<A, E, Scope.Scope>) =>
   Effect.provideService(Effect.scoped(test), References.MinimumLogLevel, "Error")
 
 describe("the import of an app's data", () => {
+  it.live("advances the progress that servers watch, also with people alone", () =>
+    quietly(Effect.gen(function*() {
+      const { east, run } = yield* setUp(1)
+      yield* run(linesOf([person("ann")]))
+      assert.lengthOf(yield* east.run(SqlClient.SqlClient.use((sql) => sql`SELECT FROM imports`)), 1)
+    })), 120_000)
+
   it.live(
     "shows everywhere with its original times, tells nobody, and can be repeated",
     () =>

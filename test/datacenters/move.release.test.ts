@@ -298,6 +298,8 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
       assert.deepInclude(yield* ann.relation(friend), { note: longNote, endorsed: true })
       assert.deepInclude(yield* friend.relation(ann), { note: longNote, endorsed: true })
       assert.deepInclude(yield* postAt(west, oldPost), { bookmarks: 1 })
+      const logged = SqlClient.SqlClient.use((sql) => sql`SELECT FROM cache_changes WHERE key = ${String(oldPost)}`)
+      assert.isNotEmpty(yield* west.run(logged), "fronts learn that the post has a bookmark")
       assert.deepEqual(yield* listed(ann), [{ title: "Friends", account: friend.id }])
       for (const circle of circles) {
         assert.deepEqual(yield* listed(circle.friend), [{ title: "Friends", account: ann.id }])

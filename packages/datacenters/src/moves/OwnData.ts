@@ -62,13 +62,14 @@ const profile: Table = {
   write: `UPDATE accounts SET (${profileColumns}) = (SELECT ${profileColumns} FROM ${rowsOf("accounts")}) WHERE id = $1`
 }
 
-/** A bookmark may arrive before its post does. */
+/** A bookmark may arrive before its post does. Fronts look up no viewer state for a post that they know as untouched. */
 const bookmarks: Table = {
   read: plain("bookmarks", "id", ["post_id"]).read,
   write: `
     WITH made AS (${plain("bookmarks", "id", ["post_id"]).write} RETURNING post_id)
     INSERT INTO post_counts AS c (post_id, bookmarks) SELECT post_id, 1 FROM made ORDER BY post_id
-    ON CONFLICT (post_id) DO UPDATE SET bookmarks = c.bookmarks + 1`
+    ON CONFLICT (post_id) DO UPDATE SET bookmarks = c.bookmarks + 1
+    RETURNING log_cache_change('post', c.post_id::text)::text`
 }
 
 /** The ids that apps gave the account's posts. Other request keys last only a day. */

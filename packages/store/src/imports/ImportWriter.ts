@@ -78,7 +78,7 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
   const [propose, proposeAccount] = [PastIds.make(machine, first), PastIds.makeUnordered(machine, first)]
 
   /** Runs writes in a transaction, together with the progress that servers watch. */
-  const commit = <A>(writes: Write<A, never>, countOf: (written: A) => number) => {
+  const commit = <A, Failure = never>(writes: Write<A, Failure>, countOf: (written: A) => number) => {
     const key = `app ${app.id}`
     const advance = Effect.flatMap(
       BulkImport.importProgress(key),
@@ -102,7 +102,7 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
         const lost = accounts.filter(({ id }) => !ours.has(id)).map(({ username }) => username)
         return lost.length === 0 ? ImportWrites.adopt(sql, app, accounts) : Effect.fail(namesTaken(lost))
       }
-      yield* createAccounts(accounts, (create) => withoutWebhooks(sql, Effect.tap(create, adopt)))
+      yield* createAccounts(accounts, (create) => commit(Effect.tap(create, adopt), (made) => made.length))
       return accounts.length
     }),
     follows: (edges) =>
