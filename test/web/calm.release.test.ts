@@ -7,7 +7,6 @@ import { appTokenOf, makeCall, password } from "./Seed.ts"
 import { arriveInHome, callAs, postWith, soon, until, useSite, visitAs } from "./Site.ts"
 
 const site = useSite()
-const test = (name, story) => it(name, story, 120_000)
 
 const post = async (name, status, more = {}) => (await callAs(site(), name, "POST", "statuses", { status, ...more })).id
 const callX = (name, method, path, body?) =>
@@ -17,7 +16,7 @@ const shows = (page: Page, selector, texts) =>
 const styleOf = (page: Page, selector, property, pseudo = "") =>
   page.evaluate(`getComputedStyle(document.querySelector("${selector}"), "${pseudo}").${property}`)
 
-test("forced colours show a switch and its state", async () => {
+it("forced colours show a switch and its state", async () => {
   const { close, page } = await visitAs(site(), "ada", "/settings/privacy", { forcedColors: "active" })
   const switches = [".switch input:checked", ".switch input:not(:checked)"]
   for (const one of switches) await page.locator(one).first().waitFor()
@@ -27,9 +26,9 @@ test("forced colours show a switch and its state", async () => {
   assert.notStrictEqual(tracks[0], tracks[1])
   for (const i of [0, 1]) assert.notStrictEqual(tracks[i], knobs[i])
   await close()
-})
+}, 120_000)
 
-test("at 400 % zoom, most of a chat is its messages", async () => {
+it("at 400 % zoom, most of a chat is its messages", async () => {
   const { close, page } = await visitAs(site(), "ada", "/conversations/@lena", {
     viewport: { width: 320, height: 256 }
   })
@@ -38,14 +37,14 @@ test("at 400 % zoom, most of a chat is its messages", async () => {
   await press(page, "Back")
   await page.locator(".menu").waitFor()
   await close()
-})
+}, 120_000)
 
-test("after a deletion, the focus is on the neighbouring post or message", async () => {
+it("after a deletion, the focus is on the neighbouring post or message", async () => {
   for (const text of ["Stays", "Goes"]) {
     await post("sam", text)
     await post("sam", `@ada ${text} too`, { visibility: "direct" })
   }
-  const { close, page } = await visitAs(site(), "sam", "/about")
+  const { close, page, problems } = await visitAs(site(), "sam", "/about")
   await page.addInitScript("navigator.setAppBadge = async () => { window.hasExtras = true }")
   for (const path of ["/conversations/@ada", "/@sam"]) {
     await page.goto(path)
@@ -55,10 +54,24 @@ test("after a deletion, the focus is on the neighbouring post or message", async
     await confirm(page, "Delete")
     await page.locator("article:focus", { hasText: "Stays" }).waitFor()
   }
+  assert.isEmpty(problems)
   await close()
-})
+}, 120_000)
 
-test("a reply names its parent's author once, and a message all its recipients", async () => {
+it("the focus does not hop from post to post while a list unloads them", async () => {
+  for (let n = 0; n < 20; n++) await post("marta", `Note ${n}${"\n.".repeat(8)}`)
+  const { close, page, problems } = await visitAs(site(), "sam", "/about")
+  await page.addInitScript("navigator.setAppBadge = async () => { window.hasExtras = true }")
+  await page.goto("/@marta")
+  await until(page, "window.hasExtras")
+  await postWith(page, "Note 19").focus()
+  await page.evaluate("scrollTo(0, 2500)")
+  await page.locator("main:focus").waitFor()
+  assert.isEmpty(problems)
+  await close()
+}, 120_000)
+
+it("a reply names its parent's author once, and a message all its recipients", async () => {
   const id = await post("noor", "Tea or coffee?")
   const reply = await post("omar", "@noor @ada Coffee", { in_reply_to_id: id })
   await post("marta", "@noor Tea", { in_reply_to_id: id, visibility: "direct" })
@@ -72,9 +85,9 @@ test("a reply names its parent's author once, and a message all its recipients",
   await page.goto(`/@omar/${reply}`)
   await shows(page, ".post-text", ["@noor @ada Coffee"])
   await close()
-})
+}, 120_000)
 
-test("an opened post has its likes in one row", async () => {
+it("an opened post has its likes in one row", async () => {
   const id = await post("ada", "A heron")
   await callX("lena", "PUT", `statuses/${id}/reaction`, { emoji: "👀" })
   const { close, page } = await visitAs(site(), "ada", `/@ada/${id}`)
@@ -86,9 +99,9 @@ test("an opened post has its likes in one row", async () => {
   assert.strictEqual(chip.y, link.y)
   await shows(page, ".action-like", [""])
   await close()
-})
+}, 120_000)
 
-test("a phone's bar has five items, and leads to groups and Explore", async () => {
+it("a phone's bar has five items, and leads to groups and Explore", async () => {
   const { id } = await callX("ada", "POST", "groups", { username: "choir", visibility: "public" })
   await callX("marta", "POST", `groups/${id}/join`)
   await arriveInHome(site(), "marta", [await post("ada", "We sing at six", { group_id: id })])
@@ -103,9 +116,9 @@ test("a phone's bar has five items, and leads to groups and Explore", async () =
   await choose(page, "Groups 1")
   await page.locator(".group-row").waitFor()
   await close()
-})
+}, 120_000)
 
-test("Write keeps its colour while new posts wait", async () => {
+it("Write keeps its colour while new posts wait", async () => {
   const { close, page } = await visitAs(site(), "kenji", "/", phone)
   await postWith(page, "").first().waitFor()
   const before = await styleOf(page, ".menu-write", "backgroundColor")
@@ -113,9 +126,9 @@ test("Write keeps its colour while new posts wait", async () => {
   await page.locator(".new-posts button").waitFor()
   assert.strictEqual(await styleOf(page, ".menu-write", "backgroundColor"), before)
   await close()
-})
+}, 120_000)
 
-test("suggestions are short, and not beside settings or messages", async () => {
+it("suggestions are short, and not beside settings or messages", async () => {
   const { close, page } = await visitAs(site(), "sam", "/about")
   const suggestions = page.locator(".aside .who-to-follow")
   for (const name of ["Settings", /^Messages/]) {
@@ -126,31 +139,33 @@ test("suggestions are short, and not beside settings or messages", async () => {
     await suggestions.waitFor({ state: "detached" })
   }
   await close()
-})
+}, 120_000)
 
-test("a stranger learns of a safety mode's refusal before writing", async () => {
+it("a stranger learns of a safety mode's refusal before writing", async () => {
   const id = await post("kenji", "An opinion")
   await callX("kenji", "PUT", "safety_mode", { duration: "day" })
-  const { close, page } = await visitAs(site(), "sam", `/@kenji/${id}`)
+  const { close, page, problems } = await visitAs(site(), "sam", `/@kenji/${id}`)
   await audienceIs(page, "You can’t reply to this post right now.")
   for (const [field, verb] of [["reply", "reply to"], ["quote", "quote"]]) {
     await page.goto(`/write?${field}=${id}`)
     await sees(page, `You can’t ${verb} this post right now.`)
   }
+  assert.isEmpty(problems)
   await close()
-})
+}, 120_000)
 
-test("the bell shows a safety mode from another device, until it is turned off", async () => {
+it("the bell shows a safety mode from another device, until it is turned off", async () => {
   await callX("omar", "PUT", "safety_mode", { duration: "day" })
-  const { close, page } = await visitAs(site(), "omar", "/")
+  const { close, page, problems } = await visitAs(site(), "omar", "/")
   const mark = page.locator(".menu").getByRole("img", { name: "Safety mode is on until" })
   await mark.click()
   await press(page, "Turn off")
   await mark.waitFor({ state: "detached" })
+  assert.isEmpty(problems)
   await close()
-})
+}, 120_000)
 
-test("message requests belong to Messages, are counted exactly, and lack the reader's name", async () => {
+it("message requests belong to Messages, are counted exactly, and lack the reader's name", async () => {
   await callX("lena", "PUT", "safety_mode", { duration: "day" })
   const call = makeCall(site().url)
   const app = await appTokenOf(call)
@@ -160,12 +175,13 @@ test("message requests belong to Messages, are counted exactly, and lack the rea
     await call("POST", "/api/v1/statuses", token, { status: `@lena Question ${n}`, visibility: "direct" })
   }
   for (let n = 1; n <= 20; n++) await ask(n)
-  const { close, page } = await visitAs(site(), "lena", "/conversations")
+  const { close, page, problems } = await visitAs(site(), "lena", "/conversations")
   await shows(page, ".line-link", ["Requests (20)"])
   await ask(21)
   await page.reload()
   await follow(page, "Requests (20+)")
   await page.getByText("Question 21", { exact: true }).waitFor()
   await shows(page, ".menu [aria-current]", ["Messages"])
+  assert.isEmpty(problems)
   await close()
-})
+}, 120_000)

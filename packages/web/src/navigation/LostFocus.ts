@@ -13,7 +13,7 @@ interface Position {
 /** The positions of an element and its ancestors below `main`, from the inside out. */
 const positionsOf = (element: Element, main: Element): ReadonlyArray<Position> =>
   element === main ? [] : [
-    { element, neighbours: [element.nextElementSibling, element.previousElementSibling, element.parentElement] },
+    { element, neighbours: [element.nextElementSibling, element.previousElementSibling] },
     ...positionsOf(element.parentElement!, main)
   ]
 
@@ -48,7 +48,10 @@ export const catchLostFocus = (main: HTMLElement): () => void => {
     if (removed === undefined || document.activeElement !== document.body || document.querySelector(overlays)) return
     const near = removed.neighbours.find((one) => one instanceof HTMLElement && !isControl(one) && isOnScreen(one))
     const post = [...near?.querySelectorAll(".post") ?? []].find(isOnScreen)
-    focus((post ?? near ?? main) as HTMLElement)
+    const around = positions.find(({ element }) =>
+      element.isConnected && !isControl(element) && isOnScreen(element) && element.clientHeight < innerHeight
+    )
+    focus((post ?? near ?? around?.element ?? main) as HTMLElement)
   })
   note()
   document.addEventListener("focusin", note)
