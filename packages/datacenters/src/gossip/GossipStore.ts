@@ -4,7 +4,7 @@
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { removeVotes } from "@rookery/store/internal/accounts/AccountRemoval"
-import { int8s, operation, operations, type Sql, storable, texts } from "@rookery/store/internal/db/Statement"
+import { int8s, operations, type Sql, storable } from "@rookery/store/internal/db/Statement"
 import type { Vote } from "@rookery/store/internal/polls/PollStore"
 import { removeReposts } from "@rookery/store/internal/posts/PostChanges"
 import { Context, Effect, Layer } from "effect"
@@ -13,7 +13,6 @@ import type { Datacenters } from "../Datacenters.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import { apply } from "../postgres/Apply.ts"
 import { ballotsOf, renewPolls, saveVotes } from "../postgres/ApplyPolls.ts"
-import * as MachineNumbers from "../postgres/MachineNumbers.ts"
 import * as Outgoing from "../postgres/Outgoing.ts"
 import * as Repair from "../postgres/Repair.ts"
 import { addTexts, postsWithoutText } from "../postgres/SearchRemoteText.ts"
@@ -22,6 +21,7 @@ import * as Tombstones from "../postgres/Tombstones.ts"
 import type { PostContent } from "../posts/PostContent.ts"
 import * as LocalInterests from "../rows/LocalInterests.ts"
 import * as Retention from "../rows/Retention.ts"
+import { enableOn } from "./Enable.ts"
 import {
   type AppliedChanges,
   type CountedVote,
@@ -57,14 +57,6 @@ const placeholders = (sql: SqlClient.SqlClient, after: AccountId | undefined, li
       SELECT id FROM accounts WHERE remote AND NOT gone AND left(username_key, 1) = '#' AND gossip_version = 0
         AND id > ${after ?? 0n} ORDER BY id LIMIT ${limit}`,
     (rows) => rows.map((row) => row.id)
-  )
-
-const enableOn = (sql: SqlClient.SqlClient, datacenters: Datacenters) =>
-  operation(
-    "GossipStore.enable",
-    Effect.asVoid(
-      sql`SELECT gossip_enable(${texts(datacenters.names)}, ${MachineNumbers.argumentsOf(sql, datacenters)})`
-    )
   )
 
 /** Same as `GossipStore.enable`, for the migration command. */

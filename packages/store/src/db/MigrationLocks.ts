@@ -33,6 +33,12 @@ interface Table {
   readonly name: string
 }
 
+interface Locks {
+  readonly mode: "SHARE UPDATE EXCLUSIVE" | "SHARE ROW EXCLUSIVE" | "ACCESS EXCLUSIVE"
+  /** Locks only these tables, without their partitions. */
+  readonly only?: ReadonlyArray<string>
+}
+
 /** Runners must go on renewing their shards. Tables of other owners are an operator's own. */
 const ourTables = `
   SELECT oid::text, relname::text AS name FROM (${allTables} AND pg_has_role(relowner, 'USAGE')) t
@@ -42,7 +48,7 @@ const ourTables = `
 const tryAll = Effect.fnUntraced(function*(
   sql: SqlClient.SqlClient,
   tables: ReadonlyArray<Table>,
-  mode: string,
+  { mode, only }: Locks,
   [firstMillis, furtherMillis]: readonly [number, number]
 ) {
   yield* sql.unsafe(`
@@ -50,7 +56,7 @@ const tryAll = Effect.fnUntraced(function*(
       SET LOCAL rookery.busy_table = '';
       SET LOCAL lock_timeout = ${firstMillis};
       FOREACH one IN ARRAY '{${tables.map(({ oid }) => oid).join()}}'::oid[] LOOP
-        EXECUTE format('LOCK TABLE %s IN ${mode} MODE', one);
+        EXECUTE format('LOCK TABLE ${only === undefined ? "" : "ONLY"} %s IN ${mode} MODE', one);
         SET LOCAL lock_timeout = ${furtherMillis};
       END LOOP;
       SET LOCAL lock_timeout = ${patientMillis};
@@ -65,26 +71,29 @@ const tryAll = Effect.fnUntraced(function*(
  * A table that was busy goes to the front, where waiting is safe since nothing else is held yet. So the tables that
  * requests lock first soon come first, and new requests wait there without holding others.
  */
-const lockAgainstRequests = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, tables: ReadonlyArray<Table>) {
+const lockAgainstRequests = Effect.fnUntraced(function*(
+  sql: SqlClient.SqlClient,
+  tables: ReadonlyArray<Table>,
+  locks: Locks
+) {
   for (let order = tables, attempt = 1;; attempt++) {
-    const busy: Table | undefined = yield* tryAll(sql, order, "ACCESS EXCLUSIVE", [
-      firstTableMillis,
-      furtherTableMillis
-    ])
+    const busy: Table | undefined = yield* tryAll(sql, order, locks, [firstTableMillis, furtherTableMillis])
     if (busy === undefined || busy === order[0] || attempt === attempts.max) return busy
     order = [busy, ...order.filter((table) => table !== busy)]
     yield* Effect.sleep(attempts.pause)
   }
 })
 
-/** Locks all tables for the transaction. It first stops their maintenance, by a lock that requests do not notice. */
+/** Locks the tables for the transaction. It first stops their maintenance, by a lock that requests do not notice. */
 export const lockTables = (
-  sql: SqlClient.SqlClient
+  sql: SqlClient.SqlClient,
+  locks: Locks = { mode: "ACCESS EXCLUSIVE" }
 ): Effect.Effect<void, SqlError.SqlError | Migrator.MigrationError> =>
   Effect.gen(function*() {
-    const tables = yield* sql.unsafe<Table>(ourTables)
-    const busy = (yield* tryAll(sql, tables, "SHARE UPDATE EXCLUSIVE", [patientMillis, patientMillis])) ??
-      (yield* lockAgainstRequests(sql, tables))
+    const tables = (yield* sql.unsafe<Table>(ourTables)).filter(({ name }) => locks.only?.includes(name) ?? true)
+    const againstMaintenance: Locks = { ...locks, mode: "SHARE UPDATE EXCLUSIVE" }
+    const busy = (yield* tryAll(sql, tables, againstMaintenance, [patientMillis, patientMillis])) ??
+      (yield* lockAgainstRequests(sql, tables, locks))
     if (busy === undefined) return
     const lock = `${busy.oid} IN (relation, (SELECT inhparent FROM pg_inherits WHERE inhrelid = relation LIMIT 1))`
     const cause = new TableBusy(`the table ${busy.name} is used by ${yield* holdersOf(sql, lock)}`)
