@@ -211,10 +211,12 @@ const conversations = (sql: SqlClient.SqlClient, id: AccountId): Step =>
   Effect.map(
     sql`
       WITH part AS MATERIALIZED (
-        SELECT t.conversation, t.post_id FROM conversation_posts t JOIN conversations c ON c.id = t.conversation
+        SELECT t.place FROM conversations c, LATERAL (
+          SELECT ctid AS place FROM conversation_posts WHERE conversation = ANY(ARRAY[c.id])
+          ORDER BY conversation, post_id LIMIT ${rowsPerStep}) t
         WHERE c.account = ${id} LIMIT ${rowsPerStep}
       )
-      DELETE FROM conversation_posts t USING part WHERE t.conversation = part.conversation AND t.post_id = part.post_id RETURNING 1`,
+      DELETE FROM conversation_posts WHERE ctid = ANY(ARRAY(TABLE part)) RETURNING 1`,
     (rows) => rows.length
   )
 

@@ -6,6 +6,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as Claims from "../db/Claims.ts"
+import { hasRow } from "../db/Lookups.ts"
 
 export interface GroupJoin {
   readonly account: AccountId
@@ -18,7 +19,7 @@ export interface GroupJoin {
  * maker still moderates it or is of the staff. An ended join link also keeps out the accounts that are still pending.
  */
 export const admitsTo = (group: string): string => `(NOT (i.revoked AND i.group_id IS NOT NULL)
-  AND NOT EXISTS (SELECT FROM accounts WHERE id = ${group} AND (disabled_at IS NOT NULL OR gone))
+  AND NOT ${hasRow("accounts", `id = ${group} AND (disabled_at IS NOT NULL OR gone)`)}
   AND (EXISTS (SELECT FROM account_roles WHERE account = i.account)
     OR EXISTS (SELECT FROM group_roles WHERE group_id = ${group} AND account = i.account)))`
 

@@ -5,6 +5,7 @@ import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import * as Invisible from "@rookery/domain/internal/text/Invisible"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
+import { hasRow } from "../db/Lookups.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operation, type Sql, storable, type Stored, texts } from "../db/Statement.ts"
 import { admitsTo } from "../groups/GroupJoins.ts"
@@ -94,9 +95,7 @@ const invitations = `
       WHEN i.revoked THEN 'revoked' WHEN c.uses >= i.max_uses OR addressee.is_settled THEN 'used_up'
       WHEN i.expires_at <= now() THEN 'expired'
       WHEN a.disabled_at IS NOT NULL OR ${isLockedOut("i.account")} THEN 'suspended'
-      WHEN i.group_id IS NOT NULL AND NOT (EXISTS (SELECT FROM accounts WHERE id = i.group_id) AND ${
-        admitsTo("i.group_id")
-      })
+      WHEN i.group_id IS NOT NULL AND NOT (${hasRow("accounts", "id = i.group_id")} AND ${admitsTo("i.group_id")})
       THEN 'suspended' ELSE 'valid' END AS state,
     CASE WHEN p.invitation IS NOT NULL
       THEN jsonb_build_object('email', p.email, 'name', p.name, 'isMailed', p.is_mailed,
