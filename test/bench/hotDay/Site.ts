@@ -33,7 +33,8 @@ const keepStatistics = `
 export const load = Effect.fnUntraced(function*(folder: string, { followers, statistics }: Plan) {
   const { url } = yield* EmbeddedPostgres.start({ folder: join(folder, "postgres"), settings: whileLoading })
   yield* Effect.provide(migrate, Client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery bench" }))
-  const [names, sql] = [yield* HotData.load(url, usualSizes(followers), statistics), yield* connect(url)]
+  const names = yield* HotData.load(url, usualSizes(followers), statistics, "autovacuum")
+  const sql = yield* connect(url)
   // `Server.start` waits for the home timeline of this token.
   yield* insertTokens(sql, BigInt64Array.of(BigInt(names.cast.friend.id)), tokenOf)
   if (statistics !== "fresh") {

@@ -11,6 +11,7 @@ import { Array as Arrays, Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { hash } from "node:crypto"
 import { shardOf } from "../databases/AccountShard.ts"
+import * as Autovacuum from "../databases/Autovacuum.ts"
 import * as Counters from "./Counters.ts"
 import * as Names from "./Names.ts"
 import * as Story from "./Story.ts"
@@ -21,6 +22,9 @@ import * as Story from "./Story.ts"
  */
 export const statistics = ["fresh", "stale", "skewed"] as const
 export type Statistics = typeof statistics[number]
+
+/** What made the statistics. A restore also analyzes the tables that autovacuum leaves out. */
+type Source = "autovacuum" | "restore"
 
 const scopes = "read write follow push admin:read admin:write"
 
@@ -65,7 +69,7 @@ export const addRows = (
   ]))
 }
 
-const fill = Effect.fnUntraced(function*(names: Names.Names, known: Statistics | "none") {
+const fill = Effect.fnUntraced(function*(names: Names.Names, known: Statistics | "none", source: Source) {
   const sql = yield* SqlClient.SqlClient
   const ordinary = addRows(sql, Arrays.makeBy(Names.bystanders, names.bystander), Story.ordinaryDay(names))
   const hot = addRows(
@@ -73,7 +77,7 @@ const fill = Effect.fnUntraced(function*(names: Names.Names, known: Statistics |
     [...Object.values(names.cast), ...Arrays.makeBy(names.sizes.followers, names.fan)],
     Story.hotDay(names)
   )
-  const analyze = sql`VACUUM (ANALYZE)`
+  const analyze = source === "autovacuum" ? Autovacuum.withHousekeeping(sql) : Effect.asVoid(sql`VACUUM (ANALYZE)`)
 
   const orders = {
     fresh: [ordinary, hot, analyze],
@@ -89,8 +93,13 @@ const fill = Effect.fnUntraced(function*(names: Names.Names, known: Statistics |
 })
 
 /** Fills a migrated, empty database on which no server runs yet. It needs a superuser. */
-export const load = (databaseUrl: string, sizes: Names.Sizes, known: Statistics | "none" = "fresh") =>
+export const load = (
+  databaseUrl: string,
+  sizes: Names.Sizes,
+  known: Statistics | "none" = "fresh",
+  source: Source = "restore"
+) =>
   Effect.provide(
-    Effect.suspend(() => fill(Names.make(sizes, Date.now()), known)),
+    Effect.suspend(() => fill(Names.make(sizes, Date.now()), known, source)),
     Client.operatorLayer({ url: Redacted.make(databaseUrl), applicationName: "hot data" })
   )
