@@ -72,7 +72,8 @@ it.live.runIf(process.platform === "linux")(
       for (const [step, buffers] of old.buffers) {
         assert.isAtMost(buffers, fullerPages.includes(step) ? 600 : Math.max(100, 3 * young.buffers.get(step)), step)
       }
-      assert.isBelow(old.megabytes, 3.5 * young.megabytes)
+      // The cached catalogue of the partitions alone nearly doubles a connection. Plans of everyday statements add the rest.
+      assert.isBelow(old.megabytes, 3.3 * young.megabytes)
     }),
   900_000
 )
