@@ -1,6 +1,8 @@
 /** Keys of the browser's local storage. This file has no imports, since `boot.ts` must stay small. */
 
 export const accountsKey = "rookery-accounts"
+/** In the session storage, which belongs to one tab. */
+export const tabAccountKey = "rookery-tab-account"
 export const themeKey = "rookery-theme"
 export const textSizeKey = "rookery-text-size"
 export const motionKey = "rookery-motion"

@@ -1,8 +1,8 @@
-/** The accounts that are logged in with this browser, in its local storage. All tabs share them. */
+/** The accounts that are logged in with this browser, in its local storage. Each tab uses one of them. */
 import { useSyncExternalStore } from "react"
 import type { Account } from "../api/Api.ts"
 import { deleteCopies } from "../offline/Copies.ts"
-import { accountsKey } from "../StorageKeys.ts"
+import { accountsKey, tabAccountKey } from "../StorageKeys.ts"
 import { forgetPlace } from "../timelines/Place.ts"
 
 export interface SignedIn {
@@ -15,7 +15,7 @@ export interface SignedIn {
 
 interface Stored {
   readonly accounts: ReadonlyArray<SignedIn>
-  /** The id of the account that this browser uses now. */
+  /** The id of the account in use. In the storage, it is the account with which a new tab starts. */
   readonly current: string | undefined
 }
 
@@ -43,25 +43,51 @@ const current = (): Stored => {
   return stored
 }
 
+/** It stays after a logout in another tab, so that an open form never passes to another account. */
+let tabAccount: string | undefined
+
+const setTabAccount = (id: string | undefined): void => {
+  if (id === tabAccount) return
+  tabAccount = id
+  // Node has no session storage.
+  globalThis.sessionStorage?.setItem(tabAccountKey, id ?? "")
+}
+
+let ofTab = none
+
+/** Returns the same object until the storage or this tab's account changes. */
+const currentOfTab = (): Stored => {
+  const { accounts, current: lastUsed } = current()
+  if (tabAccount === undefined) {
+    const beforeReload = globalThis.sessionStorage?.getItem(tabAccountKey) ?? ""
+    setTabAccount(has(beforeReload) ? beforeReload : lastUsed)
+  }
+  if (ofTab.accounts !== accounts || ofTab.current !== tabAccount) ofTab = { accounts, current: tabAccount }
+  return ofTab
+}
+
 const listeners = new Set<() => void>()
 
-const write = (next: Stored): void => {
-  localStorage.setItem(accountsKey, JSON.stringify(next))
+const notify = (): void => {
   for (const listener of listeners) listener()
 }
 
+const write = (next: Stored): void => {
+  localStorage.setItem(accountsKey, JSON.stringify(next))
+  notify()
+}
+
+/** React renders between two listeners of an event. With only one, no component outlives its account. */
 const subscribe = (listener: () => void): () => void => {
   listeners.add(listener)
-  window.addEventListener("storage", listener)
-  return () => {
-    listeners.delete(listener)
-    window.removeEventListener("storage", listener)
-  }
+  window.addEventListener("storage", notify)
+  return () => void listeners.delete(listener)
 }
 
 /** Adds an account, or replaces its token, and switches to it. */
 export const add = (account: Account, token: string): void => {
   const { acct, avatar, displayName, id } = account
+  setTabAccount(id)
   write({
     accounts: [...current().accounts.filter((one) => one.id !== id), { id, acct, displayName, avatar, token }],
     current: id
@@ -91,18 +117,21 @@ export const isSignedIn = ({ token }: SignedIn): boolean => current().accounts.s
 
 /** Ignores an account that has logged out, such as that of an old push notification. */
 export const switchTo = (id: string): void => {
-  if (has(id)) write({ ...current(), current: id })
+  if (!has(id)) return
+  setTabAccount(id)
+  write({ ...current(), current: id })
 }
 
-/** Forgets an account and what it has read. If it was in use, the first of the others follows. */
+/** Forgets an account and what it has read. If this tab used it, the first of the others follows. */
 export const remove = (id: string): void => {
   const accounts = current().accounts.filter((one) => one.id !== id)
+  if (tabAccount === id) setTabAccount(accounts[0]?.id)
   write({ accounts, current: current().current === id ? accounts[0]?.id : current().current })
   forgetPlace(id)
   void deleteCopies()
 }
 
-export const useAccounts = (): Stored => useSyncExternalStore(subscribe, current, () => none)
+export const useAccounts = (): Stored => useSyncExternalStore(subscribe, currentOfTab, () => none)
 
 const inUse = ({ accounts, current: id }: Stored): SignedIn | undefined => accounts.find((one) => one.id === id)
 
@@ -110,4 +139,4 @@ const inUse = ({ accounts, current: id }: Stored): SignedIn | undefined => accou
 export const useMe = (): SignedIn | undefined => inUse(useAccounts())
 
 /** The same outside of components. */
-export const currentAccount = (): SignedIn | undefined => inUse(current())
+export const currentAccount = (): SignedIn | undefined => inUse(currentOfTab())
