@@ -4,6 +4,7 @@ import type { Api } from "../src/api/Api.ts"
 import * as Live from "../src/timelines/CatchUp.ts"
 
 export * from "../src/timelines/CatchUp.ts"
+export * from "../src/timelines/OwnPosts.ts"
 
 /** @public Returns whether it worked. */
 export const catchUpWithOpening = (api: Api, queries: QueryClient): Promise<boolean> =>

@@ -13,7 +13,7 @@ export type Change = (post: Post) => Post | undefined
 type Timeline = InfiniteData<Page<Post>>
 
 /** Everything that queries with a key `["posts", …]` hold. */
-type Holder = Post | Array<Post> | Thread | SearchResults | Timeline | { readonly items: Array<Post> }
+export type Holder = Post | Array<Post> | Thread | SearchResults | Timeline | { readonly items: Array<Post> }
 
 type Matches = (post: Post) => boolean
 

@@ -98,7 +98,7 @@ export const countAll = async (api: Api, limit: number): Promise<number> =>
   (await api.v2.notifications.unreadCount.fetch({ ...everyKind, limit })).count
 
 /** To the API, a line of a chat is a mention like any other. */
-const countUnread = async (api: Api, queries: QueryClient): Promise<number> => {
+export const countUnread = async (api: Api, queries: QueryClient): Promise<number> => {
   const all = await countAll(api, countMax)
   const { length } = all === 0 ? [] : await readChatLines(api, queries)
   return Math.max(0, (all === countMax && length > 0 ? await countAll(api, countMax + length) : all) - length)

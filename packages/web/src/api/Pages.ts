@@ -1,4 +1,6 @@
 /** Reads lists page by page. The `Link` header of a page says where the next one begins. */
+import { copyHeader } from "../offline/Health.ts"
+import { gap } from "../streaming/Gaps.ts"
 
 /** A method of the API that returns a list, in its `$raw` form. */
 type ReadList<T> = (
@@ -44,6 +46,10 @@ export const nextOf = (link: string | null): Cursor | undefined => {
 /** Reads one page. The first page has no cursor. */
 export const readPage = async <T>(list: ReadList<T>, cursor: Cursor | undefined, limit = 20): Promise<Page<T>> => {
   const { data, headers } = await list({ limit, ...cursor })
+  if (headers.has(copyHeader)) {
+    gap.isOpen = true
+    gap.onCopy?.(Number(headers.get(copyHeader)) || 0)
+  }
   const next = nextOf(headers.get("link"))
   // A page can be empty because the viewer may see nobody on it. The list goes on if its cursor does.
   return {

@@ -112,7 +112,7 @@ export const postQuery = (api: Api, id: string) =>
   queryOptions({ queryKey: ["posts", "one", id], queryFn: () => api.v1.statuses.$select(id).fetch() })
 
 /** Replies in one page. A short one has room for the leading ones. All that are loaded are in the document. */
-const repliesPageSizes = { short: 60, usual: 200 }
+export const repliesPageSizes = { short: 60, usual: 200 }
 
 /** Which replies a page of a thread lacks. */
 interface Gaps {
@@ -120,7 +120,7 @@ interface Gaps {
   readonly hasHiddenReplies?: true
 }
 
-const readThread = async (api: Api, id: string, pageSize: number, params: Cursor) => {
+export const readThread = async (api: Api, id: string, pageSize: number, params: Cursor) => {
   const answer = await api.v1.statuses.$select(id).context.fetch.$raw({ pageSize, ...params } as never)
   const thread: Thread & MayBePartial & Gaps = await readObject(Promise.resolve(answer))
   return { ...thread, next: nextOf(answer.headers.get("link")) }

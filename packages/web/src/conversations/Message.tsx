@@ -1,6 +1,6 @@
 /** One message in a chat. */
 import { useQuery } from "@tanstack/react-query"
-import { lazy, type ReactNode } from "react"
+import { lazy, type ReactNode, useCallback } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { postQuery } from "../api/Queries.ts"
@@ -14,6 +14,7 @@ import { directionOfHtml } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { Content } from "../posts/PostView.tsx"
 import { withoutQuoteLink } from "../quotes/Quoted.ts"
+import { track } from "../reactions/OnScreen.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
 import { withoutAddress } from "./Chats.ts"
@@ -55,6 +56,7 @@ export const Message = ({ before, isInGroup, isParentShown, post }: MessageProps
   const startsTurn = isAfterPause || before.account.id !== account.id
   // A message of nothing but names would be empty.
   const content = withoutAddress(withoutQuoteLink(post.content)) || (mediaAttachments.length > 0 ? "" : post.content)
+  const trackPost = useCallback((element: HTMLElement) => track(element, post.id), [post.id])
   return (
     <>
       {isAfterPause && (
@@ -63,6 +65,7 @@ export const Message = ({ before, isInGroup, isParentShown, post }: MessageProps
         </p>
       )}
       <article
+        ref={trackPost}
         className={`chat-message${isOwn ? " chat-own" : ""}${startsTurn ? " chat-turn" : ""}`}
         aria-label={nameOf(account)}
       >

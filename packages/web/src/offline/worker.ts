@@ -4,7 +4,7 @@
  * app then starts, and shows what was loaded. It answers from the network whenever it can.
  */
 import { handlePush } from "../push/PushEvents.ts"
-import { healthPath, outageChannel } from "./Health.ts"
+import { copyHeader, healthPath, outageChannel } from "./Health.ts"
 import { isOfApp } from "./ServerPaths.ts"
 import { makeStalls } from "./Stalls.ts"
 import { caches, copyOf, keyOf, store, updateCopy } from "./WorkerCaches.ts"
@@ -69,6 +69,12 @@ const withoutCopy = async (request: Request, path: string): Promise<Response> =>
   return answer ?? Response.error()
 }
 
+const markCopy = (copy: Response, refusal: Response): Response => {
+  const marked = new Response(copy.body, copy)
+  marked.headers.set(copyHeader, refusal.headers.get("retry-after")!)
+  return marked
+}
+
 /** Returns the server's response. Without one, returns the stored copy, unless the request forbids that. */
 const answerOrCopy = async (event: FetchEvent, path: string): Promise<Response> => {
   const { request } = event
@@ -78,7 +84,7 @@ const answerOrCopy = async (event: FetchEvent, path: string): Promise<Response> 
   if (copy === undefined) return update(await withoutCopy(request, path))
   const answer = await loadInTime(event, update)
   // The app catches up with home, and says if a busy server does not let it.
-  if (hasReached(answer)) return isBusy(answer) && path === homePath ? copy : answer
+  if (hasReached(answer)) return isBusy(answer) && path === homePath ? markCopy(copy, answer) : answer
   reportOutage()
   return copy
 }

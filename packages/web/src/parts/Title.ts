@@ -1,16 +1,24 @@
-/** The title of the browser's tab, with the number of unread notifications. */
+/** The title of the browser's tab, with the number of unread notifications and chats. */
 
 let title: string | undefined
 let unread = 0
+let total: number | undefined
 
 const update = (): void => {
   // The count can arrive before the first page has loaded.
   title ??= document.title
-  document.title = unread === 0 ? title : `(${unread}) ${title}`
+  const count = total ?? unread
+  document.title = count === 0 ? title : `(${count}) ${title}`
 }
 
 export const setTitle = (text: string): void => {
   title = text
+  update()
+}
+
+/** The number with chats, which replaces that of `setUnread` while it is known. */
+export const setUnreadTotal = (count: number | undefined): void => {
+  total = count
   update()
 }
 

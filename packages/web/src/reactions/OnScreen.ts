@@ -1,4 +1,4 @@
-/** Keeps track of the posts on the screen, so that the stream reports their reactions. */
+/** Keeps track of the posts on the screen, so that the stream reports their reactions, and stale ones are read again. */
 import { watchedMax } from "@rookery/domain/internal/reactions/Reactions"
 import { watchPosts } from "../streaming/Stream.ts"
 
@@ -10,10 +10,16 @@ const shown = new Set<Element>()
 let observer: IntersectionObserver | undefined
 let timer: ReturnType<typeof setTimeout> | undefined
 
+/** The posts on the screen or near it. */
+export const shownIds = (): ReadonlySet<string> => new Set(Array.from(shown, (element) => ids.get(element)!))
+
+/** Called when posts come near the screen or leave it. */
+export const screenListeners = new Set<() => void>()
+
 const reportSoon = (): void => {
   timer ??= setTimeout(() => {
     timer = undefined
-    watchPosts([...new Set(Array.from(shown, (element) => ids.get(element)!))].slice(0, watchedMax).sort())
+    watchPosts([...shownIds()].slice(0, watchedMax).sort())
   }, pauseMillis)
 }
 
@@ -22,6 +28,7 @@ const note = (entries: ReadonlyArray<IntersectionObserverEntry>): void => {
     if (isIntersecting && target.isConnected) shown.add(target)
     else shown.delete(target)
   }
+  for (const listener of screenListeners) listener()
   reportSoon()
 }
 

@@ -1,10 +1,12 @@
 /** The parts of a member's app that the first page does not need. `App.tsx` loads them late. */
 import { type ReactNode, useLayoutEffect } from "react"
+import { useAccountForNewTabs } from "../auth/useAccountForNewTabs.ts"
 import { InstallOffer } from "../install/InstallOffer.tsx"
-import { useAppBadge } from "../install/useAppBadge.ts"
 import { useEntry } from "../navigation/History.ts"
 import { catchLostFocus } from "../navigation/LostFocus.ts"
 import { anchorScroll } from "../navigation/ScrollAnchor.ts"
+import { useUnreadTotal } from "../notifications/useUnreadTotal.ts"
+import { useRevalidation } from "../streaming/useRevalidation.ts"
 
 const PageAnchor = (): ReactNode => {
   useLayoutEffect(() => anchorScroll(document.getElementById("main")!), [])
@@ -13,8 +15,10 @@ const PageAnchor = (): ReactNode => {
 
 export const Extras = (): ReactNode => {
   const { key, path } = useEntry()
-  useAppBadge()
   useLayoutEffect(() => catchLostFocus(document.getElementById("main")!), [])
+  useAccountForNewTabs()
+  useRevalidation()
+  useUnreadTotal()
   return (
     <>
       <PageAnchor key={key} />

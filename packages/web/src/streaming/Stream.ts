@@ -40,6 +40,10 @@ interface Watcher {
 
 let watcher: Watcher | undefined
 let current: WebSocket | undefined
+let repeatCurrent: ((seconds: number) => void) | undefined
+
+/** Makes an open connection load what was missed once more, after at least this time. */
+export const catchUpLater = (seconds: number): void => repeatCurrent?.(seconds)
 
 const tellWatched = (type: "subscribe" | "unsubscribe"): void => {
   if (watcher === undefined || current?.readyState !== WebSocket.OPEN) return
@@ -112,12 +116,17 @@ export const listen = (
       `${location.origin.replace(/^http/, "ws")}/api/v1/streaming?stream=user${supported}`,
       token
     )
+    const repeat = (seconds: number | undefined, attempt = 0): void => {
+      if (socket.readyState !== WebSocket.OPEN) return
+      clearTimeout(timer)
+      timer = setTimeout(() => catchUp(attempt + 1), Backoff.millisAfter(attempt, seconds))
+    }
     const catchUp = (attempt: number): void =>
-      void loadMissed(attempt > 0).then(() => void (failures = 0), (error: unknown) => {
-        if (socket.readyState !== WebSocket.OPEN) return
-        const millis = Backoff.millisAfter(attempt, busySeconds(error) ?? waitAfter(error))
-        timer = setTimeout(() => catchUp(attempt + 1), millis)
-      })
+      void loadMissed(attempt > 0).then(
+        () => void (failures = 0),
+        (error: unknown) => repeat(busySeconds(error) ?? waitAfter(error), attempt)
+      )
+    repeatCurrent = repeat
     socket.addEventListener("open", () => {
       // Messages also come without a notification: from muted conversations, and from the person's other devices.
       socket.send(JSON.stringify({ type: "subscribe", stream: "direct" }))

@@ -21,8 +21,9 @@ import { breakMillis } from "../timelines/Away.ts"
 import { catchUp, catchUpWithStream } from "../timelines/CatchUp.ts"
 import { reopenHome } from "../timelines/Opening.ts"
 import { addWaiting } from "../timelines/Waiting.ts"
+import { gap, gapsKey } from "./Gaps.ts"
 import { makePace } from "./Pace.ts"
-import { listen } from "./Stream.ts"
+import { catchUpLater, listen } from "./Stream.ts"
 
 /** A first load that is under way would not start again, and may miss the notification. So it is cancelled first. */
 const reloadNotifications = (queries: QueryClient): void => {
@@ -99,6 +100,9 @@ const begunKey = ["live"]
 /** After so long without a connection, the app reads without it. */
 const beginMillisMax = 2_000
 
+/** A first connection that takes longer leaves a gap after the first reads. */
+const connectMillisMax = 10_000
+
 /** A server may pass its health check, and still not give home. After so long, the app says that home is old. */
 const catchUpMillisMax = 2_000
 
@@ -122,10 +126,14 @@ export const useLive = (token: string): void => {
     const begin = (): void => void queries.setQueryData(begunKey, true)
     const timer = setTimeout(begin, isOnline() && !document.hidden ? beginMillisMax : 0)
     let isStart = isOnline()
+    const startedAt = Date.now()
     /** Whether home has not caught up since the server was out of reach. */
     let hadOutage = false
     const loadMissed = (isRepeated: boolean): Promise<void> => {
       if (!isRepeated) reloadOthers()
+      isStart &&= !gap.isOpen && Date.now() - startedAt < connectMillisMax
+      if (isRepeated ? gap.isOpen : !isStart) queries.setQueryData<number>(gapsKey, (count = 0) => count + 1)
+      gap.isOpen = false
       const loading = catchUpWithStream(api, queries, isRepeated ? "repetition" : isStart ? "opening" : "reconnection")
       isStart = false
       begin()
@@ -138,6 +146,7 @@ export const useLive = (token: string): void => {
     }
     const update = (): void => {
       hadOutage ||= !isOnline()
+      isStart &&= !hadOutage && !document.hidden
       stop?.()
       stop = document.hidden || !isOnline()
         ? undefined
@@ -145,6 +154,11 @@ export const useLive = (token: string): void => {
       // The reader may have used another device during a break.
       if (stop !== undefined && Date.now() - hiddenAt >= breakMillis) reopenHome(queries)
       hiddenAt = document.hidden ? Math.min(hiddenAt, Date.now()) : Infinity
+    }
+    gap.onCopy = (seconds) => {
+      hadOutage = true
+      setBehind(queries, true)
+      catchUpLater(seconds)
     }
     update()
     const ending = new AbortController()
@@ -160,6 +174,7 @@ export const useLive = (token: string): void => {
     return () => {
       stop?.()
       clearTimeout(timer)
+      gap.onCopy = undefined
       ending.abort()
     }
   }, [queries, token])

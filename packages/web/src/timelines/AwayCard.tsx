@@ -8,6 +8,7 @@ import { pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
 import { directionOfHtml } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { textlessLabel } from "../posts/Textless.ts"
+import { track } from "../reactions/OnScreen.ts"
 import { useWords } from "../words/Words.ts"
 import { authorsOf, awayKey, type Missed, mostAnswered } from "./Away.ts"
 import { useShowWaiting } from "./NewPosts.tsx"
@@ -44,7 +45,7 @@ export const AwayCard = (): ReactNode => {
         ))}
       </ul>
       {mostAnswered(items).slice(0, postsMax).map(({ friends, post }) => (
-        <a key={post.id} className="away-post" href={pathOfPost(post)}>
+        <a key={post.id} ref={(link) => track(link!, post.id)} className="away-post" href={pathOfPost(post)}>
           <span>
             <bdi className="name">
               <Name account={post.account} />

@@ -13,7 +13,7 @@ import { useMe } from "../auth/Accounts.ts"
 import { isOnline } from "../offline/Network.ts"
 import { useWords } from "../words/Words.ts"
 import { awayKey } from "./Away.ts"
-import { catchUp } from "./CatchUp.ts"
+import { catchUp, polledKinds } from "./CatchUp.ts"
 import { useParentsOfWaiting } from "./Parents.ts"
 import { isForHome } from "./Rows.ts"
 import { addWaiting, showWaiting, useWaiting } from "./Waiting.ts"
@@ -40,8 +40,6 @@ export const useShowWaiting = (name: TimelineName): () => void => {
   }
 }
 
-/** Home and groups get live events. These timelines ask for new posts while they are on the screen. */
-const polledKinds: ReadonlySet<TimelineName["kind"]> = new Set(["list", "public", "tag"])
 const pollMillis = 60_000
 const shortPollMillis = 15_000
 

@@ -47,7 +47,7 @@ export const addWaiting = (
 
 /**
  * Compares the newest page of a timeline with what is loaded. The posts above that wait. With `isLate`, the stream has
- * been open for a while, so posts may be missing below those that it brought.
+ * been open for a while, so posts may be missing below those that it brought, or below the reader's own.
  */
 export const addNewestPage = (
   queries: QueryClient,
@@ -55,10 +55,10 @@ export const addNewestPage = (
   page: ReadonlyArray<Post>,
   isLate = false
 ): void => {
-  const top = loadedPosts(queries, name)?.[0]?.id ?? "0"
-  const fresh = page.filter(({ id }) => isNewer(id, top))
-  const reachesWaiting = !isLate && waitingOf(queries, name).items.some(({ id }) => id === fresh.at(-1)?.id)
-  addWaiting(queries, name, fresh, fresh.length === pageSizeOf(name) && !reachesWaiting)
+  const loaded = loadedPosts(queries, name) ?? []
+  const fresh = page.filter(({ id }) => isNewer(id, loaded.at(isLate ? -1 : 0)?.id ?? "0"))
+  const reachesKnown = (isLate ? loaded : waitingOf(queries, name).items).some(({ id }) => id === fresh.at(-1)?.id)
+  addWaiting(queries, name, fresh, fresh.length === pageSizeOf(name) && !reachesKnown)
 }
 
 export const clearWaiting = (queries: QueryClient, name: TimelineName): void =>
@@ -70,7 +70,7 @@ export const useWaiting = (name: TimelineName): Waiting =>
 /** Puts the waiting posts at the top of the timeline, and unloads its old end. */
 export const showWaiting = (queries: QueryClient, name: TimelineName): void => {
   const { hasGap, items } = waitingOf(queries, name)
-  const loaded = hasGap ? [] : loadedPosts(queries, name) ?? []
+  const loaded = (loadedPosts(queries, name) ?? []).filter(({ id }) => !hasGap || isNewer(id, items.at(-1)?.id ?? id))
   // The timeline may have loaded again while they waited.
   const byId = new Map([...items, ...loaded].map((post) => [post.id, post]))
   startWith(queries, name, [...byId.values()].sort(newestFirst).slice(0, postsMax))

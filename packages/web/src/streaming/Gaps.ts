@@ -1,0 +1,14 @@
+/** A gap is a time whose events the app has missed: its tab was hidden, its socket closed, or a page is a stored copy. */
+
+/** The key of a query that counts the gaps which have ended. `Revalidation.ts` follows it. */
+export const gapsKey = ["gaps"]
+
+interface Gap {
+  /** Whether a gap has begun since the app last caught up. */
+  isOpen: boolean
+  /** Gets the seconds that the server has asked to wait. */
+  onCopy?: ((seconds: number) => void) | undefined
+}
+
+/** The first reads can get a copy before anything listens. */
+export const gap: Gap = { isOpen: false }

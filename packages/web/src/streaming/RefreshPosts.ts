@@ -1,0 +1,45 @@
+/** Reads loaded posts again, and changes or removes them in every list. */
+import type { QueryClient } from "@tanstack/react-query"
+import type { Api, Post } from "../api/Api.ts"
+import { changePost, findPost, removePost } from "../api/Cache.ts"
+import { partialHeader } from "../api/Pages.ts"
+import { withFresh } from "../reactions/Likes.ts"
+import { showRules } from "../replies/Changes.ts"
+
+const viewerState: ReadonlySet<string> = new Set(["favourited", "reblogged", "bookmarked"])
+
+/** The fields that a tap or a live event has set during the request. They are newer than the response. */
+const changesSince = (before: Post | undefined, now: Post | undefined): Partial<Post> =>
+  before === undefined || now === undefined || before === now ? {} : Object.fromEntries(
+    Object.entries(now).filter(([name, value]) => viewerState.has(name) || value !== before[name as keyof Post])
+  )
+
+const show = (queries: QueryClient, post: Post): void => {
+  // Filters apply to some lists only, and only profiles know of pins.
+  const { filtered: _filtered, pinned: _pinned, ...fresh } = post
+  showRules(queries, post)
+  changePost(queries, post.id, (copy) => withFresh(copy, fresh))
+}
+
+/** Takes one request. Returns the ids that stay unknown, because their datacenter did not answer. */
+export const refreshPosts = async (
+  api: Api,
+  queries: QueryClient,
+  entries: ReadonlyArray<Post>
+): Promise<ReadonlyArray<string>> => {
+  const ids = entries.map(({ id }) => id)
+  const before = new Map(entries.map((entry) => (entry.reblog ?? entry).id).map((id) => [id, findPost(queries, id)]))
+  const { data, headers } = await api.v1.statuses.fetch.$raw({ id: ids })
+  const posts = data.map((entry) => entry.reblog ?? entry)
+    .map((post): Post => ({ ...post, ...changesSince(before.get(post.id), findPost(queries, post.id)) }))
+  const missing = ids.filter((id) => !data.some((entry) => entry.id === id))
+  const isPartial = headers.has(partialHeader)
+  // A change makes a list count as fresh, although it may still lack new posts.
+  const invalidated = queries.getQueryCache().findAll({ queryKey: ["posts"] }).filter(({ state }) =>
+    state.isInvalidated
+  )
+  for (const post of posts) show(queries, post)
+  if (!isPartial) { for (const id of missing) removePost(queries, id) }
+  for (const query of invalidated) query.invalidate()
+  return isPartial ? missing : []
+}

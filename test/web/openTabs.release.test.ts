@@ -1,0 +1,160 @@
+/** Tabs that stay open: what they show after a gap, their titles, and their accounts. */
+import { assert, it, onTestFinished } from "@effect/vitest"
+import { logIn } from "./Browser.ts"
+import { button, chooseOwn } from "./Journey.ts"
+import { follow, sees, send, textBox } from "./PageSteps.ts"
+import { arriveInHome, callAs, hasTitle, postWith, soon, until, useSite, visitAs, withWorker } from "./Site.ts"
+
+const site = useSite()
+
+const write = (name, status, more = {}) => callAs(site(), name, "POST", "statuses", { status, ...more })
+const edit = ({ id }, status) => callAs(site(), "lena", "PUT", `statuses/${id}`, { status })
+const remove = ({ id }) => callAs(site(), "lena", "DELETE", `statuses/${id}`)
+const isGone = (page, text) => page.getByText(text).filter({ visible: true }).waitFor({ state: "detached" })
+
+const open = async (name, path, options = {}) => {
+  const { close, page } = await visitAs(site(), name, path, options)
+  onTestFinished(close)
+  return page
+}
+
+const openBeside = async (page, path) => {
+  const tab = await page.context().newPage()
+  await tab.goto(path)
+  return tab
+}
+
+/** A browser without a window never hides a tab. */
+const setHidden = (page, isHidden) =>
+  page.evaluate(`
+    Object.defineProperty(document, "hidden", { value: ${isHidden}, configurable: true })
+    Object.defineProperty(document, "visibilityState", { value: "${
+      isHidden ? "hidden" : "visible"
+    }", configurable: true })
+    document.dispatchEvent(new Event("visibilitychange", { bubbles: true }))`)
+
+const requestsTo = (page, path) => {
+  const requests = []
+  page.context().on("request", (request) => new URL(request.url()).pathname === path && requests.push(request))
+  return requests
+}
+
+it("corrects home after the tab was hidden, with one more request, and keeps the reader's place", async () => {
+  const posts = []
+  for (let i = 0; i < 38; i++) posts.unshift(await write("lena", `Plan ${37 - i}: meet at 8`))
+  await arriveInHome(site(), "kenji", [posts[0].id])
+  const page = await open("kenji", "/", { viewport: { width: 390, height: 700 } })
+  const reading = postWith(page, "Plan 5:")
+  await reading.evaluate((post) => scrollBy(0, post.getBoundingClientRect().top - 60))
+  await setHidden(page, true)
+  await Promise.all([remove(posts[3]), remove(posts[7]), edit(posts[6], "Meet at 9"), edit(posts[35], "Meet at 10")])
+  const { y } = await reading.boundingBox()
+  const batches = requestsTo(page, "/api/v1/statuses")
+  await setHidden(page, false)
+  await sees(page, "Meet at 9")
+  for (const text of ["Plan 3:", "Plan 7:"]) await isGone(page, text)
+  await soon(async () => assert.closeTo((await reading.boundingBox()).y, y, 2))
+  assert.lengthOf(batches, 1)
+  await soon(async () => {
+    if (await postWith(page, "Plan 37:").count() === 0) await page.evaluate("scrollBy(0, 700)")
+    await postWith(page, "Plan 34:").scrollIntoViewIfNeeded({ timeout: 200 })
+  })
+  await sees(page, "Meet at 10")
+}, 120_000)
+
+it("corrects a thread and its poll after the socket has closed", async () => {
+  const first = await write("lena", "Tea?", { poll: { options: ["Yes", "No"], expires_in: 3_600 } })
+  const reply = (name, text) => write(name, text, { in_reply_to_id: first.id })
+  const [edited, deleted] = [await reply("lena", "Green tea"), await reply("lena", "Or coffee")]
+  const page = await open("kenji", "/about")
+  const sockets = []
+  await page.routeWebSocket(/streaming/, (socket) => void sockets.push(socket))
+  await page.goto(`/@lena/${first.id}`, { waitUntil: "networkidle" })
+  await sees(page, "Or coffee")
+  await callAs(site(), "ada", "POST", `polls/${first.poll.id}/votes`, { choices: [0] })
+  await Promise.all([edit(edited, "Black tea"), remove(deleted), reply("ada", "With milk")])
+  await sockets[0].close()
+  for (const text of ["Black tea", "With milk", "1 vote"]) await sees(page, text)
+  await isGone(page, "Or coffee")
+}, 120_000)
+
+it("corrects messages that newer ones have pushed off a chat's first page", async () => {
+  const message = (text) => write("lena", `@ada ${text}`, { visibility: "direct" })
+  const [edited, deleted] = [await message("Gate 8"), await message("Wrong chat")]
+  for (let i = 0; i < 38; i++) await message(`Line ${i}`)
+  const page = await open("ada", "/conversations/@lena")
+  await sees(page, "Line 37")
+  await page.getByText("Gate 8").scrollIntoViewIfNeeded()
+  await setHidden(page, true)
+  for (let i = 38; i < 42; i++) await message(`Line ${i}`)
+  await Promise.all([edit(edited, "@ada Gate 9"), remove(deleted)])
+  await setHidden(page, false)
+  for (const text of ["Line 41", "Gate 9"]) await sees(page, text)
+  await isGone(page, "Wrong chat")
+}, 120_000)
+
+it("says that home is a stored copy after one 503, and then shows the reader's new post", async () => {
+  const old = await write("lena", "Before the copy")
+  await arriveInHome(site(), "lena", [old.id])
+  const page = await open("lena", "/", withWorker)
+  await until(
+    page,
+    `caches.open("answers").then((cache) => cache.keys())
+      .then((all) => all.some(({ url }) => url.includes("timelines/home?limit=40&account=")))`
+  )
+  await page.goto("/robots.txt")
+  await edit(old, "After the copy")
+  await arriveInHome(site(), "lena", [(await write("lena", "My newest")).id])
+  await page.goto("/about", { waitUntil: "networkidle" })
+  const refusal = { status: 503, headers: { "retry-after": "2" }, json: { error: "Overloaded" } }
+  await page.context().route(/timelines\/home/, (route) => route.fulfill(refusal), { times: 1 })
+  await follow(page, "Home")
+  for (const text of ["The server is busy", "My newest", "After the copy"]) await sees(page, text)
+  await isGone(page, "The server is busy")
+}, 120_000)
+
+it(
+  "counts a mention and a message in the titles of ten hidden tabs within a minute, and marks nothing as read",
+  async () => {
+    await callAs(site(), "omar", "POST", "notifications/clear")
+    const page = await open("omar", "/")
+    const tabs = [page, await openBeside(page, "/conversations/@lena")]
+    while (tabs.length < 10) tabs.push(await openBeside(page, "/about"))
+    for (const tab of tabs) {
+      await until(tab, `performance.getEntriesByType("resource").some(({ name }) => name.includes("/Extras-"))`)
+    }
+    await Promise.all(tabs.map((tab) => setHidden(tab, true)))
+    const polls = requestsTo(page, "/api/v1/conversations")
+    await write("lena", "@omar Look")
+    await write("lena", "@omar Psst", { visibility: "direct" })
+    await page.locator(`xpath=//title[. = "(2) Home"]`).waitFor({ state: "attached", timeout: 60_000 })
+    for (const tab of tabs) await hasTitle(tab, /^\(2\) /)
+    // Two tabs can wake at the same moment.
+    assert.isAtMost(polls.length, 2)
+    await setHidden(tabs[1], false)
+    await hasTitle(page, /^\(1\) Home$/)
+  },
+  240_000
+)
+
+it("keeps each tab's account and draft, until that account logs out in any tab", async () => {
+  const page = await open("sam", "/write")
+  await textBox(page).fill("Written by Sam")
+  const other = await openBeside(page, "/about")
+  await chooseOwn(other, "Add an account")
+  await logIn(other, "noor")
+  await button(other, /^Noor .*: /).waitFor()
+  assert.strictEqual(await textBox(page).inputValue(), "Written by Sam")
+  await page.reload()
+  const [posted] = await Promise.all([page.waitForResponse("**/api/v1/statuses"), send(page).click()])
+  assert.strictEqual((await posted.json()).account.acct, "sam")
+
+  await page.goto("/write?text=Secret")
+  await textBox(page).waitFor()
+  await chooseOwn(other, "Switch to sam")
+  await button(other, /^sam: /).waitFor()
+  await chooseOwn(other, "Log out")
+  await button(other, /^Noor .*: /).waitFor()
+  await page.getByRole("dialog").getByRole("link", { name: /^Log in/ }).waitFor()
+  assert.notInclude(await page.evaluate("JSON.stringify(localStorage)"), "Secret")
+}, 120_000)
