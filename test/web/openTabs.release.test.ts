@@ -10,7 +10,7 @@ const site = useSite()
 const write = (name, status, more = {}) => callAs(site(), name, "POST", "statuses", { status, ...more })
 const edit = ({ id }, status) => callAs(site(), "lena", "PUT", `statuses/${id}`, { status })
 const remove = ({ id }) => callAs(site(), "lena", "DELETE", `statuses/${id}`)
-const isGone = (page, text) => page.getByText(text).filter({ visible: true }).waitFor({ state: "detached" })
+const countOf = (page, text) => page.getByText(text).filter({ visible: true }).count()
 
 const open = async (name, path, options = {}) => {
   const { close, page } = await visitAs(site(), name, path, options)
@@ -52,7 +52,7 @@ it("corrects home after the tab was hidden, with one more request, and keeps the
   const batches = requestsTo(page, "/api/v1/statuses")
   await setHidden(page, false)
   await sees(page, "Meet at 9")
-  for (const text of ["Plan 3:", "Plan 7:"]) await isGone(page, text)
+  for (const text of ["Plan 3:", "Plan 7:"]) await soon(async () => assert.strictEqual(await countOf(page, text), 0))
   await soon(async () => assert.closeTo((await reading.boundingBox()).y, y, 2))
   assert.lengthOf(batches, 1)
   await soon(async () => {
@@ -75,7 +75,7 @@ it("corrects a thread and its poll after the socket has closed", async () => {
   await Promise.all([edit(edited, "Black tea"), remove(deleted), reply("ada", "With milk")])
   await sockets[0].close()
   for (const text of ["Black tea", "With milk", "1 vote"]) await sees(page, text)
-  await isGone(page, "Or coffee")
+  await soon(async () => assert.strictEqual(await countOf(page, "Or coffee"), 0))
 }, 120_000)
 
 it("corrects messages that newer ones have pushed off a chat's first page", async () => {
@@ -90,7 +90,7 @@ it("corrects messages that newer ones have pushed off a chat's first page", asyn
   await Promise.all([edit(edited, "@ada Gate 9"), remove(deleted)])
   await setHidden(page, false)
   for (const text of ["Line 41", "Gate 9"]) await sees(page, text)
-  await isGone(page, "Wrong chat")
+  await soon(async () => assert.strictEqual(await countOf(page, "Wrong chat"), 0))
 }, 120_000)
 
 it("says that home is a stored copy after one 503, and then shows the reader's new post", async () => {
@@ -110,7 +110,7 @@ it("says that home is a stored copy after one 503, and then shows the reader's n
   await page.context().route(/timelines\/home/, (route) => route.fulfill(refusal), { times: 1 })
   await follow(page, "Home")
   for (const text of ["The server is busy", "My newest", "After the copy"]) await sees(page, text)
-  await isGone(page, "The server is busy")
+  await soon(async () => assert.strictEqual(await countOf(page, "The server is busy"), 0))
 }, 120_000)
 
 it(
@@ -138,7 +138,8 @@ it(
 )
 
 it("keeps each tab's account and draft, until that account logs out in any tab", async () => {
-  const page = await open("sam", "/write")
+  const { close, page, problems } = await visitAs(site(), "sam", "/write")
+  onTestFinished(close)
   await textBox(page).fill("Written by Sam")
   const other = await openBeside(page, "/about")
   await chooseOwn(other, "Add an account")
@@ -155,6 +156,7 @@ it("keeps each tab's account and draft, until that account logs out in any tab",
   await button(other, /^sam: /).waitFor()
   await chooseOwn(other, "Log out")
   await button(other, /^Noor .*: /).waitFor()
-  await page.getByRole("dialog").getByRole("link", { name: /^Log in/ }).waitFor()
+  await sees(page, "Log in to see this page")
+  assert.deepStrictEqual(problems.filter((text) => text.includes("TypeError")), [])
   assert.notInclude(await page.evaluate("JSON.stringify(localStorage)"), "Secret")
 }, 120_000)

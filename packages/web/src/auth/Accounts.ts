@@ -68,7 +68,11 @@ const currentOfTab = (): Stored => {
 
 const listeners = new Set<() => void>()
 
+/** Another tab's change is readable before its event arrives. Components must all get it in the same render. */
+let rendered: Stored | undefined
+
 const notify = (): void => {
+  rendered = currentOfTab()
   for (const listener of listeners) listener()
 }
 
@@ -79,6 +83,8 @@ const write = (next: Stored): void => {
 
 /** React renders between two listeners of an event. With only one, no component outlives its account. */
 const subscribe = (listener: () => void): () => void => {
+  // Nothing has listened to the storage since the first render.
+  if (listeners.size === 0) rendered = currentOfTab()
   listeners.add(listener)
   window.addEventListener("storage", notify)
   return () => void listeners.delete(listener)
@@ -131,7 +137,7 @@ export const remove = (id: string): void => {
   void deleteCopies()
 }
 
-export const useAccounts = (): Stored => useSyncExternalStore(subscribe, currentOfTab, () => none)
+export const useAccounts = (): Stored => useSyncExternalStore(subscribe, () => rendered ??= currentOfTab(), () => none)
 
 const inUse = ({ accounts, current: id }: Stored): SignedIn | undefined => accounts.find((one) => one.id === id)
 

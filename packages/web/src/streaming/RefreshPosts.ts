@@ -21,6 +21,15 @@ const show = (queries: QueryClient, post: Post): void => {
   changePost(queries, post.id, (copy) => withFresh(copy, fresh))
 }
 
+/** A change makes a list count as fresh, although the list may still lack new posts. */
+const keepingInvalidations = (queries: QueryClient, change: () => void): void => {
+  const lists = queries.getQueryCache().findAll({ queryKey: ["posts"], predicate: ({ state }) => state.isInvalidated })
+  change()
+  for (const list of lists) list.invalidate()
+}
+
+const nextFrame = (): Promise<number> => new Promise((resolve) => requestAnimationFrame(resolve))
+
 /** Takes one request. Returns the ids that stay unknown, because their datacenter did not answer. */
 export const refreshPosts = async (
   api: Api,
@@ -33,13 +42,12 @@ export const refreshPosts = async (
   const posts = data.map((entry) => entry.reblog ?? entry)
     .map((post): Post => ({ ...post, ...changesSince(before.get(post.id), findPost(queries, post.id)) }))
   const missing = ids.filter((id) => !data.some((entry) => entry.id === id))
-  const isPartial = headers.has(partialHeader)
-  // A change makes a list count as fresh, although it may still lack new posts.
-  const invalidated = queries.getQueryCache().findAll({ queryKey: ["posts"] }).filter(({ state }) =>
-    state.isInvalidated
-  )
-  for (const post of posts) show(queries, post)
-  if (!isPartial) { for (const id of missing) removePost(queries, id) }
-  for (const query of invalidated) query.invalidate()
-  return isPartial ? missing : []
+  keepingInvalidations(queries, () => posts.forEach((post) => show(queries, post)))
+  if (headers.has(partialHeader)) return missing
+  for (const [i, id] of missing.entries()) {
+    // `PostList` keeps the reader's place through a change above it or below it, but not both in one render.
+    if (i > 0) await nextFrame().then(nextFrame)
+    keepingInvalidations(queries, () => removePost(queries, id))
+  }
+  return []
 }
