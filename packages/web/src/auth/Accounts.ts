@@ -86,7 +86,8 @@ const subscribe = (listener: () => void): () => void => {
   // Nothing has listened to the storage since the first render.
   if (listeners.size === 0) rendered = currentOfTab()
   listeners.add(listener)
-  window.addEventListener("storage", notify)
+  // A page in the back/forward cache can miss storage events.
+  for (const name of ["storage", "pageshow"]) window.addEventListener(name, notify)
   return () => void listeners.delete(listener)
 }
 
