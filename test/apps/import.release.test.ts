@@ -7,6 +7,7 @@ import * as SearchStore from "@rookery/store/internal/search/SearchStore"
 import { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
 import { Effect, References, type Scope, Stream } from "effect"
 import { SqlClient } from "effect/sql"
+import { hash } from "node:crypto"
 import { gzipSync } from "node:zlib"
 import * as Deployment from "../datacenters/inProcess/Deployment.ts"
 import * as Fronts from "../datacenters/inProcess/Fronts.ts"
@@ -44,11 +45,15 @@ const quietly = <A, E>(test: Effect.Effect<A, E, Scope.Scope>) =>
   Effect.provideService(Effect.scoped(test), References.MinimumLogLevel, "Error")
 
 describe("the import of an app's data", () => {
-  it.live("advances the progress that servers watch, also with people alone", () =>
+  it.live("logs the names of people alone, and reloads no timeline", () =>
     quietly(Effect.gen(function*() {
       const { east, run } = yield* setUp(1)
       yield* run(linesOf([person("ann")]))
-      assert.lengthOf(yield* east.run(SqlClient.SqlClient.use((sql) => sql`SELECT FROM imports`)), 1)
+      const sql = yield* east.run(SqlClient.SqlClient)
+      assert.deepInclude(yield* sql`SELECT key FROM cache_changes WHERE kind = 'usernames'`, {
+        key: hash("sha256", "ann").slice(0, 3)
+      })
+      assert.isEmpty(yield* sql`SELECT FROM imports`)
     })), 120_000)
 
   it.live(

@@ -66,3 +66,10 @@ export const since = (sql: SqlClient.SqlClient, position: Position | undefined):
 /** Logs corrections of counters, for which likes and new posts could not afford a trigger. */
 export const log = (sql: SqlClient.SqlClient, kind: "counters" | "post", ids: ReadonlyArray<bigint>): Sql<unknown> =>
   sql`SELECT FROM unnest(${int8s(ids)}) id, log_cache_change(${kind}, id::text)`
+
+/** Logs the names of imported accounts, which the trigger skips. They fall into at most 4,096 buckets. */
+export const logUsernames = (sql: SqlClient.SqlClient, accounts: ReadonlyArray<bigint>): Sql<unknown> => sql`
+  SELECT FROM (
+    SELECT DISTINCT left(encode(sha256(convert_to(username_key, 'UTF8')), 'hex'), 3) AS bucket
+    FROM accounts WHERE id = ANY(${int8s(accounts)})
+  ) names, log_cache_change('usernames', bucket)`

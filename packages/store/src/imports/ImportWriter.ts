@@ -5,6 +5,7 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { randomInt } from "node:crypto"
 import * as AppAccounts from "../apps/AppAccounts.ts"
+import * as CacheChanges from "../cache/CacheChanges.ts"
 import type { Sql } from "../db/Statement.ts"
 import * as BulkImport from "../graph/BulkImport.ts"
 import type { StoreError } from "../StoreError.ts"
@@ -78,7 +79,7 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
   const [propose, proposeAccount] = [PastIds.make(machine, first), PastIds.makeUnordered(machine, first)]
 
   /** Runs writes in a transaction, together with the progress that servers watch. */
-  const commit = <A, Failure = never>(writes: Write<A, Failure>, countOf: (written: A) => number) => {
+  const commit = <A>(writes: Write<A, never>, countOf: (written: A) => number) => {
     const key = `app ${app.id}`
     const advance = Effect.flatMap(
       BulkImport.importProgress(key),
@@ -100,9 +101,10 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
       const adopt = (made: ReadonlyArray<BulkImport.ImportedAccount>): Write<void, E> => {
         const ours = new Set(made.map(({ id }) => id))
         const lost = accounts.filter(({ id }) => !ours.has(id)).map(({ username }) => username)
-        return lost.length === 0 ? ImportWrites.adopt(sql, app, accounts) : Effect.fail(namesTaken(lost))
+        if (lost.length > 0) return Effect.fail(namesTaken(lost))
+        return Effect.tap(ImportWrites.adopt(sql, app, accounts), CacheChanges.logUsernames(sql, [...ours]))
       }
-      yield* createAccounts(accounts, (create) => commit(Effect.tap(create, adopt), (made) => made.length))
+      yield* createAccounts(accounts, (create) => withoutWebhooks(sql, Effect.tap(create, adopt)))
       return accounts.length
     }),
     follows: (edges) =>
