@@ -19,15 +19,23 @@ const replicated = [
   "readers"
 ]
 
+/** A failed attempt keeps the other processes out for so long, so that their attempts leave time for writes. */
+const restMillis = 2_000
+
 /** Writes queue behind `CREATE TRIGGER`, so its locks are taken first, with the short waits of a migration. */
 const attempt = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, datacenters: Datacenters) {
-  // Serializes processes that start together.
+  // Serializes processes that start together. A lock timeout is retried, unlike the timeout of the operation.
+  yield* sql`SET LOCAL lock_timeout = '3s'`
   yield* sql`LOCK TABLE gossip_datacenters IN SHARE ROW EXCLUSIVE MODE`
   if ((yield* sql`SELECT FROM pg_trigger WHERE tgname = 'gossip_posted'`).length === 0) {
     yield* Effect.catchTag(
       MigrationLocks.lockTables(sql, { mode: "SHARE ROW EXCLUSIVE", only: replicated }),
       "MigrationError",
-      ({ cause }) => Effect.fail(new SqlError.SqlError({ reason: new SqlError.LockTimeoutError({ cause }) }))
+      ({ cause }) =>
+        Effect.delay(
+          Effect.fail(new SqlError.SqlError({ reason: new SqlError.LockTimeoutError({ cause }) })),
+          restMillis
+        )
     )
   }
   yield* sql`SELECT gossip_enable(${texts(datacenters.names)}, ${MachineNumbers.argumentsOf(sql, datacenters)})`
