@@ -53,7 +53,7 @@ export const play = Effect.fnUntraced(function*(url: string, names: Names) {
   if (problems.length > 0) assert.fail(`See "Hot keys" in docs/development/testing.md.\n\n${problems.join("\n\n")}`)
 }, Effect.scoped)
 
-export const run = Effect.fnUntraced(function*(crowd: number, statistics: HotData.Statistics) {
+export const run = Effect.fnUntraced(function*(crowd: number, statistics: HotData.Statistics, source?: HotData.Source) {
   const url = yield* TestCluster.database(inject("postgresUrl"))
-  yield* play(url, yield* HotData.load(url, equalSizes(crowd), statistics))
+  yield* play(url, yield* HotData.load(url, equalSizes(crowd), statistics, source))
 }, Effect.scoped)

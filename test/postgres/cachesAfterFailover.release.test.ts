@@ -19,7 +19,7 @@ it.live("plain SQL reaches the caches from just before a failover, and after it"
     const [ann, bob] = yield* Effect.provide(Visitors.populate(2, 2), TestCluster.withoutActors(primary.url))
     const [kept, deleted] = yield* Effect.forEach(["kept", "deleted"], (text) => Visitors.post(ann, url, text))
     const statuses = Effect.forEach(
-      [[ann, kept], [bob, kept], [bob, deleted]],
+      [[ann, kept], [bob, kept], [bob, deleted]] as const,
       ([{ token }, id]) => Effect.map(ask(`${url}/api/v1/statuses/${id}`, token), ({ status }) => status)
     )
     const become = (expected) => eventually(statuses, (all) => all.join() === expected.join(), millisMax)

@@ -24,7 +24,7 @@ export const statistics = ["fresh", "stale", "skewed"] as const
 export type Statistics = typeof statistics[number]
 
 /** What made the statistics. A restore also analyzes the tables that autovacuum leaves out. */
-type Source = "autovacuum" | "restore"
+export type Source = "autovacuum" | "restore"
 
 const scopes = "read write follow push admin:read admin:write"
 
