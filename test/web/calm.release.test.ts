@@ -81,9 +81,21 @@ it("a reply names its parent's author once, and a message all its recipients", a
   const row = page.locator(".notification-with-post", { hasText: "@ada Coffee" })
   await row.getByText("Tea or coffee?").waitFor()
   assert.notInclude(await row.innerText(), "@noor")
+  await page.goto(`/@omar/${reply}`)
+  await shows(page, ".post-text", ["Tea or coffee?", "@noor @ada Coffee"])
   await callAs(site(), "noor", "DELETE", `statuses/${id}`)
   await page.goto(`/@omar/${reply}`)
   await shows(page, ".post-text", ["@noor @ada Coffee"])
+  await close()
+}, 120_000)
+
+it("in Home, a reply below another reply keeps the name of its parent's author", async () => {
+  const id = await post("noor", "Rain or shine?")
+  const { account } = await callAs(site(), "omar", "GET", `statuses/${id}`)
+  await callAs(site(), "omar", "POST", `accounts/${account.id}/follow`)
+  for (const text of ["Drizzle", "Drought"]) await post("omar", `@noor ${text}`, { in_reply_to_id: id })
+  const { close, page } = await visitAs(site(), "omar", "/")
+  await shows(page, ".post-text:has-text('Drizzle'), .post-text:has-text('Drought')", ["Drizzle", "@noor Drought"])
   await close()
 }, 120_000)
 

@@ -289,7 +289,7 @@ const allPaths = async (): Promise<ReadonlyArray<string>> => {
   }
   // owner.release.test.ts checks the sections of the administration area.
   const sections = await namesIn("settings/Sections.ts", /name: "([\w-]+)"/g)
-  const paths = (await namesIn("Routes.ts", /"(\/[^"]*)",\s+\(\) => import/g))
+  const paths = (await namesIn("Routes.ts", /"(\/[^"]*)",\s+(?:\(\) => import|load)/g))
     .filter((pattern) => pattern !== "/admin/:section")
     .flatMap((pattern) => pattern.endsWith(":section") ? sections.map((name) => `/settings/${name}`) : [pattern])
     .map((pattern) => Object.entries(examples).reduce((path, [part, example]) => path.replace(part, example), pattern))

@@ -76,7 +76,7 @@ interface PostViewProps {
   readonly isMain?: boolean
   /** Whether the post that it answers stands above it. */
   readonly isAnswer?: boolean
-  /** What stands above it in place of the post that it answers. */
+  /** What stands above it in place of the post that it answers. Any other post counts as a gap. */
   readonly above?: "excerpt" | "gap" | undefined
   /** Whether a line leads to the reply below it. */
   readonly isJoined?: boolean
@@ -192,7 +192,7 @@ export const PostView = memo((
       </a>
       <div className="post-body">
         <Byline post={post} />
-        <Content post={above === "gap" ? post : withoutParentName(post)} isMain={isMain} />
+        <Content post={isMain || above === "gap" ? post : withoutParentName(post)} isMain={isMain} />
         {isMain && (
           <p className="post-date">
             <FullTime at={post.createdAt} />

@@ -83,13 +83,12 @@ const useArranged = (post: Post, replies: ReadonlyArray<Post>, keepsOrder: boole
 
 interface MainPostProps {
   readonly post: Post
-  readonly above: "gap" | undefined
   readonly isJoined: boolean
   readonly threadCount: number | undefined
 }
 
 /** The post that the page is about. If earlier posts push it off the screen, the page opens at it. */
-const MainPost = ({ above, isJoined, post, threadCount }: MainPostProps): ReactNode => {
+const MainPost = ({ isJoined, post, threadCount }: MainPostProps): ReactNode => {
   const me = useMe()
   const frame = useRef<HTMLDivElement>(null)
   const hasOpened = useRef(false)
@@ -100,7 +99,7 @@ const MainPost = ({ above, isJoined, post, threadCount }: MainPostProps): ReactN
   }, [post.inReplyToId])
   return (
     <div ref={frame}>
-      <PostView post={post} above={above} isMain isAnswer isJoined={isJoined} threadCount={threadCount} />
+      <PostView post={post} isMain isAnswer isJoined={isJoined} threadCount={threadCount} />
       {me !== undefined && (
         <div className="reply-box">
           <Guard failed={<Broken />}>
@@ -150,7 +149,6 @@ const Loaded = ({ post, query }: Pick<PageProps, "query"> & { readonly post: Pos
       </div>
       <MainPost
         post={post}
-        above={gaps.at(-1)}
         isJoined={own.length > 0 && written.length === 0}
         threadCount={later.hasNextPage || lacksReplies ? undefined : replies.filter(groupOf).length}
       />

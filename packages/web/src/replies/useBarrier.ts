@@ -13,7 +13,7 @@ export const useBarrier = (action: "quote" | "reply", post: Post | undefined): s
   const api = useApi()
   const { barred } = useReplyTexts()
   const isOwnThread = post?.account.id === useMe()?.id && !post?.inReplyToId
-  const { data } = useQuery({
+  const { data, isError } = useQuery({
     queryKey: ["barriers", post?.id],
     queryFn: () => api.x.statuses.$select(post!.id).barriers.fetch(),
     enabled: post !== undefined && post.visibility !== "direct" && !isOwnThread && isOnline(),
@@ -22,5 +22,5 @@ export const useBarrier = (action: "quote" | "reply", post: Post | undefined): s
     refetchOnWindowFocus: ({ state }) => state.data?.reply === true,
     retry: false
   })
-  return data?.[action] === true ? barred[action] : undefined
+  return data?.[action] === true && !isError && isOnline() ? barred[action] : undefined
 }

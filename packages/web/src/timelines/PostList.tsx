@@ -47,6 +47,11 @@ const useChangedAbove = (rows: ReadonlyArray<Row>, top: number): boolean => {
   return last.isAbove
 }
 
+const isBelowParent = (rows: PostListProps["rows"], index: number): boolean => {
+  const [above, post] = [rows[index - 1]?.post, rows[index]!.post]
+  return (above?.reblog ?? above)?.id === (post.reblog ?? post).inReplyToId
+}
+
 export const PostList = ({ newestRead, onTopPost, onUnfold, render, rows }: PostListProps): ReactNode => {
   const words = useWords()
   const list = useRef<WindowVirtualizerHandle>(null)
@@ -81,6 +86,7 @@ export const PostList = ({ newestRead, onTopPost, onUnfold, render, rows }: Post
             <PostView
               post={post}
               isAnswer={isAnswer}
+              above={isAnswer && !isBelowParent(rows, index) ? "gap" : undefined}
               isJoined={folded !== undefined || rows[index + 1]?.isAnswer === true}
             />
           )}

@@ -5,12 +5,14 @@ import { type Cast, idOf, post } from "./Cast.ts"
 export const replyRules = async ({ ann, bob, cat, dan, eve, fay, members, visitors }: Cast) => {
   const root = await post(fay, "Which hedge is best, @ann?")
   const path = `v1/statuses/${root.id}`
+  await fay("PUT x/safety_mode", { duration: "day" }, { steady: Object.keys })
+  await members(`GET x/statuses/${root.id}/barriers`)
+  await fay("DELETE x/safety_mode")
   const rude = await post(dan, "No hedge at all", { in_reply_to_id: root.id })
   const below = await post(eve, "That is no answer", { in_reply_to_id: rude.id })
   await fay(`PUT ${path}/interaction_policy`, { reply_policy: "mentioned" })
   for (const id of [root.id, below.id]) {
     await members(`GET v1/statuses/${id}`)
-    await members(`GET x/statuses/${id}/barriers`)
     await bob("POST v1/statuses", { status: "The yew", in_reply_to_id: id }, refused)
   }
   await post(ann, "The beech", { in_reply_to_id: below.id })

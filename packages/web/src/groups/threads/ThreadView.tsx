@@ -57,6 +57,7 @@ export const ThreadView = ({ except, post, threads }: ThreadViewProps): ReactNod
               key={reply.id}
               post={reply}
               isAnswer={reply.inReplyToId === post.id || reply.inReplyToId === latest[i - 1]?.id}
+              above={i > 0 && reply.inReplyToId === post.id ? "gap" : undefined}
               isJoined={i < latest.length - 1}
             />
           ))}
