@@ -63,3 +63,9 @@ export const withDefault = (
         ? settings
         : { ...settings, limits: { ...settings.limits, ...byDefault(fronts, memory) } }
   )
+
+/** Caches fill over days, so a size beyond the heap would end the process long after its start. */
+export const problemOf = (megabytes: number | undefined, { heap }: Memory = ownMemory()): string | undefined =>
+  megabytes !== undefined && megabytes * megabyte > heap / 2
+    ? `CACHE_MEGABYTES_MAX is over half of Node's heap limit of ${Math.round(heap / megabyte)} MB`
+    : undefined

@@ -1,7 +1,8 @@
-/** Logs the risks of a deployment that do not stop a start. `rookery doctor` shows them too. */
+/** Logs the risks of a deployment that do not stop a start. `rookery doctor` shows those of the storage too. */
 import type { Configuration } from "@rookery/config/internal/Load"
 import { requirePrivateTables } from "@rookery/store/internal/db/ServerChecks"
 import { Effect } from "effect"
+import * as CacheSizes from "../dependencies/CacheSizes.ts"
 import * as TemporaryStorage from "../health/TemporaryStorage.ts"
 
 const warn = (problem: string, todo: string) => Effect.annotateLogs(Effect.logWarning(problem), { todo })
@@ -9,6 +10,8 @@ const warn = (problem: string, todo: string) => Effect.annotateLogs(Effect.logWa
 export const log = Effect.fnUntraced(function*(configuration: Configuration) {
   const temporary = TemporaryStorage.problemOf(configuration)
   if (temporary !== undefined) yield* warn(temporary, TemporaryStorage.advice)
+  const caches = CacheSizes.problemOf(configuration.cacheMegabytesMax)
+  if (caches !== undefined) yield* warn(caches, "lower it, or raise --max-old-space-size in NODE_OPTIONS")
   if (configuration.databaseUrl === undefined) return
   yield* Effect.catchTags(requirePrivateTables, {
     ServerUnsuitable: ({ advice, problem }) => warn(problem, advice),

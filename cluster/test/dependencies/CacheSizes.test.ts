@@ -42,3 +42,9 @@ it.live("only a new server without the setting sizes its caches by the memory", 
       yield* upgrade
       assert.strictEqual(yield* postBytes(), defaultLimits.postCacheBytes)
     }).pipe(Effect.provide(pool))))
+
+it("a size over half of the heap is a problem", () => {
+  const memory = { total: 8 * gigabyte, heap: 2 * gigabyte }
+  for (const size of [undefined, 1_024]) assert.isUndefined(CacheSizes.problemOf(size, memory))
+  assert.include(CacheSizes.problemOf(1_025, memory), "2048 MB")
+})
