@@ -33,6 +33,11 @@ const setHidden = (page, isHidden) =>
     }", configurable: true })
     document.dispatchEvent(new Event("visibilitychange", { bubbles: true }))`)
 
+const hasExtras = (page) =>
+  until(page, `performance.getEntriesByType("resource").some(({ name }) => name.includes("/Extras-"))`)
+
+const refusal = { status: 503, headers: { "retry-after": "2" }, json: { error: "Overloaded" } }
+
 const requestsTo = (page, path) => {
   const requests = []
   page.context().on("request", (request) => new URL(request.url()).pathname === path && requests.push(request))
@@ -106,11 +111,54 @@ it("says that home is a stored copy after one 503, and then shows the reader's n
   await edit(old, "After the copy")
   await arriveInHome(site(), "lena", [(await write("lena", "My newest")).id])
   await page.goto("/about", { waitUntil: "networkidle" })
-  const refusal = { status: 503, headers: { "retry-after": "2" }, json: { error: "Overloaded" } }
   await page.context().route(/timelines\/home/, (route) => route.fulfill(refusal), { times: 1 })
   await follow(page, "Home")
   for (const text of ["The server is busy", "My newest", "After the copy"]) await sees(page, text)
   await soon(async () => assert.strictEqual(await countOf(page, "The server is busy"), 0))
+}, 120_000)
+
+it("finds the posts below the reader's own when a tab returns after home was refused", async () => {
+  const page = await open("kenji", "/")
+  await postWith(page, "").first().waitFor()
+  await setHidden(page, true)
+  await arriveInHome(site(), "kenji", [(await write("lena", "Below my own")).id])
+  await page.route(/timelines\/home/, (route) => route.fulfill(refusal))
+  await setHidden(page, false)
+  await sees(page, "The server is busy")
+  await follow(page, "Write")
+  await textBox(page).fill("Above the missed post")
+  await send(page).click()
+  await postWith(page, "Above the missed post").waitFor()
+  await setHidden(page, true)
+  await page.unroute(/timelines\/home/)
+  await setHidden(page, false)
+  await button(page, "1 new post").click()
+  await soon(async () => assert.strictEqual(await countOf(page, "Below my own"), 1))
+}, 120_000)
+
+it("keeps a tab's account through another account's push notification, and after its own login has ended", async () => {
+  const page = await open("ada", "/write", withWorker)
+  await textBox(page).fill("Written by Ada")
+  const other = await openBeside(page, "/about")
+  await chooseOwn(other, "Add an account")
+  await logIn(other, "lena")
+  await button(other, /^Lena.*: /).waitFor()
+  for (const tab of [page, other]) await hasExtras(tab)
+  // The browser decides the order of its windows, so each account gets a tap.
+  for (const [name, tab, path] of [["lena", other, "/bookmarks"], ["ada", page, "/lists"]] as const) {
+    const data = JSON.stringify({ account_id: site().seeded.people.get(name).id, path })
+    await page.context().serviceWorkers()[0].evaluate(`dispatchEvent(
+      Object.assign(new Event("notificationclick"), { notification: { data: ${data}, close() {} }, waitUntil() {} }))`)
+    await tab.waitForURL(`**${path}`)
+  }
+  await other.close()
+  await page.context().route("**/api/**", (route) =>
+    "authorization" in route.request().headers()
+      ? route.fulfill({ status: 401, json: { error: "Ended" } })
+      : route.continue())
+  for (const isHidden of [true, false]) await setHidden(page, isHidden)
+  await sees(page, "Log in to see this page")
+  assert.strictEqual(new URL(page.url()).pathname, "/lists")
 }, 120_000)
 
 it(
@@ -120,9 +168,7 @@ it(
     const page = await open("omar", "/")
     const tabs = [page, await openBeside(page, "/conversations/@lena")]
     while (tabs.length < 10) tabs.push(await openBeside(page, "/about"))
-    for (const tab of tabs) {
-      await until(tab, `performance.getEntriesByType("resource").some(({ name }) => name.includes("/Extras-"))`)
-    }
+    for (const tab of tabs) await hasExtras(tab)
     await Promise.all(tabs.map((tab) => setHidden(tab, true)))
     const polls = requestsTo(page, "/api/v1/conversations")
     await write("lena", "@omar Look")

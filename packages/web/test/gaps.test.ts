@@ -1,27 +1,34 @@
 /** What the app reads after it has missed events, and what hidden tabs poll. */
-import { QueryClient } from "@tanstack/react-query"
-import { afterEach, beforeEach, expect, test, vi } from "vitest"
+import { QueryClient, QueryObserver } from "@tanstack/react-query"
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest"
 import { changePost, loadedPosts, startWith } from "../src/api/Cache.ts"
 import { home } from "../src/api/Queries.ts"
+import { repeatRefused, showsOld } from "../src/offline/Busy.ts"
 import { startRevalidation } from "../src/streaming/Revalidation.ts"
 import { shareCount } from "../src/streaming/SharedCount.ts"
+import { catchUpLater, listen } from "../src/streaming/Stream.ts"
 import { addNewestPage, showWaiting } from "../src/timelines/Waiting.ts"
 
 beforeEach(() => void vi.useFakeTimers())
-afterEach(() => void vi.useRealTimers())
+afterEach(() => void vi.useRealTimers().unstubAllGlobals())
 
 const post = (id, more = {}) => ({ id: String(id), content: "old", favourited: false, ...more })
 const downFrom = (newest, length) => Array.from({ length }, (_, i) => post(newest - i))
 const response = (data, headers = {}) => ({ data, headers: new Headers(headers) })
 
-const afterGap = (posts) => {
+const busy = new Error("busy", { cause: new Response(null, { status: 503, headers: { "retry-after": "20" } }) })
+
+/** `list` has the options of another query on the screen. */
+const afterGap = (posts, list?, readContext?) => {
   const queries = new QueryClient({ defaultOptions: { queries: { gcTime: Infinity } } })
   startWith(queries, home, posts)
+  if (list) onTestFinished(new QueryObserver(queries, { staleTime: Infinity, ...list }).subscribe(() => {}))
   const read = vi.fn<(params) => Promise<object>>(async ({ id }) =>
     response(id.map((one) => post(one, { content: "new" })))
   )
   let shown
-  const revalidate = startRevalidation({ v1: { statuses: { fetch: { $raw: read } } } }, queries, () => shown)
+  const statuses = { fetch: { $raw: read }, $select: () => ({ context: { fetch: { $raw: readContext } } }) }
+  const revalidate = startRevalidation({ v1: { statuses } }, queries, () => shown)
   const look = (...ids) => {
     shown = new Set(ids.map(String))
     return revalidate()
@@ -57,8 +64,7 @@ test("an undone repost goes, and its original stays", async () => {
 
 test("neither a refusal nor a silent datacenter removes a post, and both are asked again", async () => {
   const { loaded, look, read } = afterGap([post(7_501)])
-  const cause = new Response(null, { status: 503, headers: { "retry-after": "20" } })
-  read.mockRejectedValueOnce(new Error("busy", { cause }))
+  read.mockRejectedValueOnce(busy)
   read.mockResolvedValueOnce(response([], { "x-rookery-partial": "true" }))
   await look(7_501)
   await vi.advanceTimersByTimeAsync(19_000)
@@ -74,6 +80,72 @@ test.each([3, 50])("a post that was written above a stored copy hides none of th
   addNewestPage(queries, home, all.slice(0, 40), true)
   showWaiting(queries, home)
   expect(loaded()).toEqual(all.slice(0, 40))
+})
+
+test("a reply below the last loaded post hides no missed post", () => {
+  const { loaded, queries } = afterGap([post(7_801), post(7_804)])
+  addNewestPage(queries, home, downFrom(7_804, 4), true)
+  showWaiting(queries, home)
+  expect(loaded()).toEqual(downFrom(7_804, 4))
+})
+
+test("a batch counts no views", async () => {
+  const { look, read } = afterGap([post(7_851)])
+  await look(7_851)
+  expect(read).toHaveBeenCalledWith({ id: ["7851"], countViews: false })
+})
+
+test("a refused chat keeps its note and its retry through a batch", async () => {
+  vi.stubGlobal("document", { hidden: false })
+  const queryKey = ["posts", "messages"]
+  const queryFn = vi.fn<() => Promise<object>>(async () => downFrom(7_902, 2)).mockRejectedValueOnce(busy)
+  const { look, queries } = afterGap([], { queryKey, queryFn, initialData: [post(7_901)] })
+  onTestFinished(repeatRefused(queries))
+  await queries.invalidateQueries({ queryKey })
+  await look(7_901)
+  await vi.advanceTimersByTimeAsync(19_000)
+  expect(showsOld(queries)).toBe(true)
+  await vi.advanceTimersByTimeAsync(2_000)
+  expect(queries.getQueryData(queryKey)).toEqual(downFrom(7_902, 2))
+})
+
+test("a quote that the author may not read stays in the list of quotes", async () => {
+  const [queryKey, quotes] = [["posts", "quotes", "8000"], [post(8_001, { content: "" })]]
+  const { look, queries, read } = afterGap([], { queryKey, queryFn: () => quotes, initialData: [post(8_001)] })
+  read.mockResolvedValue(response([]))
+  await look(8_001)
+  expect(queries.getQueryData(queryKey)).toEqual(quotes)
+})
+
+test("a partial thread shows what came, and is read again", async () => {
+  const queryKey = ["posts", "thread", "8100"]
+  const thread = (...ids) => ({ ancestors: [], descendants: ids.map((id) => post(id, { inReplyToId: "8100" })) })
+  const readContext = vi.fn<() => Promise<object>>(async () => response(thread(8_101, 8_102)))
+    .mockResolvedValueOnce(response(thread(8_101), { "x-rookery-partial": "true" }))
+  const { look, queries } = afterGap([], { queryKey, initialData: thread() }, readContext)
+  await look(8_100)
+  expect(queries.getQueryData(queryKey)).toEqual(thread(8_101))
+  await vi.advanceTimersByTimeAsync(2_000)
+  expect(queries.getQueryData(queryKey)).toEqual(thread(8_101, 8_102))
+})
+
+test("catching up is repeated although no socket opens, until the app stops listening", async () => {
+  vi.stubGlobal("location", { origin: "http://localhost" })
+  vi.stubGlobal(
+    "WebSocket",
+    class extends EventTarget {
+      static OPEN = 1
+      close() {}
+    }
+  )
+  const loadMissed = vi.fn<() => Promise<void>>().mockRejectedValue(busy)
+  const stop = listen("token", loadMissed, () => {})
+  catchUpLater(20)
+  await vi.advanceTimersByTimeAsync(45_000)
+  stop()
+  catchUpLater(0)
+  await vi.advanceTimersByTimeAsync(60_000)
+  expect(loadMissed.mock.calls).toEqual([[true], [true]])
 })
 
 test("ten tabs poll only while all are hidden, as often as one, and for a day", async () => {

@@ -82,6 +82,7 @@ describe("answers for shared caches", () => {
         const ann = yield* client.signUp("ann")
         const post = yield* client.post(ann, "look")
         const closed = yield* client.post(ann, "closed", { visibility: "private" })
+        for (let i = 0; i < 5; i++) yield* client.ok("GET", `/api/v1/statuses?id[]=${post.id}&count_views=false`)
         for (let i = 0; i < 3; i++) yield* client.ok("GET", `/api/v1/statuses/${post.id}`)
         yield* client.ok("GET", `/api/x/posts?ids=${post.id}`)
         const views = client.ok("GET", `/api/x/posts/${post.id}/views`)

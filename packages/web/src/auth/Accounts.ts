@@ -129,10 +129,10 @@ export const switchTo = (id: string): void => {
   write({ ...current(), current: id })
 }
 
-/** Forgets an account and what it has read. If this tab used it, the first of the others follows. */
-export const remove = (id: string): void => {
+/** Forgets an account and what it has read. If this tab used it and `maySwitch`, the first of the others follows. */
+export const remove = (id: string, maySwitch = true): void => {
   const accounts = current().accounts.filter((one) => one.id !== id)
-  if (tabAccount === id) setTabAccount(accounts[0]?.id)
+  if (maySwitch && tabAccount === id) setTabAccount(accounts[0]?.id)
   write({ accounts, current: current().current === id ? accounts[0]?.id : current().current })
   forgetPlace(id)
   void deleteCopies()

@@ -47,7 +47,9 @@ export const repeatRefused = (queries: QueryClient): () => void => {
     if (event.type === "removed") forget(event.query)
     if (event.type !== "updated") return
     if (event.action.type === "error" && isRefused(event.query)) repeatLater(event.query)
-    else if (event.action.type === "error" || event.action.type === "success") forget(event.query)
+    else if (event.action.type === "error" || (event.action.type === "success" && !event.action.manual)) {
+      forget(event.query)
+    }
   })
   return () => {
     stop()

@@ -1,6 +1,7 @@
 /// <reference lib="webworker" />
 /** The service worker's part in Web Push: it shows messages, and opens what they are about. */
 import { type Badge, raiseBadge, saveBadge } from "../install/WorkerBadge.ts"
+import { findWindow } from "./AccountWindow.ts"
 
 /** The fields of a message that the app uses (docs/community/push.md). */
 interface Message {
@@ -36,7 +37,9 @@ const open = async (
   isOfApp: (url: URL) => boolean
 ): Promise<void> => {
   const windows = await worker.clients.matchAll({ type: "window" })
-  const running = windows.find(({ url }) => isOfApp(new URL(url)))
+  const apps = windows.filter(({ url }) => isOfApp(new URL(url)))
+  const match = apps.length > 1 ? await findWindow(worker, tapped.account_id) : undefined
+  const running = apps.find(({ id }) => id === match) ?? apps[0]
   const app = running ?? await worker.clients.openWindow(tapped.path)
   app?.postMessage(tapped, [])
   await running?.focus()

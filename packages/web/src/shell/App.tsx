@@ -5,7 +5,7 @@ import { type ReactNode, StrictMode, useEffect, useEffectEvent, useLayoutEffect,
 import { createRoot } from "react-dom/client"
 import { ApiContext } from "../api/ApiContext.ts"
 import { shareFreshCopies } from "../api/Freshness.ts"
-import { currentAccount, isSignedIn, remove, type SignedIn, useMe } from "../auth/Accounts.ts"
+import { isSignedIn, remove, type SignedIn, useMe } from "../auth/Accounts.ts"
 import { useFreshProfiles } from "../auth/useFreshProfiles.ts"
 import { deleteCookie, refreshCookie } from "../logIn/RenewalCookies.ts"
 import { AddressContext } from "../logIn/Return.ts"
@@ -37,11 +37,10 @@ const useRefusals = (queries: QueryClient, me: SignedIn | undefined): void => {
   const onError = useEffectEvent((error: unknown) => {
     if (!(error instanceof MastoHttpError)) return
     if (error.statusCode === 401 && me !== undefined && isSignedIn(me)) {
-      remove(me.id)
+      // An open form must not pass to the next account.
+      remove(me.id, false)
       deleteCookie(me.id)
       const logIn = logInPath(location.pathname + location.search)
-      // An open form must not pass to the next account.
-      if (currentAccount() !== undefined) navigate("/")
       say(words.loggedOut(me.acct), { label: words.logIn, run: () => location.assign(logIn) })
     } else if (error.message === lockedOut && location.pathname !== sanctionsPath) navigate(sanctionsPath)
   })

@@ -1,11 +1,13 @@
 /** The parts of a member's app that the first page does not need. `App.tsx` loads them late. */
-import { type ReactNode, useLayoutEffect } from "react"
+import { type ReactNode, useEffect, useLayoutEffect } from "react"
+import { useMe } from "../auth/Accounts.ts"
 import { useAccountForNewTabs } from "../auth/useAccountForNewTabs.ts"
 import { InstallOffer } from "../install/InstallOffer.tsx"
 import { useEntry } from "../navigation/History.ts"
 import { catchLostFocus } from "../navigation/LostFocus.ts"
 import { anchorScroll } from "../navigation/ScrollAnchor.ts"
 import { useUnreadTotal } from "../notifications/useUnreadTotal.ts"
+import { answerAs } from "../push/AnswerWorker.ts"
 import { useRevalidation } from "../streaming/useRevalidation.ts"
 
 const PageAnchor = (): ReactNode => {
@@ -16,6 +18,8 @@ const PageAnchor = (): ReactNode => {
 export const Extras = (): ReactNode => {
   const { key, path } = useEntry()
   useLayoutEffect(() => catchLostFocus(document.getElementById("main")!), [])
+  const { id } = useMe()!
+  useEffect(() => answerAs(id), [id])
   useAccountForNewTabs()
   useRevalidation()
   useUnreadTotal()

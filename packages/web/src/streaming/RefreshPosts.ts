@@ -21,11 +21,14 @@ const show = (queries: QueryClient, post: Post): void => {
   changePost(queries, post.id, (copy) => withFresh(copy, fresh))
 }
 
-/** A change makes a list count as fresh, although the list may still lack new posts. */
-const keepingInvalidations = (queries: QueryClient, change: () => void): void => {
-  const lists = queries.getQueryCache().findAll({ queryKey: ["posts"], predicate: ({ state }) => state.isInvalidated })
+/** A change makes a list count as fresh and clears its error, although the list may still lack new posts. */
+const keepingStatus = (queries: QueryClient, change: () => void): void => {
+  const lists = queries.getQueryCache().findAll({ queryKey: ["posts"] })
+    .filter(({ state }) => state.isInvalidated || state.error !== null).map((list) => [list, list.state] as const)
   change()
-  for (const list of lists) list.invalidate()
+  for (const [list, { dataUpdateCount, error, isInvalidated, status }] of lists) {
+    if (list.state.dataUpdateCount > dataUpdateCount) list.setState({ error, isInvalidated, status })
+  }
 }
 
 const nextFrame = (): Promise<number> => new Promise((resolve) => requestAnimationFrame(resolve))
@@ -38,16 +41,17 @@ export const refreshPosts = async (
 ): Promise<ReadonlyArray<string>> => {
   const ids = entries.map(({ id }) => id)
   const before = new Map(entries.map((entry) => (entry.reblog ?? entry).id).map((id) => [id, findPost(queries, id)]))
-  const { data, headers } = await api.v1.statuses.fetch.$raw({ id: ids })
+  const params = { id: ids, countViews: false }
+  const { data, headers } = await api.v1.statuses.fetch.$raw(params)
   const posts = data.map((entry) => entry.reblog ?? entry)
     .map((post): Post => ({ ...post, ...changesSince(before.get(post.id), findPost(queries, post.id)) }))
   const missing = ids.filter((id) => !data.some((entry) => entry.id === id))
-  keepingInvalidations(queries, () => posts.forEach((post) => show(queries, post)))
+  keepingStatus(queries, () => posts.forEach((post) => show(queries, post)))
   if (headers.has(partialHeader)) return missing
   for (const [i, id] of missing.entries()) {
     // `PostList` keeps the reader's place through a change above it or below it, but not both in one render.
     if (i > 0) await nextFrame().then(nextFrame)
-    keepingInvalidations(queries, () => removePost(queries, id))
+    keepingStatus(queries, () => removePost(queries, id))
   }
   return []
 }

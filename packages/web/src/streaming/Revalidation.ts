@@ -52,6 +52,9 @@ const nextBatch = (
 
 const isThread = ({ queryKey }: Query): boolean => queryKey[1] === "thread"
 
+/** An author's list of quotes has posts that the author may not read. A batch would report those as deleted. */
+const isQuotes = ({ queryKey }: Query): boolean => queryKey[1] === "quotes"
+
 /** Home, groups and chats load their new posts when their streams begin. */
 const isPolled = ({ queryKey }: Query): boolean =>
   queryKey.length === 2 && polledKinds.has((queryKey[1] as TimelineName).kind)
@@ -67,7 +70,7 @@ export const startRevalidation = (
 ): () => Promise<void> => {
   const listsOf = (...key: ReadonlyArray<unknown>) => queries.getQueryCache().findAll({ queryKey: ["posts", ...key] })
   const stalePosts = new Set(listsOf().flatMap(postsOf).map(({ id }) => id))
-  const staleLists = new WeakSet(listsOf().filter((list) => isThread(list) || isPolled(list)))
+  const staleLists = new WeakSet(listsOf().filter((list) => isThread(list) || isQuotes(list) || isPolled(list)))
   let isBusy = false
   let failures = 0
 
@@ -78,11 +81,11 @@ export const startRevalidation = (
       [thread, ...listsOf("later-replies", root)].flatMap(postsOf).some(({ id }) => shown.has(id) && isNewer(id, root))
   }
 
-  /** Returns false if nothing on the screen is stale. Adds the posts of unavailable datacenters to `unknown`. */
-  const step = async (unknown: Array<string>): Promise<boolean> => {
+  /** Returns false if nothing on the screen is stale. Adds the post ids and lists with partial responses to `unknown`. */
+  const step = async (unknown: Array<string | Query>): Promise<boolean> => {
     const shown = shownIds()
     if (shown === undefined) return false
-    const batch = nextBatch(listsOf(), stalePosts, shown)
+    const batch = nextBatch(listsOf().filter((list) => !isQuotes(list)), stalePosts, shown)
     if (batch.length > 0) {
       unknown.push(...await refreshPosts(api, queries, batch))
       for (const { id } of batch) stalePosts.delete(id)
@@ -93,7 +96,9 @@ export const startRevalidation = (
     )
     if (list === undefined) return false
     const reading = isThread(list)
-      ? addMissedReplies(api, queries, list.queryKey)
+      ? addMissedReplies(api, queries, list.queryKey).then((isPartial) => isPartial && unknown.push(list))
+      : isQuotes(list)
+      ? queries.invalidateQueries({ queryKey: list.queryKey })
       : readNewest(api, queries, list.queryKey[1] as TimelineName)
     await reading.catch(unlessMissing)
     staleLists.delete(list)
@@ -109,7 +114,7 @@ export const startRevalidation = (
   const revalidate = async (): Promise<void> => {
     if (isBusy) return
     isBusy = true
-    const unknown: Array<string> = []
+    const unknown: Array<string | Query> = []
     try {
       while (await step(unknown));
       if (unknown.length > 0) return pause()
@@ -118,7 +123,10 @@ export const startRevalidation = (
     } catch (error) {
       pause(error)
     } finally {
-      for (const id of unknown) stalePosts.add(id)
+      for (const one of unknown) {
+        if (typeof one === "string") stalePosts.add(one)
+        else staleLists.add(one)
+      }
     }
   }
   return revalidate

@@ -42,7 +42,7 @@ let watcher: Watcher | undefined
 let current: WebSocket | undefined
 let repeatCurrent: ((seconds: number) => void) | undefined
 
-/** Makes an open connection load what was missed once more, after at least this time. */
+/** Loads what was missed once more after at least this time, unless a new connection does so earlier. */
 export const catchUpLater = (seconds: number): void => repeatCurrent?.(seconds)
 
 const tellWatched = (type: "subscribe" | "unsubscribe"): void => {
@@ -80,7 +80,7 @@ export const watchPosts = (ids: ReadonlyArray<string>): void => {
 
 /**
  * Listens until the returned function is called. `loadMissed` loads what was missed before each connection. If it
- * fails, it is repeated while the connection stays open: connecting again would cost a busy server more.
+ * fails, it is repeated with or without a connection: connecting again would cost a busy server more.
  */
 export const listen = (
   token: string,
@@ -92,6 +92,20 @@ export const listen = (
   /** Connections that ended before they had caught up. */
   let failures = 0
   let timer: ReturnType<typeof setTimeout> | undefined
+  let repeatTimer: typeof timer
+  let isStopped = false
+  const repeat = (seconds: number | undefined, attempt = 0): void => {
+    clearTimeout(repeatTimer)
+    if (!isStopped) repeatTimer = setTimeout(() => catchUp(attempt + 1), Backoff.millisAfter(attempt, seconds))
+  }
+  const catchUp = (attempt: number): void => {
+    clearTimeout(repeatTimer)
+    loadMissed(attempt > 0).then(
+      () => void (failures = 0),
+      (error: unknown) => repeat(busySeconds(error) ?? waitAfter(error), attempt)
+    )
+  }
+  repeatCurrent = repeat
   const receive = (event: mastodon.streaming.Event): void => {
     // An error names neither an event nor its stream.
     if (event.event === undefined) watcher?.onRefused()
@@ -116,17 +130,6 @@ export const listen = (
       `${location.origin.replace(/^http/, "ws")}/api/v1/streaming?stream=user${supported}`,
       token
     )
-    const repeat = (seconds: number | undefined, attempt = 0): void => {
-      if (socket.readyState !== WebSocket.OPEN) return
-      clearTimeout(timer)
-      timer = setTimeout(() => catchUp(attempt + 1), Backoff.millisAfter(attempt, seconds))
-    }
-    const catchUp = (attempt: number): void =>
-      void loadMissed(attempt > 0).then(
-        () => void (failures = 0),
-        (error: unknown) => repeat(busySeconds(error) ?? waitAfter(error), attempt)
-      )
-    repeatCurrent = repeat
     socket.addEventListener("open", () => {
       // Messages also come without a notification: from muted conversations, and from the person's other devices.
       socket.send(JSON.stringify({ type: "subscribe", stream: "direct" }))
@@ -142,5 +145,9 @@ export const listen = (
     })
   }
   connect()
-  return disconnect
+  return () => {
+    isStopped = true
+    clearTimeout(repeatTimer)
+    disconnect()
+  }
 }

@@ -129,19 +129,25 @@ export const useLive = (token: string): void => {
     const startedAt = Date.now()
     /** Whether home has not caught up since the server was out of reach. */
     let hadOutage = false
+    /** Whether home has not caught up since a stored copy or a failed attempt. */
+    let isLate = false
     const loadMissed = (isRepeated: boolean): Promise<void> => {
       if (!isRepeated) reloadOthers()
       isStart &&= !gap.isOpen && Date.now() - startedAt < connectMillisMax
       if (isRepeated ? gap.isOpen : !isStart) queries.setQueryData<number>(gapsKey, (count = 0) => count + 1)
+      isLate ||= isRepeated || gap.isOpen
       gap.isOpen = false
-      const loading = catchUpWithStream(api, queries, isRepeated ? "repetition" : isStart ? "opening" : "reconnection")
+      const loading = catchUpWithStream(api, queries, isLate ? "late" : isStart ? "opening" : "reconnection")
       isStart = false
       begin()
       const late = setTimeout(() => hadOutage && setBehind(queries, true), catchUpMillisMax)
       loading.finally(() => clearTimeout(late)).then(() => {
-        hadOutage = false
+        hadOutage = isLate = false
         setBehind(queries, false)
-      }, (error) => setBehind(queries, hadOutage || busySeconds(error) !== undefined))
+      }, (error) => {
+        isLate = true
+        setBehind(queries, hadOutage || busySeconds(error) !== undefined)
+      })
       return loading
     }
     const update = (): void => {
@@ -151,6 +157,8 @@ export const useLive = (token: string): void => {
       stop = document.hidden || !isOnline()
         ? undefined
         : listen(token, loadMissed, (event) => receive(queries, event))
+      // The socket may never open.
+      if (isLate || gap.isOpen) catchUpLater(0)
       // The reader may have used another device during a break.
       if (stop !== undefined && Date.now() - hiddenAt >= breakMillis) reopenHome(queries)
       hiddenAt = document.hidden ? Math.min(hiddenAt, Date.now()) : Infinity

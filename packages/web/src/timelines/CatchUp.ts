@@ -42,12 +42,12 @@ export const catchUp = async (api: Api, queries: QueryClient, name: TimelineName
 export const catchUpWithStream = async (
   api: Api,
   queries: QueryClient,
-  when: "opening" | "reconnection" | "repetition"
+  when: "opening" | "reconnection" | "late"
 ): Promise<void> => {
   await whenOpened(queries)
   const id = queries.getQueryData<{ readonly newestLoaded: string | undefined }>(openingKey)?.newestLoaded
   const cursor = when === "opening" && id !== undefined ? { since_id: id } : undefined
-  await readNewest(api, queries, home, cursor, when === "repetition")
+  await readNewest(api, queries, home, cursor, when === "late")
 }
 
 /**

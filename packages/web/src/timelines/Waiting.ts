@@ -46,8 +46,8 @@ export const addWaiting = (
 }
 
 /**
- * Compares the newest page of a timeline with what is loaded. The posts above that wait. With `isLate`, the stream has
- * been open for a while, so posts may be missing below those that it brought, or below the reader's own.
+ * Compares the newest page of a timeline with what is loaded. The posts above that wait. With `isLate`, the timeline
+ * has been behind for a while, so posts may be missing below those from the stream, or below the reader's own.
  */
 export const addNewestPage = (
   queries: QueryClient,
@@ -56,7 +56,9 @@ export const addNewestPage = (
   isLate = false
 ): void => {
   const loaded = loadedPosts(queries, name) ?? []
-  const fresh = page.filter(({ id }) => isNewer(id, loaded.at(isLate ? -1 : 0)?.id ?? "0"))
+  // A new reply stands below its parent, so the last post is not always the oldest.
+  const boundary = isLate ? [...loaded].sort(newestFirst).at(-1) : loaded[0]
+  const fresh = page.filter(({ id }) => isNewer(id, boundary?.id ?? "0"))
   const reachesKnown = (isLate ? loaded : waitingOf(queries, name).items).some(({ id }) => id === fresh.at(-1)?.id)
   addWaiting(queries, name, fresh, fresh.length === pageSizeOf(name) && !reachesKnown)
 }
