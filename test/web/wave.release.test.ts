@@ -112,7 +112,8 @@ it("a wave is cleaned up in 12 clicks, and that is undone in 3", async () => {
   await press(page, "Delete accounts")
   await confirm(page, "Delete accounts")
   await sees(page, "49 accounts deleted")
-  await section("people").click()
+  // Accounts that still await their removal would fill the first page.
+  await page.goto("/admin/people?status=active")
   await page.getByRole("checkbox", { name: "Select @nina" }).check()
   await act("Vouch for 1 account", "Vouched for 1 account")
   await press(page, "End the hold")
