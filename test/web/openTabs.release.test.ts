@@ -3,7 +3,7 @@ import { assert, it, onTestFinished } from "@effect/vitest"
 import { logIn } from "./Browser.ts"
 import { button, chooseOwn } from "./Journey.ts"
 import { follow, sees, send, textBox } from "./PageSteps.ts"
-import { arriveInHome, callAs, hasTitle, postWith, soon, until, useSite, visitAs, withWorker } from "./Site.ts"
+import { arriveInHome, callAs, hasTitle, postWith, soon, until, useSite, visit, visitAs, withWorker } from "./Site.ts"
 
 const site = useSite()
 
@@ -65,6 +65,26 @@ it("corrects home after the tab was hidden, with one more request, and keeps the
     await postWith(page, "Plan 34:").scrollIntoViewIfNeeded({ timeout: 200 })
   })
   await sees(page, "Meet at 10")
+}, 120_000)
+
+it("corrects a profile, also for a visitor, and clears the tick in an edited poll", async () => {
+  const pollOf = (...options) => ({ options, expires_in: 3_600 })
+  const { id } = await write("lena", "Where to?", { poll: pollOf("Meadow", "Tavern") })
+  const deleted = await write("lena", "Never mind")
+  const [member, visitor] = [await open("kenji", "/@lena"), await visit(site(), "/about")]
+  onTestFinished(visitor.close)
+  await visitor.page.goto("/@lena", { waitUntil: "networkidle" })
+  await member.getByRole("radio", { name: "Tavern" }).check()
+  for (const page of [member, visitor.page]) await sees(page, "Never mind").then(() => setHidden(page, true))
+  await callAs(site(), "lena", "PUT", `statuses/${id}`, { status: "Where to?", poll: pollOf("Tavern", "Gymnasium") })
+  await Promise.all([remove(deleted), write("lena", "Written meanwhile")])
+  for (const page of [member, visitor.page]) {
+    await setHidden(page, false)
+    await sees(page, "Gymnasium")
+    await page.getByText(/^(1 new post|Written meanwhile)$/).first().waitFor()
+    await soon(async () => assert.strictEqual(await countOf(page, "Never mind"), 0))
+  }
+  assert.strictEqual(await member.getByRole("radio", { checked: true }).count(), 0)
 }, 120_000)
 
 it("corrects a thread and its poll after the socket has closed", async () => {

@@ -173,3 +173,16 @@ test("ten tabs poll only while all are hidden, as often as one, and for a day", 
   await vi.advanceTimersByTimeAsync(600_000)
   expect(poll).not.toHaveBeenCalled()
 })
+
+test("reads a visible tab's count again, once, when another window has a lower one", () => {
+  const [reload, listeners] = [vi.fn<() => void>(), []]
+  const channel = {
+    addEventListener: (_, listener) => listeners.push(listener),
+    postMessage: () => {},
+    close: () => {}
+  }
+  const { stop } = shareCount(channel, { isHidden: () => false, known: () => 4, show: () => {}, reload })
+  for (const count of [4, 5, 3, 3]) listeners[0]({ data: { count } })
+  stop()
+  expect(reload).toHaveBeenCalledOnce()
+})

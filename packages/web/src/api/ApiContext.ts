@@ -20,4 +20,5 @@ export const makeApi = (token: string | undefined, requestInit: RequestInit = {}
   }) as Api
 
 /** Makes a client whose reads fail without a network, instead of getting the service worker's copies. */
-export const makeApiWithoutCopies = (token: string): Api => makeApi(token, { headers: { "cache-control": "no-cache" } })
+export const makeApiWithoutCopies = (token: string | undefined): Api =>
+  makeApi(token, { headers: { "cache-control": "no-cache" } })

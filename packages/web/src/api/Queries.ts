@@ -169,7 +169,11 @@ export const pinnedQuery = (api: Api, id: string) =>
   })
 
 export const accountQuery = (api: Api, acct: string) =>
-  queryOptions({ queryKey: ["account", acct.toLowerCase()], queryFn: () => api.v1.accounts.lookup({ acct }) })
+  queryOptions({
+    queryKey: ["account", acct.toLowerCase()],
+    queryFn: () => api.v1.accounts.lookup({ acct }),
+    refetchOnWindowFocus: true
+  })
 
 export const instanceQuery = (api: Api) =>
   queryOptions({ queryKey: ["instance"], queryFn: () => api.v2.instance.fetch(), staleTime: 600_000 })

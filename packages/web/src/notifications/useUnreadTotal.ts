@@ -45,13 +45,15 @@ export const useUnreadTotal = (): void => {
     ? undefined
     : totalOf(notifications.data, itemsOf(conversations.data))
   const known = useEffectEvent(() => isOnline() ? total : undefined)
+  const reload = useEffectEvent(() => void Promise.all([notifications.refetch(), conversations.refetch()]))
   const shared = useRef<SharedCount>(undefined)
   useEffect(() => {
     const { stop } = shared.current = shareCount(new BroadcastChannel(`unread-${account}`), {
       isHidden: () => document.hidden,
       known: () => known(),
       poll: () => poll(makeApiWithoutCopies(token), queries),
-      show: setUnreadTotal
+      show: setUnreadTotal,
+      reload: () => reload()
     })
     return () => {
       stop()

@@ -69,6 +69,8 @@ const PollOf = ({ poll, post }: { readonly poll: Poll; readonly post: Post }): R
   }, [staleAt])
   const isOpen = me !== undefined && !hasEnded && poll.voted !== true && post.account.id !== me.id
   const isBanned = useIsBanned(isOpen ? post : undefined)
+  // A tick belongs to a position, so an edit of the options must clear it.
+  const optionsKey = JSON.stringify(poll.options.map(({ title }) => title))
   const vote = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const choices = new FormData(event.currentTarget).getAll("choice").map(Number)
@@ -84,7 +86,7 @@ const PollOf = ({ poll, post }: { readonly poll: Poll; readonly post: Post }): R
     <div className="post-poll">
       {isOpen && !isBanned
         ? (
-          <form className="poll" onSubmit={vote}>
+          <form key={optionsKey} className="poll" onSubmit={vote}>
             {poll.options.map(({ title }, i) => (
               <label key={i} className="poll-choice">
                 <input type={poll.multiple ? "checkbox" : "radio"} name="choice" value={i} />

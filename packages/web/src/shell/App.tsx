@@ -23,6 +23,7 @@ import { logInPath } from "../posts/Addresses.ts"
 import { findRoute, loadPage } from "../Routes.ts"
 import { sessionOf } from "../start/Session.ts"
 import { useLive } from "../streaming/useLive.ts"
+import { revalidateOnReturn } from "../streaming/VisitorGaps.ts"
 import { loadLocale, LocaleProvider } from "../words/Locale.tsx"
 import { type Locale, useWords } from "../words/Words.ts"
 import { Shell } from "./Shell.tsx"
@@ -81,6 +82,7 @@ const Session = ({ me }: { readonly me: SignedIn | undefined }): ReactNode => {
   useRefusals(queries, me)
   useEffect(() => shareFreshCopies(queries), [queries])
   useEffect(() => repeatRefused(queries), [queries])
+  useEffect(() => me === undefined ? revalidateOnReturn(queries) : undefined, [me, queries])
   return (
     <QueryClientProvider client={queries}>
       <ApiContext value={api}>

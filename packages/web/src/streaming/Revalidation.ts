@@ -56,8 +56,8 @@ const isThread = ({ queryKey }: Query): boolean => queryKey[1] === "thread"
 const isQuotes = ({ queryKey }: Query): boolean => queryKey[1] === "quotes"
 
 /** Home, groups and chats load their new posts when their streams begin. */
-const isPolled = ({ queryKey }: Query): boolean =>
-  queryKey.length === 2 && polledKinds.has((queryKey[1] as TimelineName).kind)
+const lacksStream = ({ queryKey }: Query): boolean =>
+  queryKey.length === 2 && [...polledKinds, "account"].includes((queryKey[1] as TimelineName).kind)
 
 /**
  * Marks all that is loaded as stale. Returns a function that revalidates what is on the screen, one request at a time.
@@ -70,7 +70,7 @@ export const startRevalidation = (
 ): () => Promise<void> => {
   const listsOf = (...key: ReadonlyArray<unknown>) => queries.getQueryCache().findAll({ queryKey: ["posts", ...key] })
   const stalePosts = new Set(listsOf().flatMap(postsOf).map(({ id }) => id))
-  const staleLists = new WeakSet(listsOf().filter((list) => isThread(list) || isQuotes(list) || isPolled(list)))
+  const staleLists = new WeakSet(listsOf().filter((list) => isThread(list) || isQuotes(list) || lacksStream(list)))
   let isBusy = false
   let failures = 0
 

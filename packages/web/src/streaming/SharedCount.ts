@@ -24,6 +24,8 @@ export interface Tab {
   readonly known: () => number | undefined
   readonly poll: () => Promise<number>
   readonly show: (count: number) => void
+  /** Reads the tab's own queries again. */
+  readonly reload: () => void
 }
 
 export interface SharedCount {
@@ -71,7 +73,16 @@ export const shareCount = (channel: BroadcastChannel, tab: Tab): SharedCount => 
     )
   }
 
-  channel.addEventListener("message", ({ data }) => tab.isHidden() && apply(data as Message))
+  let lastHeard: number | undefined
+  const receive = (message: Message): void => {
+    const { count } = message
+    if (tab.isHidden()) apply(message)
+    // No live event says that something was read in another window.
+    else if (count !== undefined && count !== lastHeard && count < (tab.known() ?? 0)) tab.reload()
+    lastHeard = count
+  }
+
+  channel.addEventListener("message", ({ data }) => receive(data as Message))
   announce()
   return {
     announce,

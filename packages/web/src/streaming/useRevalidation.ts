@@ -1,5 +1,5 @@
 /** Starts a revalidation after each gap, and continues it as posts come near the screen. */
-import { skipToken, useQuery, useQueryClient } from "@tanstack/react-query"
+import { type QueryClient, skipToken, useQuery, useQueryClient } from "@tanstack/react-query"
 import { useEffect } from "react"
 import { makeApiWithoutCopies } from "../api/ApiContext.ts"
 import { useMe } from "../auth/Accounts.ts"
@@ -9,22 +9,24 @@ import { whenOpened } from "../timelines/CatchUp.ts"
 import { gapsKey } from "./Gaps.ts"
 import { startRevalidation } from "./Revalidation.ts"
 
+/** Call it when a gap has ended. It works until the returned function is called. */
+export const revalidateScreen = (queries: QueryClient, token?: string): () => void => {
+  let isStopped = false
+  const shown = () => isStopped || document.hidden || !isOnline() ? undefined : shownIds()
+  // Home may be opening with a stored copy.
+  const started = whenOpened(queries).then(() => startRevalidation(makeApiWithoutCopies(token), queries, shown))
+  const onScreenChange = (): void => void started.then((revalidate) => revalidate())
+  screenListeners.add(onScreenChange)
+  onScreenChange()
+  return () => {
+    isStopped = true
+    screenListeners.delete(onScreenChange)
+  }
+}
+
 export const useRevalidation = (): void => {
   const queries = useQueryClient()
   const { token } = useMe()!
   const { data: gaps } = useQuery<number>({ queryKey: gapsKey, queryFn: skipToken })
-  useEffect(() => {
-    if (gaps === undefined) return
-    let isStopped = false
-    const shown = () => isStopped || document.hidden || !isOnline() ? undefined : shownIds()
-    // Home may be opening with a stored copy.
-    const started = whenOpened(queries).then(() => startRevalidation(makeApiWithoutCopies(token), queries, shown))
-    const onScreenChange = (): void => void started.then((revalidate) => revalidate())
-    screenListeners.add(onScreenChange)
-    onScreenChange()
-    return () => {
-      isStopped = true
-      screenListeners.delete(onScreenChange)
-    }
-  }, [gaps, queries, token])
+  useEffect(() => gaps === undefined ? undefined : revalidateScreen(queries, token), [gaps, queries, token])
 }
