@@ -38,7 +38,7 @@ export const posts = async ({ ann, bob, cat, dan, eve, fay, members, servers, vi
     ids.push((await post(ann, `It is ${visibility}, @eve`, { visibility })).id)
   }
   await members(`GET v1/statuses?${ids.map((one) => `id[]=${one}`).join("&")}`)
-  await eve(`GET v1/statuses?${ids.map((one) => `id[]=${one}`).join("&")}`)
+  await eve(`GET v1/statuses?${ids.map((one) => `id[]=${one}`).join("&")}&count_views=false`)
   await visitors(`GET x/posts?${ids.map((one) => `ids[]=${one}`).join("&")}`)
   await members(`GET v1/accounts/${idOf(ann)}/statuses`)
   await cat(`POST v1/statuses/${ids[2]}/favourite`, undefined, refused)
