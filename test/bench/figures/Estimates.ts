@@ -1,4 +1,5 @@
 /** The arithmetic of capacity.md and install.md: what a service needs, from assumptions and published figures. */
+import { visitsPerDay } from "../day/Visits.ts"
 import { type Lookup, markdownTable, rounded } from "./Format.ts"
 import { measuredCells } from "./Runs.ts"
 
@@ -73,10 +74,29 @@ const columnOf = (lookup: Lookup, { cells, users }: (typeof sizes)[number]): Rec
   }
 }
 
+/** Bytes of the machine's 4 GB that are left beside Postgres, the caches and the program. */
+const freeBytes = 1e9
+
+/** One process can use one core, which leaves the other as the reserve. */
+const oneMachine = ({ value }: Lookup): string => {
+  const visitMillis = value("day", "smallCpu")
+  const byCpu = 86_400_000 / (peakFactor * visitsPerDay * visitMillis)
+  const byMemory = freeBytes / (1e3 * (value("memory", "timeline") + peak.streams * value("memory", "stream")))
+  return `**Two cores and 4 GB hold about ${
+    rounded(Math.min(byCpu, byMemory), { symbol: "", digits: 1 })
+  } daily users**, by extrapolation from [an ordinary day](benchmarks.md#an-ordinary-day) of 800 people. ` +
+    `With little cache, the visits of ${
+      plain(byCpu)
+    } keep one core busy at the peak, and the timelines and streams of ${plain(byMemory)} fill 1 GB. ` +
+    "That leaves out pictures, live events, and a database that outgrows the memory. The table assumes cold caches instead:"
+}
+
 export const estimates = (lookup: Lookup): string => {
   const columns = sizes.map((size) => columnOf(lookup, size))
   const factor = plain(cellsFactor(lookup), "times")
   return [
+    oneMachine(lookup),
+    "",
     `- At the peak, 1,000 daily users cause ${1e3 * peak.reads} reads and ${
       1e3 * peak.posts
     } posts a second, and keep ${1e3 * peak.streams} streams open. The peak is ${peakFactor} times the mean.`,

@@ -11,6 +11,9 @@ export interface Headline {
 const line = <Run extends RunName>(what: string, run: Run, figure: FigureName<Run>): Headline => ({ what, run, figure })
 
 export const headlines: ReadonlyArray<Headline> = [
+  line("CPU time of a visit by somebody who comes eight times a day and follows 20", "day", "cpu"),
+  line("their first page of home, median", "day", "home"),
+  line("CPU time of that visit when they follow 200", "day", "cpuOfMany"),
   line("home timelines per second, for 2,000 people who read all the time", "clients", "reads"),
   line("CPU time of a visit after a long absence: three pages of home, following 200", "stars", "cold"),
   line("mixed requests per second with p99 under 100 ms, from a million rare readers who follow 20", "million", "rate"),

@@ -10,6 +10,7 @@ import type { ForYouData } from "../forYou/ForYou.ts"
 import type { GossipData } from "../gossip/Gossip.ts"
 import { judged, type MemoryData } from "../memory/Report.ts"
 import type { StreamResult } from "../stream/Stream.ts"
+import { day } from "./Day.ts"
 import { growth, growthLarge } from "./Growth.ts"
 import { clients, million, web } from "./OneProcess.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
@@ -185,6 +186,7 @@ const replayOf = (file: string, what: string, method = ""): Run<ForYouData> => (
 })
 
 export const runs = {
+  day,
   clients,
   million,
   stars,
