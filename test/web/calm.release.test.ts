@@ -94,8 +94,9 @@ it("in Home, a reply below another reply keeps the name of its parent's author",
   const { account } = await callAs(site(), "omar", "GET", `statuses/${id}`)
   await callAs(site(), "omar", "POST", `accounts/${account.id}/follow`)
   for (const text of ["Drizzle", "Drought"]) await post("omar", `@noor ${text}`, { in_reply_to_id: id })
-  const { close, page } = await visitAs(site(), "omar", "/")
+  const { close, page, problems } = await visitAs(site(), "omar", "/")
   await shows(page, ".post-text:has-text('Drizzle'), .post-text:has-text('Drought')", ["Drizzle", "@noor Drought"])
+  assert.isEmpty(problems)
   await close()
 }, 120_000)
 
