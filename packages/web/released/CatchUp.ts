@@ -6,6 +6,13 @@ import * as Live from "../src/timelines/CatchUp.ts"
 export * from "../src/timelines/CatchUp.ts"
 export * from "../src/timelines/OwnPosts.ts"
 
+/** @public `repetition` is the released name of `late`. */
+export const catchUpWithStream = (
+  api: Api,
+  queries: QueryClient,
+  when: "opening" | "reconnection" | "repetition"
+): Promise<void> => Live.catchUpWithStream(api, queries, when === "repetition" ? "late" : when)
+
 /** @public Returns whether it worked. */
 export const catchUpWithOpening = (api: Api, queries: QueryClient): Promise<boolean> =>
   Live.catchUpWithStream(api, queries, "opening").then(() => true, () => false)

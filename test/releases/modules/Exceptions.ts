@@ -189,8 +189,8 @@ const notKept: ReadonlyArray<Exception> = [
     why: "A text of the web app goes, or changes its arguments, with the screen that shows it"
   },
   {
-    lines: /^web\/write\/send explainUnsent\(argument 2\)\.words\.areas\.push: required offer$/,
-    why: "The function reads no texts about push"
+    lines: /^web\/write\/send explainUnsent\(argument 2\)\.words\.(?:areas\.(?:push|replies)|demo): required \w+$/,
+    why: "The function reads none of these texts"
   },
   {
     lines: /\.doc\.answer: new case /,
