@@ -103,6 +103,21 @@ it("corrects a thread and its poll after the socket has closed", async () => {
   await soon(async () => assert.strictEqual(await countOf(page, "Or coffee"), 0))
 }, 120_000)
 
+it("corrects home and the bell of a tab that returns, although its socket never opens", async () => {
+  const post = await write("lena", "Rehearsal at 6")
+  await arriveInHome(site(), "kenji", [post.id])
+  const page = await open("kenji", "/about")
+  await page.addInitScript("window.WebSocket = class extends EventTarget { static OPEN = 1; close() {} }")
+  await page.goto("/", { waitUntil: "networkidle" })
+  await sees(page, "Rehearsal at 6")
+  await setHidden(page, true)
+  await edit(post, "Rehearsal at 7")
+  const counts = requestsTo(page, "/api/v2/notifications/unread_count")
+  await setHidden(page, false)
+  await sees(page, "Rehearsal at 7")
+  await soon(async () => assert.isNotEmpty(counts))
+}, 120_000)
+
 it("corrects messages that newer ones have pushed off a chat's first page", async () => {
   const message = (text) => write("lena", `@ada ${text}`, { visibility: "direct" })
   const [edited, deleted] = [await message("Gate 8"), await message("Wrong chat")]

@@ -1,7 +1,8 @@
 /** What the app reads after it has missed events, and what hidden tabs poll. */
-import { QueryClient, QueryObserver } from "@tanstack/react-query"
+import { focusManager, QueryClient, QueryObserver } from "@tanstack/react-query"
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest"
 import { changePost, loadedPosts, startWith } from "../src/api/Cache.ts"
+import { countUnread } from "../src/api/NotificationQueries.ts"
 import { home } from "../src/api/Queries.ts"
 import { repeatRefused, showsOld } from "../src/offline/Busy.ts"
 import { startRevalidation } from "../src/streaming/Revalidation.ts"
@@ -185,4 +186,22 @@ test("reads a visible tab's count again, once, when another window has a lower o
   for (const count of [4, 5, 3, 3]) listeners[0]({ data: { count } })
   stop()
   expect(reload).toHaveBeenCalledOnce()
+})
+
+test("a hidden tab counts again after one read of its marker has failed", async () => {
+  focusManager.setFocused(false)
+  onTestFinished(() => focusManager.setFocused(undefined))
+  const queries = new QueryClient({ defaultOptions: { queries: { retry: 1 } } })
+  const markers = { fetch: vi.fn<() => Promise<object>>(async () => ({})).mockRejectedValueOnce(busy) }
+  const notifications = {
+    unreadCount: { fetch: async () => ({ count: 1 }) },
+    list: async () => ({ accounts: [], statuses: [], notificationGroups: [] })
+  }
+  const results = []
+  for (let poll = 0; poll < 2; poll++) {
+    void countUnread({ v1: { markers }, v2: { notifications } }, queries).catch((error) => error)
+      .then((result) => results.push(result))
+    await vi.advanceTimersByTimeAsync(45_000)
+  }
+  expect(results).toEqual([busy, 1])
 })

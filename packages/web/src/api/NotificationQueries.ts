@@ -80,7 +80,9 @@ const mentionPagesMax = 5
 
 /** Returns the ids of the unread notifications about lines of chats, newest first. */
 export const readChatLines = async (api: Api, queries: QueryClient): Promise<ReadonlyArray<string>> => {
-  const sinceId = await queries.ensureQueryData(readMarkerQuery(api))
+  // In a hidden tab, a retry would wait until the tab is visible, and all later polls with it.
+  const markerQuery = { ...readMarkerQuery(api), retry: false }
+  const sinceId = await queries.ensureQueryData(markerQuery)
   const mentions: Array<Group> = []
   for (let page = 0; page < mentionPagesMax && mentions.length === page * mentionsPerPage; page++) {
     const below = page === 0 ? {} : { maxId: mentions.at(-1)!.newestId }
@@ -90,7 +92,7 @@ export const readChatLines = async (api: Api, queries: QueryClient): Promise<Rea
   }
   const lines = mentions.flatMap(({ isChatLine, newestId }) => isChatLine ? [newestId] : [])
   // Another device may have moved the marker.
-  const marker = lines.length === 0 ? sinceId : await queries.fetchQuery({ ...readMarkerQuery(api), staleTime: 0 })
+  const marker = lines.length === 0 ? sinceId : await queries.fetchQuery({ ...markerQuery, staleTime: 0 })
   return lines.filter((id) => isNewer(id, marker))
 }
 

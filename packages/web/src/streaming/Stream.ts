@@ -80,12 +80,14 @@ export const watchPosts = (ids: ReadonlyArray<string>): void => {
 
 /**
  * Listens until the returned function is called. `loadMissed` loads what was missed before each connection. If it
- * fails, it is repeated with or without a connection: connecting again would cost a busy server more.
+ * fails, it is repeated with or without a connection: connecting again would cost a busy server more. It also runs if
+ * no connection has opened after `openMillisMax`, since some proxies refuse WebSockets.
  */
 export const listen = (
   token: string,
   loadMissed: (isRepeated: boolean) => Promise<void>,
-  onEvent: (event: mastodon.streaming.Event) => void
+  onEvent: (event: mastodon.streaming.Event) => void,
+  openMillisMax?: number
 ): () => void => {
   /** Ends the listeners of the current connection. */
   let connection: AbortController
@@ -106,6 +108,7 @@ export const listen = (
     )
   }
   repeatCurrent = repeat
+  const openTimer = openMillisMax === undefined ? undefined : setTimeout(() => catchUp(0), openMillisMax)
   const receive = (event: mastodon.streaming.Event): void => {
     // An error names neither an event nor its stream.
     if (event.event === undefined) watcher?.onRefused()
@@ -135,6 +138,7 @@ export const listen = (
       socket.send(JSON.stringify({ type: "subscribe", stream: "direct" }))
       tellWatched("subscribe")
       if (watchedPosts !== "") tellPosts()
+      clearTimeout(openTimer)
       catchUp(0)
     }, { signal })
     socket.addEventListener("message", ({ data }) => receive(eventOf(String(data))), { signal })
@@ -147,6 +151,7 @@ export const listen = (
   connect()
   return () => {
     isStopped = true
+    clearTimeout(openTimer)
     clearTimeout(repeatTimer)
     disconnect()
   }

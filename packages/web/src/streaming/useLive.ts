@@ -156,7 +156,7 @@ export const useLive = (token: string): void => {
       stop?.()
       stop = document.hidden || !isOnline()
         ? undefined
-        : listen(token, loadMissed, (event) => receive(queries, event))
+        : listen(token, loadMissed, (event) => receive(queries, event), isStart ? undefined : beginMillisMax)
       // The socket may never open.
       if (isLate || gap.isOpen) catchUpLater(0)
       // The reader may have used another device during a break.
