@@ -24,7 +24,9 @@ const kept = ({ options }: Poll): Sent => ({ options })
 
 /** Seconds that the editor sends if the author leaves the duration alone. */
 const presetDuration = (quirks: Quirks, post: Post, { expiresAt }: Poll, now: number): number | undefined => {
-  if (quirks.has("resendsPollDuration")) return Math.floor((expiresAt - Parts.createdAt(post.id, post.parts)) / 1_000)
+  const sincePost = Math.floor((expiresAt - Parts.createdAt(post.id, post.parts)) / 1_000)
+  if (quirks.has("resendsPollDuration")) return sincePost
+  if (quirks.has("resendsLongerPollDuration")) return sincePost + 1
   if (!quirks.has("roundsPollDuration")) return undefined
   return durations.find((seconds) => now + seconds * 1_000 >= expiresAt) ?? fallbackDuration
 }

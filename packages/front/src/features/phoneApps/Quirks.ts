@@ -20,6 +20,8 @@ export type Quirk =
   | "roundsPollDuration"
   /** Its editor presets a poll's duration to the time from the post to the poll's end. It lacks `hide_totals`. */
   | "resendsPollDuration"
+  /** As `resendsPollDuration`, but its preset is one second longer. */
+  | "resendsLongerPollDuration"
   /** Its editor loads a content warning only if the post is `sensitive`. */
   | "editsWarningIfSensitive"
   /** Its editor does not load `sensitive`, so an edit cannot mean to clear it. */
@@ -66,8 +68,8 @@ const iceCubes: Quirks = new Set([
   "numericPushId",
   "lacksBlur"
 ])
-const tusky: Quirks = new Set(["lacksSvg", "opensRequestsBySender"])
-const pachli: Quirks = new Set(["lacksSvg"])
+const tusky: Quirks = new Set(["resendsLongerPollDuration", "lacksSvg", "opensRequestsBySender"])
+const pachli: Quirks = new Set(["resendsLongerPollDuration", "lacksSvg"])
 
 const byRedirectUri: ReadonlyMap<string, Quirks> = new Map([
   ["mastodon://joinmastodon.org/oauth", ios],

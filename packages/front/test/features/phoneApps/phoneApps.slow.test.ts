@@ -83,6 +83,22 @@ const opensRequest = Effect.fnUntraced(function*({ app, bob, client, script }) {
   assert.isEmpty(yield* script(bySender))
 })
 
+/** The editor presets the whole seconds from the post to the poll's end, plus `extraSeconds`. */
+const keepsPoll = Effect.fnUntraced(function*({ ann, app, bob, client }, extraSeconds, always = {}) {
+  const poll = { options: ["a", "b"], multiple: false }
+  const question = yield* client.post(ann, "Which?", { poll: { ...poll, expires_in: 86_400, hide_totals: true } })
+  const millis = Date.parse(question.poll.expires_at) - Date.parse(question.created_at)
+  const preset = Math.floor(millis / 1_000) + extraSeconds
+  for (const expires_in of [preset, 3_600]) {
+    yield* app(`PUT v1/statuses/${question.id}`, {
+      json: { status: "Which one?", poll: { ...poll, expires_in, ...always } }
+    })
+    const { expires_at, options } = yield* callerOf(client, bob.token)(`GET v1/polls/${question.poll.id}`)
+    assert.strictEqual(expires_at === question.poll.expires_at, expires_in === preset)
+    assert.isNull(options[0].votes_count)
+  }
+})
+
 const keepsSensitive = Effect.fnUntraced(function*({ ann, app, client }, always) {
   const { id } = yield* client.post(ann, "Look", { sensitive: true })
   for (const [spoiler_text, sensitive] of [[undefined, true], ["cw", true], [undefined, false]]) {
@@ -157,17 +173,7 @@ it.live(
     assert.isEmpty(typesOf(yield* app(`PUT ${path}`, { json })))
 
     yield* keepsSensitive(cast, { sensitive: false })
-    const poll = { options: ["a", "b"], multiple: false }
-    const question = yield* client.post(ann, "Which?", { poll: { ...poll, expires_in: 86_400, hide_totals: true } })
-    const preset = Math.floor((Date.parse(question.poll.expires_at) - Date.parse(question.created_at)) / 1_000)
-    for (const expires_in of [preset, 3_600]) {
-      yield* app(`PUT v1/statuses/${question.id}`, {
-        json: { status: "Which one?", poll: { ...poll, expires_in, hide_totals: false } }
-      })
-      const { expires_at, options } = yield* callerOf(client, bob.token)(`GET v1/polls/${question.poll.id}`)
-      assert.strictEqual(expires_at === question.poll.expires_at, expires_in === preset)
-      assert.isNull(options[0].votes_count)
-    }
+    yield* keepsPoll(cast, 0, { hide_totals: false })
 
     const pages = {
       "/auth/edit": "/settings/account",
@@ -246,6 +252,7 @@ it.live(
     assert.strictEqual((yield* app(`GET ${path}`)).content, "<p>Plan</p>")
     const json = { status: "Edited", spoiler_text: "", sensitive: false, media_ids: [], media_attributes: [] }
     assert.isEmpty(typesOf(yield* app(`PUT ${path}`, { json })))
+    yield* keepsPoll(cast, 1)
     yield* app("PATCH v2/notifications/policy", { form: { for_not_following: "filter" } })
     yield* opensRequest(cast)
   })
@@ -253,7 +260,9 @@ it.live(
 
 it.live(
   "Pachli, on a members-only server",
-  session("oauth2redirect://app.pachli/", "form", function*({ app, client, token }) {
+  session("oauth2redirect://app.pachli/", "form", function*(cast) {
+    const { app, client, token } = cast
+    yield* keepsPoll(cast, 1)
     const owner = yield* Staff.member(client, yield* SqlClient.SqlClient, "zoe", "owner")
     yield* callerOf(client, owner.token)("PATCH x/admin/settings", { json: { members_only: true } })
     const { thumbnail } = yield* eventually(app("GET v2/instance"), ({ members_only }) => members_only)
