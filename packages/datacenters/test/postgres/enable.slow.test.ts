@@ -20,7 +20,7 @@ it.live(
   () =>
     Effect.gen(function*() {
       const [sql, lines] = [yield* SqlClient.SqlClient, []]
-      yield* hold("pg_dump", "LOCK posts IN ACCESS SHARE MODE")
+      yield* hold("pg_dump", "LOCK posts, likes IN ACCESS SHARE MODE")
       const commit = yield* hold("psql", "LOCK likes IN ROW EXCLUSIVE MODE")
       const enabling = yield* GossipStore.enable(topology(0)).pipe(
         Effect.provide(Logger.layer([Logger.make(({ message }) => void lines.push(String(message)))])),
@@ -29,6 +29,7 @@ it.live(
       yield* Effect.promise(() =>
         soon(async () => assert.include(lines.join(), "likes is used by psql (process"), 15_000)
       )
+      assert.notInclude(lines.join(), "pg_dump")
       yield* sql.withTransaction(
         Effect.all([sql`SET LOCAL lock_timeout = '3s'`, sql`LOCK posts, likes IN ROW EXCLUSIVE MODE`])
       )

@@ -96,7 +96,10 @@ export const lockTables = (
       (yield* lockAgainstRequests(sql, tables, locks))
     if (busy === undefined) return
     const lock = `${busy.oid} IN (relation, (SELECT inhparent FROM pg_inherits WHERE inhrelid = relation LIMIT 1))`
-    const cause = new TableBusy(`the table ${busy.name} is used by ${yield* holdersOf(sql, lock)}`)
+    // Readers, such as `pg_dump`, are in the way of only the strongest mode.
+    const conflicts = locks.mode === "ACCESS EXCLUSIVE" ? "true" : "mode NOT IN ('AccessShareLock', 'RowShareLock')"
+    const holders = yield* holdersOf(sql, `${lock} AND ${conflicts}`)
+    const cause = new TableBusy(`the table ${busy.name} is used by ${holders}`)
     return yield* new Migrator.MigrationError({ kind: "Locked", message: "it did not get its locks", cause })
   })
 
