@@ -232,7 +232,8 @@ BEGIN
   RETURN EXISTS (SELECT FROM unnest(people) who WHERE is_active_newcomer(who) OFFSET class_size);
 END $function$;
 
--- The lowest account id of the current surge. Null unless the admitted accounts alone make a surge and a crowd.
+-- The lowest account id of the current surge. Null unless the admitted accounts make a crowd, and the confirmed sign-ups
+-- a surge. Those that only the hold has stopped count, or one unconfirmed sign-up would keep the number below a surge's.
 -- Under a moderator's hold, a surge lasts no longer than its hour of sign-ups and the six hours of its own hold.
 CREATE FUNCTION surge_first_id()
  RETURNS bigint
@@ -241,17 +242,19 @@ CREATE FUNCTION surge_first_id()
 AS $function$
 DECLARE
   surge_size CONSTANT integer := 50;
-  people bigint[];
   lowest bigint := (
     SELECT (extract(epoch FROM surge_began_at) * 1000 - 1735689600000)::bigint << 22 FROM sign_up_hold
     WHERE ends_at > now() AND (actor IS NULL OR surge_began_at > now() - interval '7 hours'));
 BEGIN
   IF lowest IS NULL OR NOT spam_protection() THEN RETURN NULL; END IF;
-  people := ARRAY(
+  IF NOT EXISTS (
+    SELECT FROM (SELECT confirmed FROM sign_ups WHERE account >= lowest ORDER BY account LIMIT 1000) near
+    WHERE confirmed OFFSET surge_size - 1
+  ) THEN RETURN NULL; END IF;
+  RETURN CASE WHEN is_crowd(ARRAY(
     SELECT account FROM (
       SELECT account, pending FROM sign_ups WHERE account >= lowest ORDER BY account ASC LIMIT 1000
-    ) near WHERE NOT pending LIMIT 200);
-  RETURN CASE WHEN cardinality(people) >= surge_size AND is_crowd(people) THEN lowest END;
+    ) near WHERE NOT pending LIMIT 200)) THEN lowest END;
 END $function$;
 
 -- Vouching is an approval without a mail. Each datacenter releases the posts that it holds for its own members.

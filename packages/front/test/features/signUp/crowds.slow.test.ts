@@ -91,6 +91,18 @@ test("a surge moves the posts of a wave, but not accepted or answered chats", fu
   assert.deepStrictEqual([yield* mentions(ann), yield* chats(olga)], [15, 6])
 })
 
+test("a few unconfirmed sign-ups do not keep a surge from moving a wave's posts", function*(parts) {
+  const { addUnconfirmed, ann, join, joinMany, review, sql } = parts
+  yield* Effect.andThen(addUnconfirmed(2, "typo"), Wave.make(20))
+  yield* sql`UPDATE sign_ups SET ip = '127.0.0.1'`
+  for (const one of yield* joinMany(20, "early")) yield* one.post("@ann Buy")
+  assert.strictEqual(yield* mentions(ann), 20)
+  for (let n = 0; n < 9; n++) yield* join(`late${n}`)
+  assert.isUndefined(yield* join("held"))
+  yield* review
+  assert.strictEqual(yield* mentions(ann), 5)
+})
+
 test("at a launch, a first message reaches the staff, and vouching releases the rest", function*(parts) {
   const { ann, joinMany, olga, vouch } = parts
   const { id } = yield* olga.post("Welcome")
