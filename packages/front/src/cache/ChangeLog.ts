@@ -10,6 +10,8 @@ import type { Renewal } from "./Renewal.ts"
 
 /** After so long without a read, the log can no longer show a change within 3 s. */
 const lateMillis = 2_000
+/** An import empties several caches. Its batches do so at most this often. */
+const importMillis = 10_000
 
 const apply = (
   to: Listener,
@@ -42,10 +44,17 @@ export const follow = (
   everyMillis: number
 ): Effect.Effect<void, never, Scope.Scope> => {
   let position: LogPosition | undefined
+  const imports = { isPending: false, appliedAt: -Infinity }
   const read = Effect.suspend(() => {
     const began = performance.now()
     return Effect.map(store.cacheChanges(position), (changes) => {
       for (const listener of listeners) apply(listener, changes.keys)
+      imports.isPending ||= changes.keys.imported !== undefined
+      if (imports.isPending && began - imports.appliedAt >= importMillis) {
+        for (const listener of listeners) listener.Imported?.({ _tag: "Imported" })
+        imports.isPending = false
+        imports.appliedAt = began
+      }
       position = changes.position
       renewal.renewedAt = began
     })

@@ -3,6 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
+import * as BulkImport from "@rookery/store/internal/graph/BulkImport"
 import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
 import { readLog, skippingClock, wrongEntries } from "@rookery/testkit/internal/caches/Caches"
 import { Effect, Stream } from "effect"
@@ -80,6 +81,25 @@ it.live("entries outlive their lifetime only while the log is read", () => {
     )
   )
 })
+
+it.live("an import that no runner announces shows at once, and its further batches every 10 s", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const skip = yield* skippingClock
+    const { shown, sql } = yield* setUp(client)
+    const count = Effect.map(Effect.andThen(readLog(client), shown), ({ account }) => account.statuses_count)
+    const importBatch = (posts) =>
+      Effect.andThen(
+        sql`UPDATE authors SET statuses = ${posts}`,
+        BulkImport.saveImportProgress("file", { nextLine: posts, finished: false })
+      )
+    yield* Effect.andThen(count, importBatch(7))
+    yield* eventually(count, (posts) => posts === 7)
+    yield* importBatch(8)
+    skip(10_000)
+    yield* eventually(count, (posts) => posts === 8)
+  })).pipe(
+    Effect.provideService(Jobs.AroundRounds, (name, round) => name === "bulk-imports" ? Effect.void : round)
+  ))
 
 it.live("another front shows an author's new counters", () =>
   withFronts(

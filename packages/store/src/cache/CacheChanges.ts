@@ -17,6 +17,8 @@ export type Kind =
   | "usernames"
   /** Without a key: a username has changed, and with it the URLs of that account's posts. */
   | "renamed"
+  /** Without a key: an import has written a batch, whose rows are not logged. */
+  | "imported"
   /** Without a key: anything may have changed. */
   | "all"
 
@@ -66,6 +68,8 @@ export const since = (sql: SqlClient.SqlClient, position: Position | undefined):
 /** Logs corrections of counters, for which likes and new posts could not afford a trigger. */
 export const log = (sql: SqlClient.SqlClient, kind: "counters" | "post", ids: ReadonlyArray<bigint>): Sql<unknown> =>
   sql`SELECT FROM unnest(${int8s(ids)}) id, log_cache_change(${kind}, id::text)`
+
+export const logImport = (sql: SqlClient.SqlClient): Sql<unknown> => sql`SELECT FROM log_cache_change('imported', '')`
 
 /** Logs the names of imported accounts, which the trigger skips. They fall into at most 4,096 buckets. */
 export const logUsernames = (sql: SqlClient.SqlClient, accounts: ReadonlyArray<bigint>): Sql<unknown> => sql`

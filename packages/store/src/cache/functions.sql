@@ -2,6 +2,7 @@
 -- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
 
 -- Adds a key to the change log, and keeps the log at about 50,000 rows. A transaction with more changes logs "all".
+-- A key that repeats the transaction's previous one is skipped.
 CREATE FUNCTION log_cache_change(what text, changed text)
  RETURNS void
  LANGUAGE plpgsql
@@ -12,8 +13,9 @@ DECLARE
   written int := coalesce(nullif(current_setting('rookery.cache_changes', true), ''), '0');
   newest bigint;
 BEGIN
-  IF written > rows_max THEN RETURN; END IF;
-  PERFORM set_config('rookery.cache_changes', (written + 1)::text, true);
+  IF written > rows_max OR current_setting('rookery.cache_change', true) = what || ' ' || changed THEN RETURN; END IF;
+  PERFORM set_config('rookery.cache_changes', (written + 1)::text, true),
+    set_config('rookery.cache_change', what || ' ' || changed, true);
   INSERT INTO cache_changes (kind, key) VALUES (CASE WHEN written < rows_max THEN what ELSE 'all' END, changed)
     RETURNING id INTO newest;
   -- At a stricter isolation level, a concurrent pruning would fail the writer's transaction.

@@ -9,6 +9,7 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"
+import * as CacheChanges from "../cache/CacheChanges.ts"
 import { float8s, int2s, int4s, int8s, operation, storable, texts } from "../db/Statement.ts"
 import { isGroup } from "../groups/GroupSql.ts"
 import { stored } from "../posts/AudienceSql.ts"
@@ -237,9 +238,9 @@ export const saveImportProgress = (fileHash: string, progress: ImportProgress): 
   Effect.flatMap(SqlClient.SqlClient, (sql) =>
     operation(
       "import.progress",
-      Effect.asVoid(sql`
+      sql`
       INSERT INTO imports (file_hash, next_line, finished)
       VALUES (${fileHash}, ${BigInt(progress.nextLine)}, ${progress.finished})
       ON CONFLICT (file_hash) DO UPDATE SET next_line = excluded.next_line, finished = excluded.finished,
-        updated_at = now()`)
+        updated_at = now()`.pipe(Effect.andThen(CacheChanges.logImport(sql)), Effect.asVoid)
     ))

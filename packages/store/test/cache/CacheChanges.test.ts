@@ -12,7 +12,7 @@ const setUp = Effect.gen(function*() {
     (last) => Effect.suspend(() => Effect.map(CacheChanges.since(sql, last.position), (next) => (last = next).keys))
   )
   const logMany = (count: number) =>
-    sql`SELECT count(log_cache_change('post', '9')) FROM generate_series(1, ${count}::int)`
+    sql`SELECT count(log_cache_change('post', (n % 2)::text)) FROM generate_series(1, ${count}::int) n`
   /** Logs a key in a transaction that stays open. Returns its commit. */
   const begin = Effect.fnUntraced(function*(id: bigint) {
     const [logged, mayEnd] = [Deferred.makeUnsafe(), Deferred.makeUnsafe()]
@@ -63,11 +63,21 @@ layer(Database.layer, { excludeTestServices: true })("the change log", (it) => {
       const behind = yield* makeReader
       const commit = yield* begin(1n)
       for (let round = 0; round < 2; round++) {
-        assert.deepStrictEqual(yield* Effect.andThen(logMany(27_000), read), { post: ["9"] })
+        const keys = yield* Effect.andThen(logMany(27_000), read)
+        assert.deepStrictEqual({ ...keys, post: keys.post.toSorted() }, { post: ["0", "1"] })
       }
       assert.isBelow((yield* sql`SELECT count(*)::int FROM cache_changes`)[0].count, 51_000)
       assert.property(yield* behind, "all")
       assert.property(yield* Effect.all([commit, logMany(500)]).pipe(Effect.andThen(read)), "all")
+    }))
+
+  it.effect("has one change for a key that a transaction repeats, as when all of a person's tokens are revoked", () =>
+    Effect.gen(function*() {
+      const { read, sql } = yield* setUp
+      for (let round = 0; round < 2; round++) {
+        yield* sql`SELECT count(log_cache_change('account', '7')) FROM generate_series(1, 51000)`
+        assert.deepStrictEqual(yield* read, { account: ["7"] })
+      }
     }))
 
   it.effect("has one change for the rest of a huge transaction", () =>

@@ -68,8 +68,9 @@ DECLARE
   written int := coalesce(nullif(current_setting('rookery.cache_changes', true), ''), '0');
   newest bigint;
 BEGIN
-  IF written > rows_max THEN RETURN; END IF;
-  PERFORM set_config('rookery.cache_changes', (written + 1)::text, true);
+  IF written > rows_max OR current_setting('rookery.cache_change', true) = what || ' ' || changed THEN RETURN; END IF;
+  PERFORM set_config('rookery.cache_changes', (written + 1)::text, true),
+    set_config('rookery.cache_change', what || ' ' || changed, true);
   INSERT INTO cache_changes (kind, key) VALUES (CASE WHEN written < rows_max THEN what ELSE 'all' END, changed)
     RETURNING id INTO newest;
   -- At a stricter isolation level, a concurrent pruning would fail the writer's transaction.
