@@ -103,12 +103,11 @@ it("corrects a thread and its poll after the socket has closed", async () => {
   await soon(async () => assert.strictEqual(await countOf(page, "Or coffee"), 0))
 }, 120_000)
 
-it("corrects home and the bell of a tab that returns, although its socket never opens", async () => {
+it("corrects the posts and the bell of a tab that returns, although its socket never opens", async () => {
   const post = await write("lena", "Rehearsal at 6")
-  await arriveInHome(site(), "kenji", [post.id])
   const page = await open("kenji", "/about")
   await page.addInitScript("window.WebSocket = class extends EventTarget { static OPEN = 1; close() {} }")
-  await page.goto("/", { waitUntil: "networkidle" })
+  await page.goto("/@lena", { waitUntil: "networkidle" })
   await sees(page, "Rehearsal at 6")
   await setHidden(page, true)
   await edit(post, "Rehearsal at 7")
