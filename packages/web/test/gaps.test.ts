@@ -2,7 +2,7 @@
 import { focusManager, QueryClient, QueryObserver } from "@tanstack/react-query"
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest"
 import { changePost, loadedPosts, startWith } from "../src/api/Cache.ts"
-import { countUnread } from "../src/api/NotificationQueries.ts"
+import { countUnread, readMarkerQuery } from "../src/api/NotificationQueries.ts"
 import { home } from "../src/api/Queries.ts"
 import { repeatRefused, showsOld } from "../src/offline/Busy.ts"
 import { startRevalidation } from "../src/streaming/Revalidation.ts"
@@ -188,20 +188,22 @@ test("reads a visible tab's count again, once, when another window has a lower o
   expect(reload).toHaveBeenCalledOnce()
 })
 
-test("a hidden tab counts again after one read of its marker has failed", async () => {
+test("a hidden tab counts again after reads of its marker have failed", async () => {
   focusManager.setFocused(false)
   onTestFinished(() => focusManager.setFocused(undefined))
   const queries = new QueryClient({ defaultOptions: { queries: { retry: 1 } } })
-  const markers = { fetch: vi.fn<() => Promise<object>>(async () => ({})).mockRejectedValueOnce(busy) }
+  const markers = { fetch: vi.fn<() => Promise<object>>().mockRejectedValue(busy) }
   const notifications = {
     unreadCount: { fetch: async () => ({ count: 1 }) },
     list: async () => ({ accounts: [], statuses: [], notificationGroups: [] })
   }
-  const results = []
+  const [api, results] = [{ v1: { markers }, v2: { notifications } }, []]
+  onTestFinished(new QueryObserver(queries, readMarkerQuery(api)).subscribe(() => {}))
+  await vi.advanceTimersByTimeAsync(45_000)
   for (let poll = 0; poll < 2; poll++) {
-    void countUnread({ v1: { markers }, v2: { notifications } }, queries).catch((error) => error)
-      .then((result) => results.push(result))
+    void countUnread(api, queries).catch((error) => error).then((result) => results.push(result))
     await vi.advanceTimersByTimeAsync(45_000)
+    markers.fetch.mockResolvedValue({})
   }
   expect(results).toEqual([busy, 1])
 })

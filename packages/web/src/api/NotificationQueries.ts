@@ -82,6 +82,7 @@ const mentionPagesMax = 5
 export const readChatLines = async (api: Api, queries: QueryClient): Promise<ReadonlyArray<string>> => {
   // In a hidden tab, a retry would wait until the tab is visible, and all later polls with it.
   const markerQuery = { ...readMarkerQuery(api), retry: false }
+  await queries.cancelQueries({ queryKey: markerQuery.queryKey, fetchStatus: "paused" })
   const sinceId = await queries.ensureQueryData(markerQuery)
   const mentions: Array<Group> = []
   for (let page = 0; page < mentionPagesMax && mentions.length === page * mentionsPerPage; page++) {
