@@ -67,6 +67,7 @@ const silentOwner = Effect.fnUntraced(function*(site) {
   silent.add("west")
   assert.isTrue((yield* home).isPartial)
   assert.include(takeAsked(), "west")
+  yield* People.until("the outage is known", reader.get("/x/status"), ({ partial }) => partial === true)
   // Unavailable posts are loaded again after a second.
   for (const { isPartial, json } of yield* Effect.replicateEffect(Effect.delay(home, 1_100), 2)) {
     assert.isTrue(isPartial)

@@ -107,8 +107,10 @@ export const gossipContext = (
   copies: Copies.RemotePostCache["Service"]
 ) => Effect.map(gossipParts(configuration, linked.datacenters), (parts) => ({ ...linked, ...parts, copies }))
 
-export const connected = (configuration: Configuration, linked: TopologyWatch.Growing) =>
+export const connected = (configuration: Configuration, growing: TopologyWatch.Growing) =>
   Effect.gen(function*() {
+    const Probes = yield* Effect.promise(() => import("@rookery/datacenters/internal/links/Probes"))
+    const linked = yield* Probes.watch(growing)
     const addresses = yield* TopologyWatch.start(configuration, linked)
     const Gossip = yield* Effect.promise(() => import("@rookery/datacenters/internal/gossip/Gossip"))
     const forFronts = yield* Effect.promise(() => import("@rookery/datacenters/internal/ForFronts"))

@@ -48,10 +48,11 @@ const announcingAccounts = (bus: Bus["Service"], registry: RegistryPort): Regist
 /** The connection ends with the scope. `more` overrides individual limits. */
 export const connect = (
   { limits, publicUrl, trustedProxies = [] }: FrontSettings,
-  topology: Topology,
+  given: Topology,
   more: Partial<ForwardingLimits.ForwardingLimits> = {}
 ) =>
   Effect.gen(function*() {
+    const topology = yield* Probes.watch(given)
     yield* Registry.serve(topology)
     yield* RemoteLogIns.serve(topology)
     yield* Instances.serve(topology)
@@ -60,11 +61,10 @@ export const connect = (
       ? undefined
       : yield* Site.make(topology, registry.createAccount)
     if (site !== undefined) yield* ImportAnswers.serve(topology)
-    const availability = yield* Probes.start(topology)
     const remotePosts = yield* RemotePosts.make(topology, limits)
-    const propagation = yield* Propagating.make(topology, availability, remotePosts.owners)
+    const propagation = yield* Propagating.make(topology, remotePosts.owners)
     const others: OtherDatacenters = {
-      availability,
+      availability: FrontCells.availability(topology),
       propagation,
       forwarder: yield* Forwarder.make(topology, {
         limits: { ...limits, ...ForwardingLimits.defaults, ...more },

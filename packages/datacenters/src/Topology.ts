@@ -2,6 +2,8 @@
 import { Effect, type Scope } from "effect"
 import * as Datacenters from "./Datacenters.ts"
 import type { Links } from "./links/DatacenterLinks.ts"
+import type { Health } from "./links/Health.ts"
+import type { Role } from "./messages/JsonMessage.ts"
 import type { RemotePostCache } from "./posts/RemotePostCache.ts"
 
 export interface Topology {
@@ -11,6 +13,8 @@ export interface Topology {
   /** Start of the URLs of each datacenter's pictures, by its number. Undefined if its fronts serve them. */
   readonly media: ReadonlyArray<string | undefined>
   readonly links: Links["Service"]
+  /** Added by `Probes.watch`. Commands have none, and send every request. */
+  readonly health?: Health
   /** Cached contents of remote posts. */
   readonly copies: RemotePostCache["Service"]
   /** The contents of older posts get no copy, in milliseconds. Default: as in `GossipSettings`. */
@@ -22,11 +26,20 @@ export interface Topology {
 }
 
 /** What requests to other datacenters need. */
-export type Linked = Pick<Topology, "datacenters" | "links">
+export type Linked = Pick<Topology, "datacenters" | "health" | "links">
 
 type Known = Pick<Topology, "datacenters">
 
 export const nameOf = ({ datacenters }: Known, datacenter: number): string => datacenters.names[datacenter]!
+
+/** Whether reads from the datacenter's runners are known to fail: its link is cut, or they have an outage. */
+export const isCutOff = (topology: Linked, datacenter: number): boolean =>
+  !topology.links.state(nameOf(topology, datacenter)).connected ||
+  topology.health?.(datacenter, "runners").hasOutage() === true
+
+/** Like `isCutOff`, but for any of these roles, and also true if they have no process. */
+export const isDown = (topology: Linked, datacenter: number, roles: Array<Role> = ["runners", "fronts"]): boolean =>
+  isCutOff(topology, datacenter) || roles.some((role) => topology.health?.(datacenter, role).isUp() === false)
 
 /** For numbers from Postgres, which can list a new cell before this process has its name and link. */
 export const knownAmong = ({ datacenters }: Known, numbers: Iterable<number>): ReadonlyArray<number> =>

@@ -119,13 +119,14 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
   },
   "Every process, with several datacenters": {
     "link-probe:DATACENTER": "checks the link",
+    "datacenter-probes": "probes other datacenters' runners and fronts",
+    "owner-probe:DATACENTER": "begins and ends an outage of its runners",
+    "front-probe:DATACENTER": "begins and ends an outage of its fronts",
     "link-stream": "maintains the NATS stream",
     "topology": "loads added datacenters",
     "topology-report": "records the known topology"
   },
   "Fronts, with several datacenters": {
-    "datacenter-probes": "probes other datacenters' runners and fronts",
-    "owner-probe:DATACENTER": "probes an owner that has not answered a read",
     "change-feed-receive": "learns which remote posts have changed"
   },
   "Runners, with several datacenters": {

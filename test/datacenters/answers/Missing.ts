@@ -37,7 +37,7 @@ export const earlierRelease = Effect.fnUntraced(function*(site) {
 })
 
 /** Gives Ann something of `south` in each kind of list. Returns values for the parameters of routes. */
-const fill = Effect.fnUntraced(function*({ ann, dan, eve }) {
+export const fill = Effect.fnUntraced(function*({ ann, dan, eve }) {
   const own = yield* ann.post("Mine #elm")
   const post = yield* dan.post("Theirs #elm @ann", { poll: { options: ["a", "b"], expires_in: 86_400 } })
   yield* People.soon(

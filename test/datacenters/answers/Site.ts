@@ -22,8 +22,9 @@ export const clientOf = (person) => {
 export const names = (accounts) => accounts.map(({ username }) => username)
 
 /** Ann owns the server. Her cell is `east`; `west` has bob and cat, and `south` has dan and eve. */
-export const start = Effect.gen(function*() {
+export const startWith = Effect.fnUntraced(function*(options) {
   const { all } = yield* Deployment.make({
+    ...options,
     postgresUrl: inject("postgresUrl"),
     seed: 1,
     datacenters: 3,
@@ -62,3 +63,5 @@ export const start = Effect.gen(function*() {
   const stopFront = (cell) => Scope.close(scopes[cell], Exit.void)
   return { all, everywhere, join, serve, stopFront, ann, amy, bob, cat, dan, eve }
 })
+
+export const start = startWith({})

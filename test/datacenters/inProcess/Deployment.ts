@@ -7,6 +7,7 @@ import * as Gossip from "@rookery/datacenters/internal/gossip/Gossip"
 import * as GossipContext from "@rookery/datacenters/internal/gossip/GossipContext"
 import * as GossipStore from "@rookery/datacenters/internal/gossip/GossipStore"
 import { Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
+import * as Probes from "@rookery/datacenters/internal/links/Probes"
 import * as RemotePostCacheMemory from "@rookery/datacenters/internal/memory/RemotePostCacheMemory"
 import * as RemotePostCache from "@rookery/datacenters/internal/posts/RemotePostCache"
 import * as RemotePosts from "@rookery/datacenters/internal/posts/RemotePosts"
@@ -165,14 +166,19 @@ const begin = (plan: Plan, databaseUrl: string, of: Known, machine: number) =>
     const snapshots = SnapshotStoreMemory.layer({ entriesMax: 10_000, ttlSeconds: 600 })
     const settings = { sweepMillis: 100, claimMillis: 2_000, ...plan.options.settings }
     let context: GossipContext.GossipContext | undefined
-    const replication = Effect.flatMap(contextOf(plan, of), (made) => Gossip.make(context = made))
+    let watched: GossipContext.GossipContext | undefined
+    // `context` has no health, so each front that a test adds has its own, like a separate process.
+    const replication = contextOf(plan, of).pipe(
+      Effect.flatMap((made) => Probes.watch(context = made)),
+      Effect.flatMap((made) => Gossip.make(watched = made))
+    )
     const cluster = yield* Layer.buildWithMemoMap(
       TestCluster.layer({ databaseUrl, snapshots, settings, machine, replication }),
       Layer.makeMemoMapUnsafe(),
       scope
     )
     const remotePosts = isSparse(plan.options)
-      ? RemotePosts.make({ ...context!, fronts: [], media: [] })
+      ? RemotePosts.make({ ...watched!, fronts: [], media: [] })
       // Whole rows need no remote reads. But the reader allows for clock skew only with a port other than `none`.
       : Effect.succeed({ ...noRemotePosts })
     const client = yield* Effect.flatMap(remotePosts, (port) => Client.make(patience, port)).pipe(

@@ -73,8 +73,9 @@ export const make = Effect.fnUntraced(function*(topology: Placement.Limited) {
     batchMax: idsAtOnce,
     send: (_, all) => {
       const [{ app, place }, externalIds] = [all[0]!, all.map(({ externalId }) => externalId)]
+      const kind = place ? AppRequests.cells : { ...AppRequests.cells, readsFrom: "fronts" as const }
       return app.isOwn ? decideHere(app.id, externalIds, place) : Effect.map(
-        ask(topology, app.datacenter, AppRequests.cells, { app: app.id, externalIds, place }, askMillis),
+        ask(topology, app.datacenter, kind, { app: app.id, externalIds, place }, askMillis),
         ({ cells }) => cells
       )
     }

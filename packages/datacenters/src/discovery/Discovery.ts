@@ -11,7 +11,6 @@ import { isAtSite } from "../Datacenters.ts"
 import * as GossipContext from "../gossip/GossipContext.ts"
 import type { RequestKind } from "../messages/JsonMessage.ts"
 import * as Requests from "../messages/requests/DiscoveryRequests.ts"
-import type { OwnerGuard } from "../rows/OwnerGuard.ts"
 import type { RetentionWatch } from "../rows/RetentionWatch.ts"
 import * as Topology from "../Topology.ts"
 import * as FoundPosts from "./FoundPosts.ts"
@@ -161,8 +160,8 @@ const forYou = Effect.fnUntraced(function*(lists: Lists) {
 })
 
 export const make = Effect.fnUntraced(
-  function*(topology: Topology.Topology, retention: RetentionWatch, guard: OwnerGuard, lifetimes: Lifetimes) {
-    const gathering = Gathering.make(topology, retention, guard)
+  function*(topology: Topology.Topology, retention: RetentionWatch, lifetimes: Lifetimes) {
+    const gathering = Gathering.make(topology, retention)
     let partialUntil = 0
     const lists: Lists = (kind, times = { cacheMillis: shortMillis }) =>
       Effect.map(

@@ -29,7 +29,8 @@ const isRead = ({ _tag }: Command): boolean => _tag === "List" || _tag === "Find
 export const make = (topology: Topology.Linked, propagation: Propagation): RemoteGroups => ({
   run: (group, command) => {
     const owner = Topology.remoteOwnerOf(topology, group)
-    return owner === undefined ? undefined : ask(topology, owner, request, { group, command }).pipe(
+    const kind = isRead(command) ? { ...request, readsFrom: "fronts" as const } : request
+    return owner === undefined ? undefined : ask(topology, owner, kind, { group, command }).pipe(
       Effect.mapError(() => unreachable),
       Effect.flatMap(({ people, refusal }) =>
         refusal === undefined ? Effect.succeed(people) : Effect.fail(new ApiError(refusal))

@@ -34,7 +34,8 @@ export interface RequestForwarding {
   readonly forward: (owner: number, request: IncomingMessage, response: ServerResponse, how: ForwardOptions) => void
   /** Forwards a request after its body was read. The answer must be small. */
   readonly forwardBuffered: (owner: number, request: IncomingMessage, body: Buffer) => Effect.Effect<Answer, ApiError>
-  readonly upstreams: (owner: number) => Upstreams.Upstreams
+  /** Has no front for a read while probes show that all fronts are frozen. Writes still try. */
+  readonly upstreams: (owner: number, isRead?: boolean) => Upstreams.Upstreams
   readonly closeStreams: () => void
   readonly close: () => void
 }
@@ -148,6 +149,10 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
   const targets: Array<{ readonly upstreams: Upstreams.Upstreams; inFlight: number }> = []
   const targetOf = (owner: number) =>
     targets[owner] ??= { upstreams: Upstreams.make(topology.fronts[owner]!, limits.connectMillis), inFlight: 0 }
+  const upstreams: RequestForwarding["upstreams"] = (owner, isRead = true) => {
+    const all = targetOf(owner).upstreams
+    return isRead && topology.health?.(owner, "fronts").isFrozen() === true ? { ...all, pick: () => undefined } : all
+  }
   const streams = new Set<ServerResponse>()
 
   /** Returns a 503 if the datacenter has too many active requests, or this front too many streams. */
@@ -199,7 +204,8 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
     if (isStream) streams.add(response)
     else target.inFlight++
     response.on("error", () => response.destroy())
-    const interrupt = run(sender.send(target.upstreams, upstreamRequestOf(request, isStream, undefined)), {
+    const sent = upstreamRequestOf(request, isStream, undefined)
+    const interrupt = run(sender.send(upstreams(owner, sent.isRepeatable), sent), {
       onExit: (exit) => {
         count(owner, Exit.isSuccess(exit) ? "answered" : "failed")
         if (Exit.isFailure(exit)) {
@@ -239,7 +245,7 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
   return {
     forward,
     forwardBuffered,
-    upstreams: (owner) => targetOf(owner).upstreams,
+    upstreams,
     closeStreams: () => streams.forEach((response) => response.headersSent ? response.end() : response.destroy()),
     close: () => {
       removeReader()

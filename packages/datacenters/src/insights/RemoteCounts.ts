@@ -7,10 +7,10 @@ import { Effect, Schema, type Scope } from "effect"
 import { askAll, whole } from "../links/AskAll.ts"
 import { answer } from "../links/DatacenterCalls.ts"
 import type { LinkError } from "../links/DatacenterLinks.ts"
-import { kind } from "../messages/JsonMessage.ts"
+import { frontRead } from "../messages/JsonMessage.ts"
 import type * as Topology from "../Topology.ts"
 
-const request = kind(
+const request = frontRead(
   "counts",
   {
     name: Schema.Literals([...Insights.daily, ...Insights.others]),

@@ -4,11 +4,11 @@
  */
 import * as PartialAnswers from "@rookery/front/internal/datacenters/PartialAnswers"
 import type { Gathered } from "@rookery/front/internal/datacenters/ScatterGather"
-import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
+import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import { Effect } from "effect"
 import type { RequestKind } from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"
-import { ask } from "./DatacenterCalls.ts"
+import { ask, unanswered } from "./DatacenterCalls.ts"
 
 export interface Options {
   /** Default: all others. */
@@ -19,7 +19,7 @@ export interface Options {
 
 const defaultMillis = 3_000
 
-/** Lets the link's own timeout fire first, since the link's breaker and metrics count only that timeout. */
+/** Lets the link's own timeout fire first, since the link's metrics count only that timeout. */
 const marginMillis = 20
 
 /** Runs `request` for each datacenter. For requests that are cached, or that differ from one datacenter to the next. */
@@ -50,9 +50,6 @@ export const askAll = <Q, A>(
   question: Q,
   options?: Options
 ): Effect.Effect<Gathered<A>> => gather(topology, (to, millis) => ask(topology, to, kind, question, millis), options)
-
-export const unanswered = (topology: Topology.Linked, datacenter: number, reason: string): DatacenterUnreachable =>
-  new DatacenterUnreachable({ datacenter: Topology.nameOf(topology, datacenter), reason })
 
 /** Returns all answers, or fails with the first datacenter that is missing. */
 export const whole = <A>({ answers, missing }: Gathered<A>): Effect.Effect<ReadonlyArray<A>, DatacenterUnreachable> =>

@@ -4,10 +4,25 @@ import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect, type Scope } from "effect"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"
-import type { LinkError } from "./DatacenterLinks.ts"
+import type { AskError, LinkError } from "./DatacenterLinks.ts"
 
 /** The default timeout in milliseconds. Short, since a client is waiting. */
 const askMillis = 3_000
+
+export const unanswered = (topology: Topology.Linked, datacenter: number, reason: string): DatacenterUnreachable =>
+  new DatacenterUnreachable({ datacenter: Topology.nameOf(topology, datacenter), reason })
+
+/** Sends an encoded request. All reads must pass here. */
+export const send = (
+  topology: Topology.Linked,
+  to: number,
+  { name, readsFrom }: Pick<JsonMessage.RequestKind<unknown, unknown>, "name" | "readsFrom">,
+  data: Uint8Array,
+  millis = askMillis
+): Effect.Effect<Uint8Array, AskError> => {
+  const request = topology.links.ask(Topology.nameOf(topology, to), name, data, millis)
+  return (readsFrom && topology.health?.(to, readsFrom).read(request)) ?? request
+}
 
 export const ask = <Q, A>(
   topology: Topology.Linked,
@@ -15,14 +30,12 @@ export const ask = <Q, A>(
   kind: JsonMessage.RequestKind<Q, A>,
   question: Q,
   millis = askMillis
-): Effect.Effect<A, DatacenterUnreachable> => {
-  const datacenter = Topology.nameOf(topology, to)
-  const unanswered = (reason: string) => new DatacenterUnreachable({ datacenter, reason })
-  return topology.links.ask(datacenter, kind.name, JsonMessage.encode(kind.request, question), millis).pipe(
-    Effect.mapError(({ reason }) => unanswered(reason)),
-    Effect.flatMap((data) => Effect.mapError(JsonMessage.decode(kind.answer, data), unanswered))
+): Effect.Effect<A, DatacenterUnreachable> =>
+  send(topology, to, kind, JsonMessage.encode(kind.request, question), millis).pipe(
+    Effect.mapError(({ reason }) => reason),
+    Effect.flatMap((data) => JsonMessage.decode(kind.answer, data)),
+    Effect.mapError((reason) => unanswered(topology, to, reason))
   )
-}
 
 const commandMillis = 30_000
 

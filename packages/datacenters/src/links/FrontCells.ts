@@ -1,4 +1,5 @@
-/** Implements the port `Cells` of fronts. */
+/** Implements the ports `Cells` and `Availability` of fronts. */
+import type { Availability } from "@rookery/front/internal/datacenters/Availability"
 import type { Cells } from "@rookery/front/internal/datacenters/Cells"
 import { Effect } from "effect"
 import * as Topology from "../Topology.ts"
@@ -24,5 +25,15 @@ export const make = (topology: Topology.Linked): Cells => {
           )
         }
       })
+  }
+}
+
+export const availability = (topology: Topology.Linked): Availability => {
+  const lacksData = (one: number) => Topology.isDown(topology, one, ["runners"])
+  const down = () => Topology.others(topology).filter((one) => Topology.isDown(topology, one))
+  return {
+    lacksData: (among) => (among === "site" ? Topology.otherCells : Topology.others)(topology).some(lacksData),
+    isAnyDown: () => down().length > 0,
+    namesOfDown: () => down().map((one) => Topology.nameOf(topology, one))
   }
 }

@@ -9,11 +9,15 @@ export const Id = Schema.String.check(Schema.isPattern(/^\d{1,19}$/))
 export const Account = Schema.BigIntFromString.pipe(Schema.decodeTo(Schema.toType(AccountId)))
 export const Post = Schema.BigIntFromString.pipe(Schema.decodeTo(Schema.toType(PostId)))
 
+export type Role = "runners" | "fronts"
+
 /** One kind of request: its name in the NATS subject, and the codecs of request and answer. */
 export interface RequestKind<Q, A> {
   readonly name: string
   readonly request: Schema.Codec<Q, string>
   readonly answer: Schema.Codec<A, string>
+  /** Who answers, if the request changes nothing. Such a read fails at once during their outage (links/Health.ts). */
+  readonly readsFrom?: Role | undefined
 }
 
 /** Describes a kind of request by the fields of request and answer. */
@@ -26,6 +30,10 @@ export const kind = <Q extends Schema.Struct.Fields, A extends Schema.Struct.Fie
   request: Schema.fromJsonString(Schema.Struct(request)),
   answer: Schema.fromJsonString(Schema.Struct(answer))
 })
+
+/** Like `kind`, for reads. */
+export const runnerRead: typeof kind = (...args) => ({ ...kind(...args), readsFrom: "runners" })
+export const frontRead: typeof kind = (...args) => ({ ...kind(...args), readsFrom: "fronts" })
 
 const utf8 = { encode: new TextEncoder(), decode: new TextDecoder() }
 

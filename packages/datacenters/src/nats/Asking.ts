@@ -3,7 +3,6 @@
  * of the datacenter that answers.
  */
 import { type Msg, type NatsConnection, RequestError, TimeoutError } from "@nats-io/transport-node"
-import * as Breaker from "@rookery/observe/internal/Breaker"
 import { linkRequests } from "@rookery/observe/internal/Metrics"
 import { Effect, Option, type Scope, Semaphore } from "effect"
 import * as Answering from "../links/Answering.ts"
@@ -52,33 +51,19 @@ const count = (datacenter: string, result: "ok" | "refused" | "down" | "nobody" 
 export const asker = (connection: NatsConnection, datacenter: string, state: () => LinkState) => {
   const permits = Semaphore.makeUnsafe(asksUnderWayMax)
   const busy = new AskRefused({ datacenter, reason: "too many concurrent requests" })
-  // The link may be up while the processes behind it hang. Different processes answer different kinds of requests.
-  const breakers = new Map<string, Breaker.Breaker>()
-  let connectedSince = 0
-  const breakerOf = (kind: string): Breaker.Breaker => {
-    if (!breakers.has(kind)) breakers.set(kind, Breaker.make(`datacenter:${datacenter}`))
-    return breakers.get(kind)!
-  }
   const send = (kind: string, data: Uint8Array, timeout: number) =>
     Effect.tryPromise({
       try: () => connection.request(LinkNames.question(datacenter, kind), data, { timeout }),
       catch: (cause) => errorOf(datacenter, state().connected)(cause)
     }).pipe(
-      (request) => breakerOf(kind).guard(request, ({ reason }) => reason === "timeout"),
-      Effect.catchTag("BreakerOpen", () => Effect.fail(new LinkDown({ datacenter, reason: "down" }))),
       Effect.flatMap((message) => decode(datacenter, message.data)),
       permits.withPermitsIfAvailable(1),
       Effect.flatMap(Option.match({ onNone: () => Effect.fail(busy), onSome: Effect.succeed }))
     )
   return (kind: string, data: Uint8Array, timeoutMillis: number): Effect.Effect<Uint8Array, AskError> =>
-    Effect.suspend((): Effect.Effect<Uint8Array, AskError> => {
-      const { connected, since } = state()
-      if (!connected) return Effect.fail(new LinkDown({ datacenter, reason: "down" }))
-      // After a reconnect, close the breakers: the outage of the link explains the earlier timeouts.
-      if (since !== connectedSince) breakers.forEach((breaker) => breaker.setOpen(false))
-      connectedSince = since
-      return send(kind, data, timeoutMillis)
-    }).pipe(
+    Effect.suspend((): Effect.Effect<Uint8Array, AskError> =>
+      state().connected ? send(kind, data, timeoutMillis) : Effect.fail(new LinkDown({ datacenter, reason: "down" }))
+    ).pipe(
       Effect.tap(() => count(datacenter, "ok")),
       Effect.tapError((error) => count(datacenter, error._tag === "LinkDown" ? error.reason : "refused"))
     )

@@ -5,12 +5,12 @@ import type { Post } from "@rookery/domain/internal/posts/Post"
 import { type ApiError, notFound, unavailable } from "@rookery/front/internal/http/Errors"
 import type { PostEdit } from "@rookery/store/internal/posts/PostStore"
 import { Effect } from "effect"
+import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as PostHistoryCodec from "../messages/PostHistoryCodec.ts"
 import { names } from "../messages/requests/ReplicationRequests.ts"
 import * as Topology from "../Topology.ts"
 
-/** How long a page waits for the owner, in milliseconds. */
-const askMillis = 3_000
+const kind = { name: names.history, readsFrom: "runners" } as const
 
 /** Suggested wait before a retry, in seconds. By then the link or the owner may be back. */
 const retrySeconds = 5
@@ -27,12 +27,7 @@ const ask = (
   { id }: Post
 ): Effect.Effect<ReadonlyArray<PostEdit>, ApiError> => {
   const send = (readsParts: boolean) =>
-    topology.links.ask(
-      Topology.nameOf(topology, owner),
-      names.history,
-      PostHistoryCodec.encodeRequest(id, readsParts),
-      askMillis
-    )
+    DatacenterCalls.send(topology, owner, kind, PostHistoryCodec.encodeRequest(id, readsParts))
   return send(true).pipe(
     // Releases 0.1 and 0.2 refuse a request that asks for parts.
     Effect.catchTag("AskRefused", () => send(false)),

@@ -29,12 +29,14 @@ export interface Completing {
   readonly copiesOf: (ids: ReadonlyArray<PostId>) => Effect.Effect<Found>
   /**
    * Adds the contents to posts, and caches the contents in `received`. The fetchers get only what an available owner
-   * has not sent: releases up to 0.7 send no contents, and long texts may not fit into an answer.
+   * has not sent: releases up to 0.7 send no contents, and long texts may not fit into an answer. `waitedMillis` is the
+   * part of the page's wait that is used up.
    */
   readonly complete: (
     posts: ReadonlyArray<Post>,
     cached?: Found,
-    received?: ReadonlyArray<PostContent>
+    received?: ReadonlyArray<PostContent>,
+    waitedMillis?: number
   ) => Effect.Effect<Effect.Success<ReturnType<PostSource["byIds"]>>>
 }
 
@@ -64,7 +66,8 @@ export const make = (topology: Topology, waitMillis: number, isUnavailable: (own
 
     const askFetcher = (
       id: string,
-      wants: ReadonlyArray<PostContentCodec.Want>
+      wants: ReadonlyArray<PostContentCodec.Want>,
+      millis: number
     ): Effect.Effect<ReadonlyArray<readonly [PostId, CachedContent]>> =>
       fetcher(id).Fetch({ wants: PostContentCodec.encodeWants(wants) }).pipe(
         Effect.map((bytes) => {
@@ -75,15 +78,15 @@ export const make = (topology: Topology, waitMillis: number, isUnavailable: (own
           }
           return [...answers]
         }),
-        Effect.timeout(waitMillis),
+        Effect.timeout(millis),
         Effect.catch((error) => Effect.as(Effect.logDebug("contents of remote posts are unavailable", error), []))
       )
 
-    /** Asks all fetchers at once. Each has `waitMillis` to answer. */
-    const askFetchers = (wants: ReadonlyArray<PostContentCodec.Want>) => {
+    /** Asks all fetchers at once. Each has `millis` to answer. */
+    const askFetchers = (wants: ReadonlyArray<PostContentCodec.Want>, millis: number) => {
       const available = wants.filter(({ id }) => {
         const owner = remoteOwnerOf(topology, id)
-        return owner !== undefined && !isUnavailable(owner)
+        return millis > 0 && owner !== undefined && !isUnavailable(owner)
       })
       const parts = [...Map.groupBy(available, ({ id }) => fetcherIdOf(remoteOwnerOf(topology, id)!, id))].flatMap((
         [id, own]
@@ -94,7 +97,7 @@ export const make = (topology: Topology, waitMillis: number, isUnavailable: (own
         )
       )
       return Effect.map(
-        Effect.forEach(parts, ([id, own]) => askFetcher(id, own), { concurrency: "unbounded" }),
+        Effect.forEach(parts, ([id, own]) => askFetcher(id, own, millis), { concurrency: "unbounded" }),
         (answers): Found => new Map(answers.flat())
       )
     }
@@ -102,13 +105,13 @@ export const make = (topology: Topology, waitMillis: number, isUnavailable: (own
     const copiesOf: Completing["copiesOf"] = (ids) => Effect.catch(copies.get(ids), () => Effect.succeed(none))
 
     const find = Effect.fnUntraced(
-      function*(wants: ReadonlyArray<PostContentCodec.Want>, known?: Found, received = none) {
+      function*(wants: ReadonlyArray<PostContentCodec.Want>, known?: Found, received = none, millis = waitMillis) {
         if (wants.length === 0) return none
         const cached = known ?? (yield* copiesOf(wants.map(({ id }) => id)))
         const missed = wants.filter((want) => !isEnough(cached.get(want.id), want))
         Metrics.remoteContentCacheHits.value += wants.length - missed.length
         Metrics.remoteContentCacheMisses.value += missed.length
-        const fetched = yield* askFetchers(missed.filter((want) => !isEnough(received.get(want.id), want)))
+        const fetched = yield* askFetchers(missed.filter((want) => !isEnough(received.get(want.id), want)), millis)
         const found: Found = new Map([...cached, ...received, ...fetched])
         return found
       }
@@ -143,13 +146,14 @@ export const make = (topology: Topology, waitMillis: number, isUnavailable: (own
       return { posts: available, later }
     }
 
-    const complete: Completing["complete"] = Effect.fnUntraced(function*(announced, cached, received = []) {
+    const complete: Completing["complete"] = Effect.fnUntraced(function*(announced, cached, received = [], waited = 0) {
       for (const { id } of received) {
         Metrics.remoteContentFetches.at(nameOf(topology, remoteOwnerOf(topology, id)!), "told").value++
       }
       yield* saveCopies(copies, copyAgeMillis, received)
       const wants = wantsOf(announced)
-      return outcome(announced, wants, yield* find(wants, cached, new Map(received.map((one) => [one.id, one]))))
+      const byId = new Map(received.map((one) => [one.id, one]))
+      return outcome(announced, wants, yield* find(wants, cached, byId, waitMillis - waited))
     })
 
     const byIds: PostContents["byIds"] = (ids) =>

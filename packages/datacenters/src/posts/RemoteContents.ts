@@ -12,6 +12,7 @@ import { type Cause, Data, Deferred, Effect, type Scope } from "effect"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as OwnerRequests from "../gossip/OwnerRequests.ts"
+import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import type { AskError } from "../links/DatacenterLinks.ts"
 import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"
@@ -34,12 +35,7 @@ export interface Fetcher {
   readonly keep: (origin: number, id: PostId, changes: Uint8Array) => Effect.Effect<void, UnreadableAnswer | StoreError>
 }
 
-const askMillis = 3_000
-/**
- * After a request without an answer, the owner gets no new requests for this time, in milliseconds. The link may be
- * down without being reported as down.
- */
-const backoffMillis = 2_000
+const kind = { name: ReplicationRequests.names.content, readsFrom: "runners" } as const
 const questionsAtOnce = 4
 const waitingMax = 5_000
 
@@ -48,12 +44,7 @@ const isEnough = (copy: CachedContent | undefined, want: PostContentCodec.Want):
   copy !== undefined && (copy === "missing" || copy.version >= want.version)
 
 const ask = (context: GossipContext, origin: number, wants: ReadonlyArray<PostContentCodec.Want>) =>
-  context.links.ask(
-    nameOf(context, origin),
-    ReplicationRequests.names.content,
-    PostContentCodec.encodeWants(wants),
-    askMillis
-  ).pipe(
+  DatacenterCalls.send(context, origin, kind, PostContentCodec.encodeWants(wants)).pipe(
     Effect.flatMap((data) =>
       Effect.try({
         try: () => PostContentCodec.decodeOwnerAnswer(context.datacenters, origin, data),
@@ -143,20 +134,12 @@ const askAll = (
   })
 
 const makeSend = (context: GossipContext, listener: ApplyListener) => {
-  const backoffUntil = new Map<number, number>()
-  const allLater = (wants: ReadonlyArray<PostContentCodec.Want>): ReadonlyArray<Fetched> => wants.map(() => "later")
-  const askUnlessBackingOff = (
-    origin: number,
-    wants: ReadonlyArray<PostContentCodec.Want>
-  ): Effect.Effect<ReadonlyArray<Fetched>> => {
-    if ((backoffUntil.get(origin) ?? 0) > performance.now()) return Effect.succeed(allLater(wants))
-    return Effect.catch(askAll(context, listener, origin, wants), (error) =>
-      Effect.sync(() => {
-        Metrics.remoteContentFetches.at(nameOf(context, origin), "later").value += wants.length
-        backoffUntil.set(origin, performance.now() + backoffMillis)
-        return allLater(wants)
-      }).pipe(Effect.tap(Effect.logDebug(`contents of ${nameOf(context, origin)} are not available now`, error))))
-  }
+  const askOrLater = (origin: number, wants: ReadonlyArray<PostContentCodec.Want>) =>
+    Effect.catch(askAll(context, listener, origin, wants), (error) => {
+      Metrics.remoteContentFetches.at(nameOf(context, origin), "later").value += wants.length
+      const log = Effect.logDebug(`contents of ${nameOf(context, origin)} are not available now`, error)
+      return Effect.as(log, wants.map((): Fetched => "later"))
+    })
   return (origin: number, wants: ReadonlyArray<PostContentCodec.Want>): Effect.Effect<ReadonlyArray<Fetched>> =>
     Effect.gen(function*() {
       const known = yield* Effect.catch(
@@ -164,7 +147,7 @@ const makeSend = (context: GossipContext, listener: ApplyListener) => {
         () => Effect.succeed(new Map<PostId, CachedContent>())
       )
       const rest = wants.filter((want) => !isEnough(known.get(want.id), want))
-      const answered = rest.length === 0 ? [] : yield* askUnlessBackingOff(origin, rest)
+      const answered = rest.length === 0 ? [] : yield* askOrLater(origin, rest)
       const byId = new Map(rest.map(({ id }, i) => [id, answered[i]!]))
       return wants.map(({ id }) => byId.get(id) ?? known.get(id)!)
     })

@@ -8,13 +8,14 @@ import { Effect } from "effect"
 import * as FeedCoverage from "../changeFeed/FeedCoverage.ts"
 import * as FeedReceiver from "../changeFeed/FeedReceiver.ts"
 import * as Discovery from "../discovery/Discovery.ts"
+import * as Probes from "../links/Probes.ts"
 import * as AccountTotals from "../rows/AccountTotals.ts"
-import * as OwnerBreaker from "../rows/OwnerBreaker.ts"
+import { guard } from "../rows/OwnerGuard.ts"
 import * as OwnerLists from "../rows/OwnerLists.ts"
 import * as PostStates from "../rows/PostStates.ts"
 import * as RetentionWatch from "../rows/RetentionWatch.ts"
 import * as SparsePosts from "../rows/SparsePosts.ts"
-import { remoteOwnerOf, type Topology } from "../Topology.ts"
+import { isCutOff, remoteOwnerOf, type Topology } from "../Topology.ts"
 import * as Histories from "./Histories.ts"
 import * as PostContents from "./PostContents.ts"
 
@@ -86,22 +87,21 @@ const switching = (retention: RetentionWatch.RetentionWatch, caches: readonly [P
   }
 }
 
-export const make = Effect.fnUntraced(function*(topology: Topology, lifetimes: Discovery.Lifetimes = defaultLimits) {
+export const make = Effect.fnUntraced(function*(given: Topology, lifetimes: Discovery.Lifetimes = defaultLimits) {
   const retention = yield* RetentionWatch.make
-  const breaker = yield* OwnerBreaker.start(topology)
-  const { guard } = breaker
+  const topology = yield* Probes.watch(given)
   const feed = FeedCoverage.make(topology.datacenters)
-  const contents = yield* PostContents.make(topology, waitMillis, breaker.isUnavailable)
-  const accounts = yield* AccountTotals.make(topology, retention, guard, feed)
+  const contents = yield* PostContents.make(topology, waitMillis, (owner) => isCutOff(topology, owner))
+  const accounts = yield* AccountTotals.make(topology, retention, feed)
   const states = PostStates.make(topology, guard, accounts, feed)
   yield* FeedReceiver.start(feed, states, accounts)
   const sparse = yield* SparsePosts.make(topology, retention, states, contents)
   const port = of(topology, sparse)
   const made: RemotePosts = {
     ...port,
-    discovery: yield* Discovery.make(topology, retention, guard, lifetimes),
+    discovery: yield* Discovery.make(topology, retention, lifetimes),
     owners: {
-      ...(yield* OwnerLists.make(topology, retention, breaker, states)),
+      ...(yield* OwnerLists.make(topology, retention, states)),
       keep: sparse.keep,
       rowsFrom: Effect.map(retention.current, ({ rowsFrom }) => rowsFrom),
       withTotals: accounts.withTotals,

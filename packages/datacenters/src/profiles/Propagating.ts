@@ -11,7 +11,6 @@ import { FollowStore } from "@rookery/store/internal/relations/FollowStore"
 import { Effect, Schema } from "effect"
 import { SqlClient } from "effect/sql"
 import { answer, ask } from "../links/DatacenterCalls.ts"
-import type { Probes } from "../links/Probes.ts"
 import { Account, kind } from "../messages/JsonMessage.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 import * as AccountRanks from "../rows/AccountRanks.ts"
@@ -83,7 +82,7 @@ const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
 })
 
 /** Also answers the other datacenters, until the scope closes. */
-export const make = Effect.fnUntraced(function*(topology: Topology.Linked, probes: Probes, owners: Owners) {
+export const make = Effect.fnUntraced(function*(topology: Topology.Linked, owners: Owners) {
   const sql = yield* SqlClient.SqlClient
   const store = yield* FollowStore
   const bus = yield* Bus
@@ -95,7 +94,7 @@ export const make = Effect.fnUntraced(function*(topology: Topology.Linked, probe
   ): Effect.Effect<void> =>
     Effect.gen(function*() {
       const owner = Topology.remoteOwnerOf(topology, id)
-      if (owner === undefined || probes.isDown(owner)) return
+      if (owner === undefined || Topology.isDown(topology, owner)) return
       const totals = yield* run(owner)
       yield* AccountRanks.save(sql, totals.filter((one) => one.id === id))
       owners.dropTotals?.(id)

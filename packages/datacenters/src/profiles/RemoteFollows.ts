@@ -4,10 +4,9 @@ import { type FollowsElsewhere, idsPerAnswer, popularLife } from "@rookery/graph
 import type { GraphStore } from "@rookery/store/internal/graph/GraphStore"
 import { Array as Arrays, Cache, Effect, Exit, Schema } from "effect"
 import { isOwn } from "../Datacenters.ts"
-import { askAll, gather, unanswered } from "../links/AskAll.ts"
+import { askAll, gather } from "../links/AskAll.ts"
 import { answer, ask } from "../links/DatacenterCalls.ts"
-import { Account, kind } from "../messages/JsonMessage.ts"
-import * as OwnerGuard from "../rows/OwnerGuard.ts"
+import { Account, runnerRead } from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"
 import * as RemoteFollowees from "./RemoteFollowees.ts"
 
@@ -16,13 +15,13 @@ const Limit = Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: idsPerAns
 const lists = Schema.Array(Schema.Struct({ id: Account, people: Accounts }))
 
 const questions = {
-  lists: kind(
+  lists: runnerRead(
     "follow-lists",
     { list: Schema.Literals(["followees", "followers"]), accounts: Accounts, limit: Limit },
     { lists }
   ),
-  familiar: kind("familiar-followers", { viewer: Account, accounts: Accounts }, { lists }),
-  popular: kind(
+  familiar: runnerRead("familiar-followers", { viewer: Account, accounts: Accounts }, { lists }),
+  popular: runnerRead(
     "most-followed",
     { limit: Limit },
     { follows: Schema.Finite, accounts: Schema.Array(Schema.Struct({ id: Account, followers: Schema.Finite })) }
@@ -33,7 +32,6 @@ const questions = {
 const millis = 1_000
 
 export const make = (topology: Topology.Linked): FollowsElsewhere => {
-  const guard = OwnerGuard.make(topology, millis)
   const ofEarlierRelease = RemoteFollowees.make(topology)
   const isRemote = (id: AccountId): boolean => !isOwn(topology.datacenters, id)
   return {
@@ -50,10 +48,7 @@ export const make = (topology: Topology.Linked): FollowsElsewhere => {
         )
       const ofOwner = (owner: number) => {
         const parts = Arrays.chunksOf(byOwner.get(owner)!, Math.floor(idsPerAnswer / limit))
-        return Effect.flatMap(
-          guard(owner, Effect.forEach(parts, (part) => ofPart(owner, part), { concurrency: 4 })),
-          (found) => found ? Effect.succeed(found.flat()) : Effect.fail(unanswered(topology, owner, "down"))
-        )
+        return Effect.map(Effect.forEach(parts, (part) => ofPart(owner, part), { concurrency: 4 }), Arrays.flatten)
       }
       const among = [...byOwner.keys()].filter((owner) => owner !== undefined)
       const { answers } = yield* gather(topology, ofOwner, { among, millis })

@@ -12,7 +12,7 @@ import { ownerOf } from "../Datacenters.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 import type { Linked } from "../Topology.ts"
-import type { OwnerGuard } from "./OwnerGuard.ts"
+import { guard } from "./OwnerGuard.ts"
 import type { RetentionWatch } from "./RetentionWatch.ts"
 
 type Totals = ReadRequests.AccountTotals
@@ -44,7 +44,7 @@ const isSame = (one: Totals, other: Totals): boolean =>
   one.lastStatusAt === other.lastStatusAt
 
 export const make = Effect.fnUntraced(
-  function*(topology: Linked, retention: RetentionWatch, guard: OwnerGuard, feed: FeedCoverage) {
+  function*(topology: Linked, retention: RetentionWatch, feed: FeedCoverage) {
     const known = new Map<AccountId, Known>()
     const listeners: Array<(id: AccountId) => void> = []
 

@@ -2,7 +2,6 @@
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Replies from "@rookery/domain/internal/posts/Replies"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
-import * as LoadingCache from "@rookery/front/internal/cache/LoadingCache"
 import { type Completed, type Owners, type Source, type Thread, whole } from "@rookery/front/internal/read/Owners"
 import * as WithoutDatabase from "@rookery/front/internal/read/WithoutDatabase"
 import { boundsOf } from "@rookery/store/internal/db/Paging"
@@ -10,16 +9,15 @@ import { operation } from "@rookery/store/internal/db/Statement"
 import { isGroup } from "@rookery/store/internal/groups/GroupSql"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { inExclusiveListText, mutedText } from "@rookery/store/internal/relations/RelationRules"
-import { Array as Arrays, Effect, Schema } from "effect"
+import { Array as Arrays, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { ownerOf } from "../Datacenters.ts"
-import * as DatacenterCalls from "../links/DatacenterCalls.ts"
+import * as CachedRead from "../links/CachedRead.ts"
 import type { RequestKind } from "../messages/JsonMessage.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 import * as ReplyList from "../messages/requests/ReplyList.ts"
-import { knownAmong, type Linked, others, remoteOwnerOf } from "../Topology.ts"
-import type { OwnerBreaker } from "./OwnerBreaker.ts"
-import type { OwnerGuard } from "./OwnerGuard.ts"
+import { isCutOff, knownAmong, type Linked, others, remoteOwnerOf } from "../Topology.ts"
+import { guard } from "./OwnerGuard.ts"
 import type { PostStates } from "./PostStates.ts"
 import type { Retention } from "./Retention.ts"
 import type { RetentionWatch } from "./RetentionWatch.ts"
@@ -33,37 +31,10 @@ const oldMillis = 30_000
 const cacheBytes = 4 * 1024 * 1024
 const requestsAtOnce = 48
 
-/** Returns a function that asks an owner. Equal requests share an answer for `millis`. Undefined if there is none. */
-const cached = <Q, A>(
-  topology: Linked,
-  guard: OwnerGuard,
-  kind: RequestKind<Q, A>,
-  millis: number,
-  extraBytes: (answer: A) => number = () => 0
-) => {
-  const [encode, decode] = [Schema.encodeSync(kind.request), Schema.decodeSync(kind.request)]
-  const load = ([key = ""]: ReadonlyArray<string>) => {
-    const owner = Number.parseInt(key)
-    const request = DatacenterCalls.ask(topology, owner, kind, decode(key.slice(key.indexOf(" ") + 1)))
-    return Effect.map(
-      guard(owner, request),
-      (answer) =>
-        new Map(answer === undefined ? [] : [[key, { answer, bytes: key.length + 8_000 + extraBytes(answer) }]])
-    )
-  }
-  return Effect.map(
-    LoadingCache.make<string, { readonly answer: A; readonly bytes: number }>({
-      bytesMax: cacheBytes,
-      sizeOf: ({ bytes }) => bytes,
-      millis,
-      missingMillis: () => 0,
-      batchMax: 1,
-      loadsMax: requestsAtOnce,
-      load
-    }),
-    (cache) => (owner: number, question: Q) =>
-      Effect.map(cache.all([`${owner} ${encode(question)}`]), ([found]) => found?.answer)
-  )
+const cached = <Q, A>(topology: Linked, kind: RequestKind<Q, A>, millis: number, extra?: (answer: A) => number) => {
+  const bytesOf = (key: string, answer: A) => key.length + 8_000 + (extra?.(answer) ?? 0)
+  const made = CachedRead.make(topology, kind, { millis, bytesOf, bytesMax: cacheBytes, loadsMax: requestsAtOnce })
+  return Effect.map(made, (ask) => (owner: number, question: Q) => guard(owner, ask(owner, question)))
 }
 
 const ascending = <Id extends bigint>(ids: Iterable<Id>): Array<Id> => [...new Set(ids)].sort((a, b) => a < b ? -1 : 1)
@@ -123,20 +94,14 @@ const followedBy = (sql: SqlClient.SqlClient, source: Extract<Source, { _tag: "H
   )
 
 export const make = Effect.fnUntraced(
-  function*(topology: Linked, retention: RetentionWatch, { guard, isUnavailable }: OwnerBreaker, states: PostStates) {
+  function*(topology: Linked, retention: RetentionWatch, states: PostStates) {
     const sql = yield* SqlClient.SqlClient
     const ask = {
-      followed: yield* cached(topology, guard, ReadRequests.followed, oldMillis),
-      profile: yield* cached(topology, guard, ReadRequests.profile, currentMillis),
-      quotes: yield* cached(topology, guard, ReadRequests.quotes, currentMillis),
-      thread: yield* cached(
-        topology,
-        guard,
-        ReadRequests.thread,
-        currentMillis,
-        ({ branches }) => branches?.replies.length ?? 0
-      ),
-      people: yield* cached(topology, guard, ReadRequests.people, currentMillis)
+      followed: yield* cached(topology, ReadRequests.followed, oldMillis),
+      profile: yield* cached(topology, ReadRequests.profile, currentMillis),
+      quotes: yield* cached(topology, ReadRequests.quotes, currentMillis),
+      thread: yield* cached(topology, ReadRequests.thread, currentMillis, (one) => one.branches?.replies.length ?? 0),
+      people: yield* cached(topology, ReadRequests.people, currentMillis)
     }
 
     /** Runs `read` if the owner of `id` must be asked. */
@@ -172,17 +137,17 @@ export const make = Effect.fnUntraced(
     })
 
     /** New posts of a datacenter that is cut off or silent are missing too. */
-    const isCutOff = (): boolean => others(topology).some(isUnavailable)
+    const lacksPosts = (): boolean => others(topology).some((owner) => isCutOff(topology, owner))
 
     const followed = (source: Extract<Source, { _tag: "Home" | "List" }>, query: PageQuery, local: Ids) =>
       Effect.flatMap(retention.current, (now) => {
         const { above, upwards } = boundsOf(query)
         const isCovered = now.rowsFrom === 0n || above >= now.rowsFrom ||
           (!upwards && local.length >= query.limit && local.at(-1)! >= now.rowsFrom)
-        if (isCovered) return Effect.succeed({ value: local, isPartial: isCutOff() })
+        if (isCovered) return Effect.succeed({ value: local, isPartial: lacksPosts() })
         return Effect.map(
           WithoutDatabase.orElse(older(source, query, local, now), { value: local, isPartial: true }),
-          ({ isPartial, value }) => ({ value, isPartial: isPartial || isCutOff() })
+          ({ isPartial, value }) => ({ value, isPartial: isPartial || lacksPosts() })
         )
       })
 

@@ -114,6 +114,7 @@ export const make = Effect.fnUntraced(function*(
   const fromOwners: PostContents["byIds"] = Effect.fnUntraced(function*(ids) {
     const [facts, copies] = yield* Effect.all([LocalFacts.read(sql, ids), contents.copiesOf(ids)], { concurrency: 2 })
     const undeleted = facts.filter(({ isDeleted }) => !isDeleted)
+    const askedAt = performance.now()
     const found = yield* states.of(
       undeleted.map((local) => ({ ...local, copyVersion: versionOf(copies.get(local.id)) }))
     )
@@ -124,7 +125,7 @@ export const make = Effect.fnUntraced(function*(
     }
 
     const announced = yield* withoutContents(live, stateOf)
-    const { later, posts } = yield* contents.complete(announced, copies, found.contents)
+    const { later, posts } = yield* contents.complete(announced, copies, found.contents, performance.now() - askedAt)
     const locals = new Map(live.map((local) => [local.id, local]))
     const withTotals = (post: Post): Post => {
       const state = stateOf(post.id)

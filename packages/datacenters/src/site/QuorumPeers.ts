@@ -8,7 +8,7 @@ import type { DatacenterUnreachable } from "@rookery/front/internal/features/aut
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Datacenters } from "../Datacenters.ts"
-import { unanswered } from "../links/AskAll.ts"
+import { unanswered } from "../links/DatacenterCalls.ts"
 import type * as Topology from "../Topology.ts"
 import type { PeerStore } from "./PeerStore.ts"
 

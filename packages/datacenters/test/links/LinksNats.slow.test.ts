@@ -7,7 +7,7 @@ import { toAll, toOne } from "../../src/links/DatacenterLinks.ts"
 import * as LinkNames from "../../src/nats/LinkNames.ts"
 import * as LinksNats from "../../src/nats/LinksNats.ts"
 import { type Name, names, overNats, until } from "./LinksSetup.ts"
-import { bytes, connected, describeWith, reading } from "./LinksSuite.ts"
+import { bytes, describeWith, reading } from "./LinksSuite.ts"
 
 const consumersOfEast = ["west", "south"].flatMap(LinkNames.consumers).length
 
@@ -52,23 +52,6 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       }
       return { messages: info.state.last_seq, consumers: info.state.consumer_count, pending: consumer.num_pending }
     }).pipe(Effect.retry({ schedule: Schedule.spaced("50 millis"), times: 600 }))
-
-  test("refuse questions of a kind that keeps timing out, until one is answered", () =>
-    Effect.gen(function*() {
-      const [east, west] = [yield* setup().open("east"), yield* setup().open("west")]
-      let hangs = false
-      yield* east.answer("moody", (data) => hangs ? Effect.never : Effect.succeed(data))
-      yield* connected(west, "east")
-      const ask = (millis: number) => west.ask("east", "moody", bytes(""), millis)
-      yield* Effect.eventually(ask(10_000))
-      hangs = true
-      const failure = Effect.map(Effect.flip(ask(20)), ({ reason }) => reason)
-      yield* Effect.replicateEffect(failure, 5)
-      assert.include(yield* Effect.replicateEffect(failure, 5, { concurrency: 5 }), "down")
-      hangs = false
-      yield* ask(10_000)
-      yield* Effect.replicateEffect(ask(10_000), 5, { concurrency: 5 })
-    }))
 
   test("prevent readers from writing to another datacenter's stream, at its own server or over the leaf connection", () =>
     Effect.gen(function*() {

@@ -1,8 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { Effect, Fiber, Schema } from "effect"
-import { TestClock } from "effect/testing"
+import { Effect, Schema } from "effect"
 import * as Datacenters from "../../src/Datacenters.ts"
 import { askAll, find, whole } from "../../src/links/AskAll.ts"
 import { answer, ask } from "../../src/links/DatacenterCalls.ts"
@@ -10,8 +9,6 @@ import { Links } from "../../src/links/DatacenterLinks.ts"
 import * as FrontScatterGather from "../../src/links/FrontScatterGather.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import { kind } from "../../src/messages/JsonMessage.ts"
-import * as OwnerBreaker from "../../src/rows/OwnerBreaker.ts"
-import * as OwnerGuard from "../../src/rows/OwnerGuard.ts"
 
 const names = ["own", "healthy", "hanging", "cut", "earlier"]
 const entries = names.map((name, i) => ({ name, machines: { first: i, last: i }, site: i < 2 ? "main" : undefined }))
@@ -37,19 +34,6 @@ it.live("a failed answer names its innermost cause", () =>
     assert.include((yield* Effect.flip(ask(all[0], 4, greeting, {}))).reason, "Query failed: timeout")
   }))
 
-it.effect("an owner's first timeout ends the other requests to that owner only", () =>
-  Effect.gen(function*() {
-    const [own] = yield* start
-    const { guard } = yield* OwnerBreaker.start(own)
-    yield* Effect.forkChild(guard(2, Effect.never))
-    yield* TestClock.adjust(OwnerGuard.waitMillis - 100)
-    const slow = Effect.delay(Effect.succeed("answer"), 1_000)
-    const later = yield* Effect.forkChild(Effect.all([guard(1, slow), guard(2, slow)], { concurrency: 2 }))
-    yield* TestClock.adjust(200)
-    yield* TestClock.adjust(1_000)
-    assert.deepStrictEqual(yield* Fiber.join(later), ["answer", undefined])
-  }))
-
 describe("asking all datacenters", () => {
   it.live("gives the answers that come in time, and says who is missing and why", () =>
     Effect.gen(function*() {
@@ -64,14 +48,6 @@ describe("asking all datacenters", () => {
       assert.strictEqual((yield* find(gathered, () => true))?.datacenter, 1)
       assert.strictEqual((yield* Effect.flip(find(gathered, () => false))).datacenter, "hanging")
       assert.isUndefined(yield* find(yield* askAll(own, greeting, {}, { among: [1] }), () => false))
-    }))
-
-  it.live("still asks a datacenter for other things after a question that it does not know", () =>
-    Effect.gen(function*() {
-      const [own] = yield* start
-      const guard = OwnerGuard.make(own)
-      assert.isUndefined(yield* guard(1, ask(own, 1, kind("later", {}, {}), {})))
-      assert.deepStrictEqual(yield* guard(1, ask(own, 1, greeting, {})), { text: "hello" })
     }))
 
   it.live("lets a feature ask everybody, its site or an owner, with ids in both directions", () =>

@@ -21,6 +21,8 @@ export interface Question<Q, A> {
   readonly answer: Schema.Codec<A, unknown>
   /** Whether the question is limited to the cells of a site. */
   readonly isForSite?: boolean
+  /** A question that changes something is sent even during an outage. Others then fail at once. */
+  readonly isWrite?: boolean
   /** The deadline. Default: 1.5 s. */
   readonly millis?: number
 }

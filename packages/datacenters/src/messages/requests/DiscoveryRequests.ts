@@ -3,7 +3,7 @@
  * have candidates, to which the asker applies the rules of visibility.
  */
 import { Schema } from "effect"
-import { Account, kind, Post } from "../JsonMessage.ts"
+import { Account, Post, runnerRead } from "../JsonMessage.ts"
 import { ids, Limit, page } from "./ReadRequests.ts"
 
 const { Array: List, BigIntFromString: Big, Boolean: Flag, Int, optionalKey: maybe, String: Text, Struct } = Schema
@@ -42,7 +42,7 @@ const Condition = Schema.Union([
 ])
 
 /** `found` is null if this search failed. That says nothing about the next one, which may be cheaper. */
-export const search = kind(
+export const search = runnerRead(
   "search-posts",
   {
     conditions: List(Condition),
@@ -60,16 +60,16 @@ export const search = kind(
 const Spelled = Struct({ tag: Text, spelling: Text })
 
 /** `exists`: the prefix is a hashtag itself. `recent` may not be indexed yet. */
-export const tags = kind(
+export const tags = runnerRead(
   "search-tags",
   { prefix: Text },
   { exists: Flag, indexed: List(Struct({ tag: Text, posts: Int })), recent: List(Spelled) }
 )
 
-export const spellings = kind("tag-spellings", { tags: keys(Text) }, { spellings: List(Spelled) })
+export const spellings = runnerRead("tag-spellings", { tags: keys(Text) }, { spellings: List(Spelled) })
 
 /** With `viewer`, the owner leaves out what it knows to be hidden. Null stands for somebody who is not signed in. */
-export const timeline = kind("open-timeline", {
+export const timeline = runnerRead("open-timeline", {
   ...page,
   timeline: Schema.Union([
     Schema.TaggedStruct("Public", {}),
@@ -82,7 +82,7 @@ export const timeline = kind("open-timeline", {
 
 const Days = List(Struct({ day: Int, uses: Int, accounts: Int }))
 
-export const usages = kind(
+export const usages = runnerRead(
   "daily-usages",
   { of: Schema.Literals(["tags", "links"]), keys: keys(Text) },
   { usages: List(Schema.Tuple([Text, Days])) }
@@ -91,7 +91,7 @@ export const usages = kind(
 const used = { key: Text, accounts: Int, weight: Schema.Finite }
 
 /** The request has the asker's `TrendRules`. */
-export const trends = kind(
+export const trends = runnerRead(
   "trend-candidates",
   { halfLifeMillis: Int, accountsMin: Int, everyMillis: Int },
   {
@@ -101,32 +101,32 @@ export const trends = kind(
   }
 )
 
-export const links = kind(
+export const links = runnerRead(
   "shared-links",
   { ids: keys(Text) },
   { links: List(Struct({ id: Text, posts: List(Post), days: Days })) }
 )
 
-export const isShared = kind("is-link-shared", { url: Text }, { isShared: Flag })
+export const isShared = runnerRead("is-link-shared", { url: Text }, { isShared: Flag })
 
-export const newest = kind("newest-posts", { newAccountMillis: Schema.Finite }, { ids: List(Big) })
+export const newest = runnerRead("newest-posts", { newAccountMillis: Schema.Finite }, { ids: List(Big) })
 
-export const backers = kind(
+export const backers = runnerRead(
   "post-backers",
   { ids: keys(Big), newAccountMillis: Schema.Finite },
   { posts: List(Struct({ id: Big, backers: Int })) }
 )
 
 /** The accounts that posted last. */
-export const directory = kind(
+export const directory = runnerRead(
   "directory",
   { limit: Int.check(Schema.isBetween({ minimum: 1, maximum: 5_000 })) },
   { accounts: List(Struct({ id: Account, at: Schema.Finite })) }
 )
 
-export const totals = kind("site-totals", {}, { accounts: Int, posts: Int, activeMonth: Int })
+export const totals = runnerRead("site-totals", {}, { accounts: Int, posts: Int, activeMonth: Int })
 
-export const activity = kind(
+export const activity = runnerRead(
   "site-activity",
   {},
   { weeks: List(Struct({ week: Int, posts: Int, logins: Int, registrations: Int })) }

@@ -13,7 +13,7 @@ const answer = Schema.fromJsonString(Schema.Struct({
   accounts: Schema.Array(Schema.Struct({ id: Id, followees: Ids(followeesMax) })).check(Schema.isMaxLength(accountsMax))
 }))
 
-export const followees = { name: "followees", request, answer } satisfies RequestKind<
+export const followees = { name: "followees", request, answer, readsFrom: "runners" } satisfies RequestKind<
   typeof request.Type,
   typeof answer.Type
 >

@@ -55,6 +55,7 @@ export const invitationUse = {
 /** Fetches a client app from the datacenter where it was registered. Apps never change. */
 export const oauthApp = {
   name: "program",
+  readsFrom: "fronts" as const,
   request: Schema.fromJsonString(Schema.Struct({ clientId: Text(200) })),
   answer: Schema.fromJsonString(Schema.NullOr(Schema.Struct({
     clientId: Text(200),
@@ -69,6 +70,7 @@ export const oauthApp = {
 /** Asks every other datacenter whether an account there has this e-mail address. */
 export const emailAddress = {
   name: "address",
+  readsFrom: "fronts" as const,
   request: Schema.fromJsonString(Schema.Struct({ email: Text(320) })),
   answer: Schema.fromJsonString(
     Schema.Struct({ known: Schema.Boolean, isOtherSpelling: Schema.optionalKey(Schema.Boolean) })
@@ -92,6 +94,7 @@ const Saved = Schema.NullOr(Text(2_000))
 /** Asks whether a datacenter has an owner's account, and for the newest settings of the server that it knows. */
 export const instance = {
   name: "instance",
+  readsFrom: "fronts" as const,
   /** `mayShare` allows an answer that was read for another datacenter, up to a second ago. */
   request: Schema.fromJsonString(Schema.Struct({ mayShare: Schema.optionalKey(Schema.Boolean) })),
   answer: Schema.fromJsonString(Schema.Struct({
@@ -108,6 +111,7 @@ export const featuredPeopleMax = 80
 /** Fetches what an account features on its profile. Only the owner of the account knows it. */
 export const featured = {
   name: "featured",
+  readsFrom: "fronts" as const,
   request: Schema.fromJsonString(Schema.Struct({ account: Id })),
   answer: Schema.fromJsonString(Schema.Struct({
     tags: Schema.Array(

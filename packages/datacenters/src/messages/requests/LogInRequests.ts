@@ -4,10 +4,10 @@
 import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import { resetResults } from "@rookery/store/internal/logIn/LogInStore"
 import { Schema } from "effect"
-import { Account, kind } from "../JsonMessage.ts"
+import { Account, frontRead, kind } from "../JsonMessage.ts"
 
 /** Asks every other datacenter whether an account there has the passkey or identity with this hash. */
-export const methodOwner = kind("login-method", { handle: Schema.String }, { account: Schema.NullOr(Account) })
+export const methodOwner = frontRead("login-method", { handle: Schema.String }, { account: Schema.NullOr(Account) })
 
 /** Lets a log-in go on in the datacenter of its account. */
 export const step = kind(

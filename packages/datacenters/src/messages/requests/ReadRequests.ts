@@ -2,7 +2,7 @@
 import { ReactionCounts } from "@rookery/domain/internal/posts/Post"
 import * as Replies from "@rookery/domain/internal/posts/Replies"
 import { Schema } from "effect"
-import { Account, kind, Post } from "../JsonMessage.ts"
+import { Account, Post, runnerRead } from "../JsonMessage.ts"
 import * as ReplyList from "./ReplyList.ts"
 
 /** Most posts in a request for states, and most ids in a page. */
@@ -45,7 +45,7 @@ const Versions = Schema.optionalKey(list(Schema.Int, postsMax))
  * The two lists of versions have an entry for each id, with 0 if the asker has no row or no copy of the content.
  * `contents` (`PostContentCodec.encodeAnswer`) has the newer contents. Releases up to 0.7 ignore these three keys.
  */
-export const states = kind(
+export const states = runnerRead(
   "post-states",
   { ids: list(Post, postsMax), rowVersions: Versions, copyVersions: Versions },
   {
@@ -56,7 +56,7 @@ export const states = kind(
   }
 )
 
-export const accounts = kind(
+export const accounts = runnerRead(
   "account-totals",
   { ids: list(Account, accountsMax) },
   { totals: list(AccountTotals, accountsMax) }
@@ -68,14 +68,14 @@ export const page = { maxId: Bound, sinceId: Bound, minId: Bound, limit: Limit }
 export const ids = { ids: list(Post, postsMax) }
 
 /** Asks for the owner's posts that followers of these authors, groups and hashtags get. */
-export const followed = kind("followed-posts", {
+export const followed = runnerRead("followed-posts", {
   ...page,
   authors: list(Account, accountsMax),
   tags: list(Schema.String, tagsMax)
 }, ids)
 
 /** With `viewer`, the owner leaves out what it knows to be hidden. Null stands for somebody who is not signed in. */
-export const profile = kind("profile-posts", {
+export const profile = runnerRead("profile-posts", {
   ...page,
   author: Account,
   tag: Schema.String,
@@ -86,7 +86,7 @@ export const profile = kind("profile-posts", {
   viewer: Schema.optionalKey(Schema.NullOr(Account))
 }, ids)
 
-export const quotes = kind("quoting-posts", { ...page, post: Post }, ids)
+export const quotes = runnerRead("quoting-posts", { ...page, post: Post }, ids)
 
 const BranchQuery = Schema.Struct({
   author: Account,
@@ -100,13 +100,13 @@ const Branches = Schema.Struct({ replies: ReplyList.Bytes, next: Schema.NullOr(P
  * Goes to the owner of the thread's first post, who has rows for all replies. Both lists have the oldest first. An
  * owner that is asked for `branches` sends them instead of `descendants`; release 0.4 does not know the key.
  */
-export const thread = kind(
+export const thread = runnerRead(
   "thread",
   { post: Post, ancestorsMax: Limit, descendantsMax: Limit, branches: Schema.optionalKey(BranchQuery) },
   { ancestors: list(Post, postsMax), descendants: list(Post, postsMax), branches: Schema.optionalKey(Branches) }
 )
 
-export const people = kind(
+export const people = runnerRead(
   "post-people",
   {
     post: Post,

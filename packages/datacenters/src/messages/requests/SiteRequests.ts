@@ -1,12 +1,12 @@
 /** Requests between the cells of a site, about new accounts and e-mail addresses. */
 import { Schema } from "effect"
-import { Account, kind } from "../JsonMessage.ts"
+import { Account, frontRead, kind } from "../JsonMessage.ts"
 
 /** `joining`: the cell was added, and has not caught up yet. */
 export const cellStates = ["open", "closed", "joining"] as const
 
 /** Asks how full a cell is. `id` is unused, and may become that of a new account there. */
-export const offer = kind(
+export const offer = frontRead(
   "cell-offer",
   {},
   {

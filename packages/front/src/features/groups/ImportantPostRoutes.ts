@@ -28,7 +28,12 @@ const postPath = `${path}/:id/important/:status`
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 
 /** A sparse datacenter may have dropped the row of an old post, and shows no notification without it. */
-const keepQuestion = { name: "keep-post", request: Schema.toCodecJson(PostId), answer: Schema.Struct({}) }
+const keepQuestion = {
+  name: "keep-post",
+  isWrite: true,
+  request: Schema.toCodecJson(PostId),
+  answer: Schema.Struct({})
+}
 
 /** It brings the marking along, which may not have been replicated yet. */
 const waitingQuestion = {

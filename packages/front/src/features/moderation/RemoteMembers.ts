@@ -50,6 +50,7 @@ const search = {
 
 const removal = {
   name: "remove-post",
+  isWrite: true,
   millis: 3_000,
   request: Schema.Struct({ post: PostId, by: AccountId, reason: Schema.String }),
   answer: Schema.Struct({ author: AccountId })

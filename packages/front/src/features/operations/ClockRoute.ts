@@ -14,6 +14,7 @@ export type Stores = ClockStore
 
 const question = {
   name: "confirm-clock",
+  isWrite: true,
   request: Schema.Struct({ millis: Schema.Finite }),
   answer: Schema.Struct({ shows: Schema.NullOr(Schema.Finite) })
 }

@@ -38,6 +38,7 @@ type Asked = typeof Asked.Type
 
 const question = {
   name: "help-member",
+  isWrite: true,
   millis: 3_000,
   request: Asked,
   answer: Schema.Literals([...helpResults, "NoMail"])

@@ -33,8 +33,13 @@ const questions = {
     answer: Schema.Array(Delivery)
   },
   backlog: { name: "webhook-backlog", request: Id, answer: Struct({ pending: Int, failed: Int }) },
-  repeat: { name: "webhook-repeat", request: Struct({ hook: Id, id: Id }), answer: Schema.UndefinedOr(Delivery) },
-  repeatFailed: { name: "webhook-repeat-failed", request: Id, answer: Int }
+  repeat: {
+    name: "webhook-repeat",
+    isWrite: true,
+    request: Struct({ hook: Id, id: Id }),
+    answer: Schema.UndefinedOr(Delivery)
+  },
+  repeatFailed: { name: "webhook-repeat-failed", isWrite: true, request: Id, answer: Int }
 }
 
 const sum = (numbers: ReadonlyArray<number>): number => numbers.reduce((a, b) => a + b, 0)

@@ -44,6 +44,7 @@ const finding = {
 
 const acting = {
   name: "app-post-action",
+  isWrite: true,
   request: Schema.Struct({
     app: Schema.BigInt,
     author: Schema.String,

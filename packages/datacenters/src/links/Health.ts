@@ -1,0 +1,54 @@
+/**
+ * What this process knows about the runners, and about the fronts, of each other datacenter (decision 153). Only probes
+ * change that state (Probes.ts). Every read checks it (DatacenterCalls.ts), and writes do not.
+ */
+import * as Breaker from "@rookery/observe/internal/Breaker"
+import { linkRequests } from "@rookery/observe/internal/Metrics"
+import { Effect, Latch } from "effect"
+import type { Role } from "../messages/JsonMessage.ts"
+import { type AskError, LinkDown } from "./DatacenterLinks.ts"
+
+/**
+ * The result of a probe. `absent`: the link is cut, or no process listens. Requests then fail at once anyway, so reads
+ * are still sent. `failing` and `silent` are outages: the probe was refused, or has timed out.
+ */
+export type Verdict = "up" | "absent" | "failing" | "silent"
+
+/** A read that takes this long starts a probe, in milliseconds. */
+const slowMillis = 500
+
+/** Silent probes in a row, about 5 s. By then a cut link shows as `absent`, and a database that hangs as `failing`. */
+const frozenProbes = 3
+
+export const makeState = (datacenter: string) => {
+  const breaker = Breaker.make(`datacenter:${datacenter}`)
+  const [probeDue, outage] = [Latch.makeUnsafe(false), Latch.makeUnsafe(false)]
+  let verdict: Verdict = "up"
+  let silentProbes = 0
+  const refuse = Effect.suspend(() => {
+    breaker.refuse()
+    linkRequests.at(datacenter, "down").value++
+    return Effect.fail(new LinkDown({ datacenter, reason: "down" }))
+  })
+  const refuseIfOutage = probeDue.open.pipe(Effect.delay(slowMillis), Effect.andThen(outage.whenOpen(refuse)))
+  return {
+    probeDue,
+    isUp: (): boolean => verdict === "up",
+    hasOutage: breaker.isOpen,
+    isFrozen: (): boolean => silentProbes >= frozenProbes,
+    record: (next: Verdict): void => {
+      verdict = next
+      silentProbes = next === "silent" ? silentProbes + 1 : 0
+      breaker.setOpen(next === "failing" || next === "silent")
+      if (breaker.isOpen()) outage.openUnsafe()
+      else outage.closeUnsafe()
+    },
+    /** Sends nothing during an outage. The start of an outage also ends the reads that are waiting. */
+    read: <A>(request: Effect.Effect<A, AskError>): Effect.Effect<A, AskError> =>
+      Effect.suspend(() => breaker.isOpen() ? refuse : Effect.raceFirst(request, refuseIfOutage))
+  }
+}
+
+export type State = ReturnType<typeof makeState>
+
+export type Health = (datacenter: number, role: Role) => State

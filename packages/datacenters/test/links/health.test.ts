@@ -1,0 +1,128 @@
+/** When another datacenter counts as unavailable, and which requests are then sent. */
+import { assert, it } from "@effect/vitest"
+import { Effect, Fiber, Schema } from "effect"
+import { TestClock } from "effect/testing"
+import * as Datacenters from "../../src/Datacenters.ts"
+import { ask } from "../../src/links/DatacenterCalls.ts"
+import { AskRefused, LinkDown } from "../../src/links/DatacenterLinks.ts"
+import * as FrontScatterGather from "../../src/links/FrontScatterGather.ts"
+import * as Probes from "../../src/links/Probes.ts"
+import { frontRead, kind, runnerRead } from "../../src/messages/JsonMessage.ts"
+import * as Topology from "../../src/Topology.ts"
+
+const entries = ["east", "west", "south"].map((name, i) => ({ name, machines: { first: i, last: i } }))
+const [west, south] = [1, 2]
+const [page, profile, write] = [runnerRead("page", {}, {}), frontRead("profile", {}, {}), kind("write", {}, {})]
+const [runnersProbe, frontsProbe] = ["followees", "address"]
+const ofFronts = new Set([frontsProbe, "profile"])
+
+/** `fault` says what `west` does with a kind of request: "timeout", "refuse", "nobody", or undefined to answer. */
+const start = Effect.fnUntraced(function*(fault = () => undefined) {
+  const cell = { fault, sent: [] }
+  const answer = new TextEncoder().encode(JSON.stringify({ accounts: [], known: false }))
+  const links = {
+    state: () => ({ connected: true }),
+    answer: () => Effect.void,
+    ask: Effect.fnUntraced(function*(datacenter, name, _, millis) {
+      if (datacenter !== "west") return answer
+      cell.sent.push(name)
+      const reason = cell.fault(name)
+      if (reason === "timeout") yield* Effect.sleep(millis)
+      if (reason === undefined) return answer
+      return yield* reason === "refuse" ? new AskRefused({ datacenter, reason }) : new LinkDown({ datacenter, reason })
+    })
+  }
+  const topology = yield* Probes.watch({ datacenters: Datacenters.make(entries, "east"), links })
+  yield* TestClock.adjust(1)
+  const outcome = (of, to = west, millis = 1_500) =>
+    Effect.match(ask(topology, to, of, {}, millis), { onSuccess: () => "ok", onFailure: ({ reason }) => reason })
+  const count = (name) => cell.sent.filter((one) => one === name).length
+  return Object.assign(cell, { topology, outcome, count })
+})
+
+/** Starts `read` ten times a second, and returns all outcomes. */
+const during = Effect.fnUntraced(function*(seconds, read) {
+  const fibers = yield* Effect.replicateEffect(
+    Effect.tap(Effect.forkChild(read, { startImmediately: true }), TestClock.adjust(100)),
+    10 * seconds
+  )
+  yield* TestClock.adjust(1_500)
+  return yield* Fiber.joinAll(fibers)
+})
+
+it.effect("a read that hangs reveals an outage within two seconds, which ends the reads that wait", () =>
+  Effect.gen(function*() {
+    const cell = yield* start()
+    cell.fault = () => "timeout"
+    const waiting = yield* Effect.forkChild(cell.outcome(page, west, 60_000), { startImmediately: true })
+    yield* TestClock.adjust(2_001)
+    assert.isTrue(Topology.isCutOff(cell.topology, west))
+    assert.strictEqual(yield* Fiber.join(waiting), "down")
+    assert.strictEqual(yield* cell.outcome(page, south), "ok")
+  }))
+
+it.effect("runners and fronts have separate outages, which show without any read", () =>
+  Effect.gen(function*() {
+    const cell = yield* start((name) => ofFronts.has(name) ? undefined : "timeout")
+    yield* TestClock.adjust(10_000)
+    assert.deepStrictEqual(yield* Effect.all([cell.outcome(page), cell.outcome(profile)]), ["down", "ok"])
+    cell.fault = (name) => ofFronts.has(name) ? "refuse" : undefined
+    yield* TestClock.adjust(10_000)
+    assert.deepStrictEqual(yield* Effect.all([cell.outcome(page), cell.outcome(profile)]), ["ok", "down"])
+  }))
+
+it.effect("a slow or refused query disables nothing, and causes few probes", () =>
+  Effect.gen(function*() {
+    const cell = yield* start((name) => ({ page: "timeout", profile: "refuse" })[name])
+    const outcomes = yield* during(10, Effect.all([cell.outcome(page), cell.outcome(profile)]))
+    assert.sameMembers([...new Set(outcomes.flat())], ["timeout", "refuse"])
+    assert.isAtMost(cell.count(runnersProbe), 20)
+  }))
+
+it.effect("one frozen front of two disables nothing, even if it gets ten requests in a row", () =>
+  Effect.gen(function*() {
+    const turns = { [frontsProbe]: 0, profile: 0 }
+    const cell = yield* start((name) => ofFronts.has(name) && turns[name]++ % 20 < 10 ? "timeout" : undefined)
+    const outcomes = yield* during(20, cell.outcome(profile))
+    assert.deepStrictEqual(["ok", "timeout"].map((one) => outcomes.filter((is) => is === one).length), [100, 100])
+  }))
+
+it.effect("writes try during an outage, and only a probe ends it", () =>
+  Effect.gen(function*() {
+    const cell = yield* start((name) => name === runnersProbe || name === frontsProbe ? "timeout" : undefined)
+    const { share } = FrontScatterGather.make(cell.topology)
+    const codecs = { request: Schema.Struct({}), answer: Schema.Struct({}) }
+    const question = yield* share({ name: "question", ...codecs }, Effect.succeed)
+    const command = yield* share({ name: "command", isWrite: true, ...codecs }, Effect.succeed)
+    yield* TestClock.adjust(10_000)
+    const all = [write, page, profile].map((one) => cell.outcome(one))
+    yield* during(10, Effect.all([...all, question.all({}), command.all({})]))
+    assert.deepStrictEqual(["write", "command", "page", "profile", "question"].map(cell.count), [100, 100, 0, 0, 0])
+    cell.fault = () => undefined
+    yield* TestClock.adjust(2_000)
+    assert.deepStrictEqual(yield* Effect.all(all), ["ok", "ok", "ok"])
+  }))
+
+it.effect("a datacenter that lacks a kind of request, or has just started, is asked at once", () =>
+  Effect.gen(function*() {
+    const cell = yield* start(() => "nobody")
+    yield* TestClock.adjust(10_000)
+    assert.isTrue(Topology.isDown(cell.topology, west))
+    cell.fault = (name) => name === "page" ? "nobody" : undefined
+    assert.deepStrictEqual(yield* Effect.all([cell.outcome(page), cell.outcome(profile)]), ["nobody", "ok"])
+    yield* during(5, cell.outcome(page))
+    assert.isFalse(Topology.isDown(cell.topology, west))
+  }))
+
+it.effect("fronts whose database fails are not frozen, since they still serve cached pages", () =>
+  Effect.gen(function*() {
+    const cell = yield* start(() => "refuse")
+    const { isFrozen } = cell.topology.health(west, "fronts")
+    yield* TestClock.adjust(20_000)
+    assert.isFalse(isFrozen())
+    cell.fault = () => "timeout"
+    yield* TestClock.adjust(4_400)
+    assert.isFalse(isFrozen(), "a link that has been cut may not show yet")
+    yield* TestClock.adjust(1_000)
+    assert.isTrue(isFrozen())
+  }))
