@@ -15,8 +15,9 @@ const [west, south] = [1, 2]
 const [page, profile, write] = [runnerRead("page", {}, {}), frontRead("profile", {}, {}), kind("write", {}, {})]
 const [runnersProbe, frontsProbe] = ["followees", "address"]
 const ofFronts = new Set([frontsProbe, "profile"])
+const lateMillis = 2_000
 
-/** `fault` says what `west` does with a kind of request: "timeout", "refuse", "nobody", or undefined to answer. */
+/** `fault` says what `west` does with a kind of request: "timeout", "refuse", "nobody", "late", or undefined. */
 const start = Effect.fnUntraced(function*(fault = () => undefined) {
   const cell = { fault, sent: [] }
   const answer = new TextEncoder().encode(JSON.stringify({ accounts: [], known: false }))
@@ -29,6 +30,10 @@ const start = Effect.fnUntraced(function*(fault = () => undefined) {
       const reason = cell.fault(name)
       if (reason === "timeout") yield* Effect.sleep(millis)
       if (reason === undefined) return answer
+      if (reason === "late") {
+        yield* Effect.sleep(Math.min(millis, lateMillis))
+        return millis > lateMillis ? answer : yield* new LinkDown({ datacenter, reason: "timeout" })
+      }
       return yield* reason === "refuse" ? new AskRefused({ datacenter, reason }) : new LinkDown({ datacenter, reason })
     })
   }
@@ -124,5 +129,21 @@ it.effect("fronts whose database fails are not frozen, since they still serve ca
     yield* TestClock.adjust(4_400)
     assert.isFalse(isFrozen(), "a link that has been cut may not show yet")
     yield* TestClock.adjust(1_000)
+    assert.isTrue(isFrozen())
+  }))
+
+it.effect("busy fronts still get the reads that can wait for them, such as those of a log-in", () =>
+  Effect.gen(function*() {
+    const cell = yield* start()
+    const { isFrozen } = cell.topology.health(west, "fronts")
+    const read = Effect.all([Effect.sync(isFrozen), cell.outcome(profile, west, 3_000)])
+    cell.fault = () => "late"
+    yield* Effect.forkChild(Effect.forever(Effect.delay(read, 100)))
+    yield* TestClock.adjust(12_000)
+    const reads = yield* Effect.forkChild(Effect.replicateEffect(Effect.delay(read, 100), 10))
+    yield* TestClock.adjust(22_000)
+    assert.deepStrictEqual(yield* Fiber.join(reads), Array.from({ length: 10 }, () => [false, "ok"]))
+    cell.fault = () => "timeout"
+    yield* TestClock.adjust(20_000)
     assert.isTrue(isFrozen())
   }))
