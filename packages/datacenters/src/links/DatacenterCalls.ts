@@ -16,12 +16,14 @@ export const unanswered = (topology: Topology.Linked, datacenter: number, reason
 export const send = (
   topology: Topology.Linked,
   to: number,
-  { name, readsFrom }: Pick<JsonMessage.RequestKind<unknown, unknown>, "name" | "readsFrom">,
+  { name, readsFrom, worksWithoutDatabase }: Omit<JsonMessage.RequestKind<unknown, unknown>, "answer" | "request">,
   data: Uint8Array,
   millis = askMillis
 ): Effect.Effect<Uint8Array, AskError> => {
   const request = topology.links.ask(Topology.nameOf(topology, to), name, data, millis)
-  return (readsFrom && topology.health?.(to, readsFrom).read(request)) ?? request
+  const state = readsFrom && topology.health?.(to, readsFrom)
+  if (state === undefined) return request
+  return Effect.suspend(() => worksWithoutDatabase === true && !state.isFrozen() ? request : state.read(request))
 }
 
 export const ask = <Q, A>(

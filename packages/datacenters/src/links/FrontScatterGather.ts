@@ -11,9 +11,15 @@ const asText = <T>(codec: Schema.Codec<T, unknown>): Schema.Codec<T, string> =>
   Schema.fromJsonString(Schema.toCodecJson(codec))
 
 export const make = (topology: Topology.Linked): ScatterGather => ({
-  share: ({ isForSite = false, isWrite, millis = waitMillis, name, ...codecs }, handle) => {
+  share: ({ isForSite = false, isWrite, millis = waitMillis, name, worksWithoutDatabase, ...codecs }, handle) => {
     const readsFrom = isWrite === true ? undefined : "fronts" as const
-    const kind = { name, readsFrom, request: asText(codecs.request), answer: asText(codecs.answer) }
+    const kind = {
+      name,
+      readsFrom,
+      worksWithoutDatabase,
+      request: asText(codecs.request),
+      answer: asText(codecs.answer)
+    }
     const askable = (isAtSite = isForSite) => isAtSite ? Topology.otherCells(topology) : Topology.others(topology)
     const owners = <Id extends bigint>(
       ids: ReadonlyArray<Id>,

@@ -18,6 +18,8 @@ export interface RequestKind<Q, A> {
   readonly answer: Schema.Codec<A, string>
   /** Who answers, if the request changes nothing. Such a read fails at once during their outage (links/Health.ts). */
   readonly readsFrom?: Role | undefined
+  /** Such a read is sent during an outage too, unless those who answer are frozen. */
+  readonly worksWithoutDatabase?: boolean | undefined
 }
 
 /** Describes a kind of request by the fields of request and answer. */

@@ -1,5 +1,7 @@
 /** When another datacenter counts as unavailable, and which requests are then sent. */
 import { assert, it } from "@effect/vitest"
+import { ScatterGather } from "@rookery/front/internal/datacenters/ScatterGather"
+import * as AllCells from "@rookery/front/internal/features/cluster/AllCells"
 import { Effect, Fiber, Schema } from "effect"
 import { TestClock } from "effect/testing"
 import * as Datacenters from "../../src/Datacenters.ts"
@@ -146,4 +148,20 @@ it.effect("busy fronts still get the reads that can wait for them, such as those
     cell.fault = () => "timeout"
     yield* TestClock.adjust(20_000)
     assert.isTrue(isFrozen())
+  }))
+
+it.effect("the cluster page asks fronts whose database fails, but not frozen ones", () =>
+  Effect.gen(function*() {
+    const cell = yield* start((name) => name === "survey" ? undefined : "refuse")
+    const question = { name: "survey", request: Schema.Struct({}), answer: Schema.Struct({}) }
+    const survey = yield* AllCells.share(question, Effect.succeed).pipe(
+      Effect.provideService(ScatterGather, FrontScatterGather.make(cell.topology))
+    )
+    yield* TestClock.adjust(10_000)
+    yield* survey({})
+    assert.strictEqual(cell.count("survey"), 1)
+    cell.fault = (name) => name === "survey" ? undefined : "timeout"
+    yield* TestClock.adjust(10_000)
+    yield* survey({})
+    assert.strictEqual(cell.count("survey"), 1)
   }))

@@ -23,6 +23,8 @@ export interface Question<Q, A> {
   readonly isForSite?: boolean
   /** A question that changes something is sent even during an outage. Others then fail at once. */
   readonly isWrite?: boolean
+  /** Such a question is also sent to fronts whose database fails. */
+  readonly worksWithoutDatabase?: boolean
   /** The deadline. Default: 1.5 s. */
   readonly millis?: number
 }

@@ -18,7 +18,8 @@ export const share = <Q, A>(
 ): Effect.Effect<(asked: Q) => Effect.Effect<ReadonlyArray<Reply<A>>>, never, Scope.Scope> =>
   Effect.gen(function*() {
     const cells = yield* Cells
-    const others = yield* (yield* ScatterGather).share({ ...question, millis: cellMillis }, handle)
+    const options = { millis: cellMillis, worksWithoutDatabase: true }
+    const others = yield* (yield* ScatterGather).share({ ...question, ...options }, handle)
     return (asked) =>
       Effect.zipWith(handle(asked), others.all(asked), (own, { answers, missing }) => {
         const links = cells.links()
