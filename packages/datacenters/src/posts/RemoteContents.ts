@@ -43,19 +43,23 @@ const waitingMax = 5_000
 const isEnough = (copy: CachedContent | undefined, want: PostContentCodec.Want): copy is CachedContent =>
   copy !== undefined && (copy === "missing" || copy.version >= want.version)
 
-const ask = (context: GossipContext, origin: number, wants: ReadonlyArray<PostContentCodec.Want>) =>
-  DatacenterCalls.send(context, origin, kind, PostContentCodec.encodeWants(wants)).pipe(
-    Effect.flatMap((data) =>
-      Effect.try({
-        try: () => PostContentCodec.decodeOwnerAnswer(context.datacenters, origin, data),
-        catch: (error) => new UnreadableAnswer({ message: String(error), cause: error })
-      })
+const ask = (context: GossipContext, origin: number, wants: ReadonlyArray<PostContentCodec.Want>, isForWrite = false) =>
+  DatacenterCalls.send(context, origin, isForWrite ? { name: kind.name } : kind, PostContentCodec.encodeWants(wants))
+    .pipe(
+      Effect.flatMap((data) =>
+        Effect.try({
+          try: () => PostContentCodec.decodeOwnerAnswer(context.datacenters, origin, data),
+          catch: (error) => new UnreadableAnswer({ message: String(error), cause: error })
+        })
+      )
     )
-  )
 
-/** Returns the content of a post with its author, without using or filling a cache. No post has the version 0. */
+/**
+ * Returns the content of a post with its author, without using or filling a cache. No post has the version 0. A write
+ * depends on it, so it tries during an outage too.
+ */
 export const current = (context: GossipContext, origin: number, id: PostId) =>
-  Effect.map(ask(context, origin, [{ id, version: 0 }]), ({ answer, changes }) => {
+  Effect.map(ask(context, origin, [{ id, version: 0 }], true), ({ answer, changes }) => {
     const content = answer.contents.find((one) => one.id === id)
     const post = changes._tag === "Refused" ? undefined : changes.changes.find((change) => change._tag === "Post")
     return content && post && { ...content, author: post.author }

@@ -10,6 +10,8 @@ import { AskRefused, LinkDown } from "../../src/links/DatacenterLinks.ts"
 import * as FrontScatterGather from "../../src/links/FrontScatterGather.ts"
 import * as Probes from "../../src/links/Probes.ts"
 import { frontRead, kind, runnerRead } from "../../src/messages/JsonMessage.ts"
+import { names } from "../../src/messages/requests/ReplicationRequests.ts"
+import * as RemoteContents from "../../src/posts/RemoteContents.ts"
 import * as Topology from "../../src/Topology.ts"
 
 const entries = ["east", "west", "south"].map((name, i) => ({ name, machines: { first: i, last: i } }))
@@ -164,4 +166,13 @@ it.effect("the cluster page asks fronts whose database fails, but not frozen one
     yield* TestClock.adjust(10_000)
     yield* survey({})
     assert.strictEqual(cell.count("survey"), 1)
+  }))
+
+it.effect("the check of a scheduled reply tries during an outage, since a reply without it goes out", () =>
+  Effect.gen(function*() {
+    const cell = yield* start(() => "refuse")
+    yield* TestClock.adjust(10_000)
+    assert.isTrue(Topology.isCutOff(cell.topology, west))
+    yield* Effect.flip(RemoteContents.current(cell.topology, west, 1n))
+    assert.strictEqual(cell.count(names.content), 1)
   }))
