@@ -73,7 +73,7 @@ it.live(
       const site = yield* Site.startWith({ network: freezable(south) })
       const { ann, dan } = site
       const receiver = yield* WebhookReceiver.start
-      yield* ann.send("POST", "/x/admin/webhooks", { url: receiver.url, events: ["status.created"] })
+      const hook = yield* ann.send("POST", "/x/admin/webhooks", { url: receiver.url, events: ["status.created"] })
       const values = yield* fill(site)
       const edited = yield* dan.post("To be edited")
       yield* dan.edit(edited.id, "Edited")
@@ -109,8 +109,8 @@ it.live(
       assert.deepStrictEqual([...south.awaited], [])
 
       yield* statusOf(`${url}/api/v1/notifications/clear`, dan.token, "POST")
-      yield* statusOf(`${url}/api/x/admin/posts/${edited.id}`, ann.token, "DELETE")
-      assert.includeMembers([...south.awaited], ["POST /api/v1/notifications/clear", "remove-post"])
+      yield* statusOf(`${url}/api/x/admin/webhooks/${hook.id}/repeat_failed`, ann.token, "POST")
+      assert.includeMembers([...south.awaited], ["POST /api/v1/notifications/clear", "webhook-repeat-failed"])
 
       south.isFrozen = false
       const followers = reader.call(`/v1/accounts/${dan.id}/followers`)
