@@ -15,10 +15,10 @@ import { type AskError, LinkDown } from "./DatacenterLinks.ts"
 export type Verdict = "up" | "absent" | "failing" | "silent"
 
 /** A read that takes this long starts a probe, in milliseconds. */
-export const slowMillis = 500
+const slowMillis = 500
 
-/** Silent probes in a row, about 5 s. By then a cut link shows as `absent`, and a database that hangs as `failing`. */
-const frozenProbes = 3
+/** Silent probes of fronts in a row, about 7 s. By then a cut link shows as `absent`, and a database that hangs as `failing`. */
+const frozenProbes = 2
 
 export const makeState = (datacenter: string) => {
   const breaker = Breaker.make(`datacenter:${datacenter}`)
@@ -33,8 +33,6 @@ export const makeState = (datacenter: string) => {
   const refuseIfOutage = probeDue.open.pipe(Effect.delay(slowMillis), Effect.andThen(outage.whenOpen(refuse)))
   return {
     probeDue,
-    /** Whether the last routine probe was answered late. Set only for fronts. */
-    isBusy: false,
     isUp: (): boolean => verdict === "up",
     hasOutage: breaker.isOpen,
     isFrozen: (): boolean => silentProbes >= frozenProbes,

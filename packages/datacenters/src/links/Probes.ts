@@ -3,20 +3,22 @@
  * questions that every release knows: runners answer the first and fronts the second, both from their database.
  */
 import * as Jobs from "@rookery/observe/internal/Jobs"
-import { Array as Arrays, Duration, Effect } from "effect"
+import { Array as Arrays, Effect } from "effect"
 import type { Role } from "../messages/JsonMessage.ts"
 import { followees } from "../messages/requests/FollowRequests.ts"
 import { emailAddress } from "../messages/requests/IdentityRequests.ts"
 import { waitMillis } from "../rows/OwnerGuard.ts"
 import { forEachOther, type Linked, nameOf, others } from "../Topology.ts"
 import { ask } from "./DatacenterCalls.ts"
-import { type Health, makeState, slowMillis, type State, type Verdict } from "./Health.ts"
+import { type Health, makeState, type State, type Verdict } from "./Health.ts"
 
 const roles = ["runners", "fronts"] as const
 const jobNames = { runners: "owner-probe", fronts: "front-probe" }
 
 /** The timeout while no read waits. Long enough that a busy datacenter does not count as unavailable. */
 const routineMillis = 3_500
+/** The timeouts that decide on an outage. Pages wait for runners. Log-ins and sign-ups wait 3 s for fronts. */
+const outageMillis = { runners: waitMillis, fronts: routineMillis }
 /** The pause while a datacenter is unavailable, so that reads resume together with replication. */
 const retryMillis = 200
 /** The pause after a success, so that many slow reads cause few probes. */
@@ -37,23 +39,11 @@ const probe = (topology: Linked, to: number, role: Role, millis: number): Effect
 
 /** An outage begins if all hedged probes fail, and ends with the first probe that does not. */
 const judge = Effect.fnUntraced(function*(topology: Linked, to: number, role: Role, state: State) {
-  const millis = state.isBusy ? routineMillis : waitMillis
   const probes = (state.hasOutage() ? [0] : hedgeDelays).map((delay) =>
-    Effect.delay(probe(topology, to, role, millis - delay), delay)
+    Effect.delay(probe(topology, to, role, outageMillis[role] - delay), delay)
   )
   state.record(yield* Effect.catch(Effect.raceAll(probes), Effect.succeed))
   return state.isUp() ? yield* Effect.sleep(restMillis) : Jobs.after(retryMillis)
-})
-
-/**
- * The routine probe. Log-ins, sign-ups and forwarded reads wait longer than pages do, so fronts that answer late have
- * no outage.
- */
-const check = Effect.fnUntraced(function*(topology: Linked, to: number, role: Role, state: State) {
-  const [took, verdict] = yield* Effect.timed(Effect.catch(probe(topology, to, role, routineMillis), Effect.succeed))
-  state.isBusy = role === "fronts" && verdict === "up" && Duration.toMillis(took) >= slowMillis
-  if (state.isBusy) state.record("up")
-  if (verdict !== "up") yield* state.probeDue.open
 })
 
 /** Returns the topology with its `health`, and probes until the scope closes. A topology that has one keeps it. */
@@ -68,8 +58,12 @@ export const watch = Effect.fnUntraced(function*<T extends Linked>(topology: T) 
       const closeBreaker = Effect.addFinalizer(() => Effect.sync(() => state.record("up")))
       return Effect.andThen(closeBreaker, Jobs.start({ ...job, due: state.probeDue }, judge(topology, to, role, state)))
     }))
-  const checks = () =>
-    others(topology).flatMap((to) => roles.map((role) => check(topology, to, role, health(to, role))))
+  const check = (to: number, role: Role) =>
+    Effect.flatMap(
+      Effect.catch(probe(topology, to, role, routineMillis), Effect.succeed),
+      (verdict) => verdict === "up" ? Effect.void : health(to, role).probeDue.open
+    )
+  const checks = () => others(topology).flatMap((to) => roles.map((role) => check(to, role)))
   const round = Effect.suspend(() => Effect.all(checks(), { concurrency: "unbounded" }))
   yield* Jobs.start({ name: "datacenter-probes", everyMillis: 3_000, hasJitter: true }, round)
   return { ...topology, health }

@@ -130,9 +130,9 @@ it.effect("fronts whose database fails are not frozen, since they still serve ca
     yield* TestClock.adjust(20_000)
     assert.isFalse(isFrozen())
     cell.fault = () => "timeout"
-    yield* TestClock.adjust(4_400)
+    yield* TestClock.adjust(6_400)
     assert.isFalse(isFrozen(), "a link that has been cut may not show yet")
-    yield* TestClock.adjust(1_000)
+    yield* TestClock.adjust(1_400)
     assert.isTrue(isFrozen())
   }))
 
@@ -143,7 +143,6 @@ it.effect("busy fronts still get the reads that can wait for them, such as those
     const read = Effect.all([Effect.sync(isFrozen), cell.outcome(profile, west, 3_000)])
     cell.fault = () => "late"
     yield* Effect.forkChild(Effect.forever(Effect.delay(read, 100)))
-    yield* TestClock.adjust(12_000)
     const reads = yield* Effect.forkChild(Effect.replicateEffect(Effect.delay(read, 100), 10))
     yield* TestClock.adjust(22_000)
     assert.deepStrictEqual(yield* Fiber.join(reads), Array.from({ length: 10 }, () => [false, "ok"]))
