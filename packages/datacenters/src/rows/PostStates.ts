@@ -66,6 +66,8 @@ export interface PostStates {
 
 /** Maximum number of cached states, of about 600 bytes each. */
 const cachedStatesMax = 100_000
+/** Maximum number of posts that are remembered as gone. */
+const goneMax = 10_000
 
 /** For this long, a state is not asked for again. Every like reloads its post, and must not cost a request. */
 export const freshMillis = 2_000
@@ -130,6 +132,16 @@ const isHeld = ({ askedAt, change }: State): boolean => {
   return now - askedAt < (now - change.at < arrivalMillis ? heldMillisMax : changedMillis)
 }
 
+/**
+ * Whether `known` has arrived during a request, and is newer than that request's response. A later request may bring any
+ * state, since a restored owner may have lower versions. `version` is undefined if the response lacks the post.
+ */
+const hasOvertaken = (known: State | undefined, askedAt: number, version: number | undefined): boolean => {
+  if (known === undefined || known.answeredAt <= askedAt) return false
+  const own = known.announced.version
+  return version === undefined || version === own ? known.askedAt > askedAt : own > version
+}
+
 const byId = <A extends { readonly id: PostId }>(all: ReadonlyArray<A>): ReadonlyMap<PostId, A> =>
   new Map(all.map((one) => [one.id, one]))
 
@@ -147,6 +159,8 @@ export const make = (
 ): PostStates => {
   const requestsUnderWay = SideLoads.make<PostId>()
   const cachedStates = new Map<PostId, State>()
+  /** The start of the latest request that has not found the post. An entry matters only while an earlier one runs. */
+  const goneAt = new Map<PostId, number>()
   const last: PostStates["last"] = (id) => {
     const state = cachedStates.get(id)
     return state !== undefined && state.askedAt > performance.now() - usableMillis ? state : undefined
@@ -179,7 +193,10 @@ export const make = (
       for (const post of wanted) {
         const announced = posts.get(post.id)
         const totals = allTotals.get(post.id)
-        if (totals === undefined) {
+        if (hasOvertaken(cachedStates.get(post.id), askedAt, announced?.version)) continue
+        const goneSince = goneAt.get(post.id) ?? 0
+        if (totals === undefined || goneSince > askedAt) {
+          RecentKeys.put(goneAt, post.id, Math.max(goneSince, askedAt), goneMax)
           cachedStates.delete(post.id)
           found.states.set(post.id, "gone")
         } else if (announced !== undefined && !racesWithLocalChange(announced)) {
