@@ -1,6 +1,7 @@
 /** Tells a runner which posts and accounts of its datacenter have changed, from the invalidations that fronts follow. */
 import { Bus } from "@rookery/bus/internal/Bus"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Limits from "@rookery/domain/internal/Limits"
 import * as Invalidations from "@rookery/front/internal/cache/Invalidations"
 import { Effect, Stream } from "effect"
 import { isOwn } from "../Datacenters.ts"
@@ -13,6 +14,13 @@ export interface Listener {
   /** Anything may have changed. */
   readonly onUnknown: () => void
 }
+
+/**
+ * The resets after a process has ended. The first covers its earlier commits, and the second a commit that was still
+ * under way. Runners notice the end at different times, so only the third begins an epoch of the change feed in which
+ * no runner has an outdated cache. The next end starts the series again.
+ */
+const resets = Stream.take(Stream.tick(Limits.transactionMillisMax), 3)
 
 /** Calls the listeners in their order, until the scope closes. */
 export const listen = Effect.fnUntraced(function*(
@@ -36,5 +44,6 @@ export const listen = Effect.fnUntraced(function*(
     clear: onUnknown
   }
   yield* Invalidations.listen(yield* Bus, [invalidations], "owner-invalidations")
-  yield* Effect.forkScoped(Stream.runForEach(yield* EndedProcesses, () => Effect.sync(onUnknown)))
+  const ended = Stream.switchMap(yield* EndedProcesses, () => resets)
+  yield* Effect.forkScoped(Stream.runForEach(ended, () => Effect.sync(onUnknown)))
 })
