@@ -9,13 +9,10 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
-import type { Hydrated } from "../../read/Hydration.ts"
-import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { Account } from "../auth/Identity.ts"
-import { versionsOf } from "../streaming/channels/VersionGuard.ts"
 import * as Client from "../streaming/Client.ts"
-import * as EventRetries from "../streaming/EventRetries.ts"
 import * as Frames from "../streaming/Frames.ts"
+import * as PostSender from "../streaming/PostSender.ts"
 import * as StreamNames from "../streaming/StreamNames.ts"
 import * as Subscriptions from "../streaming/Subscriptions.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
@@ -36,12 +33,9 @@ export interface ListStreams {
   readonly reload: (list?: bigint) => void
 }
 
-interface ListStreamDeps extends Pick<Deps, "hydration" | "reader"> {
+interface ListStreamDeps extends Pick<Deps, "reader">, PostSender.Needs {
   readonly listCache: ListCache
   readonly subscriptions: Subscriptions.Subscriptions
-  readonly viewerStates: ViewerStates
-  readonly retries: EventRetries.EventRetries
-  readonly bufferMax: number
   readonly run: (effect: Effect.Effect<void>) => void
 }
 
@@ -55,8 +49,6 @@ interface WatchedList {
   /** Number of loads so far. Only the last one counts, since an older one may end later. */
   loads: number
 }
-
-type SendToList = (list: WatchedList, attempt: EventRetries.Attempt) => Effect.Effect<EventRetries.Outcome, StoreError>
 
 /** Older posts are not new: they come from an outage, or an edit announced them again. Milliseconds. */
 const liveMillis = 60_000
@@ -76,13 +68,6 @@ export const make = (deps: ListStreamDeps): ListStreams => {
 
   const clientsOf = ({ owner, stream }: WatchedList): ReadonlyArray<Client.Client> =>
     [...deps.subscriptions.get(stream) ?? []].filter(({ account }) => account.id === owner)
-
-  const send = (list: WatchedList, frame: Frames.Frame, { claim }: EventRetries.Attempt, item?: Hydrated): void => {
-    const versions = versionsOf(item)
-    for (const client of clientsOf(list)) {
-      if (claim(client, item?.rendered.id, versions)) Client.send(client, frame, list.stream, deps.bufferMax)
-    }
-  }
 
   /** Ends the streams of a list that does not exist. */
   const refuse = (list: WatchedList): void => {
@@ -107,30 +92,22 @@ export const make = (deps: ListStreamDeps): ListStreams => {
     })))
   }
 
-  /** Sends the post if the timeline of the list has it now. */
-  const sendStatus = (event: "update" | "status.update", post: bigint): SendToList => (list, attempt) =>
-    Effect.gen(function*() {
-      const cached = yield* deps.listCache.of(list.owner, list.id)
-      const [client] = clientsOf(list)
-      if (cached === undefined || client === undefined) return "done"
-      const [loaded] = yield* deps.hydration.posts([post])
-      const item = loaded && (yield* ListTimeline.find(deps, client.account, cached, post))
-      if (item === undefined) return EventRetries.ofMissing(deps.hydration, post)
-      if (isRepostedAgain(item)) return "done"
-      const states = yield* deps.viewerStates.of(client.account, [item])
-      send(list, Frames.status(event, item, states), attempt, item)
-      return "done"
-    })
+  /** A list gets a post if its timeline has the post now. */
+  const destinationOf = (list: WatchedList, author: bigint, post: bigint): PostSender.Destination => ({
+    streams: () => [list.stream],
+    recipients: (clients, item) =>
+      item !== undefined
+        ? Effect.succeed(clients)
+        : Effect.map(deps.listCache.couldShow(list.owner, author, post), (could) => could ? clients : []),
+    rule: (owner, item) =>
+      deps.listCache.of(list.owner, list.id).pipe(
+        Effect.flatMap((cached) => cached ? ListTimeline.find(deps, owner, cached, post) : Effect.undefined),
+        Effect.map((found) => found ? !isRepostedAgain(item) : deps.hydration.isUnavailable(post) && "unavailable")
+      )
+  })
 
-  /** Even the id of a post is only for those who could read it. */
-  const sendDeletion = (author: bigint, post: bigint): SendToList => (list, attempt) =>
-    Effect.map(deps.listCache.couldShow(list.owner, author, post), (could) => {
-      if (could) send(list, Frames.deleted(post), attempt)
-      return "done"
-    })
-
-  /** Runs `use` for each list that may contain the author. Forgets lists without streams. */
-  const forLists = (author: bigint, use: SendToList): void => {
+  /** Sends the event to each list that may contain the author. Forgets lists without streams. */
+  const announce = (kind: PostSender.Kind, author: bigint, post: bigint): void => {
     if (watched.size === 0) return
     const found: Array<WatchedList> = []
     for (const [key, list] of watched) {
@@ -138,7 +115,8 @@ export const make = (deps: ListStreamDeps): ListStreams => {
       else if (list.members?.has(author) !== false) found.push(list)
     }
     if (found.length === 0) return
-    const sendTo = (list: WatchedList) => deps.retries.send(clientsOf(list), (attempt) => use(list, attempt))
+    const sendTo = (list: WatchedList) =>
+      deps.retries.send(clientsOf(list), PostSender.attempt(deps, kind, post, destinationOf(list, author, post)))
     deps.run(Effect.forEach(found, sendTo, { concurrency: listsAtOnce, discard: true }))
   }
 
@@ -163,11 +141,11 @@ export const make = (deps: ListStreamDeps): ListStreams => {
         watched.size === 0 || Snowflake.millisOf(post) < Date.now() - liveMillis ||
         RecentKeys.isRepeat(recent, `${author} ${post}`, recentMax)
       ) return
-      forLists(author, sendStatus("update", post))
+      announce("update", author, post)
     },
     changed: (kind, author, post) => {
       deps.retries.postChanged(post, kind !== "edit")
-      forLists(author, kind === "edit" ? sendStatus("status.update", post) : sendDeletion(author, post))
+      announce(kind, author, post)
     },
     reload: (only) => {
       for (const list of watched.values()) {

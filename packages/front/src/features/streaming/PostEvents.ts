@@ -1,7 +1,8 @@
 /**
  * Sends new, edited and deleted posts to home streams. Most people get the same frame and need no query, so a plain
- * loop serves them. The others follow, each with their events in order.
+ * loop serves them. The others follow, each with their events in order. Retries go through `PostSender.ts`.
  */
+import * as Logs from "@rookery/observe/internal/Logs"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Array as Arr, Effect } from "effect"
@@ -12,11 +13,15 @@ import * as HomeEvents from "../timelines/HomeEvents.ts"
 import { type Admit, admitAll, versionsOf } from "./channels/VersionGuard.ts"
 import * as Client from "./Client.ts"
 import * as Frames from "./Frames.ts"
-import * as LatePostEvents from "./LatePostEvents.ts"
 import * as People from "./People.ts"
+import * as PostSender from "./PostSender.ts"
 import * as Subscriptions from "./Subscriptions.ts"
 
-export type PostEventDeps = LatePostEvents.Needs
+export interface PostEventDeps extends HomeEvents.HomeEventDeps, PostSender.Needs {
+  readonly people: People.People
+  /** Whether the author has reposted the same post shortly before (HomeEvents.ts). */
+  readonly isRepostedAgain: (item: Hydrated) => boolean
+}
 
 /** One event, prepared for all its recipients. */
 interface Prepared {
@@ -149,9 +154,34 @@ const sendAll = Effect.fnUntraced(function*(deps: PostEventDeps, deliveries: Rea
   )
 })
 
+/** A resumable stream needs no retry: it reads its events from Postgres. */
+const listens = (client: Client.Client): boolean => client.wake === undefined && Subscriptions.listens(client, "user")
+
+/** Home streams in a retry. The shard has chosen the recipients, also those of a deletion. */
+const homes = (deps: PostEventDeps, authorNo: number, isEdit: boolean): PostSender.Destination => ({
+  streams: () => ["user"],
+  recipients: (clients, item) => Effect.succeed(item !== undefined && deps.isRepostedAgain(item) ? [] : clients),
+  rule: (viewer, item) =>
+    viewer.no !== authorNo && HomeEvents.isOnlyForAuthor(item, authorNo) ? Effect.succeed(false) : Effect.catchCause(
+      HomeEvents.isStillInHome(deps, viewer, item, isEdit),
+      // The shard of one person may be unavailable. The others must not wait for it.
+      (cause) => Effect.as(Effect.logDebug(Logs.names.liveEventDelayed, cause), "unavailable" as const)
+    )
+})
+
+/** Has the event sent later, to the streams that its people have open now. */
+const keep = (deps: PostEventDeps, { authorNo, kind, people, postId }: EventBatch.LiveEvent): void => {
+  const name = kind === EventBatch.kinds.delete ? "delete" : kind === EventBatch.kinds.edit ? "edit" : "update"
+  deps.retries.keep(
+    `${kind} ${postId} ${authorNo}`,
+    people.flatMap((no) => deps.people.byNo.get(no) ?? []).flatMap(People.clientsOf).filter(listens),
+    PostSender.attempt(deps, name, postId, homes(deps, authorNo, name === "edit"))
+  )
+}
+
 const keepUnsent = (deps: PostEventDeps, deliveries: ReadonlyArray<Delivery>): void => {
   for (const [event, own] of Map.groupBy(deliveries.filter(({ isDone }) => !isDone), ({ source }) => source)) {
-    LatePostEvents.keep(deps, { ...event, people: own.map(({ person }) => person.account.no) })
+    keep(deps, { ...event, people: own.map(({ person }) => person.account.no) })
   }
 }
 
@@ -171,14 +201,14 @@ export const send: (
     deps.retries.postChanged(postId, kind === EventBatch.kinds.delete)
   }
   const ids = [...wanted]
-  const keep = (event: EventBatch.LiveEvent): void => LatePostEvents.keep(deps, event)
+  const keepOne = (event: EventBatch.LiveEvent): void => keep(deps, event)
   const admit = deps.retries.beginLoad?.() ?? admitAll
-  const loaded = yield* Effect.onError(deps.hydration.posts(ids), () => Effect.sync(() => events.forEach(keep)))
+  const loaded = yield* Effect.onError(deps.hydration.posts(ids), () => Effect.sync(() => events.forEach(keepOne)))
   const items = new Map(ids.map((id, i) => [id, loaded[i]]))
   // After a large or slow load, hydration may have forgotten why a post is missing. The retry finds out.
   if (deps.hydration.hasRemotePosts) {
     events.filter(({ kind, postId }) => kind !== EventBatch.kinds.delete && items.get(postId) === undefined).forEach(
-      keep
+      keepOne
     )
   }
   const deliveries = deliveriesOf(deps, events, items, admit)

@@ -9,7 +9,7 @@ export type Subscriptions = Map<string, Set<Client>>
 
 export const make = (): Subscriptions => new Map()
 
-const streamsOf = (client: Client): ReadonlyArray<string> =>
+export const streamsOf = (client: Client): ReadonlyArray<string> =>
   typeof client.streams === "string" ? [client.streams] : client.streams
 
 export const listens = (client: Client, key: string): boolean =>
