@@ -2,7 +2,6 @@
  * Sends new, edited and deleted posts to home streams. Most people get the same frame and need no query, so a plain
  * loop serves them. The others follow, each with their events in order. Retries go through `PostSender.ts`.
  */
-import * as Logs from "@rookery/observe/internal/Logs"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Array as Arr, Effect } from "effect"
@@ -162,11 +161,11 @@ const homes = (deps: PostEventDeps, authorNo: number, isEdit: boolean): PostSend
   streams: () => ["user"],
   recipients: (clients, item) => Effect.succeed(item !== undefined && deps.isRepostedAgain(item) ? [] : clients),
   rule: (viewer, item) =>
-    viewer.no !== authorNo && HomeEvents.isOnlyForAuthor(item, authorNo) ? Effect.succeed(false) : Effect.catchCause(
-      HomeEvents.isStillInHome(deps, viewer, item, isEdit),
-      // The shard of one person may be unavailable. The others must not wait for it.
-      (cause) => Effect.as(Effect.logDebug(Logs.names.liveEventDelayed, cause), "unavailable" as const)
-    )
+    viewer.no !== authorNo && HomeEvents.isOnlyForAuthor(item, authorNo)
+      ? Effect.succeed(false)
+      : HomeEvents.isStillInHome(deps, viewer, item, isEdit),
+  // The shard or the viewer state of one person may be unavailable. The others must not wait for it.
+  continuesAfterFailure: true
 })
 
 /** Has the event sent later, to the streams that its people have open now. */

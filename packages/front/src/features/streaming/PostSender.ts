@@ -34,8 +34,10 @@ export interface Destination {
    * a post is only for people who could read it (I19).
    */
   readonly recipients: (clients: Clients, item: Hydrated | undefined) => Effect.Effect<Clients, StoreError>
-  /** Whether a recipient gets the post. `unavailable` has this person retried, whereas a failure ends the attempt. */
-  readonly rule: (viewer: Account, item: Hydrated) => Effect.Effect<boolean | "unavailable", StoreError>
+  /** Whether a recipient gets the post. `unavailable` has this person retried. */
+  readonly rule: (viewer: Account, item: Hydrated) => Effect.Effect<boolean | "unavailable", unknown>
+  /** By default, the first failure ends the attempt, so that an outage does not delay the events behind it. */
+  readonly continuesAfterFailure?: true
 }
 
 /** People for whom rules and viewer states are loaded at the same time. */
@@ -51,7 +53,7 @@ const send = Effect.fnUntraced(function*(
   post: bigint,
   to: Destination,
   { claim, clients }: EventRetries.Attempt
-): Effect.fn.Return<EventRetries.Outcome, StoreError> {
+): Effect.fn.Return<EventRetries.Outcome, unknown> {
   const [item] = kind === "delete" ? [] : yield* deps.hydration.posts([post])
   if (kind !== "delete" && item === undefined) return EventRetries.ofMissing(deps.hydration, post)
   const streams = new Set(to.streams(item))
@@ -72,7 +74,7 @@ const send = Effect.fnUntraced(function*(
   const versions = versionsOf(item)
   let shared: Frames.Frame | undefined
   const sendToPerson = (own: Clients) =>
-    Effect.flatMap(to.rule(own[0]!.account, item), (isShown): Effect.Effect<EventRetries.Outcome, StoreError> => {
+    Effect.flatMap(to.rule(own[0]!.account, item), (isShown): Effect.Effect<EventRetries.Outcome, unknown> => {
       if (isShown === false) own.forEach((client) => claim(client))
       if (isShown !== true) return Effect.succeed(isShown || "done")
       return Effect.map(deps.viewerStates.of(own[0]!.account, [item]), (states) => {
@@ -81,6 +83,9 @@ const send = Effect.fnUntraced(function*(
       })
     })
   const people = Map.groupBy(recipients, ({ account }) => account.id).values()
-  const outcomes = yield* Effect.forEach(people, sendToPerson, { concurrency: peopleAtOnce })
+  const options = { concurrency: peopleAtOnce }
+  const outcomes = yield* to.continuesAfterFailure
+    ? Effect.flatMap(Effect.forEach(people, (own) => Effect.exit(sendToPerson(own)), options), (all) => Effect.all(all))
+    : Effect.forEach(people, sendToPerson, options)
   return outcomes.includes("unavailable") ? "unavailable" : "done"
 })

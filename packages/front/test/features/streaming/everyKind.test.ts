@@ -249,18 +249,21 @@ describe.each(kinds)("the stream $stream", (kind) => {
     }))
 })
 
-it.effect("a retry for home streams does not wait for the person whose shard is unavailable", () =>
-  Effect.gen(function*() {
-    const { change, received, world } = yield* start(kinds[0])
-    world.faults.load = refuse
-    yield* change("edit", 2)
-    world.faults = { shard: (viewer) => viewer === ann ? refuse() : Effect.void }
-    yield* settle
-    assert.hasAllKeys(received, ["bob", "cat"])
-    world.faults = {}
-    yield* settle
-    assert.deepStrictEqual(received, { ann: ["version2"], bob: ["version2"], cat: ["version2 liked"] })
-  }))
+it.effect.each(["shard", "viewer state"])(
+  "a retry for home streams does not wait for the person whose %s is unavailable",
+  (name) =>
+    Effect.gen(function*() {
+      const { change, received, world } = yield* start(kinds[0])
+      world.faults.load = refuse
+      yield* change("edit", 2)
+      world.faults = { [name]: (viewer) => viewer === ann ? refuse() : Effect.void }
+      yield* settle
+      assert.hasAllKeys(received, ["bob", "cat"])
+      world.faults = {}
+      yield* settle
+      assert.deepStrictEqual(received, { ann: ["version2"], bob: ["version2"], cat: ["version2 liked"] })
+    })
+)
 
 it.effect("a list gets a post whose datacenter became unavailable while the list's timeline was read", () =>
   Effect.gen(function*() {
