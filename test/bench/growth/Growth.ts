@@ -24,7 +24,9 @@ const regulars = 60
 const restRetriesMax = 20
 const countMax = 8
 
-const measure = Effect.fnUntraced(function*({ count, data, part, start }: Scenario, { seconds, seed }: BenchOptions) {
+const measure = Effect.fnUntraced(function*({ count, data, part, start }: Scenario, options: BenchOptions) {
+  const { seconds, seed } = options
+  const idleSeconds = options.more.has("idle") ? rates(options, "idle", []) : []
   yield* say(`${part}, ${count}: starting, and loading ${data.people} people`)
   const layout = yield* start
   const people = yield* DataSets.load(layout.cells, data, seed)
@@ -71,9 +73,13 @@ const measure = Effect.fnUntraced(function*({ count, data, part, start }: Scenar
   })
   const reads = yield* costOf(false)
   const withWrites = yield* costOf(true)
+  const idle = yield* Effect.forEach(
+    idleSeconds,
+    (period) => Effect.map(countWork(Effect.sleep(1_000 * period)), ([, counted]) => counted)
+  )
   const isFrozen = part === "small" && count === Report.judgedCells
   const freeze = isFrozen ? yield* Freeze.measure(layout, people, random) : undefined
-  return { part, count, rest, reads, withWrites, freeze } satisfies Report.Run
+  return { part, count, rest, reads, withWrites, idle, freeze } satisfies Report.Run
 }, Effect.scoped)
 
 const scenariosOf = (options: BenchOptions): ReadonlyArray<Scenario> => {
@@ -100,6 +106,7 @@ export const growth: Bench = {
   about: "statements and buffers of a request, in all and in the busiest database, with more fronts or cells",
   options: {
     counts: "numbers of cells or fronts, separated by commas (1,2,4,8)",
+    idle: "seconds of idle periods after the visits, separated by commas, for the cost of repair (none)",
     people: "people who visit (4000)",
     parts: "small, large: cells, with either data set; fronts; warm: regular visitors, and cells with Redis; " +
       "added: as many newcomers in a second cell (all)"

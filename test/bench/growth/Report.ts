@@ -26,6 +26,8 @@ export interface Run {
   readonly rest: Work.Counted
   readonly reads: Cost
   readonly withWrites: Cost
+  /** Consecutive periods without requests, after the visits. They are long enough to show the cost of repair. */
+  readonly idle: ReadonlyArray<Work.Counted>
   readonly freeze: Freeze | undefined
 }
 
@@ -71,6 +73,19 @@ const restTable = (runs: ReadonlyArray<Run>): Table => ({
       { buffers, statements }
     ) => [statements / rest.seconds, buffers / rest.seconds])
   ])
+})
+
+const idleTable = (runs: ReadonlyArray<Run>): Table => ({
+  title: "Repair in the idle periods after the visits, per second in all databases",
+  columns: ["part", "cells", "seconds", "repair: buffers", "all work: buffers", "all work: statements"],
+  rows: runs.flatMap(({ count, idle, part }) =>
+    idle.map(({ all, repair, seconds }) => [
+      part,
+      count,
+      seconds,
+      ...[repair.buffers, all.buffers, all.statements].map((sum) => sum / seconds)
+    ])
+  )
 })
 
 const atMost = (what: string, measured: number, limit: number): Goal => ({
@@ -140,7 +155,12 @@ export const chartOf = (counts: ReadonlyArray<number>, buffersOf: (mix: Mix, cou
 export const of = (runs: ReadonlyArray<Run>): Report<ReadonlyArray<Run>> => {
   const small = new Map(runs.filter(({ part }) => part === "small").map((run) => [run.count, run]))
   return {
-    tables: [costTable(runs, "reads"), costTable(runs, "withWrites"), restTable(runs)],
+    tables: [
+      costTable(runs, "reads"),
+      costTable(runs, "withWrites"),
+      restTable(runs),
+      ...runs.some(({ idle }) => idle.length > 0) ? [idleTable(runs)] : []
+    ],
     charts: small.has(1) ? [chartOf([...small.keys()], (mix, count) => busiest(small.get(count)![mix]).buffers)] : [],
     goals: runs.flatMap((run) => goalsOf(run, runs)),
     data: runs

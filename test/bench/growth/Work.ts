@@ -18,22 +18,20 @@ export interface Counted {
   /** For each database, without repair. */
   readonly work: ReadonlyArray<Work>
   readonly repair: Work
+  /** All statements of all databases, with repair and rare jobs. */
+  readonly all: Work
   /** The statements with the most buffers or calls, summed over all databases. */
   readonly heaviest: ReadonlyArray<Work & { readonly query: string }>
 }
 
-/**
- * The comparisons of `postgres/Repair.ts` with their setting, and the copy of counters in `rows/AccountRanks.ts`. That
- * copy runs every five minutes, and so would fall into only some measurements.
- */
-const repairTexts = [
-  "AS looked, count(*)",
-  ") found WHERE asked",
-  "enable_bitmapscan",
-  "followers_elsewhere = c.followers",
-  "AND remote AND NOT gone ORDER BY id"
-]
-const isRepair = ({ query }: Row): boolean => repairTexts.some((text) => query.includes(text))
+const hasAnyOf = (texts: ReadonlyArray<string>) => ({ query }: Row): boolean =>
+  texts.some((text) => query.includes(text))
+
+/** The comparisons of `postgres/Repair.ts` with their setting, and the check in `gossip/ScanStore.ts`. */
+const isRepair = hasAnyOf(["AS looked, count(*)", ") found WHERE asked", "enable_bitmapscan", "AS loss_marks"])
+
+/** The copy of counters in `rows/AccountRanks.ts` runs every five minutes, and so would fall into only some measurements. */
+const isRare = hasAnyOf(["followers_elsewhere = c.followers", "AND remote AND NOT gone ORDER BY id"])
 
 const heaviestMax = 30
 
@@ -65,9 +63,10 @@ export const counter = Effect.fnUntraced(function*(postgresUrl: string, database
       SELECT datname::text AS database, query, calls::float8 AS statements,
         (shared_blks_hit + shared_blks_read)::float8 AS buffers
       FROM pg_stat_statements JOIN pg_database d ON d.oid = dbid WHERE datname <> current_database()`
-    const others = rows.filter((row) => !isRepair(row))
+    const others = rows.filter((row) => !isRepair(row) && !isRare(row))
     const work = databases.map((name) => sum(others.filter(({ database }) => database === name)))
-    const counted: Counted = { seconds, work, repair: sum(rows.filter(isRepair)), heaviest: heaviestIn(others) }
+    const repair = sum(rows.filter(isRepair))
+    const counted: Counted = { seconds, work, repair, all: sum(rows), heaviest: heaviestIn(others) }
     return [result, counted] as const
   })
 })
