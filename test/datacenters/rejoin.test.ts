@@ -7,6 +7,7 @@ import * as Restored from "@rookery/datacenters/internal/rejoin/Restored"
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import * as Moments from "@rookery/store/internal/db/Moments"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { PollStore } from "@rookery/store/internal/polls/PollStore"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
@@ -173,7 +174,13 @@ const story = Effect.gen(function*() {
     )
   )
   const whenInterrupted = yield* Effect.flip(east.command(() => Restored.requireRejoined))
+  const lastLoss = Effect.map(
+    query(lost.west, `SELECT ${Moments.millisOf("changesLostAt")} AS at`),
+    ([row]) => Number(row!["at"])
+  )
+  const lossBefore = yield* lastLoss
   const summaries = [yield* east.command(rejoin), yield* east.command(rejoin)]
+  const lossNotes = [lossBefore, yield* lastLoss]
   const shownAtStart = yield* east.command(() =>
     Effect.andThen(
       Restored.requireRejoined,
@@ -191,7 +198,7 @@ const story = Effect.gen(function*() {
   yield* east.start
   yield* serveUsernames(east)
   yield* agreed(deployment)
-  return { ...lost, whileCut, whenOld, whenInterrupted, summaries, shownAtStart, decidedAtStart }
+  return { ...lost, whileCut, whenOld, whenInterrupted, summaries, lossNotes, shownAtStart, decidedAtStart }
 })
 
 class Story extends Context.Service<Story, Effect.Success<typeof story>>()("test/RejoinStory") {}
@@ -228,6 +235,12 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
         assert.isUndefined(yield* named(east, "leaver"))
       })
     )
+
+    it.effect("ends the rest of repair in the others", () =>
+      Effect.gen(function*() {
+        const { lossNotes } = yield* Story
+        assert.isAbove(lossNotes[1]!, lossNotes[0]!)
+      }))
 
     it.effect("has carried out what the staff decided meanwhile before a server starts", () =>
       Effect.map(Story, ({ decidedAtStart }) => assert.deepEqual(decidedAtStart, [{ username: "rude" }])))

@@ -2,13 +2,12 @@
 import { Bus } from "@rookery/bus/internal/Bus"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Replication, ReplicationRunner } from "@rookery/entities/internal/Replication"
-import * as Jobs from "@rookery/observe/internal/Jobs"
 import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
 import { GraphStore } from "@rookery/store/internal/graph/GraphStore"
 import type { IdSource } from "@rookery/store/internal/ids/IdSource"
 import { PollStore } from "@rookery/store/internal/polls/PollStore"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
-import { Effect, Latch, Queue } from "effect"
+import { Effect, Latch } from "effect"
 import type { ShardingConfig } from "effect/cluster"
 import * as FeedSender from "../changeFeed/FeedSender.ts"
 import * as DiscoveryAnswers from "../discovery/DiscoveryAnswers.ts"
@@ -39,26 +38,14 @@ import { forEachOther, remoteOwnerOf } from "../Topology.ts"
 import * as Applier from "./Applier.ts"
 import * as ApplyListener from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
+import * as LaterRequests from "./LaterRequests.ts"
 import * as OwnerAnswers from "./OwnerAnswers.ts"
 import * as OwnerRequests from "./OwnerRequests.ts"
 import * as RemotePostDelivery from "./RemotePostDelivery.ts"
 import * as RepairLoop from "./RepairLoop.ts"
+import * as ScanStore from "./ScanStore.ts"
 import * as Shipper from "./Shipper.ts"
 import * as WakeUps from "./WakeUps.ts"
-
-/** Maximum waiting requests for accounts and old posts. Repair finds the data of dropped requests. */
-const questionsMax = 256
-
-/** Runs requests one by one in the background. */
-const asker = Effect.gen(function*() {
-  const waiting = yield* Queue.dropping<Effect.Effect<void, OwnerRequests.RequestError>>(questionsMax)
-  const failure = "a request to another datacenter failed; repair will find the data"
-  yield* Jobs.start(
-    { name: "owner-requests", everyMillis: 0, isQuiet: true, failure },
-    Effect.flatten(Jobs.idle(Queue.take(waiting)))
-  )
-  return (question: Effect.Effect<void, OwnerRequests.RequestError>): void => void Queue.offerUnsafe(waiting, question)
-})
 
 /** Fetches contents through the same actors as fronts do, so that parallel requests for a post are sent once. */
 const throughFetchers = Effect.map(
@@ -82,7 +69,8 @@ const start = (runner: ReplicationRunner, context: GossipContext, due: Latch.Lat
     const { publicTimelines, wake } = runner
     yield* context.gossip.enable
     yield* Expiry.start(context)
-    const askLater = yield* asker
+    const scans = yield* ScanStore.make
+    const askLater = yield* LaterRequests.start(scans)
     const bus = yield* Bus
     const listener: ApplyListener.ApplyListener = ApplyListener.withDelivery(
       runner,
@@ -119,7 +107,7 @@ const start = (runner: ReplicationRunner, context: GossipContext, due: Latch.Lat
     yield* Backfill.start(context, listener, wake, backfill)
     yield* WakeUps.start(bus, context.datacenters, { send: due, backfill })
     yield* AccountRanks.start(context)
-    yield* RepairLoop.start(context, listener)
+    yield* RepairLoop.start(context, listener, scans)
     yield* Joining.start(context, listener)
     yield* PeerCopies.start(context)
     return RemoteContentFetcherLive(contents)

@@ -25,8 +25,8 @@ export interface GossipSettings {
   /** Pause between two comparisons of recent records, for each origin. */
   readonly repairMillis: number
   /**
-   * Pause between two steps of the full scan, for each origin. The fast one is for the scan after a start, or after a
-   * link was down.
+   * Pause between two steps of the full scan, for each origin. The fast one is for the scan after a crash, or after a
+   * link was down. A scan that finds nothing pauses longer (FullScan.ts).
    */
   readonly fullScanMillis: number
   readonly fastFullScanMillis: number

@@ -13,7 +13,7 @@ import type { Retention } from "../rows/Retention.ts"
 import { nameOf } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
-import type { GossipDigest, GossipRange } from "./GossipStore.ts"
+import type { GossipDigest, GossipKind, GossipRange } from "./GossipStore.ts"
 import * as OwnerRequests from "./OwnerRequests.ts"
 import * as RangePages from "./RangePages.ts"
 
@@ -158,7 +158,7 @@ const repair = (state: Pass, found: Differing): Effect.Effect<void, RepairError>
       page = RangePages.next(page, changes)
     }
     yield* applyPage(state, found, page)
-  })
+  }).pipe(state.fetches.withPermits(1))
 
 /** Limits ranges to what this datacenter keeps. Otherwise repair would bring back all that it has skipped. */
 const kept = ({ askedOwners, rowsFrom }: Retention, ranges: ReadonlyArray<GossipRange>): ReadonlyArray<GossipRange> =>
@@ -191,20 +191,40 @@ export const differing = (
     })
   })
 
-const repairOrSplit = (state: Pass, found: Differing): Effect.Effect<void, RepairError> =>
-  Effect.suspend(() => {
-    if (state.asks >= state.asksMax) return Effect.void
-    return isLeaf(found) ? state.fetches.withPermits(1)(repair(state, found)) : compare(state, split(found))
+type OnLeaf = (found: Differing) => Effect.Effect<void, RepairError>
+
+/** Splits the ranges that differ, and passes on their small parts, until the pass has used up its requests. */
+const descend = (state: Pass, ranges: ReadonlyArray<GossipRange>, onLeaf: OnLeaf): Effect.Effect<void, RepairError> =>
+  Effect.gen(function*() {
+    const visit = (found: Differing) =>
+      Effect.suspend(() => {
+        if (state.asks >= state.asksMax) return Effect.void
+        return isLeaf(found) ? onLeaf(found) : descend(state, split(found), onLeaf)
+      })
+    for (let from = 0; from < ranges.length && state.asks < state.asksMax; from += rangesMax) {
+      const found = yield* state.questions.withPermits(1)(differing(state, ranges.slice(from, from + rangesMax)))
+      yield* Effect.forEach(found, visit, { concurrency: questionsAtOnce, discard: true })
+    }
   })
 
 /** Compares ranges and repairs the differences, until the pass has used up its requests. */
 export const compare = (state: Pass, ranges: ReadonlyArray<GossipRange>): Effect.Effect<void, RepairError> =>
-  Effect.gen(function*() {
-    for (let from = 0; from < ranges.length && state.asks < state.asksMax; from += rangesMax) {
-      const found = yield* state.questions.withPermits(1)(differing(state, ranges.slice(from, from + rangesMax)))
-      yield* Effect.forEach(found, (one) => repairOrSplit(state, one), { concurrency: questionsAtOnce, discard: true })
-    }
-  })
+  descend(state, ranges, (found) => repair(state, found))
+
+/** Busy counters differ at any moment, since they are sent only now and then. */
+const counterKinds: ReadonlyArray<GossipKind> = ["counts", "accountCounts", "polls"]
+
+/** Compares ranges, and repairs only counters. Returns the small ranges of other kinds that differ. */
+export const suspects = Effect.fnUntraced(function*(state: Pass, ranges: ReadonlyArray<GossipRange>) {
+  const others: Array<GossipRange> = []
+  yield* descend(
+    state,
+    ranges,
+    (found) =>
+      counterKinds.includes(found.range.kind) ? repair(state, found) : Effect.sync(() => others.push(found.range))
+  )
+  return others
+})
 
 /** Maximum profiles that one pass requests. */
 const placeholdersMax = ReplicationRequests.idsMax

@@ -121,6 +121,8 @@ export class Links extends Context.Service<Links, {
   readonly state: (origin: string) => LinkState
   /** Counts the messages of this datacenter that `reader` has not acknowledged. It works while their link is down. */
   readonly waitingFor?: (reader: string) => Effect.Effect<number, LinkError>
+  /** Returns a text that changes when the stream of `origin` is lost and created again. */
+  readonly streamId?: (origin: string) => Effect.Effect<string, LinkDown>
 }>()("rookery/bus/Links") {}
 
 export const toAll = { _tag: "All" } as const

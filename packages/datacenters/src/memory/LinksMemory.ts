@@ -41,6 +41,8 @@ interface State {
   readonly mailboxes: Map<string, Mailbox.Mailbox>
   /** Message ids that each origin has sent. They are remembered until the end of the test. */
   readonly sentIds: Map<string, Set<string>>
+  /** How often each origin's stream was deleted. */
+  readonly wipes: Map<string, number>
   readonly cuts: Set<string>
   /** When each link was last cut or healed. Keyed by both directions. */
   readonly changedAt: Map<string, number>
@@ -143,6 +145,7 @@ const linksOf = (state: State, own: string): Links["Service"] => {
     },
     ask: ask(state, own),
     answer: answer(state, own),
+    streamId: (origin) => Effect.sync(() => String(state.wipes.get(origin) ?? 0)),
     state: (origin) => {
       const mailbox = others.includes(origin) ? state.mailboxes.get(pair(origin, own)) : undefined
       if (mailbox === undefined) throw noSuchOrigin(origin)
@@ -161,6 +164,7 @@ export const make = (datacenters: ReadonlyArray<string>, options: NetworkOptions
     ackMillis: options.ackMillis ?? ackMillisDefault,
     mailboxes: new Map(pairs.map((name) => [name, Mailbox.make()])),
     sentIds: new Map(datacenters.map((name) => [name, new Set()])),
+    wipes: new Map(),
     cuts: new Set(),
     changedAt: new Map(),
     handlers: new Map()
@@ -178,6 +182,7 @@ export const make = (datacenters: ReadonlyArray<string>, options: NetworkOptions
     cut: (from, to) => setCut(from, to, true),
     heal: (from, to) => setCut(from, to, false),
     wipe: (origin) => {
+      state.wipes.set(origin, (state.wipes.get(origin) ?? 0) + 1)
       state.sentIds.get(origin)?.clear()
       for (const reader of datacenters) {
         const mailbox = state.mailboxes.get(pair(origin, reader))

@@ -11,6 +11,7 @@ import * as linkNames from "./LinkNames.ts"
 import * as LinkProbe from "./LinkProbe.ts"
 import * as OwnStream from "./OwnStream.ts"
 import * as Puller from "./Puller.ts"
+import * as StreamId from "./StreamId.ts"
 
 export interface LinksNatsOptions {
   /** URL of the NATS server in this datacenter, or of the servers of its cluster. */
@@ -59,7 +60,8 @@ const makePeer = (options: LinksNatsOptions, origin: string, user: User | undefi
       }
       return Stream.fromQueue(incoming)
     }))
-    return { state, receive, ask: Asking.asker(connection, origin, state) }
+    const streamId = StreamId.read(connection, origin, options.own)
+    return { state, receive, streamId, ask: Asking.asker(connection, origin, state) }
   })
 
 export interface LinksNats {
@@ -102,6 +104,7 @@ export const make = (options: LinksNatsOptions): Effect.Effect<LinksNats, LinkEr
         ),
       answer: Asking.answering(owner, own, others),
       waitingFor: stream.waitingFor,
+      streamId: (origin) => peers.get(origin)?.streamId ?? Effect.die(noSuchOrigin(origin)),
       state: (origin) => {
         const peer = peers.get(origin)
         if (peer === undefined) throw noSuchOrigin(origin)

@@ -1,4 +1,4 @@
-/** Answers a datacenter that rejoins. It gets only its own records and those that concern it. Nothing changes here. */
+/** Answers a datacenter that rejoins. It gets only its own records and those that concern it. No record changes here. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -6,6 +6,7 @@ import * as Datacenters from "../Datacenters.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import type { CountedVote } from "../gossip/GossipStore.ts"
 import * as OwnerAnswers from "../gossip/OwnerAnswers.ts"
+import * as ScanStore from "../gossip/ScanStore.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as PostContentCodec from "../messages/PostContentCodec.ts"
@@ -93,7 +94,7 @@ const moves = (sql: SqlClient.SqlClient, asker: number, after: AccountId | null)
 
 /** Answers requests until the scope closes. */
 export const start = (context: GossipContext) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) =>
+  Effect.flatMap(Effect.all([SqlClient.SqlClient, ScanStore.make]), ([sql, scans]) =>
     Effect.all([
       OwnerAnswers.answer(
         context,
@@ -104,7 +105,12 @@ export const start = (context: GossipContext) =>
       OwnerAnswers.answer(context, names.content, (asker, data) => contents(context, asker, data)),
       DatacenterCalls.answer(context, RejoinRequests.ready, (_, asker) => ready(sql, context, asker)),
       DatacenterCalls.answer(context, RejoinRequests.votes, ({ after }, asker) => votes(sql, asker, after)),
-      DatacenterCalls.answer(context, RejoinRequests.moves, ({ after }, asker) => moves(sql, asker, after)),
+      // The last request of each rejoin. The restore has emptied the asker's stream, so repair must not rest.
+      DatacenterCalls.answer(
+        context,
+        RejoinRequests.moves,
+        ({ after }, asker) => Effect.andThen(scans.noteLoss(), moves(sql, asker, after))
+      ),
       DatacenterCalls.answer(
         context,
         RejoinRequests.usernames,

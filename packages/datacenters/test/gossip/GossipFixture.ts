@@ -9,6 +9,7 @@ import * as Datacenters from "../../src/Datacenters.ts"
 import type { ApplyListener } from "../../src/gossip/ApplyListener.ts"
 import { defaults, type GossipContext } from "../../src/gossip/GossipContext.ts"
 import type { GossipStore } from "../../src/gossip/GossipStore.ts"
+import type { Progress } from "../../src/gossip/ScanStore.ts"
 import { type IncomingMessage, Links } from "../../src/links/DatacenterLinks.ts"
 import type * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as RemotePostCacheMemory from "../../src/memory/RemotePostCacheMemory.ts"
@@ -107,4 +108,22 @@ export const applied = () => {
     return nothingApplied
   })
   return { apply, calls }
+}
+
+/** Keeps the progress of repair in memory. */
+export const scanStore = () => {
+  const saved = new Map<number, Progress>()
+  let losses = 0
+  return {
+    saved,
+    save: (origin: number, progress: Progress) => Effect.sync(() => void saved.set(origin, { ...progress })),
+    take: (origin: number) =>
+      Effect.sync(() => {
+        const progress = saved.get(origin)
+        saved.delete(origin)
+        return progress
+      }),
+    lossMarks: () => Effect.sync(() => `${losses} `),
+    noteLoss: () => Effect.sync(() => void losses++)
+  }
 }

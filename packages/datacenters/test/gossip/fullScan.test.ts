@@ -36,7 +36,9 @@ const makeScan = Effect.fnUntraced(function*(whole: () => GossipDigest, of = "bl
   const sharding = Sharding.Sharding.of({
     registerSingleton: (_: string, run: Effect.Effect<void>) => Effect.sync(() => void runs.push(run))
   } as never)
-  yield* Effect.provideService(RepairLoop.start(west, GossipFixture.noListener), Sharding.Sharding, sharding)
+  // Each runner ends as in a crash, without saving its progress.
+  const store = { ...GossipFixture.scanStore(), save: () => Effect.void }
+  yield* Effect.provideService(RepairLoop.start(west, GossipFixture.noListener, store), Sharding.Sharding, sharding)
   return {
     start: Effect.forkScoped(Effect.all(runs, { concurrency: "unbounded" })),
     partsOf: (kind: string) => compared.filter((range) => range.kind === kind).map(({ from }) => from),
@@ -50,7 +52,7 @@ const seconds = (count: number) =>
   })
 
 describe("the full scan", () => {
-  it.effect("runs one fast round whenever a runner takes over, and then continues slowly", () =>
+  it.effect("runs one fast round whenever a runner takes over after a crash, and then continues slowly", () =>
     Effect.scoped(Effect.gen(function*() {
       const { forget, partsOf, start } = yield* makeScan(() => ({ ...same, isWhole: false }))
       for (let time = 0; time < 2; time++) {

@@ -43,7 +43,8 @@ it.effect("repair fetches the lost post of a followed hashtag, although the link
       }
     })
     const sharding = Sharding.Sharding.of({ registerSingleton: (_, run) => Effect.forkScoped(run) } as never)
-    yield* Effect.provideService(RepairLoop.start(west, GossipFixture.noListener), Sharding.Sharding, sharding)
+    const start = RepairLoop.start(west, GossipFixture.noListener, GossipFixture.scanStore())
+    yield* Effect.provideService(start, Sharding.Sharding, sharding)
 
     // The full scan has passed the newest day by then, and comes back to it only after all others.
     yield* rounds(2)

@@ -138,6 +138,7 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
         )
       yield* send("first")
       yield* until("the first came", () => atWest.includes("first"))
+      const streamId = yield* west.streamId!("east")
       yield* setup().stop("west")
       yield* send("reader-away-1", "reader-away-2")
       yield* setup().start("west")
@@ -153,6 +154,7 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       yield* send("after")
       yield* until("both came", () => ["kept", "after"].every((text) => atWest.includes(text)))
       yield* until("west sees east", () => west.state("east").connected)
+      assert.strictEqual(yield* west.streamId!("east"), streamId)
     }))
 
   test("continue after the stream is deleted", () =>
@@ -160,11 +162,14 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       const [east, west] = [yield* setup().open("east"), yield* setup().open("west")]
       const atWest = yield* reading(west, "east")
       const owner = yield* intruder("east", "east", "east")
+      yield* streamState(owner)
+      const streamId = yield* Effect.eventually(west.streamId!("east"))
       yield* Effect.promise(async () =>
         (await jetstreamManager(owner, { checkAPI: false })).streams.delete(LinkNames.stream)
       )
       yield* Effect.eventually(east.send([{ id: "deleted", to: toAll, data: bytes("again") }]))
       yield* until("it came", () => atWest.includes("again"))
+      assert.notStrictEqual(yield* west.streamId!("east"), streamId)
     }))
 
   test("do not announce addresses that bypass the proxies to other servers", () =>

@@ -6,9 +6,9 @@ import type { SqlClient } from "effect/sql"
 
 /**
  * `restoredAt` and `movedAt` end older cursors of streams. `timelinesRebuiltAt` makes runners drop their timelines, and
- * `invalidationsLostAt` makes all processes drop their caches.
+ * `invalidationsLostAt` makes all processes drop their caches. `changesLostAt` ends the rest of repair.
  */
-type Moment = "invalidationsLostAt" | "movedAt" | "restoredAt" | "timelinesRebuiltAt"
+type Moment = "changesLostAt" | "invalidationsLostAt" | "movedAt" | "restoredAt" | "timelinesRebuiltAt"
 
 /** SQL for the clock of the database. */
 export const nowMillis = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint"

@@ -1,0 +1,58 @@
+import { assert, it } from "@effect/vitest"
+import { markRestored } from "@rookery/store/internal/backup/Restored"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { GossipStore } from "../../src/gossip/GossipStore.ts"
+import * as ScanStore from "../../src/gossip/ScanStore.ts"
+import { datacenter } from "./GossipFixture.ts"
+
+const progress: ScanStore.Progress = {
+  rounds: 3,
+  step: 70,
+  fastSteps: 9,
+  unsettled: ["likes"],
+  cleanSteps: 0,
+  isVerified: false,
+  hasReferences: true,
+  lossMarks: `["a"]`
+}
+
+const inNorth = (body) => Effect.flatMap(datacenter(0), ({ run }) => run(Effect.gen(body)))
+
+it.live("the progress of repair is taken once, and not after a long stop or in an unknown format", () =>
+  inNorth(function*() {
+    const [sql, store] = [yield* SqlClient.SqlClient, yield* ScanStore.make]
+    yield* store.save(1, progress)
+    assert.isUndefined(yield* store.take(2))
+    assert.deepStrictEqual(yield* store.take(1), progress)
+    assert.isUndefined(yield* store.take(1))
+    for (const change of [{ at: Date.now() - 660_000 }, { at: Date.now() + 660_000 }, { unsettled: ["later"] }]) {
+      yield* store.save(1, progress)
+      yield* sql`
+        UPDATE cluster_settings SET value = (value::jsonb || ${JSON.stringify(change)}::text::jsonb)::text
+        WHERE name = 'repairProgress:1'`
+      assert.isUndefined(yield* store.take(1))
+    }
+  }))
+
+it.live("the marks of a loss change with each event that can lose changes, and only then", () =>
+  inNorth(function*() {
+    const [sql, store] = [yield* SqlClient.SqlClient, yield* ScanStore.make]
+    const events = {
+      restore: markRestored,
+      note: store.noteLoss(),
+      refusal: GossipStore.use((gossip) => gossip.saveRefused("south", "unknown", new Uint8Array(1))),
+      "upgrade of the origin": FeatureLevelStore.use((levels) => levels.saveOther(1, 4)),
+      "runner of an earlier release": sql`
+        INSERT INTO machine_leases (machine, holder, expires_at) VALUES (19, 'earlier/1', ${
+          BigInt(Date.now() + 600_000)
+        })`
+    }
+    for (const [name, event] of Object.entries(events)) {
+      const before = yield* store.lossMarks(1)
+      assert.strictEqual(yield* store.lossMarks(1), before)
+      yield* event
+      assert.notStrictEqual(yield* store.lossMarks(1), before, name)
+    }
+  }))

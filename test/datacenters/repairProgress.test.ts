@@ -1,0 +1,40 @@
+/** Holds that a runner which stops leaves the progress of repair to the next one. */
+import { assert, inject, it } from "@effect/vitest"
+import * as ScanStore from "@rookery/datacenters/internal/gossip/ScanStore"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { Effect } from "effect"
+import * as Deployment from "./inProcess/Deployment.ts"
+import { query } from "./inProcess/People.ts"
+import { until } from "./People.ts"
+
+const farStep = 1_000_000
+
+it.live("the full scan continues after a restart, and starts anew after a noted loss", () => {
+  let rounds = 0
+  const aroundRounds = (name, round) =>
+    name === "repair-all:west" ? Effect.tap(round, Effect.sync(() => rounds++)) : round
+  return Effect.gen(function*() {
+    const { all: [east] } = yield* Deployment.make({ postgresUrl: inject("postgresUrl"), seed: 1, datacenters: 2 })
+    const withStore = (use) => east.command(() => Effect.flatMap(ScanStore.make, use))
+    const runAndStop = Effect.gen(function*() {
+      yield* east.start
+      const levels = query(
+        east,
+        "SELECT FROM gossip_datacenters JOIN datacenter_levels USING (number) WHERE reads_references"
+      )
+      yield* until("the west's level", levels, (rows) => rows.length > 0)
+      rounds = 0
+      yield* until("rounds of the scan", Effect.sync(() => rounds), (count) => count >= 4)
+      yield* east.stop
+      return yield* withStore((store) => store.take(1))
+    })
+
+    const first = yield* runAndStop
+    yield* withStore((store) => store.save(1, { ...first, step: farStep }))
+    const second = yield* runAndStop
+    assert.isAbove(second.step, farStep)
+
+    yield* withStore((store) => Effect.andThen(store.save(1, second), store.noteLoss()))
+    assert.isBelow((yield* runAndStop).step, farStep)
+  }).pipe(Effect.provideService(Jobs.AroundRounds, aroundRounds))
+}, 240_000)
