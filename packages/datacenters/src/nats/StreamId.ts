@@ -6,7 +6,10 @@ import * as LinkNames from "./LinkNames.ts"
 
 const answerMillisMax = 2_000
 
-/** A reader may ask only about its own consumers. They end with their stream, so their creation times identify it. */
+/**
+ * A reader may ask only about its own consumers. They end with their stream, so their creation times identify it. A
+ * server that restarts may report slightly different times, which costs only a needless scan.
+ */
 export const read = (connection: NatsConnection, origin: string, own: string): Effect.Effect<string, LinkDown> =>
   Effect.tryPromise({
     try: async () => {

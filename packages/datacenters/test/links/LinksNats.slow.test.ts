@@ -143,6 +143,7 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       yield* send("reader-away-1", "reader-away-2")
       yield* setup().start("west")
       yield* until("both came", () => ["reader-away-1", "reader-away-2"].every((text) => atWest.includes(text)))
+      assert.strictEqual(yield* west.streamId!("east"), streamId)
       yield* send("kept")
       yield* setup().stop("east")
       assert.strictEqual(
@@ -154,7 +155,6 @@ describeWith("Links over NATS servers", overNats, (test, setup) => {
       yield* send("after")
       yield* until("both came", () => ["kept", "after"].every((text) => atWest.includes(text)))
       yield* until("west sees east", () => west.state("east").connected)
-      assert.strictEqual(yield* west.streamId!("east"), streamId)
     }))
 
   test("continue after the stream is deleted", () =>
