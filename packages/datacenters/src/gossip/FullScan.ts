@@ -6,6 +6,7 @@
  * - Normal: after a fast round, a difference or another sign of a loss, until all records were compared.
  * - Resting, from then on.
  */
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { leadMillis } from "@rookery/store/internal/ids/IdSource"
 import { Clock, Duration, Effect } from "effect"
 import { others } from "../Topology.ts"
@@ -27,6 +28,16 @@ const restingRoundMillisMax = 20 * hour
 
 type Ranges = ReturnType<typeof rangesAt>
 
+/**
+ * Returns the kinds that differ in `ranges`. Without any, the scan skips the other days. So this also fetches the missed
+ * posts of all days, which no digest covers.
+ */
+const unsettledKinds = Effect.fnUntraced(function*(pass: Repair.Pass, ranges: ReadonlyArray<GossipRange>) {
+  const found = yield* Repair.differing(pass, ranges)
+  if (found.length === 0) yield* MissedPosts.fetch(pass, 0n, Snowflake.idMax)
+  return found.map(({ range }) => range.kind)
+})
+
 const fastStep = Effect.fnUntraced(function*(state: ScanState.ScanState, { dayOf, everything, scanStep }: Ranges) {
   const { progress } = state
   const isDue = ({ kind }: GossipRange): boolean => progress.unsettled.includes(kind)
@@ -37,9 +48,8 @@ const fastStep = Effect.fnUntraced(function*(state: ScanState.ScanState, { dayOf
   progress.fastSteps--
   // After the newest day, which has most differences, and again after each turn through the buckets.
   if (progress.fastSteps > 0 && progress.step % turnSteps === 1) {
-    const found = yield* Repair.differing(pass, everything().filter(isDue))
-    progress.unsettled = found.map(({ range }) => range.kind)
-    progress.isVerified = found.length === 0
+    progress.unsettled = yield* unsettledKinds(pass, everything().filter(isDue))
+    progress.isVerified = progress.unsettled.length === 0
     if (progress.isVerified) progress.fastSteps = 0
   }
   return 0
@@ -50,12 +60,12 @@ const normalStep = Effect.fnUntraced(function*(state: ScanState.ScanState, { day
   const { progress } = state
   const pass = ScanState.newPass(state)
   const waited = yield* ScanState.compare(state, pass, scanStep(progress.step))
-  yield* MissedPosts.fetch(pass, ...dayOf(progress.step))
+  yield* ScanState.fetchMissedPosts(state, ...dayOf(progress.step))
   progress.step++
   progress.cleanSteps++
   // On a small server, one digest of each kind saves the steps through all other days.
   if (progress.cleanSteps === turnSteps && !progress.isVerified) {
-    const found = yield* Repair.differing(pass, everything())
+    const found = yield* unsettledKinds(pass, everything())
     // The other loop may have found a loss meanwhile.
     progress.isVerified = found.length === 0 && progress.cleanSteps === turnSteps
   }

@@ -3,8 +3,10 @@
  * (`LocalInterests.ts`). It asks the owner for their ids, and fetches those that have no row. A lost edit needs no
  * repair, since fronts ask the owner for newer versions, and digests cover all tombstones.
  */
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Metrics from "@rookery/observe/internal/Metrics"
-import { Effect } from "effect"
+import { leadMillis } from "@rookery/store/internal/ids/IdSource"
+import { Clock, Effect } from "effect"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 import type { Followed } from "../rows/LocalInterests.ts"
@@ -13,7 +15,12 @@ import * as OwnerRequests from "./OwnerRequests.ts"
 import type { Pass } from "./Repair.ts"
 
 const fetchOf = Effect.fnUntraced(
-  function*({ context, listener, origin }: Pass, followed: Followed, from: bigint, to: bigint) {
+  function*(pass: Pass, followed: Followed, from: bigint, to: bigint) {
+    const { context, listener, origin } = pass
+    // The announcements of younger posts may still be on their way.
+    const lostBelow = Snowflake.floorAt(
+      (yield* Clock.currentTimeMillis) + (yield* leadMillis) - context.settings.graceMillis
+    )
     const limit = ReadRequests.postsMax
     for (let maxId: bigint | undefined = to; maxId !== undefined;) {
       const { ids }: typeof ReadRequests.followed.answer.Type = yield* DatacenterCalls.ask(
@@ -23,6 +30,7 @@ const fetchOf = Effect.fnUntraced(
         { ...followed, maxId, sinceId: from === 0n ? 0n : from - 1n, minId: 0n, limit }
       )
       const missed = ids.length === 0 ? [] : yield* context.gossip.withoutRow(ids)
+      if (missed.some((id) => id < lostBelow)) pass.repaired++
       yield* OwnerRequests.posts(context, listener, origin, missed)
       Metrics.gossipRepaired.at(nameOf(context, origin), "posts").value += missed.length
       maxId = ids.length < limit ? undefined : ids.at(-1)

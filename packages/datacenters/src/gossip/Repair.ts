@@ -77,6 +77,8 @@ export interface Pass {
   readonly origin: number
   readonly source: Source
   readonly asksMax: number
+  /** The metric has counted these ranges already. */
+  readonly isSecondLook?: boolean
   asks: number
   /** Number of ranges that were repaired. */
   repaired: number
@@ -186,7 +188,7 @@ export const differing = (
     const found = ranges.map((range, i): Differing => ({ range, theirs: theirs[i]!, ours: ours[i]! }))
     return found.filter((one) => {
       const same = isSame(one)
-      Metrics.gossipCompared.at(nameOf(context, origin), same ? "same" : "different").value++
+      if (!state.isSecondLook) Metrics.gossipCompared.at(nameOf(context, origin), same ? "same" : "different").value++
       return !same
     })
   })

@@ -12,7 +12,6 @@ import { forEachOther, nameOf } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
 import * as FullScan from "./FullScan.ts"
 import type { GossipContext } from "./GossipContext.ts"
-import * as MissedPosts from "./MissedPosts.ts"
 import * as Repair from "./Repair.ts"
 import { hour, rangesAt } from "./RepairRanges.ts"
 import * as ScanState from "./ScanState.ts"
@@ -88,7 +87,7 @@ const recent = (state: ScanState.ScanState) => {
     if (rounds % 4 === 0) yield* Repair.placeholders(pass)
     // For a stream that was lost while its link seemed to be up. After a known outage, the full scan finds the posts
     // sooner.
-    if (rounds % 40 === 39) yield* MissedPosts.fetch(pass, Snowflake.floorAt(now - 2 * hour), Snowflake.idMax)
+    if (rounds % 40 === 39) yield* ScanState.fetchMissedPosts(state, Snowflake.floorAt(now - 2 * hour), Snowflake.idMax)
     progress.rounds++
     return context.settings.repairMillis
   })

@@ -4,6 +4,7 @@ import { nameOf } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
 import type { GossipRange } from "./GossipStore.ts"
+import * as MissedPosts from "./MissedPosts.ts"
 import * as Repair from "./Repair.ts"
 import { turnSteps } from "./RepairRanges.ts"
 import type { Progress, ScanStore } from "./ScanStore.ts"
@@ -97,6 +98,15 @@ export const isQuiet = ({ context: { links }, name }: ScanState): boolean => {
 
 export const newPass = ({ context, listener, origin }: ScanState): Repair.Pass => Repair.pass(context, listener, origin)
 
+/** Whatever `pass` repairs in `repairing` counts as a loss, also if it fails later. */
+const suspecting = <E>(state: ScanState, pass: Repair.Pass, repairing: Effect.Effect<void, E>) =>
+  Effect.ensuring(repairing, Effect.sync(() => pass.repaired > 0 && suspectLoss(state)))
+
+export const fetchMissedPosts = (state: ScanState, from: bigint, to: bigint) => {
+  const pass = newPass(state)
+  return suspecting(state, pass, MissedPosts.fetch(pass, from, to))
+}
+
 /**
  * Compares and repairs. A change that is still on its way also makes a range differ, so only a difference that outlasts
  * a short wait counts as a loss. Returns the milliseconds that it has waited.
@@ -107,11 +117,8 @@ export const compare = Effect.fnUntraced(
     if (suspects.length === 0) return 0
     const waitMillis = state.context.settings.graceMillis / 5
     yield* Effect.sleep(waitMillis)
-    const second = newPass(state)
-    yield* Effect.ensuring(
-      state.turn.withPermits(1)(Repair.compare(second, suspects)),
-      Effect.sync(() => second.repaired > 0 && suspectLoss(state))
-    )
+    const second = { ...newPass(state), isSecondLook: true }
+    yield* suspecting(state, second, state.turn.withPermits(1)(Repair.compare(second, suspects)))
     return waitMillis
   }
 )

@@ -1,6 +1,7 @@
 /** Holds how many digests repair computes at rest, and what ends the rest. */
 import { assert, describe, it } from "@effect/vitest"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Metrics from "@rookery/observe/internal/Metrics"
 import { Clock, Effect, Fiber } from "effect"
 import { Sharding } from "effect/cluster"
 import { TestClock } from "effect/testing"
@@ -109,6 +110,16 @@ describe("repair at rest", () => {
       }
       assert.isAtMost((yield* during(5 * minute)).steps, 7)
       assert.deepStrictEqual([...new Set(west.fetched)], ["counts"])
+    }))
+
+  it.effect("counts a difference once, although it looks twice", () =>
+    Effect.gen(function*() {
+      const { during, west } = yield* atRest()
+      const different = Metrics.gossipCompared.at("east", "different")
+      const before = different.value
+      lose(west, "likes")
+      yield* during(minute)
+      assert.deepStrictEqual([west.fetched, different.value - before], [["likes"], 1])
     }))
 
   it.effect("continues after a restart, without comparing all records or the last day", () =>
