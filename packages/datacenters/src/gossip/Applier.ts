@@ -41,6 +41,8 @@ export interface ApplierDeps {
   readonly listener: ApplyListener
   /** Asks the owner for posts that are unknown here, and whose announcement is too old to be trusted. */
   readonly askPosts: (origin: number, ids: ReadonlyArray<PostId>) => void
+  /** Wraps all of a runner's applying for one origin. */
+  readonly watchCrashes?: (origin: number, applying: Effect.Effect<void>) => Effect.Effect<void>
 }
 
 /** Counts and saves a message that is not applied in full, so that the operator learns of it. */
@@ -179,5 +181,7 @@ const applying = (context: GossipContext, origin: number, deps: ApplierDeps) =>
     yield* Jobs.run({ name: `gossip-apply:${name}`, everyMillis: 0, retryMillis: "backoff", failure }, round)
   }))
 
-export const start = (context: GossipContext, origin: number, deps: ApplierDeps) =>
-  Jobs.onOneRunner(`gossip-applier-${nameOf(context, origin)}`, applying(context, origin, deps))
+export const start = (context: GossipContext, origin: number, deps: ApplierDeps) => {
+  const run = applying(context, origin, deps)
+  return Jobs.onOneRunner(`gossip-applier-${nameOf(context, origin)}`, deps.watchCrashes?.(origin, run) ?? run)
+}

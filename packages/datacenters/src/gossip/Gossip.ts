@@ -36,6 +36,7 @@ import * as PeerCopies from "../site/PeerCopies.ts"
 import * as TableReplication from "../tables/TableReplication.ts"
 import { forEachOther, remoteOwnerOf } from "../Topology.ts"
 import * as Applier from "./Applier.ts"
+import * as ApplierCrashes from "./ApplierCrashes.ts"
 import * as ApplyListener from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
 import * as LaterRequests from "./LaterRequests.ts"
@@ -101,7 +102,8 @@ const start = (runner: ReplicationRunner, context: GossipContext, due: Latch.Lat
     yield* Moves.serve(context)
     yield* TableReplication.start(context)
     yield* Shipper.start(context, due)
-    yield* forEachOther(context, (origin) => Applier.start(context, origin, { listener, askPosts }))
+    const watchCrashes = yield* ApplierCrashes.make(scans)
+    yield* forEachOther(context, (origin) => Applier.start(context, origin, { listener, askPosts, watchCrashes }))
     yield* forEachOther(context, (origin) => RemoteSearchText.start(context, listener, origin))
     const backfill = Latch.makeUnsafe(false)
     yield* Backfill.start(context, listener, wake, backfill)

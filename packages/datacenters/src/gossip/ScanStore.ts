@@ -29,7 +29,10 @@ const decode = Schema.decodeUnknownOption(Progress)
 /** During a longer stop, the origin's stream may have dropped unread messages to stay within its size. */
 const stoppedMillisMax = 600_000
 
-/** The row of `cluster_settings` exists only while no runner scans. So neither a crash nor a backup leaves one. */
+/**
+ * The row of `cluster_settings` exists only while no runner scans, so a crash leaves none. A backup may hold one, but
+ * a restore changes the marks.
+ */
 const rowOf = (origin: number): string => `repairProgress:${origin}`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
@@ -51,7 +54,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ),
     /**
      * Returns a text that changes with a restore, a restart or failover of Postgres, `noteLoss`, a refused message, and
-     * an upgrade here or at the origin.
+     * an upgrade of this runner, of all processes here, or of the origin.
      */
     lossMarks: (origin: number) =>
       Effect.map(
@@ -60,7 +63,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             ${sql.literal(Moments.millisOf("restoredAt"))}, extract(epoch FROM pg_postmaster_start_time()),
             ${sql.literal(Moments.millisOf("changesLostAt"))}, (SELECT max(id) FROM gossip_refused),
             (SELECT max(migration_id) FROM rookery_migrations),
-            (SELECT least(min(level), ${FeatureLevels.current}::int) FROM process_levels()),
+            ${FeatureLevels.current}::int, (SELECT least(min(level), ${FeatureLevels.current}::int) FROM process_levels()),
             (SELECT level FROM datacenter_levels WHERE number = ${origin})
           )::text AS loss_marks`,
         ([row]) => row!.loss_marks

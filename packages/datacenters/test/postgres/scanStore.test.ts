@@ -1,8 +1,10 @@
 import { assert, it } from "@effect/vitest"
+import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
 import { markRestored } from "@rookery/store/internal/backup/Restored"
 import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
-import { Effect } from "effect"
+import { Effect, Fiber, Latch } from "effect"
 import { SqlClient } from "effect/sql"
+import * as ApplierCrashes from "../../src/gossip/ApplierCrashes.ts"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
 import * as ScanStore from "../../src/gossip/ScanStore.ts"
 import { datacenter } from "./GossipFixture.ts"
@@ -55,4 +57,32 @@ it.live("the marks of a loss change with each event that can lose changes, and o
       yield* event
       assert.notStrictEqual(yield* store.lossMarks(1), before, name)
     }
+  }))
+
+it.live("the marks hold the runner's own level, also while an earlier release still runs", () =>
+  inNorth(function*() {
+    const [sql, store] = [yield* SqlClient.SqlClient, yield* ScanStore.make]
+    const expiresAt = BigInt(Date.now() + 600_000)
+    yield* sql`INSERT INTO machine_leases (machine, holder, expires_at) VALUES (18, 'earlier/2', ${expiresAt})`
+    assert.include(JSON.parse(yield* store.lossMarks(1)), FeatureLevels.current)
+  }))
+
+it.live("an applier notes a loss if the one before it never stopped, and only then", () =>
+  inNorth(function*() {
+    let losses = 0
+    const watch = yield* ApplierCrashes.make({ noteLoss: () => Effect.sync(() => void losses++) })
+    const start = Effect.fnUntraced(function*(origin) {
+      const started = Latch.makeUnsafe(false)
+      const fiber = yield* Effect.forkChild(watch(origin, Effect.andThen(started.open, Effect.never)))
+      return yield* Effect.as(started.await, fiber)
+    })
+    yield* Fiber.interrupt(yield* start(1))
+    const silent = yield* start(1)
+    yield* start(2)
+    assert.strictEqual(losses, 0)
+    yield* start(1)
+    assert.strictEqual(losses, 1)
+    yield* Fiber.interrupt(silent)
+    yield* start(1)
+    assert.strictEqual(losses, 2)
   }))
