@@ -7,8 +7,9 @@ import * as LinkNames from "./LinkNames.ts"
 const answerMillisMax = 2_000
 
 /**
- * A reader may ask only about its own consumers. They end with their stream, so their creation times identify it. A
- * server that restarts may report slightly different times, which costs only a needless scan.
+ * A reader may ask only about its own consumers. They end with their stream, so their creation times identify it. In a
+ * cluster, only a consumer's leader answers. A server that has restarted may report slightly different times, which costs
+ * one needless scan when it gains or loses the lead.
  */
 export const read = (connection: NatsConnection, origin: string, own: string): Effect.Effect<string, LinkDown> =>
   Effect.tryPromise({
