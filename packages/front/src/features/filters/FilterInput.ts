@@ -9,7 +9,8 @@ import * as Input from "../../http/input/Input.ts"
 /** Maximum number of contexts in a request. Clients may repeat them. */
 const contextsSentMax = 20
 
-const Seconds = Schema.Union([Schema.Int, Schema.String.check(Schema.isPattern(/^[0-9]{0,10}$/))])
+/** Ice Cubes sends the time that is left, which is negative for a filter that has ended. */
+const Seconds = Schema.Union([Schema.Int, Schema.String.check(Schema.isPattern(/^(?:-?[0-9]{1,10})?$/))])
 
 const Shared = {
   context: Input.maybe(Input.listOf(Schema.Literals([...Filters.filterContexts, ""]), contextsSentMax)),

@@ -231,6 +231,8 @@ it.live(
     for (const [caller, action] of [[app, "warn"], [script, "blur"]]) {
       assert.strictEqual((yield* caller(`GET v1/statuses/${message.id}`)).filtered[0].filter.filter_action, action)
     }
+    const expired = yield* app(`PUT v2/filters/${filter.id}`, { json: { title: "Over", expires_in: "-500" } })
+    assert.isAtMost(Date.parse(expired.expires_at), Date.now())
     yield* app("POST v1/statuses", {
       json: { status: "@bob no", visibility: "direct", in_reply_to_id: message.id, media_ids: [] }
     })
