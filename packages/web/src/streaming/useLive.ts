@@ -11,6 +11,7 @@ import { busySeconds } from "../api/Errors.ts"
 import { renewAfter } from "../api/Freshness.ts"
 import { home } from "../api/Queries.ts"
 import { receiveAnnouncement } from "../community/Queries.ts"
+import { keyOf } from "../conversations/Chats.ts"
 import { reloadMessages } from "../conversations/Queries.ts"
 import { setBehind } from "../offline/Busy.ts"
 import { onNewWorker } from "../offline/Copies.ts"
@@ -39,12 +40,13 @@ const paceGroups = makePace()
 const paceReports = makePace()
 const paceMessages = makePace()
 
-/** An open chat never waits. */
-const showMessage = (queries: QueryClient): void => {
-  const openChats = queries.getQueriesData({ queryKey: ["posts", "messages"], type: "active" })
-  if (openChats.length > 0) return void reloadMessages(queries)
+/** A message from somebody in an open chat never waits. */
+const showMessage = (queries: QueryClient, sender?: mastodon.v1.Account): void => {
+  const queryKey = ["posts", "messages"]
+  const inOpenChats = queries.getQueriesData({ queryKey, type: "active" }).flatMap(([key]) => String(key[2]).split(","))
+  if (sender && inOpenChats.includes(keyOf([sender]))) return void reloadMessages(queries)
   // A chat that opens during the wait must not pass for fresh.
-  void queries.invalidateQueries({ queryKey: ["posts", "messages"] })
+  void queries.invalidateQueries({ queryKey, refetchType: "none" })
   paceMessages(() => void reloadMessages(queries))
 }
 
@@ -55,7 +57,9 @@ interface ChangedReactions {
 }
 
 const receive = (queries: QueryClient, event: mastodon.streaming.Event): void => {
-  if (event.stream.includes("direct")) showMessage(queries)
+  if (event.stream.includes("direct")) {
+    showMessage(queries, event.event === "conversation" ? event.payload.lastStatus?.account : undefined)
+  }
   if (event.event === "update") {
     addWaiting(queries, home, [event.payload])
     addReply(queries, event.payload)
@@ -81,7 +85,7 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     renewAfter(queries, payload)
     if (payload.type === "mention") addReply(queries, payload.status)
     // The event for the conversation comes by another way, on which it can be lost.
-    if (payload.type === "mention" && payload.status.visibility === "direct") showMessage(queries)
+    if (payload.type === "mention" && payload.status.visibility === "direct") showMessage(queries, payload.account)
     if (payload.type === "admin.report") paceReports(() => void queries.invalidateQueries({ queryKey: ["admin"] }))
     if (payload.type.startsWith("group.") || "important" in payload) {
       paceGroups(() => void queries.invalidateQueries({ queryKey: ["groups"] }))
