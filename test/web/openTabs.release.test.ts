@@ -117,6 +117,18 @@ it("corrects the posts and the bell of a tab that returns, although its socket n
   await soon(async () => assert.isNotEmpty(counts))
 }, 120_000)
 
+it("leaves no row for a mention that was deleted while the tab was hidden", async () => {
+  const post = await write("lena", "@marta Wrong person")
+  const page = await open("marta", "/notifications?show=mentions")
+  await sees(page, "Wrong person")
+  const rows = page.locator(".notification-with-post")
+  const before = await rows.count()
+  await setHidden(page, true)
+  await remove(post)
+  await setHidden(page, false)
+  await soon(async () => assert.strictEqual(await rows.count(), before - 1))
+}, 120_000)
+
 it("corrects messages that newer ones have pushed off a chat's first page", async () => {
   const message = (text) => write("lena", `@ada ${text}`, { visibility: "direct" })
   const [edited, deleted] = [await message("Gate 8"), await message("Wrong chat")]

@@ -6,21 +6,29 @@ import { callAs, soon, useSite, visitAs } from "./Site.ts"
 
 const site = useSite({ isStory: true, more: Effect.succeed({ RATE_LIMITS: "sign-up=off" }) })
 
-it("a pile-on leaves its target the requests to turn on safety mode", async () => {
+/** Returns a function that signs up one more account, and returns its token. */
+const makeCrowd = async (name) => {
   const call = makeCall(site().url)
   const scope = "read write"
   const app = { client_name: "Crowd", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: scope }
   const { client_id, client_secret } = await call("POST", "/api/v1/apps", undefined, app)
   const grant = { client_id, client_secret, scope, grant_type: "client_credentials" }
   const client = await call("POST", "/oauth/token", undefined, grant)
+  return async (n) => {
+    const form = { username: `${name}${n}`, email: `${name}${n}@post.example`, password, agreement: true }
+    return (await call("POST", "/api/v1/accounts", client.access_token, form)).access_token
+  }
+}
+
+it("a pile-on leaves its target the requests to turn on safety mode", async () => {
+  const [call, join] = [makeCall(site().url), await makeCrowd("crowd")]
   const lena = await callAs(site(), "lena", "GET", "accounts/verify_credentials")
   const { page, problems } = await visitAs(site(), "lena", "/notifications/requests")
   const refused = []
   page.on("response", (response) => response.status() === 429 && refused.push(response.url()))
 
   for (let n = 0; n < 120; n++) {
-    const form = { username: `crowd${n}`, email: `crowd${n}@post.example`, password, agreement: true }
-    const { access_token: token } = await call("POST", "/api/v1/accounts", client.access_token, form)
+    const token = await join(n)
     await call("POST", `/api/v1/accounts/${lena.id}/follow`, token)
     await call("POST", "/api/v1/statuses", token, { status: "@lena You are wrong", visibility: "direct" })
   }
@@ -55,5 +63,26 @@ it("safety mode moves read messages to the requests in Messages, where a selecti
   await page.goBack()
   await page.getByRole("link", { name: "Requests (1)" }).waitFor()
   await page.getByRole("link", { name: "A question" }).waitFor()
+  await page.getByRole("link", { name: "Requests (1)" }).click()
+  await page.getByRole("button", { name: "Accept", exact: true }).click()
+  await page.getByRole("checkbox", { name: "@lena" }).waitFor({ state: "detached" })
+  assert.strictEqual(await page.getByText("now get notifications").count(), 0)
   assert.isEmpty(problems)
 }, 120_000)
+
+it("other people's messages leave a member the requests for an open chat", async () => {
+  const [call, join] = [makeCall(site().url), await makeCrowd("pupil")]
+  const [friend, ...others] = await Promise.all([0, 1, 2, 3, 4].map(join))
+  const message = (token, text) =>
+    call("POST", "/api/v1/statuses", token, { status: `@kenji ${text}`, visibility: "direct" })
+  await message(friend, "Are you there?")
+  const { page } = await visitAs(site(), "kenji", "/conversations/@pupil0")
+  await page.getByText("Are you there?").filter({ visible: true }).first().waitFor()
+  const reloads = []
+  page.on("request", (request) => new URL(request.url()).pathname === "/api/v1/conversations" && reloads.push(request))
+  const began = Date.now()
+  for (let n = 0; n < 60; n++) await message(others[n % others.length], `Question ${n}`)
+  await message(friend, "Still there?")
+  await page.getByText("Still there?").filter({ visible: true }).first().waitFor()
+  assert.isAtMost(reloads.length, 26 + (Date.now() - began) / 15_000)
+}, 180_000)

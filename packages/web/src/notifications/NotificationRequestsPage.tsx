@@ -5,6 +5,7 @@ import type { mastodon } from "masto"
 import { type ReactNode, useContext, useState } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
+import { ownAccountQuery } from "../api/PeopleQueries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { withoutFirstName } from "../conversations/Chats.ts"
 import { MatchContext } from "../navigation/Page.ts"
@@ -33,7 +34,9 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
     const target = api.v1.notifications.requests.$select(id)
     const sent = isAccepted ? target.accept() : target.dismiss()
     sent.then(() => {
-      if (isAccepted) say(notifiedOf(words).accepted(nameOf(account)))
+      // Safety mode also holds what accepted senders write next.
+      const isInSafetyMode = "safetyModeEndsAt" in (queries.getQueryData(ownAccountQuery(api).queryKey) ?? {})
+      if (isAccepted && !isInSafetyMode) say(notifiedOf(words).accepted(nameOf(account)))
       void queries.invalidateQueries({ queryKey: ["posts", "messages"] })
       return queries.invalidateQueries({ queryKey: ["notifications"] })
     }, (error: unknown) => say(explainFailure(error, words)))

@@ -111,15 +111,13 @@ const Summary = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
 }
 
 /** Somebody wrote something: the post itself, with a reason above unless it is plain. */
-const WithPost = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
+const WithPost = ({ group, post }: { readonly group: Group<Kind>; readonly post: Post }): ReactNode => {
   const words = useWords()
-  const post = usePost(group)
   // It came with the list, unless the reader may not see it.
-  const parent = useQuery({ ...postQuery(useApi(), post?.inReplyToId ?? ""), enabled: false }).data
+  const parent = useQuery({ ...postQuery(useApi(), post.inReplyToId ?? ""), enabled: false }).data
   const isAnswer = group.kind === "mention" && parent !== undefined && !wasDeleted(parent)
   // The excerpt does not name its author, so a reply to somebody else still has to.
   const isOwnParent = parent?.account.id === useMe()!.id
-  if (post === undefined) return null
   if (group.important === true) return <ImportantRow post={post} />
   return (
     <>
@@ -145,6 +143,17 @@ const WithPost = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
   )
 }
 
+/** A deleted post leaves no row. `children` is the mark of an unread row. */
+const PostRow = ({ children, group }: { readonly children: ReactNode; readonly group: Group<Kind> }): ReactNode => {
+  const post = usePost(group)
+  return post !== undefined && (
+    <div className="notification-with-post">
+      {children}
+      <WithPost group={group} post={post} />
+    </div>
+  )
+}
+
 const showsPost: ReadonlySet<Kind> = new Set(["mention", "update", "status", "poll", "quote", "quoted_update"])
 
 const isOfGroup = (group: Group): group is GroupEvent => group.place !== undefined
@@ -166,14 +175,7 @@ export const NotificationRow = ({ group, isUnread }: NotificationRowProps): Reac
   if (group.appMessage) return <AppMessageRow message={group.appMessage} at={group.at}>{mark}</AppMessageRow>
   if (isOfGroup(group)) return <GroupEventRow event={group} who={<Who group={group} />}>{mark}</GroupEventRow>
   if (!isOrdinary(group)) return <StaffRow group={group} who={<Who group={group} />}>{mark}</StaffRow>
-  if (showsPost.has(group.kind)) {
-    return (
-      <div className="notification-with-post">
-        {mark}
-        <WithPost group={group} />
-      </div>
-    )
-  }
+  if (showsPost.has(group.kind)) return <PostRow group={group}>{mark}</PostRow>
   return (
     <article className={`notification notification-${group.kind}`}>
       {mark}
