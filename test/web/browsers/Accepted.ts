@@ -51,7 +51,7 @@ export const inStyles = {
     "Value 'ui-monospace' of property 'font-family'"
   ],
   "the rules also have it with the prefix -webkit-": ["Property 'user-select'"],
-  "it only turns off what Safari lacks": ["Property 'overflow-anchor'"],
+  "it only turns off what Safari lacks": ["Property 'forced-color-adjust'", "Property 'overflow-anchor'"],
   "a refinement, without which the page works": [
     "Property 'field-sizing'",
     "Property 'resize'",
