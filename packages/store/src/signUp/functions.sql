@@ -233,7 +233,8 @@ BEGIN
 END $function$;
 
 -- The lowest account id of the current surge. Null unless the admitted accounts make a crowd, and the confirmed sign-ups
--- of its first hour a surge. Those that the hold has stopped count, or one mistyped address would keep the number too low.
+-- a surge. Those that the hold has stopped count, or one mistyped address would keep the number too low. The hour of
+-- sign-ups may have ended just as the hold began, so the count covers half an hour more.
 -- Under a moderator's hold, a surge lasts no longer than its hour of sign-ups and the six hours of its own hold.
 CREATE FUNCTION surge_first_id()
  RETURNS bigint
@@ -242,7 +243,7 @@ CREATE FUNCTION surge_first_id()
 AS $function$
 DECLARE
   surge_size CONSTANT integer := 50;
-  one_hour CONSTANT bigint := 3600000::bigint << 22;
+  ninety_minutes CONSTANT bigint := 5400000::bigint << 22;
   lowest bigint := (
     SELECT (extract(epoch FROM surge_began_at) * 1000 - 1735689600000)::bigint << 22 FROM sign_up_hold
     WHERE ends_at > now() AND (actor IS NULL OR surge_began_at > now() - interval '7 hours'));
@@ -250,7 +251,7 @@ BEGIN
   IF lowest IS NULL OR NOT spam_protection() THEN RETURN NULL; END IF;
   IF NOT EXISTS (
     SELECT FROM (
-      SELECT confirmed FROM sign_ups WHERE account BETWEEN lowest AND lowest + one_hour ORDER BY account LIMIT 1000
+      SELECT confirmed FROM sign_ups WHERE account BETWEEN lowest AND lowest + ninety_minutes ORDER BY account LIMIT 1000
     ) near WHERE confirmed OFFSET surge_size - 1
   ) THEN RETURN NULL; END IF;
   RETURN CASE WHEN is_crowd(ARRAY(

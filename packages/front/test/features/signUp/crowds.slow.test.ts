@@ -176,17 +176,24 @@ test("unconfirmed sign-ups do not turn a launch into a surge that holds messages
   assert.strictEqual(yield* chats(olga), 7)
 })
 
-test("applicants of later hours do not turn a launch into a surge", function*({ joinMany, olga, review, sql }) {
-  const people = yield* joinMany(6, "person")
-  yield* Wave.make(38)
-  for (const one of people) yield* one.message("@olga Help")
-  yield* sql`
+test(
+  "applicants count for a surge soon after its hour, but not hours later",
+  function*({ joinMany, olga, review, sql }) {
+    const people = yield* joinMany(6, "person")
+    yield* Wave.make(38)
+    for (const one of people) yield* one.message("@olga Help")
+    const applyIn = (minutes) => sql`
     INSERT INTO sign_ups (account, approved, confirmed, username)
-    SELECT ${BigInt(olga.id)} + (7200000::bigint << 22) + n, false, true, 'later' || n FROM generate_series(1, 10) n`
-  yield* sql`INSERT INTO sign_up_hold (surge_began_at, ends_at) VALUES (now() - interval '30 minutes', now() + interval '1 hour')`
-  yield* review
-  assert.strictEqual(yield* chats(olga), 6)
-})
+    SELECT ${
+      BigInt(olga.id) + (BigInt(minutes * 60_000) << 22n)
+    } + n, false, true, 'later' || n FROM generate_series(1, 10) n`
+    yield* sql`INSERT INTO sign_up_hold (surge_began_at, ends_at) VALUES (now() - interval '30 minutes', now() + interval '1 hour')`
+    yield* Effect.andThen(applyIn(120), review)
+    assert.strictEqual(yield* chats(olga), 6)
+    yield* Effect.andThen(applyIn(45), review)
+    assert.strictEqual(yield* chats(olga), 5)
+  }
+)
 
 test("a moderator's hold revives no surge", function*({ joinMany, olga, review, sql }) {
   const people = yield* joinMany(6, "person")

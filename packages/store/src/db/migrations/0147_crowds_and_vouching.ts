@@ -81,7 +81,7 @@ END $$`,
   `CREATE FUNCTION surge_first_id() RETURNS bigint LANGUAGE plpgsql STABLE AS $$
 DECLARE
   surge_size CONSTANT integer := 50;
-  one_hour CONSTANT bigint := 3600000::bigint << 22;
+  ninety_minutes CONSTANT bigint := 5400000::bigint << 22;
   lowest bigint := (
     SELECT (extract(epoch FROM surge_began_at) * 1000 - 1735689600000)::bigint << 22 FROM sign_up_hold
     WHERE ends_at > now() AND (actor IS NULL OR surge_began_at > now() - interval '7 hours'));
@@ -89,7 +89,7 @@ BEGIN
   IF lowest IS NULL OR NOT spam_protection() THEN RETURN NULL; END IF;
   IF NOT EXISTS (
     SELECT FROM (
-      SELECT confirmed FROM sign_ups WHERE account BETWEEN lowest AND lowest + one_hour ORDER BY account LIMIT 1000
+      SELECT confirmed FROM sign_ups WHERE account BETWEEN lowest AND lowest + ninety_minutes ORDER BY account LIMIT 1000
     ) near WHERE confirmed OFFSET surge_size - 1
   ) THEN RETURN NULL; END IF;
   RETURN CASE WHEN is_crowd(${admitted("account >= lowest", "ASC")}) THEN lowest END;
