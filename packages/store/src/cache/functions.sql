@@ -25,10 +25,11 @@ BEGIN
 END $function$;
 
 -- Deletes old changes, and logs their transactions, so that a reader can tell whether it has missed one.
--- Row 0 is the log's epoch, and stays.
+-- Row 0 is the log's epoch, and stays. A bitmap scan would pass the limit, and mark no index entry as dead.
 CREATE FUNCTION prune_cache_changes(up_to bigint)
  RETURNS void
  LANGUAGE sql
+ SET enable_bitmapscan TO 'off'
  SET enable_seqscan TO 'off'
 AS $function$
   WITH gone AS (

@@ -54,7 +54,7 @@ const statements = [
     key text NOT NULL
   )`,
   "CREATE INDEX cache_changes_by_xid ON cache_changes (xid)",
-  `CREATE FUNCTION prune_cache_changes(up_to bigint) RETURNS void LANGUAGE sql SET enable_seqscan = off AS $$
+  `CREATE FUNCTION prune_cache_changes(up_to bigint) RETURNS void LANGUAGE sql SET enable_bitmapscan = off SET enable_seqscan = off AS $$
   WITH gone AS (
     DELETE FROM cache_changes WHERE id = ANY(ARRAY(
       SELECT id FROM cache_changes WHERE id BETWEEN 1 AND up_to ORDER BY id LIMIT 1000 FOR UPDATE SKIP LOCKED
