@@ -76,13 +76,25 @@ it("other people's messages leave a member the requests for an open chat", async
   const message = (token, text) =>
     call("POST", "/api/v1/statuses", token, { status: `@kenji ${text}`, visibility: "direct" })
   await message(friend, "Are you there?")
-  const { page } = await visitAs(site(), "kenji", "/conversations/@pupil0")
-  await page.getByText("Are you there?").filter({ visible: true }).first().waitFor()
-  const reloads = []
-  page.on("request", (request) => new URL(request.url()).pathname === "/api/v1/conversations" && reloads.push(request))
+  const { page } = await visitAs(site(), "kenji", "/conversations")
+  const chat = page.getByRole("link", { name: "Are you there?" })
+  await chat.waitFor()
+  const [reloads, refused] = [[], []]
+  // On a slow network, each reload of the list cancels the one before.
+  const flood = Promise.withResolvers()
+  await page.route(({ pathname }) => pathname === "/api/v1/conversations", (route) => {
+    // A reload goes on with the list's further pages.
+    if (!route.request().url().includes("max_id")) reloads.push(route.request())
+    return flood.promise.then(() => route.fallback())
+  })
+  page.on("response", (response) => response.status() === 429 && refused.push(response.url()))
+  await Promise.all([page.waitForResponse(/conversations\/\d+\/read/), chat.click()])
   const began = Date.now()
   for (let n = 0; n < 60; n++) await message(others[n % others.length], `Question ${n}`)
+  flood.resolve()
   await message(friend, "Still there?")
   await page.getByText("Still there?").filter({ visible: true }).first().waitFor()
+  assert.isNotEmpty(reloads)
   assert.isAtMost(reloads.length, 26 + (Date.now() - began) / 15_000)
+  assert.isEmpty(refused)
 }, 180_000)

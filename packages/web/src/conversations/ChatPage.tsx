@@ -40,14 +40,21 @@ const useMarkRead = (people: People, isShown: boolean): void => {
   const api = useApi()
   const queries = useQueryClient()
   const chat = useChats().find(({ key }) => key === keyOf(people))
-  const unread = isShown && chat?.isUnread === true ? chat.last.id : undefined
+  const unread = chat?.isUnread === true ? chat.last.id : undefined
+  // While newer reloads keep cancelling the list's, the list calls the chat unread although it is marked.
+  const marked = useRef<string>(undefined)
   useReadLines()
-  const mark = useEffectEvent(() =>
-    void markRead(api, queries, chat!).catch((error: unknown) => isOnline() && say(explainFailure(error, words)))
-  )
+  const mark = useEffectEvent(() => {
+    marked.current = unread
+    markRead(api, queries, chat!).catch((error: unknown) => {
+      marked.current = undefined
+      if (isOnline()) say(explainFailure(error, words))
+    })
+  })
   useEffect(() => {
-    if (unread !== undefined) mark()
-  }, [unread])
+    if (unread === undefined) marked.current = undefined
+    else if (isShown && marked.current !== unread) mark()
+  }, [isShown, unread])
 }
 
 /** Says why a message would not arrive. The server would accept it all the same. */
