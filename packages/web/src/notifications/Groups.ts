@@ -4,7 +4,7 @@ import type { InfiniteData } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import type { Account } from "../api/Api.ts"
 import { isNewer } from "../api/Ids.ts"
-import type { Page } from "../api/Pages.ts"
+import type { Cursor, Page } from "../api/Pages.ts"
 
 export type Kind =
   | "favourite"
@@ -52,7 +52,7 @@ export interface Group<K = NotificationKind> {
   readonly at: string
 }
 
-export type GroupPages = InfiniteData<Page<Group>>
+export type GroupPages = InfiniteData<Page<Group>, Cursor | undefined>
 
 /** Reads the groups of an answer. Kinds that this app does not know are left out. */
 export const groupsOf = (
