@@ -40,7 +40,7 @@ it.live(
       const regretted = yield* bob.post("deleted later")
       yield* bob.edit(edited.id, "second")
       yield* bob.remove(old.id)
-      yield* bob.post("psst @ann", { visibility: "direct" })
+      const message = yield* bob.post("psst @ann", { visibility: "direct" })
       const last = yield* bob.post("hello @ann")
       cells.resumeReplication()
       yield* cells.delivered(last)
@@ -52,6 +52,11 @@ it.live(
       cells.resumeReads()
       yield* direct("conversation psst @ann")
       yield* home("status.update second", "update hello @ann", "notification hello @ann", "notification psst @ann")
+
+      yield* bob.edit(message.id, "hush @ann")
+      yield* direct("status.update hush @ann")
+      yield* bob.remove(message.id)
+      yield* direct(`delete ${message.id}`)
     }),
   180_000
 )

@@ -1,11 +1,11 @@
-/** Hashtags of remote posts, and the events for streams of public and hashtag timelines. */
+/** Hashtags of remote posts, and the events for streams of public timelines, hashtags and conversations. */
 import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import { visibilities } from "@rookery/domain/internal/posts/Post"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 import { int2s, int8s, storable, texts } from "@rookery/store/internal/db/Statement"
-import { groupOf, isPublic } from "@rookery/store/internal/posts/AudienceSql"
+import { groupOf, isMessage, isPublic } from "@rookery/store/internal/posts/AudienceSql"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { RemotePostEvent } from "../gossip/GossipTypes.ts"
@@ -78,6 +78,7 @@ interface StoredPost {
   readonly replyToAuthor: AccountId | null
   readonly repostOf: PostId | null
   readonly tags: ReadonlyArray<string> | null
+  readonly recipients: ReadonlyArray<AccountId>
 }
 
 /** Returns the events for posts that are about to be deleted. */
@@ -89,21 +90,25 @@ export const deletionEventsOf = (
     sql<StoredPost>`
       SELECT id, author, visibility, reply_to AS "replyTo", reply_to_author AS "replyToAuthor", repost_of AS "repostOf",
         coalesce((SELECT no FROM authors WHERE account = ${sql.literal(groupOf("p"))}), author_no) AS "authorNo",
-        (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) AS tags
-      FROM posts p WHERE id = ANY(${int8s(ended.map((change) => change.id))}) AND ${sql.literal(isPublic())}`,
+        (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) AS tags,
+        ARRAY(SELECT account FROM post_mentions m WHERE m.post_id = p.id AND ${
+          sql.literal(isMessage("p"))
+        }) AS recipients
+      FROM posts p WHERE id = ANY(${int8s(ended.map((change) => change.id))})
+        AND (${sql.literal(isPublic())} OR ${sql.literal(isMessage("p"))})`,
     (rows) =>
       rows.flatMap((row) => {
         const timelines = PublicTimelines.forPostWithTags(
           { ...row, visibility: visibilities[row.visibility]! },
           row.tags ?? []
         )
-        return timelines.length === 0
+        return timelines.length + row.recipients.length === 0
           ? []
           : [{
             id: row.id,
             kind: "delete" as const,
             timelines,
-            recipients: [],
+            recipients: row.recipients,
             ...(row.tags === null ? {} : { authorNo: row.authorNo })
           }]
       })
