@@ -49,6 +49,8 @@ const open = (settings: Connection): Redis => {
     enableOfflineQueue: false,
     autoResendUnfulfilledCommands: false,
     maxRetriesPerRequest: 0,
+    // A managed Redis could otherwise replace the URL's host with one node's address, and raise the timeouts.
+    maintNotifications: "disabled",
     retryStrategy: (attempt) => Math.min(reconnectMillisMax, 20 * 2 ** Math.min(attempt, 10)),
     // After a failover, the address leads to the new primary, while open connections stay with the old one.
     reconnectOnError: (error): boolean => {
