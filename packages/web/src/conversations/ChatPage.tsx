@@ -35,12 +35,13 @@ import { useReadLines } from "./useReadLines.ts"
 type People = ReadonlyArray<Account>
 
 /** Marks the chat as read once its messages are shown, and again after each new one. */
-const useMarkRead = (people: People, isShown: boolean): void => {
+const useMarkRead = (people: People, ids: ReadonlySet<string>, isShown: boolean): void => {
   const words = useWords()
   const api = useApi()
   const queries = useQueryClient()
   const chat = useChats().find(({ key }) => key === keyOf(people))
-  const unread = chat?.isUnread === true ? chat.last.id : undefined
+  // A message from another cell can arrive after a newer one, so the last id does not tell all that is new.
+  const unread = chat?.isUnread === true ? [chat.last.id, ...ids].join() : undefined
   // While newer reloads keep cancelling the list's, the list calls the chat unread although it is marked.
   const marked = useRef<string>(undefined)
   useReadLines()
@@ -55,6 +56,8 @@ const useMarkRead = (people: People, isShown: boolean): void => {
     if (unread === undefined) marked.current = undefined
     else if (isShown && marked.current !== unread) mark()
   }, [isShown, unread])
+  // A page that was left keeps its refs, and the list can mark its chat as unread meanwhile.
+  useEffect(() => () => void (marked.current = undefined), [])
 }
 
 /** Says why a message would not arrive. The server would accept it all the same. */
@@ -107,10 +110,10 @@ const Chat = ({ people }: { readonly people: People }): ReactNode => {
   const obstacle = useObstacle(others)
   const list = useRef<HTMLDivElement>(null)
   useLayoutEffect(watchKeyboard, [])
-  // A message that is missing stays unread.
-  useMarkRead(people, query.isSuccess && !query.isFetching && !query.data.pages[0]?.isPartial)
-  const names = titleOf(others, locale)
   const ids = new Set(messages.map(({ id }) => id))
+  // A message that is missing stays unread.
+  useMarkRead(people, ids, query.isSuccess && !query.isFetching && !query.data.pages[0]?.isPartial)
+  const names = titleOf(others, locale)
   const earlier = (
     <button
       type="button"
