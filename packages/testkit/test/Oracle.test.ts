@@ -42,6 +42,20 @@ describe("Oracle", () => {
     assert.strictEqual(Oracle.accountCounts(oracle, ann).statuses, 0)
   })
 
+  it("lists a followers-only repost only for followers, even if the original mentions the list's owner", () => {
+    const oracle = makeOracle()
+    const [cat, list] = [3n, 4n]
+    Oracle.addAccount(oracle, cat, "cat")
+    Oracle.addList(oracle, list, { owner: cat, repliesPolicy: "list", exclusive: false })
+    Oracle.setListed(oracle, list, bob, true)
+    Oracle.publish(oracle, post(11n, ann, { text: "@cat look" }))
+    Oracle.publish(oracle, post(12n, bob, { repostOf: 11n, visibility: "private" }))
+    Oracle.publish(oracle, post(13n, bob, { text: "@cat hello", visibility: "private" }))
+    assert.deepStrictEqual(Oracle.listTimeline(oracle, list), [13n])
+    Oracle.setFollow(oracle, cat, bob, true)
+    assert.deepStrictEqual(Oracle.listTimeline(oracle, list), [13n, 12n])
+  })
+
   it("can leave replies, reposts and private posts out of an author's timeline", () => {
     const oracle = makeOracle()
     Oracle.publish(oracle, post(11n, bob))

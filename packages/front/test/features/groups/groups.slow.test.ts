@@ -5,6 +5,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { TestClock } from "effect/testing"
 import { createRestAPIClient } from "masto"
+import { drain } from "../../fixtures/Background.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
 import * as Pictures from "../../fixtures/Pictures.ts"
@@ -157,6 +158,22 @@ it.live("a public group has choices, unread posts, pins, lists and a place in th
       ),
       2
     )
+  })))
+
+it.live("the sweep of a deleted group deletes the reposts of its posts, so that they no longer count", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const sql = yield* SqlClient.SqlClient
+    const [owner, ann] = yield* people(client, "olga", "ann")
+    const group = yield* Groups.make(client, owner, "chess", { visibility: "public" })
+    const { id } = yield* client.post(owner, "e4", { group_id: group.id })
+    yield* client.ok("POST", `/api/v1/statuses/${id}/reblog`, ann)
+    const count = Effect.map(client.ok("GET", `/api/v1/accounts/${ann.id}`), (account) => account.statuses_count)
+    assert.strictEqual(yield* count, 1)
+    yield* group.ok(owner, "DELETE")
+    yield* drain(sql, "account_removals")
+    // The sweep leaves a group alone in its first minute.
+    yield* Effect.provide(Effect.andThen(TestClock.setTime(Date.now() + 120_000), sweepGroups(sql)), TestClock.layer())
+    assert.strictEqual(yield* count, 0)
   })))
 
 it.live("moderators have rights in their group only, and the log shows what the staff reads", () =>

@@ -243,6 +243,23 @@ describe("lists", () => {
       }).pipe(Effect.scoped)
     ))
 
+  it.live("show a followers-only repost only to followers, even if the original mentions the list's owner", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const [ann, bob, zoe] = yield* people(client, "ann", "bob", "zoe") as Effect.Effect<[Someone, Someone, Someone]>
+        const { add, follow, make, timeline } = speak(client, ann)
+        const list = yield* make("Tea")
+        yield* add(list, bob)
+        const original = yield* client.post(zoe, "@ann look")
+        const json = { visibility: "private" }
+        const repost = yield* client.ok("POST", `/api/v1/statuses/${original.id}/reblog`, { token: bob.token, json })
+        const mention = yield* client.post(bob, "@ann hello", json)
+        assert.deepStrictEqual(yield* timeline(list), [mention.id])
+        yield* follow(bob)
+        assert.deepStrictEqual(yield* timeline(list), [mention.id, repost.id])
+      })
+    ))
+
   it.live("leave the home timeline if they are exclusive", () =>
     withFront((client) =>
       Effect.gen(function*() {

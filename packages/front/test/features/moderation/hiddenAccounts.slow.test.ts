@@ -2,6 +2,7 @@
 import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { drain } from "../../fixtures/Background.ts"
 import { withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
 import * as Staff from "../../fixtures/Staff.ts"
@@ -100,6 +101,22 @@ it.live("the staff reads only the open posts of somebody who blocks them, or is 
     yield* check
     assert.strictEqual(yield* mona.act(ann, "action", { type: "suspend" }), 200)
     yield* check
+  })))
+
+it.live("a profile that was cached during a suspension shows reposts of that person as soon as it ends", () =>
+  withFront((client) => Effect.gen(function*() {
+    const sql = yield* SqlClient.SqlClient
+    const mona = yield* Staff.member(client, sql, "mona", "moderator")
+    const [ann, bob] = yield* Effect.forEach(["ann", "bob"], (name) => client.signUp(name))
+    const { id } = yield* client.post(ann, "hello")
+    const repost = yield* client.ok("POST", `/api/v1/statuses/${id}/reblog`, bob)
+    const profile = Effect.map(mona.get(`/api/v1/accounts/${bob.id}/statuses`), idsOf)
+    assert.strictEqual(yield* mona.act(ann, "action", { type: "suspend" }), 200)
+    // A late invalidation for the repost would drop the cached page.
+    yield* drain(sql, "outbox")
+    assert.deepStrictEqual(yield* profile, [])
+    assert.strictEqual(yield* mona.act(ann, "unsuspend"), 200)
+    assert.deepStrictEqual(yield* profile, [repost.id])
   })))
 
 it.live("a display name that shows nothing is empty", () =>
