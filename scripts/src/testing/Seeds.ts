@@ -11,21 +11,8 @@ export interface SeededFile {
   readonly seed: number
 }
 
-/** Seeds that once found a fault. Each costs one more run of its file. */
+/** Seeds that once found a fault. Each costs one more run of its file, until a small test replaces it. */
 export const REGRESSION_SEEDS: ReadonlyArray<SeededFile> = [
-  // Reposts of a deleted group's posts were still counted.
-  { path: "packages/front/test/features/groups/stories.slow.test.ts", seed: 2594727907 },
-  // What these two found is not recorded.
-  { path: "packages/front/test/features/groups/stories.slow.test.ts", seed: 4212988972 },
-  { path: "test/datacenters/inProcess.test.ts", seed: 3889977347 },
-  // A mention opened a followers-only repost, in the reference model.
-  { path: "test/oracle/home.fast.test.ts", seed: 2898543364 },
-  // A follow request outlived its follow.
-  { path: "packages/datacenters/test/postgres/convergence.slow.test.ts", seed: 3734242922 },
-  // Of two opposite blocks, the second did not end a follow request elsewhere.
-  { path: "packages/datacenters/test/postgres/convergence.slow.test.ts", seed: 1599206719 },
-  // Conversations depended on the order in which changes arrived.
-  { path: "packages/datacenters/test/postgres/order.slow.test.ts", seed: 2483562085 },
   // A committed repost of a remote post got a 404.
   { path: "test/datacenters/processes.release.test.ts", seed: 2766347697 },
   // A resumed stream repeated a post.
