@@ -94,11 +94,16 @@ it.live(
         Effect.sync(() => breakersOpen.at("datacenter:south").value),
         (n) => n === 6
       )
-      const forwarded = Effect.suspend(() => {
+      const asked = Effect.suspend(() => {
         south.awaited.clear()
-        return Effect.map(statusOf(`${url}/api/v1/preferences`, dan.token), () => [...south.awaited])
+        // Forwarding also pauses after a reset connection. The cluster's page asks until the fronts count as frozen.
+        const reads = [
+          statusOf(`${url}/api/x/admin/cluster`, ann.token),
+          statusOf(`${url}/api/v1/preferences`, dan.token)
+        ]
+        return Effect.map(Effect.all(reads), () => [...south.awaited])
       })
-      yield* People.until("forwarding has stopped", forwarded, (awaited) => awaited.length === 0)
+      yield* People.until("the fronts count as frozen", asked, (awaited) => awaited.length === 0)
 
       // Requests with the token of dan belong to `south`. Public content is served to him as to a visitor.
       for (const token of [ann.token, dan.token]) {
