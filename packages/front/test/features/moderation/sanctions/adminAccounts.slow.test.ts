@@ -144,7 +144,10 @@ it.live("roles, sanctions, appeals and deletions reach the datacenter of the acc
 
       // This fixture copies no posts, so the request to delete one is written as the route does it.
       const post = yield* west.client.post(bob, "spam again")
-      yield* west.sql`INSERT INTO post_removals VALUES (${BigInt(post.id)}, ${BigInt(olga.id)}, 'spam')`
+      // Without gossip every id counts as local, so another datacenter could find no post and drop the request.
+      const isRemote = `CREATE OR REPLACE FUNCTION is_remote(id bigint) RETURNS boolean RETURN id = ${post.id}`
+      for (const { sql } of all.filter((one) => one !== west)) yield* sql.unsafe(isRemote)
+      yield* east.sql`INSERT INTO post_removals VALUES (${BigInt(post.id)}, ${BigInt(olga.id)}, 'spam')`
       yield* eventually(statusOf(`/api/v1/statuses/${post.id}`, bob), (status) => status === 404)
 
       yield* olga.act(bob, "action", { type: "suspend" })
