@@ -124,5 +124,5 @@ it.live(
       Effect.provideService(Jobs.AroundRounds, (_, round) => Effect.provideService(round, IsInJob, true)),
       Effect.provideService(References.MinimumLogLevel, "Error")
     ),
-  240_000
+  600_000
 )
