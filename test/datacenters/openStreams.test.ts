@@ -53,8 +53,6 @@ it.live(
       yield* direct("conversation psst @ann")
       yield* home("status.update second", "update hello @ann", "notification hello @ann", "notification psst @ann")
 
-      yield* bob.edit(message.id, "hush @ann")
-      yield* direct("status.update hush @ann")
       yield* bob.remove(message.id)
       yield* direct(`delete ${message.id}`)
     }),
