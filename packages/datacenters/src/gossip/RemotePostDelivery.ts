@@ -43,7 +43,7 @@ const rememberedMax = 20_000
 
 /**
  * A post without a row may be announced twice, and its deletion names no timelines. So this drops repeats of recent
- * posts, and adds their timelines to deletions.
+ * posts, and adds their timelines and recipients to deletions.
  */
 const makeDeduplicate = () => {
   const recent = new Map<PostId, RemotePostEvent>()
@@ -51,7 +51,8 @@ const makeDeduplicate = () => {
     const known = recent.get(event.id)
     if (event.kind === "delete") {
       const timelines = [...new Set([...event.timelines, ...known?.timelines ?? []])]
-      return timelines.length + event.recipients.length === 0 ? [] : [{ ...known, ...event, timelines }]
+      const recipients = event.recipients.length > 0 ? event.recipients : known?.recipients ?? []
+      return timelines.length + recipients.length === 0 ? [] : [{ ...known, ...event, timelines, recipients }]
     }
     RecentKeys.put(recent, event.id, event, rememberedMax)
     return event.kind === "update" && known !== undefined ? [] : [event]

@@ -8,7 +8,7 @@ import { eventsOf } from "../postgres/ApplyTags.ts"
 import type { PostUpdate } from "./ApplyListener.ts"
 import type { AppliedChanges, RemotePostEvent } from "./GossipTypes.ts"
 
-/** `RemotePostDelivery.ts` adds the timelines of a deletion. */
+/** `RemotePostDelivery.ts` adds the timelines and recipients of a deletion. */
 const eventsFor = (datacenters: Datacenters, change: PostUpdate): ReadonlyArray<RemotePostEvent> => {
   if (change._tag === "Tombstone") return [{ id: change.id, kind: "delete", timelines: [], recipients: [] }]
   const isNew = change.version === 1

@@ -65,6 +65,15 @@ describe("live events of remote posts", () => {
       assert.strictEqual((yield* Queue.take(events)).postId, String(message.id))
     })).pipe(Effect.provide(BusMemory.layer)))
 
+  it.live("name the recipients of a deleted message, also if its tombstone is applied again", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { events, deliver } = yield* listening
+      const message = { ...postOf("update", []), recipients: [7n] }
+      deliver([message, { ...message, kind: "delete", recipients: [] }, postOf("update", ["*"])])
+      const [, second] = yield* Queue.takeN(events, 2)
+      assert.deepInclude(second, { kind: "delete", postId: String(message.id), people: ["7"] })
+    })).pipe(Effect.provide(BusMemory.layer)))
+
   it.live("are not sent for old posts, and prefer posts with hashtags if there are very many", () =>
     Effect.scoped(Effect.gen(function*() {
       const { events, caches, deliver } = yield* listening
