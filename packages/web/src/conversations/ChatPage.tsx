@@ -41,7 +41,8 @@ const useMarkRead = (people: People, ids: ReadonlySet<string>, isShown: boolean)
   const queries = useQueryClient()
   const chat = useChats().find(({ key }) => key === keyOf(people))
   // A message from another cell can arrive after a newer one, so the last id does not tell all that is new.
-  const unread = chat?.isUnread === true ? [chat.last.id, ...ids].join() : undefined
+  const threads = chat?.conversations.filter((one) => one.unread).map(({ id }) => id) ?? []
+  const unread = chat?.isUnread === true ? [chat.last.id, ...threads, ...ids].join() : undefined
   // While newer reloads keep cancelling the list's, the list calls the chat unread although it is marked.
   const marked = useRef<string>(undefined)
   useReadLines()
