@@ -4,15 +4,19 @@ import type { Api } from "../api/Api.ts"
 import { loadedPosts } from "../api/Cache.ts"
 import type { Cursor } from "../api/Pages.ts"
 import { home, loadPage, pageSizeOf, type TimelineName, timelineQuery } from "../api/Queries.ts"
-import { openingKey } from "./Opening.ts"
+import { openingKey, runningOpening } from "./Opening.ts"
 import { isForHome } from "./Rows.ts"
 import { addNewestPage } from "./Waiting.ts"
 
 /** Home and groups get live events. These timelines ask for new posts while they are on the screen. */
 export const polledKinds: ReadonlySet<TimelineName["kind"]> = new Set(["list", "public", "tag"])
 
-export const whenOpened = (queries: QueryClient) =>
-  Promise.allSettled([queries.getQueryCache().find({ queryKey: openingKey })?.promise ?? Promise.resolve()])
+/** Waits until home has opened or failed to. An opening replaces all posts of home, so changes must come after it. */
+export const whenOpened = async (queries: QueryClient): Promise<void> => {
+  const opening = runningOpening(queries)
+  await opening?.catch(() => {})
+  if (runningOpening(queries) !== opening) await whenOpened(queries)
+}
 
 export const readNewest = async (
   api: Api,
@@ -50,15 +54,18 @@ export const catchUpWithStream = async (
   await readNewest(api, queries, home, cursor, when === "late")
 }
 
-/**
- * Brings the posts of a new followee into home. A nearly empty home loads again, so that a new person also sees earlier
- * posts.
- */
-export const catchUpWithFollow = (api: Api, queries: QueryClient): void => {
+const addFollowee = (api: Api, queries: QueryClient): Promise<unknown> => {
   const { queryKey } = timelineQuery(api, home)
   const count = loadedPosts(queries, home)?.filter(isForHome).length ?? 0
   const isNearlyEmpty = count <= pageSizeOf(home) && queries.getQueryData(queryKey)?.pages.at(-1)?.next === undefined
   // An empty home on the screen takes waiting posts at once, without a moment of loading.
   const isEmptyOnScreen = count === 0 && location.pathname === "/"
-  void (isNearlyEmpty && !isEmptyOnScreen ? queries.resetQueries({ queryKey }) : catchUp(api, queries, home))
+  return isNearlyEmpty && !isEmptyOnScreen ? queries.resetQueries({ queryKey }) : catchUp(api, queries, home)
 }
+
+/**
+ * Brings the posts of a new followee into home. A nearly empty home loads again, so that a new person also sees earlier
+ * posts. Home may be opening with posts from before the follow.
+ */
+export const catchUpWithFollow = (api: Api, queries: QueryClient): void =>
+  void whenOpened(queries).then(() => addFollowee(api, queries))

@@ -2,7 +2,7 @@
  * Opens the home timeline at the reader's place. Everything that stands above the place is known before anything shows,
  * so nothing moves.
  */
-import { type QueryClient, queryOptions } from "@tanstack/react-query"
+import { CancelledError, type QueryClient, queryOptions } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
 import { startWith } from "../api/Cache.ts"
 import { isNewer } from "../api/Ids.ts"
@@ -16,6 +16,10 @@ import { isForHome } from "./Rows.ts"
 import { addWaiting, clearWaiting } from "./Waiting.ts"
 
 export const openingKey = ["opening"]
+
+/** The opening that is under way. `reopenHome` can replace it with another. */
+export const runningOpening = (queries: QueryClient): Promise<unknown> | undefined =>
+  queries.getQueryCache().find({ queryKey: openingKey })?.promise
 
 /** Most posts that are read above the place. Each page of them delays the start. */
 const aboveMax = 120
@@ -40,14 +44,21 @@ const unlessOffline = (error: unknown): undefined => {
 }
 
 const open = async (api: Api, queries: QueryClient, account: string) => {
+  const opening = runningOpening(queries)
+  // The query's abort signal would do, but a query that reads it is also cancelled when the reader leaves home.
+  const endIfReplaced = (): void => {
+    if (runningOpening(queries) !== opening) throw new CancelledError()
+  }
   clearWaiting(queries, home)
   const [place, newest] = await Promise.all([loadPlace(api, account), readTimeline(api, home, undefined)])
   const found = place && await readAround(api, newest, place.post).catch(unlessOffline)
   const { above, below, hasGap } = found !== undefined && found.below.some(isForHome)
     ? found
     : { above: [], below: newest.items, hasGap: false }
+  endIfReplaced()
   forgetParents(queries)
   await loadParents(api, queries, below)
+  endIfReplaced()
   startWith(queries, home, below, newest.isPartial)
   addWaiting(queries, home, above, hasGap)
   queries.setQueryData(awayKey, missedDuringBreak({ items: above, hasGap }, account, place?.at ?? 0, Date.now()))
