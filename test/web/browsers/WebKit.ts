@@ -6,6 +6,7 @@ import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
 import { findBinary } from "@rookery/cluster/internal/servers/Binaries"
 import * as ServerProcess from "@rookery/cluster/internal/servers/ServerProcess"
 import { soon } from "@rookery/testkit/internal/runner/Waiting"
+import { placeKey } from "@rookery/web/internal/StorageKeys"
 import { Effect } from "effect"
 import assert from "node:assert"
 import { mkdirSync, writeFileSync } from "node:fs"
@@ -32,11 +33,23 @@ const call = async (url: string, body?: object, method = body ? "POST" : "GET") 
   return value
 }
 
+/**
+ * Runs in the page. Its text cannot tell posts that were never loaded from those that a long list does not render. Home's
+ * place names its first loaded post.
+ */
+const describePage = `[
+  location.pathname + " shows: " + document.body.innerText.slice(0, 600),
+  "scrolled to " + scrollY + " of " + document.documentElement.scrollHeight,
+  ...Object.entries(localStorage).filter(([key]) => key.startsWith("${placeKey}")).map((entry) => entry.join(" ")),
+  ...performance.getEntriesByType("resource").filter(({ name }) => /follow|statuses|timelines.home/.test(name)).slice(-15)
+    .map(({ name, responseEnd, startTime }) => Math.round(startTime) + " to " + Math.round(responseEnd) + " ms: " + name)
+].join("\\n")`
+
 /** Runs in the page. Finds the last visible element whose text or label contains the text. */
 const finder = `const [selector, text] = arguments
   const found = [...document.querySelectorAll(selector)].findLast((one) => one.getClientRects().length > 0 &&
     [one.textContent, one.ariaLabel, one.labels?.[0]?.textContent].some((name) => name?.includes(text)))
-  if (!found) throw new Error(location.pathname + " shows: " + document.body.innerText.slice(0, 600))
+  if (!found) throw new Error(${describePage})
   found.scrollIntoView({ block: "center" })
   return found`
 
