@@ -177,6 +177,9 @@ describe("hashtags of remote posts", () => {
       assert.deepStrictEqual(yield* carry, [{ id, kind: "delete", timelines: ["*", "#crow"], recipients: [] }])
       const direct = yield* post(north!, ann, { text: "@bob #rook", mentions: ["bob"], visibility: "direct" })
       assert.deepStrictEqual(yield* carry, [{ id: direct.id, kind: "update", timelines: [], recipients: [bob.id] }])
+      // A tombstone names no recipients, and a runner that has restarted remembers none.
+      yield* remove(north!, direct.id)
+      assert.deepStrictEqual(yield* carry, [{ id: direct.id, kind: "delete", timelines: [], recipients: [bob.id] }])
     })))
 })
 
