@@ -5,7 +5,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { createRestAPIClient } from "masto"
 import { problems } from "../../../fixtures/Contract.ts"
-import { type Datacenter, withDatacenters } from "../../../fixtures/DatacentersFixture.ts"
+import { type Datacenter, defineIsRemote, withDatacenters } from "../../../fixtures/DatacentersFixture.ts"
 import { eventually, withFront } from "../../../fixtures/FrontFixture.ts"
 import { makeApply, verify } from "../../../fixtures/SignUps.ts"
 import * as Staff from "../../../fixtures/Staff.ts"
@@ -111,9 +111,11 @@ it.live("the staff acts only downwards, finds accounts, and works with masto", (
   ))
 
 it.live("roles, sanctions, appeals and deletions reach the datacenter of the account", () =>
-  withDatacenters(({ all }) =>
+  withDatacenters((fixture) =>
     Effect.gen(function*() {
-      const [east, west] = all as [Datacenter, Datacenter]
+      // Otherwise another datacenter could take the request to delete a post, find no post, and drop it.
+      yield* defineIsRemote(fixture)
+      const [east, west] = fixture.all as [Datacenter, Datacenter]
       const olga = yield* Staff.member(east.client, east.sql, "olga", "owner")
       const mona = Staff.actingAs(west.client, yield* west.client.signUpWith("mona", Staff.scopes))
       const bob = yield* west.client.signUp("bob")
@@ -144,9 +146,6 @@ it.live("roles, sanctions, appeals and deletions reach the datacenter of the acc
 
       // This fixture copies no posts, so the request to delete one is written as the route does it.
       const post = yield* west.client.post(bob, "spam again")
-      // Without gossip every id counts as local, so another datacenter could find no post and drop the request.
-      const isRemote = `CREATE OR REPLACE FUNCTION is_remote(id bigint) RETURNS boolean RETURN id = ${post.id}`
-      for (const { sql } of all.filter((one) => one !== west)) yield* sql.unsafe(isRemote)
       yield* east.sql`INSERT INTO post_removals VALUES (${BigInt(post.id)}, ${BigInt(olga.id)}, 'spam')`
       yield* eventually(statusOf(`/api/v1/statuses/${post.id}`, bob), (status) => status === 404)
 
