@@ -10,7 +10,7 @@ import { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql, storable, type Stored } from "../db/Statement.ts"
 import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
-import { isOpen } from "../posts/AudienceSql.ts"
+import { isFollowersOnly, isOpen } from "../posts/AudienceSql.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import type { AccountPage, CursorQuery } from "../relations/FollowStore.ts"
 import { heavyRead } from "../replicas/Routing.ts"
@@ -201,6 +201,20 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       (rows) => rows.map((row) => ({ ...listOf(row), members: row.members?.slice() ?? new Uint8Array(0) }))
     )
 
+  /**
+   * Whether a list of the owner could have shown a deleted post of `source`. A list may have accounts that they do not
+   * follow. Blocks do not count: the post may have been shown before the block, and must still disappear.
+   */
+  const couldShow = (owner: AccountId, source: bigint, post: bigint): Sql<boolean> =>
+    Effect.map(
+      sql`
+        SELECT WHERE ${owner === source} OR EXISTS (SELECT FROM posts
+          WHERE id = ${post} AND (${sql.literal(isOpen())} OR (${sql.literal(isFollowersOnly())}
+            AND EXISTS (SELECT FROM post_mentions WHERE account = ${owner} AND post_id = ${post}))))
+          OR EXISTS (SELECT FROM follows WHERE follower = ${owner} AND followee = ${source} AND active)`,
+      (rows) => rows.length > 0
+    )
+
   return {
     ...operations("ListStore", {
       create,
@@ -208,15 +222,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       remove,
       addMembers,
       removeMembers,
-      /** Whether a list of the owner could show a deleted post of `source`. A list may have accounts that they do not follow. */
-      couldShow: (owner: AccountId, source: bigint, post: bigint): Sql<boolean> =>
-        Effect.map(
-          sql`
-            SELECT WHERE ${owner === source} OR EXISTS (SELECT FROM posts
-              WHERE id = ${post} AND ${sql.literal(isOpen())})
-              OR EXISTS (SELECT FROM follows WHERE follower = ${owner} AND followee = ${source} AND active)`,
-          (rows) => rows.length > 0
-        ),
+      couldShow,
       /** Returns the oldest list first. */
       ofOwner: (owner: AccountId): Sql<ReadonlyArray<List>> =>
         lists(sql<ListRow>`${from} WHERE l.owner = ${owner} ORDER BY l.id`),

@@ -397,4 +397,24 @@ describe("lists", () => {
       ),
     60_000
   )
+
+  it.live("stream the deletion of a followers-only post to an owner whom it mentions", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const [ann, bob] = yield* people(client, "ann", "bob") as Effect.Effect<[Someone, Someone]>
+        const { add, make } = speak(client, ann)
+        const list = yield* make("Tea")
+        yield* add(list, bob)
+        const stream = yield* Streams.serverSent(client.base, `/api/v1/streaming/list?list=${list}`, ann.token)
+        const closed = yield* client.post(bob, "closed", { visibility: "private" })
+        const message = yield* client.post(bob, "@ann psst", { visibility: "direct" })
+        const mention = yield* client.post(bob, "@ann hello", { visibility: "private" })
+        yield* Streams.events(stream, "update", 1)
+        for (const { id } of [closed, message, mention]) {
+          yield* client.ok("DELETE", `/api/v1/statuses/${id}`, { token: bob.token })
+        }
+        const deleted = yield* Streams.events(stream, "delete", 1)
+        assert.deepStrictEqual(deleted.map(({ payload }) => payload), [mention.id])
+      }).pipe(Effect.scoped)
+    ))
 })
