@@ -66,7 +66,8 @@ const groupsOf = Effect.fnUntraced(function*(configuration: Configuration, milli
     PublicUrlChecks.make(
       yield* Database.findPublicUrl(configuration),
       configuration.publicUrl !== undefined,
-      postgresUrl
+      postgresUrl,
+      LinkChecks.countOthers(configuration)
     )
   ]
   const purpose = isCluster

@@ -89,6 +89,10 @@ const frontsCheck = ({ fronts = [], name }: Datacenter): Check => {
   }
 }
 
+/** The number of other cells and datacenters. */
+export const countOthers = ({ datacenters, links }: Configuration): number =>
+  links === undefined ? 0 : datacenters.length - 1
+
 export const make = (configuration: Configuration): ReadonlyArray<Group> => {
   const { datacenter: own, datacenters, links } = configuration
   if (links === undefined) return []

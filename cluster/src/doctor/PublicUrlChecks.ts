@@ -42,17 +42,43 @@ const advise = (reason: string): string => {
   return "start the proxy and open its port, or correct PUBLIC_URL"
 }
 
+const isRookeryError = ({ body, headers }: Http.Reply): boolean =>
+  headers["x-request-id"] !== undefined && body.toString().startsWith('{"error"')
+
+/** Requests for each cell of the site. A random choice among equal cells misses this one once in 3,000 checks. */
+const attemptsPerCell = 8
+
+const notReached = warning(
+  "only fronts of other databases answered, probably those of another cell or datacenter",
+  "run this command there too, and check that the load balancer has the fronts of this one"
+)
+
+/**
+ * Only fronts of this database accept the doctor's key, but a load balancer may choose those of `others`, the number of
+ * other cells and datacenters. Repeats `attempt` while such a front refuses it with the status `refusal`.
+ */
+const untilOwnFront = <A extends { readonly reply: Http.Reply }, E, R>(
+  others: number,
+  refusal: number,
+  attempt: Effect.Effect<A, E, R>
+): Effect.Effect<A, E, R> =>
+  others === 0 ? attempt : Effect.repeat(attempt, {
+    while: ({ reply }: A): boolean => reply.status === refusal && isRookeryError(reply),
+    times: attemptsPerCell * (others + 1)
+  })
+
 /** Why the reply is not that of a front of this database. */
-const refusalOf = ({ body, headers, status }: Http.Reply): Finding => {
+const refusalOf = (reply: Http.Reply, others: number): Finding => {
+  const { body, headers, status } = reply
   if (headers.location !== undefined) {
     return failure(
       `it redirects to ${headers.location}`,
       "set PUBLIC_URL to the final address, and do not redirect /api/"
     )
   }
-  const isRookery = headers["x-request-id"] !== undefined && body.toString().startsWith('{"error"')
+  const isRookery = isRookeryError(reply)
   if (isRookery && status === 404) {
-    return failure(
+    return others > 0 ? notReached : failure(
       "a Rookery answers, but it has another database or an older version",
       "let the proxy send all paths to the fronts of this database, or correct PUBLIC_URL"
     )
@@ -86,7 +112,7 @@ const post = Effect.fnUntraced(function*(url: string, fileBytes: number) {
 
 const webSocketAdvice = "let the proxy pass WebSockets at /api/v1/streaming, with the headers Upgrade and Connection"
 
-const webSocket = Effect.fnUntraced(function*(url: string) {
+const upgrade = Effect.fnUntraced(function*(url: string) {
   const headers = {
     [RoundTrip.keyHeader]: yield* DoctorKey.hold,
     connection: "Upgrade",
@@ -94,34 +120,46 @@ const webSocket = Effect.fnUntraced(function*(url: string) {
     "sec-websocket-version": "13",
     "sec-websocket-key": randomBytes(16).toString("base64")
   }
-  const { body, status } = yield* Http.send(`${url}/api/v1/streaming`, { headers })
-  return status === 101 && body[0] === closeFrame
-    ? ok("an upgrade reaches the front")
-    : failure(`an upgrade got status ${status} and no WebSocket`, webSocketAdvice)
+  return { reply: yield* Http.send(`${url}/api/v1/streaming`, { headers }) }
 }, Effect.scoped)
+
+const webSocket = (url: string, others: number) =>
+  Effect.map(
+    untilOwnFront(others, 401, upgrade(url)),
+    ({ reply: { body, status } }) =>
+      status === 101 && body[0] === closeFrame
+        ? ok("an upgrade reaches the front")
+        : failure(`an upgrade got status ${status} and no WebSocket`, webSocketAdvice)
+  )
 
 const uploadAdvice =
   "let the proxy pass bodies of MEDIA_MAX_BYTES and VIDEO_MAX_BYTES, with 1 MB more, or lower these settings"
 
-const upload = (url: string, bytes: number) =>
-  Effect.map(post(url, bytes), ({ reply, seen }) =>
-    seen?.uploadBytes === bytes
-      ? ok(`a file of ${sizeOf(bytes)} reaches the front`)
-      : failure(`a file of ${sizeOf(bytes)} got status ${reply.status}`, uploadAdvice))
+/** Another cell's front refuses before it has read the file, which can reset the connection. So errors are retried. */
+const upload = (url: string, others: number, bytes: number) =>
+  Effect.map(
+    untilOwnFront(others, 404, Effect.retry(post(url, bytes), { times: attemptsPerCell * others })),
+    ({ reply, seen }) =>
+      seen?.uploadBytes === bytes
+        ? ok(`a file of ${sizeOf(bytes)} reaches the front`)
+        : failure(`a file of ${sizeOf(bytes)} got status ${reply.status}`, uploadAdvice)
+  )
 
 const notRunning = warning(
   "no server runs yet, so nothing was sent to PUBLIC_URL",
   "start the server and its proxy, and run this command again"
 )
 
-/** `postgresUrl` is undefined if the embedded database does not run. */
-export const make = (url: string, isSet: boolean, postgresUrl: string | undefined): Group => {
+/** `postgresUrl` is undefined if the embedded database does not run. `others` counts other cells and datacenters. */
+export const make = (url: string, isSet: boolean, postgresUrl: string | undefined, others = 0): Group => {
   /** The outcome of the round trip, for the checks after it. */
   let trip: { readonly seen: RoundTrip.Seen; readonly localPort: number | undefined } | undefined
+  let whyNoTrip = "no server runs yet"
   const travel = Effect.gen(function*() {
     if (!(yield* PostgresChecks.isServed)) return notRunning
-    const { reply, seen } = yield* post(url, 0)
-    if (seen === undefined) return refusalOf(reply)
+    whyNoTrip = "no front of this database was reached"
+    const { reply, seen } = yield* untilOwnFront(others, 404, post(url, 0))
+    if (seen === undefined) return refusalOf(reply, others)
     trip = { seen, localPort: reply.localPort }
     return ok(`${url} leads to a front of this database, version ${seen.version}`)
   })
@@ -130,7 +168,7 @@ export const make = (url: string, isSet: boolean, postgresUrl: string | undefine
     needs: [roundTrip],
     advise,
     run: Effect.suspend(() =>
-      trip === undefined ? Effect.succeed(skipped("no server runs yet")) : PostgresChecks.on(postgresUrl!, run(trip))
+      trip === undefined ? Effect.succeed(skipped(whyNoTrip)) : PostgresChecks.on(postgresUrl!, run(trip))
     )
   })
   const sameUrl = ({ publicUrl }: RoundTrip.Seen): Finding =>
@@ -152,9 +190,9 @@ export const make = (url: string, isSet: boolean, postgresUrl: string | undefine
       "Proxy headers",
       ({ localPort, seen }) => Effect.succeed(ProxyHeaders.judge(seen, localPort, /^https:/i.test(url)))
     ),
-    { ...later("WebSockets", () => webSocket(url)), advise: () => webSocketAdvice },
+    { ...later("WebSockets", () => webSocket(url, others)), advise: () => webSocketAdvice },
     {
-      ...later("Large uploads", ({ seen }) => upload(url, Math.min(seen.uploadBytesMax, uploadBytesMax))),
+      ...later("Large uploads", ({ seen }) => upload(url, others, Math.min(seen.uploadBytesMax, uploadBytesMax))),
       advise: () => uploadAdvice,
       patience: 12
     }
