@@ -20,7 +20,16 @@ const slowMillis = 500
 /** Silent probes of fronts in a row, about 7 s. By then a cut link shows as `absent`, and a database that hangs as `failing`. */
 const frozenProbes = 2
 
-export const makeState = (datacenter: string) => {
+const reasons = { absent: "no link or no process", failing: "errors", silent: "no answer" }
+
+/** `absent` is no warning, since it is normal while a site starts, and a cut link has an alert. */
+const logVerdict = (verdict: Verdict): Effect.Effect<void> => {
+  if (verdict === "up") return Effect.logInfo("another datacenter is available again")
+  const log = verdict === "absent" ? Effect.logInfo : Effect.logWarning
+  return Effect.annotateLogs(log("another datacenter is unavailable"), { reason: reasons[verdict] })
+}
+
+export const makeState = (datacenter: string, role: Role) => {
   const breaker = Breaker.make(`datacenter:${datacenter}`)
   const [probeDue, outage] = [Latch.makeUnsafe(false), Latch.makeUnsafe(false)]
   let verdict: Verdict = "up"
@@ -31,18 +40,26 @@ export const makeState = (datacenter: string) => {
     return Effect.fail(new LinkDown({ datacenter, reason: "down" }))
   })
   const refuseIfOutage = probeDue.open.pipe(Effect.delay(slowMillis), Effect.andThen(outage.whenOpen(refuse)))
+  const record = (next: Verdict): void => {
+    verdict = next
+    silentProbes = next === "silent" ? silentProbes + 1 : 0
+    breaker.setOpen(next === "failing" || next === "silent")
+    if (breaker.isOpen()) outage.openUnsafe()
+    else outage.closeUnsafe()
+  }
   return {
     probeDue,
     isUp: (): boolean => verdict === "up",
     hasOutage: breaker.isOpen,
     isFrozen: (): boolean => silentProbes >= frozenProbes,
-    record: (next: Verdict): void => {
-      verdict = next
-      silentProbes = next === "silent" ? silentProbes + 1 : 0
-      breaker.setOpen(next === "failing" || next === "silent")
-      if (breaker.isOpen()) outage.openUnsafe()
-      else outage.closeUnsafe()
-    },
+    record,
+    /** Records the verdict of a probe, and logs a change between available and unavailable. */
+    report: (next: Verdict): Effect.Effect<void> =>
+      Effect.suspend(() => {
+        const isChange = (next === "up") !== (verdict === "up")
+        record(next)
+        return isChange ? Effect.annotateLogs(logVerdict(next), { datacenter, role }) : Effect.void
+      }),
     /** Sends nothing during an outage. The start of an outage also ends the reads that are waiting. */
     read: <A>(request: Effect.Effect<A, AskError>): Effect.Effect<A, AskError> =>
       Effect.suspend(() => breaker.isOpen() ? refuse : Effect.raceFirst(request, refuseIfOutage))

@@ -42,7 +42,7 @@ const judge = Effect.fnUntraced(function*(topology: Linked, to: number, role: Ro
   const probes = (state.hasOutage() ? [0] : hedgeDelays).map((delay) =>
     Effect.delay(probe(topology, to, role, outageMillis[role] - delay), delay)
   )
-  state.record(yield* Effect.catch(Effect.raceAll(probes), Effect.succeed))
+  yield* state.report(yield* Effect.catch(Effect.raceAll(probes), Effect.succeed))
   return state.isUp() ? yield* Effect.sleep(restMillis) : Jobs.after(retryMillis)
 })
 
@@ -50,7 +50,7 @@ const judge = Effect.fnUntraced(function*(topology: Linked, to: number, role: Ro
 export const watch = Effect.fnUntraced(function*<T extends Linked>(topology: T) {
   if (topology.health !== undefined) return topology
   const states = { runners: new Array<State>(), fronts: new Array<State>() }
-  const health: Health = (to, role) => states[role][to] ??= makeState(nameOf(topology, to))
+  const health: Health = (to, role) => states[role][to] ??= makeState(nameOf(topology, to), role)
   yield* forEachOther(topology, (to) =>
     Effect.forEach(roles, (role) => {
       const state = health(to, role)

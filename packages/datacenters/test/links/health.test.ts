@@ -2,7 +2,7 @@
 import { assert, it } from "@effect/vitest"
 import { ScatterGather } from "@rookery/front/internal/datacenters/ScatterGather"
 import * as AllCells from "@rookery/front/internal/features/cluster/AllCells"
-import { Effect, Fiber, Schema } from "effect"
+import { Effect, Fiber, Logger, References, Schema } from "effect"
 import { TestClock } from "effect/testing"
 import * as Datacenters from "../../src/Datacenters.ts"
 import { ask } from "../../src/links/DatacenterCalls.ts"
@@ -79,6 +79,36 @@ it.effect("runners and fronts have separate outages, which show without any read
     yield* TestClock.adjust(10_000)
     assert.deepStrictEqual(yield* Effect.all([cell.outcome(page), cell.outcome(profile)]), ["ok", "down"])
   }))
+
+it.effect("the start and the end of an outage are logged once for each role, and a stop logs nothing", () => {
+  const lines = []
+  const logger = Logger.make(({ fiber, logLevel, message }) => {
+    const { datacenter, reason = "-", role } = fiber.getRef(References.CurrentLogAnnotations)
+    lines.push(`${[logLevel, datacenter, role, reason].map(String).join(" ")}: ${String(message)}`)
+  })
+  return Effect.gen(function*() {
+    yield* Effect.scoped(Effect.gen(function*() {
+      const cell = yield* start()
+      const linesAfter = (fault) => {
+        cell.fault = fault
+        return Effect.map(TestClock.adjust(15_000), () => lines.splice(0))
+      }
+      assert.deepStrictEqual(yield* linesAfter(() => undefined), [])
+      assert.sameMembers(yield* linesAfter(() => "timeout"), [
+        "Warn west runners no answer: another datacenter is unavailable",
+        "Warn west fronts no answer: another datacenter is unavailable"
+      ])
+      assert.deepStrictEqual(yield* linesAfter(() => "refuse"), [])
+      assert.deepStrictEqual(yield* linesAfter((name) => ofFronts.has(name) ? "refuse" : undefined), [
+        "Info west runners -: another datacenter is available again"
+      ])
+      assert.deepStrictEqual(yield* linesAfter(() => "nobody"), [
+        "Info west runners no link or no process: another datacenter is unavailable"
+      ])
+    }))
+    assert.deepStrictEqual(lines, [])
+  }).pipe(Effect.provide(Logger.layer([logger])))
+})
 
 it.effect("a slow or refused query disables nothing, and causes few probes", () =>
   Effect.gen(function*() {
