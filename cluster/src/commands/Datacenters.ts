@@ -14,6 +14,7 @@ import * as LinkStatus from "../admin/datacenters/LinkStatus.ts"
 import { moveAccount } from "../admin/datacenters/MoveAccount.ts"
 import { rejoin } from "../admin/datacenters/Rejoin.ts"
 import * as RejoinReport from "../admin/datacenters/RejoinReport.ts"
+import { counted } from "../admin/Figures.ts"
 import * as LevelReport from "../admin/LevelReport.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
 import * as Derive from "../programs/Derive.ts"
@@ -22,7 +23,10 @@ import * as LocalSharding from "../sharding/LocalSharding.ts"
 const number = (value: number): string => value.toLocaleString("en-US")
 
 /** The last bucket of a histogram has no upper bound. */
-const seconds = (within: number): string => Number.isFinite(within) ? `${within} s` : "longer than the largest bucket"
+const describeDelay = ({ bound, p50, p99 }: NonNullable<LinkStatus.LinkStatus["delay"]>): string => {
+  if (p50 > bound) return `over half took more than ${bound} s`
+  return `half within ${p50} s, ${p99 > bound ? `over 1 % took more than ${bound} s` : `99 % within ${p99} s`}`
+}
 
 const connectionOf = ({ connected, members }: LinkStatus.LinkStatus): string => {
   if (members === 0) return "no member answered"
@@ -30,17 +34,16 @@ const connectionOf = ({ connected, members }: LinkStatus.LinkStatus): string => 
   return connected === 0 ? "disconnected" : `connected to ${connected} of ${members}`
 }
 
-const describe = (link: LinkStatus.LinkStatus): string => {
-  const { applied, delay, differed, lastReason, pending, refused, repaired } = link
-  const late = delay === undefined ? "" : `, half within ${seconds(delay.p50)}, 99 % within ${seconds(delay.p99)}`
+export const describeLink = (link: LinkStatus.LinkStatus): string => {
+  const { applied, delay, differed, lastReason, members, outages, pending, refused, repaired } = link
+  const outage = `unavailable: its runners or fronts fail the probes of ${outages} of ${counted(members, "member")}`
   return [
-    `${link.name.padEnd(12)} ${connectionOf(link)}, ${number(pending)} messages to read`,
-    `${" ".repeat(13)}${number(applied)} changes applied${late}`,
-    `${" ".repeat(13)}${number(differed)} ranges differed, ${number(repaired)} changes repaired`,
-    `${" ".repeat(13)}${number(refused)} messages refused${
-      lastReason === undefined ? "" : `, the latest: ${lastReason}`
-    }`
-  ].join("\n")
+    `${link.name.padEnd(12)} ${connectionOf(link)}, ${counted(pending, "message")} to read`,
+    ...outages === 0 ? [] : [outage],
+    `${counted(applied, "change")} applied${delay === undefined ? "" : `, ${describeDelay(delay)}`}`,
+    `${counted(differed, "range")} differed, ${counted(repaired, "record")} fetched again`,
+    `${counted(refused, "message")} refused${lastReason === undefined ? "" : `, the latest: ${lastReason}`}`
+  ].join(`\n${" ".repeat(13)}`)
 }
 
 const show = Effect.gen(function*() {
@@ -49,7 +52,7 @@ const show = Effect.gen(function*() {
   const { backlog, cacheHitRate, links, own, unasked = [] } = found
   yield* Console.log([
     `this is ${own}`,
-    ...links.map(describe),
+    ...links.map(describeLink),
     ...RejoinReport.ofUnasked(unasked),
     `to be sent: ${number(backlog.rows)} changes, the oldest ${backlog.oldestSeconds.toFixed(1)} s old`,
     `contents of remote posts: ${
