@@ -12,6 +12,10 @@ const retries = { times: 5, schedule: Schedule.spaced(1_000) }
 /** Limits the delay of a runner's stop. */
 const deleteMillisMax = 1_000
 
+/** An applier also ends while its runner goes on: when its shard moves, or after a pause that outlasts the shard's lock. */
+const endNotRecorded =
+  "this runner could not record that it no longer applies a datacenter's changes; repair will check for lost ones"
+
 export const make = Effect.fnUntraced(function*(scans: Pick<ScanStore, "noteLoss">) {
   const sql = yield* SqlClient.SqlClient
   return Effect.fnUntraced(function*(origin: number, applying: Effect.Effect<void>) {
@@ -30,7 +34,7 @@ export const make = Effect.fnUntraced(function*(scans: Pick<ScanStore, "noteLoss
       applying,
       sql`DELETE FROM cluster_settings WHERE name = ${name} AND value = ${holder}`.pipe(
         Effect.timeout(deleteMillisMax),
-        Effect.catch((error) => Effect.logInfo("repair will take this stop for a crash", error))
+        Effect.catch((error) => Effect.logInfo(endNotRecorded, error))
       )
     )
   })

@@ -2,7 +2,7 @@ import { assert, it } from "@effect/vitest"
 import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
 import { markRestored } from "@rookery/store/internal/backup/Restored"
 import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
-import { Effect, Fiber, Latch } from "effect"
+import { Effect, Fiber, Latch, Logger } from "effect"
 import { SqlClient } from "effect/sql"
 import * as ApplierCrashes from "../../src/gossip/ApplierCrashes.ts"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
@@ -85,4 +85,18 @@ it.live("an applier notes a loss if the one before it never stopped, and only th
     yield* Fiber.interrupt(silent)
     yield* start(1)
     assert.strictEqual(losses, 2)
+  }))
+
+it.live("an applier that cannot record its end says what follows, and does not claim that the runner stops", () =>
+  inNorth(function*() {
+    const [sql, lines] = [yield* SqlClient.SqlClient, []]
+    const watch = yield* ApplierCrashes.make({ noteLoss: () => Effect.void })
+    // A failed transaction refuses the statement that records the end.
+    yield* sql.withTransaction(Effect.andThen(watch(1, Effect.ignore(sql`SELECT 1 / 0`)), Effect.fail("undo"))).pipe(
+      Effect.ignore,
+      Effect.provide(Logger.layer([Logger.make(({ message }) => void lines.push([message].flat()[0]))]))
+    )
+    assert.deepStrictEqual(lines, [
+      "this runner could not record that it no longer applies a datacenter's changes; repair will check for lost ones"
+    ])
   }))
