@@ -34,15 +34,16 @@ const connectionOf = ({ connected, members }: LinkStatus.LinkStatus): string => 
   return connected === 0 ? "disconnected" : `connected to ${connected} of ${members}`
 }
 
+/** Scripts may read the first four lines, so their words stay the same for any count. */
 export const describeLink = (link: LinkStatus.LinkStatus): string => {
   const { applied, delay, differed, lastReason, members, outages, pending, refused, repaired } = link
   const outage = `unavailable: its runners or fronts fail the probes of ${outages} of ${counted(members, "member")}`
   return [
-    `${link.name.padEnd(12)} ${connectionOf(link)}, ${counted(pending, "message")} to read`,
-    ...outages === 0 ? [] : [outage],
-    `${counted(applied, "change")} applied${delay === undefined ? "" : `, ${describeDelay(delay)}`}`,
-    `${counted(differed, "range")} differed, ${counted(repaired, "record")} fetched again`,
-    `${counted(refused, "message")} refused${lastReason === undefined ? "" : `, the latest: ${lastReason}`}`
+    `${link.name.padEnd(12)} ${connectionOf(link)}, ${number(pending)} messages to read`,
+    `${number(applied)} changes applied${delay === undefined ? "" : `, ${describeDelay(delay)}`}`,
+    `${number(differed)} ranges differed, ${number(repaired)} changes repaired`,
+    `${number(refused)} messages refused${lastReason === undefined ? "" : `, the latest: ${lastReason}`}`,
+    ...outages === 0 ? [] : [outage]
   ].join(`\n${" ".repeat(13)}`)
 }
 

@@ -16,11 +16,11 @@ it("adds a line for an outage behind a link that is up", () => {
   assert.lengthOf(healthy, 4)
   assert.deepStrictEqual(
     linesOf([up, breaker("west", 2), up, breaker("west", 0)]),
-    healthy.toSpliced(1, 0, "unavailable: its runners or fronts fail the probes of 1 of 2 members")
+    [...healthy, "unavailable: its runners or fronts fail the probes of 1 of 2 members"]
   )
 })
 
-it("uses the singular, and counts the records that repair has fetched", () => {
+it("keeps the words that scripts read", () => {
   const metrics = [
     up,
     'rookery_link_pending{datacenter="west"} 1',
@@ -29,10 +29,10 @@ it("uses the singular, and counts the records that repair has fetched", () => {
     'rookery_gossip_repaired_total{datacenter="west",kind="posts"} 12'
   ]
   assert.deepStrictEqual(linesOf(metrics, [{ origin: "west", count: 1n, reason: "unknown" }]), [
-    "west connected, 1 message to read",
-    "1 change applied",
-    "1 range differed, 12 records fetched again",
-    "1 message refused, the latest: unknown"
+    "west connected, 1 messages to read",
+    "1 changes applied",
+    "1 ranges differed, 12 changes repaired",
+    "1 messages refused, the latest: unknown"
   ])
 })
 

@@ -29,7 +29,7 @@ const logVerdict = (verdict: Verdict): Effect.Effect<void> => {
   return Effect.annotateLogs(log("another datacenter is unavailable"), { reason: reasons[verdict] })
 }
 
-export const makeState = (datacenter: string, role: Role) => {
+export const makeState = (datacenter: string, role: Role = "runners") => {
   const breaker = Breaker.make(`datacenter:${datacenter}`)
   const [probeDue, outage] = [Latch.makeUnsafe(false), Latch.makeUnsafe(false)]
   let verdict: Verdict = "up"
