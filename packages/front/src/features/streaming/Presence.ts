@@ -4,7 +4,10 @@ import * as WordCodec from "@rookery/protocol/internal/WordCodec"
 import type { NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import { Availability } from "../../datacenters/Availability.ts"
+import { Cells } from "../../datacenters/Cells.ts"
 import { AccountIds } from "../../datacenters/Pages.ts"
+import * as PartialAnswers from "../../datacenters/PartialAnswers.ts"
 import { ScatterGather } from "../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"
@@ -49,10 +52,15 @@ const question = { name: "presence", request: AccountId, answer: AccountIds }
 /** Asks the followees' datacenters, which alone know who hides presence or mutes the viewer. */
 export const everywhere = Effect.fnUntraced(function*(deps: Needs) {
   const ask = yield* (yield* ScatterGather).share(question, here(deps))
+  const [availability, cells] = [yield* Availability, yield* Cells]
   const online: Online = Effect.fnUntraced(function*(viewer) {
     const people = yield* followeesOf(deps, viewer)
     const ids = people.map(({ id }) => id)
-    const [own, { answers }] = yield* Effect.all([connected(deps, people), ask.owners(ids, () => viewer)], {
+    // `ask` skips only fronts that have an outage. To answer this question, a front needs its runners too.
+    const down = availability.namesOfDown?.() ?? []
+    const reachable = ids.filter((id) => !down.includes(cells.ownerOf(id)))
+    if (reachable.length < ids.length) yield* PartialAnswers.note
+    const [own, { answers }] = yield* Effect.all([connected(deps, people), ask.owners(reachable, () => viewer)], {
       concurrency: 2
     })
     const found = new Set([...own, ...answers.flatMap(({ answer }) => answer)])
