@@ -99,10 +99,15 @@ describe("a poll of another datacenter", () => {
       assert.deepStrictEqual(yield* takeOutgoing(north), [], "votes that are replicated are not sent again")
 
       // The answer to a vote was lost. A repeated vote gets it; after that, the person has voted.
-      yield* south.run(
+      const loseAnswer = south.run(
         Effect.flatMap(SqlClient.SqlClient, (sql) => sql`DELETE FROM poll_votes WHERE account = ${bob.id}`)
       )
+      yield* loseAnswer
       assert.deepStrictEqual([yield* vote([bob, 2]), yield* vote([bob, 2])], [["Counted"], ["Voted"]])
+      // A vote without choices gets it too, and counts nothing.
+      yield* loseAnswer
+      assert.deepStrictEqual([yield* vote([bob, 0]), yield* choicesAt(south, bob, id)], [["NoChoice"], 2])
+      assert.deepStrictEqual(yield* totals, all.map(() => [[1, 2], 3]))
       const foreign = yield* Effect.exit(vote([dan, 1]))
       assert.strictEqual(foreign._tag, "Failure", "a datacenter votes only for its own people")
       cut("south", "north")

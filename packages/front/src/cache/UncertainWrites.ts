@@ -1,10 +1,13 @@
 /**
  * A like, bookmark or vote can commit although its request fails. Neither the bus nor the change log then has it, so
- * the front announces the post once the outcome is certain.
+ * the front announces the post once the outcome is certain. A vote in another datacenter's poll must also be fetched
+ * from there.
  */
+import { type AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { Cause, Effect, Predicate, type Scope } from "effect"
 import type { Deps } from "../Deps.ts"
+import * as UncertainVotes from "../features/polls/UncertainVotes.ts"
 import { idIn } from "../features/RouteSteps.ts"
 import type { Request, Route } from "../http/Route.ts"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"
@@ -13,7 +16,8 @@ import { commitMillis } from "./Revalidation.ts"
 
 interface Write {
   readonly post: bigint
-  readonly account: bigint
+  readonly account: AccountId
+  readonly isVote: boolean
   readonly failedAt: number
 }
 
@@ -21,22 +25,28 @@ interface Write {
 const waitingMax = 10_000
 const writesPerMessage = 500
 
-const actsOnPost = ({ method, pattern }: Route): boolean =>
-  method !== "GET" && (pattern.includes("/statuses/:id/") || pattern.includes("/polls/:id/"))
+const actsOnPoll = ({ pattern }: Route): boolean => pattern.includes("/polls/:id/")
+
+const actsOnPost = (route: Route): boolean =>
+  route.method !== "GET" && (route.pattern.includes("/statuses/:id/") || actsOnPoll(route))
 
 const isRefusal = (error: unknown): boolean => Predicate.hasProperty(error, "status") && Number(error.status) < 500
 
 /** Returns a function that watches a route, if it acts on a post. */
-export const start = (
-  deps: Pick<Deps, "bus" | "hydration">
-): Effect.Effect<(route: Route) => Route, never, Scope.Scope> => {
+export const start = Effect.fnUntraced(function*(
+  deps: Pick<Deps, "bus" | "calls" | "hydration">
+): Effect.fn.Return<(route: Route) => Route, never, Scope.Scope> {
+  const votes = yield* UncertainVotes.make(deps)
   const waiting: Array<Write> = []
-  const note = (request: Request, cause: Cause.Cause<unknown>): Effect.Effect<void> => {
+  const note = (route: Route, request: Request, cause: Cause.Cause<unknown>): Effect.Effect<void> => {
     const account = request.identity?.account?.id
     if (account === undefined || isRefusal(Cause.squash(cause)) || waiting.length >= waitingMax) return Effect.void
     // A request without a valid id has written nothing.
     return Effect.ignore(
-      Effect.map(idIn(request), (post) => waiting.push({ post, account, failedAt: performance.now() }))
+      Effect.map(
+        idIn(request),
+        (post) => waiting.push({ post, account, isVote: actsOnPoll(route), failedAt: performance.now() })
+      )
     )
   }
   const announce = Effect.gen(function*() {
@@ -44,16 +54,22 @@ export const start = (
     if (due.length === 0 || WithoutDatabase.isActive()) return
     // An action on a repost applies to its original.
     const items = yield* deps.hydration.posts(due.map(({ post }) => post))
+    const originals = due.map((write, i) => ({
+      ...write,
+      post: PostId.make(items[i]?.inner?.rendered.id ?? write.post)
+    }))
     yield* Invalidations.announce(deps, {
       _tag: "PostChanged",
-      postIds: due.map(({ post }, i) => String(items[i]?.inner?.rendered.id ?? post)),
+      postIds: originals.map(({ post }) => String(post)),
       by: due.map(({ account }) => String(account))
     })
+    for (const write of originals) if (write.isVote) votes.add(write)
     waiting.splice(0, due.length)
   })
   const watch = (route: Route): Route =>
     actsOnPost(route)
-      ? { ...route, handle: (request) => Effect.onError(route.handle(request), (cause) => note(request, cause)) }
+      ? { ...route, handle: (request) => Effect.onError(route.handle(request), (cause) => note(route, request, cause)) }
       : route
-  return Effect.as(Jobs.start({ name: "uncertain-writes", everyMillis: 2_000 }, announce), watch)
-}
+  yield* Jobs.start({ name: "uncertain-writes", everyMillis: 2_000 }, Effect.andThen(announce, votes.resolve))
+  return watch
+})

@@ -16,7 +16,7 @@ import { blockedText } from "../relations/RelationRules.ts"
 export interface Vote extends Ticketed {
   readonly postId: PostId
   readonly account: AccountId
-  /** From Poll.choicesSum. Not 0. */
+  /** From Poll.choicesSum. With 0, nothing is counted. */
   readonly choices: number
   /** The ballot that another datacenter knew. After an edit has begun a later one, the vote gets `NoChoice`. */
   readonly ballot?: number | undefined
