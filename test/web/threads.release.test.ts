@@ -11,6 +11,7 @@ import { makeClips } from "../video/MakeClips.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { describeFiles } from "./Files.ts"
 import { openAudience, useTool } from "./PageSteps.ts"
+import { claimsNoPostsOnlyIfWhole } from "./PartialProfile.ts"
 import { listsThreads } from "./replies/ListsThreads.ts"
 import { limitsReplies, locksThread } from "./replies/ReplySteps.ts"
 import { foldsAnswersToDeleted, readsTopReplies, unfoldsWithheld } from "./replies/TopReplies.ts"
@@ -166,6 +167,8 @@ describe("an answer that lacks a datacenter", () => {
     await soon(async () => assert.strictEqual(await notes.count(), 0))
     await close()
   })
+
+  it("does not make a profile say that the person has not posted", () => claimsNoPostsOnlyIfWhole(site()))
 })
 
 describe("an opened post", () => {
