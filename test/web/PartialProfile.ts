@@ -1,8 +1,8 @@
 /** A profile whose posts are in a datacenter that is unavailable. */
-import { assert } from "@effect/vitest"
 import { type Site, visitAs } from "./Site.ts"
 
-export const claimsNoPostsOnlyIfWhole = async (site: Site): Promise<void> => {
+/** Returns the tabs that say after an empty, partial response that the person has not posted. */
+export const tabsThatClaimNoPosts = async (site: Site): Promise<ReadonlyArray<string>> => {
   const { close, page } = await visitAs(site, "sam", "/about")
   let headers = {}
   await page.route(/\/api\/v1\/accounts\/\d+\/statuses/, (route) => route.fulfill({ json: [], headers }))
@@ -11,11 +11,13 @@ export const claimsNoPostsOnlyIfWhole = async (site: Site): Promise<void> => {
   await page.getByRole("link", { name: "Pictures" }).click()
   await claim.waitFor()
   headers = { "x-rookery-partial": "true" }
+  const tabs: Array<string> = []
   for (const tab of ["With replies", "Posts"]) {
     await page.getByRole("link", { name: tab, exact: true }).click()
     await page.locator("a[aria-current=page]:visible").getByText(tab, { exact: true }).waitFor()
     await page.locator(".partial-note:visible").waitFor()
-    assert.strictEqual(await claim.count(), 0, tab)
+    if (await claim.count() > 0) tabs.push(tab)
   }
   await close()
+  return tabs
 }

@@ -11,7 +11,7 @@ import { makeClips } from "../video/MakeClips.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { describeFiles } from "./Files.ts"
 import { openAudience, useTool } from "./PageSteps.ts"
-import { claimsNoPostsOnlyIfWhole } from "./PartialProfile.ts"
+import { tabsThatClaimNoPosts } from "./PartialProfile.ts"
 import { listsThreads } from "./replies/ListsThreads.ts"
 import { limitsReplies, locksThread } from "./replies/ReplySteps.ts"
 import { foldsAnswersToDeleted, readsTopReplies, unfoldsWithheld } from "./replies/TopReplies.ts"
@@ -168,7 +168,9 @@ describe("an answer that lacks a datacenter", () => {
     await close()
   })
 
-  it("does not make a profile say that the person has not posted", () => claimsNoPostsOnlyIfWhole(site()))
+  it("does not make a profile say that the person has not posted", async () => {
+    assert.deepStrictEqual(await tabsThatClaimNoPosts(site()), [])
+  })
 })
 
 describe("an opened post", () => {
