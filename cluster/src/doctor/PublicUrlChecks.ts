@@ -1,7 +1,7 @@
 /** Sends requests to `PUBLIC_URL`, as a client does, and asks the front how they arrived. */
 import * as RoundTrip from "@rookery/domain/internal/instance/RoundTrip"
 import * as DoctorKey from "@rookery/store/internal/instance/DoctorKey"
-import { Effect, Option, Schema } from "effect"
+import { Effect, Option, Result, Schema } from "effect"
 import { randomBytes } from "node:crypto"
 import { type Check, failure, type Finding, type Group, ok, sizeOf, skipped, warning } from "./Check.ts"
 import * as Encryption from "./Encryption.ts"
@@ -45,6 +45,8 @@ const advise = (reason: string): string => {
 const isRookeryError = ({ body, headers }: Http.Reply): boolean =>
   headers["x-request-id"] !== undefined && body.toString().startsWith('{"error"')
 
+const isRefusal = (status: number, reply: Http.Reply): boolean => reply.status === status && isRookeryError(reply)
+
 /** Requests for each cell of the site. A random choice among equal cells misses this one once in 3,000 checks. */
 const attemptsPerCell = 8
 
@@ -55,15 +57,15 @@ const notReached = warning(
 
 /**
  * Only fronts of this database accept the doctor's key, but a load balancer may choose those of `others`, the number of
- * other cells and datacenters. Repeats `attempt` while such a front refuses it with the status `refusal`.
+ * other cells and datacenters. Repeats `attempt` while its result may come from such a front.
  */
-const untilOwnFront = <A extends { readonly reply: Http.Reply }, E, R>(
+const untilOwnFront = <A, E, R>(
   others: number,
-  refusal: number,
+  isFromOther: (result: NoInfer<A>) => boolean,
   attempt: Effect.Effect<A, E, R>
 ): Effect.Effect<A, E, R> =>
   others === 0 ? attempt : Effect.repeat(attempt, {
-    while: ({ reply }: A): boolean => reply.status === refusal && isRookeryError(reply),
+    while: (result: A): boolean => isFromOther(result),
     times: attemptsPerCell * (others + 1)
   })
 
@@ -125,7 +127,7 @@ const upgrade = Effect.fnUntraced(function*(url: string) {
 
 const webSocket = (url: string, others: number) =>
   Effect.map(
-    untilOwnFront(others, 401, upgrade(url)),
+    untilOwnFront(others, ({ reply }) => isRefusal(401, reply), upgrade(url)),
     ({ reply: { body, status } }) =>
       status === 101 && body[0] === closeFrame
         ? ok("an upgrade reaches the front")
@@ -135,14 +137,21 @@ const webSocket = (url: string, others: number) =>
 const uploadAdvice =
   "let the proxy pass bodies of MEDIA_MAX_BYTES and VIDEO_MAX_BYTES, with 1 MB more, or lower these settings"
 
-/** Another cell's front refuses before it has read the file, which can reset the connection. So errors are retried. */
+/**
+ * Another cell's front refuses before it has read the file, which can reset the connection. A proxy reports that as an
+ * error or as 502.
+ */
+const mayBeOtherFront = (sent: Result.Result<{ readonly reply: Http.Reply }, unknown>): boolean =>
+  Result.isFailure(sent) || sent.success.reply.status === 502 || isRefusal(404, sent.success.reply)
+
 const upload = (url: string, others: number, bytes: number) =>
-  Effect.map(
-    untilOwnFront(others, 404, Effect.retry(post(url, bytes), { times: attemptsPerCell * others })),
-    ({ reply, seen }) =>
+  untilOwnFront(others, mayBeOtherFront, Effect.result(post(url, bytes))).pipe(
+    Effect.flatMap(Effect.fromResult),
+    Effect.map(({ reply, seen }) =>
       seen?.uploadBytes === bytes
         ? ok(`a file of ${sizeOf(bytes)} reaches the front`)
         : failure(`a file of ${sizeOf(bytes)} got status ${reply.status}`, uploadAdvice)
+    )
   )
 
 const notRunning = warning(
@@ -158,7 +167,7 @@ export const make = (url: string, isSet: boolean, postgresUrl: string | undefine
   const travel = Effect.gen(function*() {
     if (!(yield* PostgresChecks.isServed)) return notRunning
     whyNoTrip = "no front of this database was reached"
-    const { reply, seen } = yield* untilOwnFront(others, 404, post(url, 0))
+    const { reply, seen } = yield* untilOwnFront(others, ({ reply }) => isRefusal(404, reply), post(url, 0))
     if (seen === undefined) return refusalOf(reply, others)
     trip = { seen, localPort: reply.localPort }
     return ok(`${url} leads to a front of this database, version ${seen.version}`)
