@@ -29,7 +29,7 @@ const logVerdict = (verdict: Verdict): Effect.Effect<void> => {
   return Effect.annotateLogs(log("another datacenter is unavailable"), { reason: reasons[verdict] })
 }
 
-export const makeState = (datacenter: string, role: Role = "runners") => {
+export const makeState = (datacenter: string, role: Role) => {
   const breaker = Breaker.make(`datacenter:${datacenter}`)
   const [probeDue, outage] = [Latch.makeUnsafe(false), Latch.makeUnsafe(false)]
   let verdict: Verdict = "up"
@@ -53,10 +53,10 @@ export const makeState = (datacenter: string, role: Role = "runners") => {
     hasOutage: breaker.isOpen,
     isFrozen: (): boolean => silentProbes >= frozenProbes,
     record,
-    /** Records the verdict of a probe, and logs a change between available and unavailable. */
+    /** Records the verdict of a probe, and logs a change. During an outage, only its end is logged. */
     report: (next: Verdict): Effect.Effect<void> =>
       Effect.suspend(() => {
-        const isChange = (next === "up") !== (verdict === "up")
+        const isChange = next !== verdict && (next === "up" || !breaker.isOpen())
         record(next)
         return isChange ? Effect.annotateLogs(logVerdict(next), { datacenter, role }) : Effect.void
       }),

@@ -105,6 +105,10 @@ it.effect("the start and the end of an outage are logged once for each role, and
       assert.deepStrictEqual(yield* linesAfter(() => "nobody"), [
         "Info west runners no link or no process: another datacenter is unavailable"
       ])
+      assert.include(
+        yield* linesAfter(() => "timeout"),
+        "Warn west runners no answer: another datacenter is unavailable"
+      )
     }))
     assert.deepStrictEqual(lines, [])
   }).pipe(Effect.provide(Logger.layer([logger])))
