@@ -10,11 +10,11 @@ import * as Cells from "../admin/datacenters/Cells.ts"
 import * as FirstCell from "../admin/datacenters/FirstCell.ts"
 import * as Grow from "../admin/datacenters/Grow.ts"
 import * as GrowthSteps from "../admin/datacenters/GrowthSteps.ts"
+import * as LinkReport from "../admin/datacenters/LinkReport.ts"
 import * as LinkStatus from "../admin/datacenters/LinkStatus.ts"
 import { moveAccount } from "../admin/datacenters/MoveAccount.ts"
 import { rejoin } from "../admin/datacenters/Rejoin.ts"
 import * as RejoinReport from "../admin/datacenters/RejoinReport.ts"
-import { counted } from "../admin/Figures.ts"
 import * as LevelReport from "../admin/LevelReport.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
 import * as Derive from "../programs/Derive.ts"
@@ -22,38 +22,13 @@ import * as LocalSharding from "../sharding/LocalSharding.ts"
 
 const number = (value: number): string => value.toLocaleString("en-US")
 
-/** The last bucket of a histogram has no upper bound. */
-const describeDelay = ({ bound, p50, p99 }: NonNullable<LinkStatus.LinkStatus["delay"]>): string => {
-  if (p50 > bound) return `over half took more than ${bound} s`
-  return `half within ${p50} s, ${p99 > bound ? `over 1 % took more than ${bound} s` : `99 % within ${p99} s`}`
-}
-
-const connectionOf = ({ connected, members }: LinkStatus.LinkStatus): string => {
-  if (members === 0) return "no member answered"
-  if (connected === members) return "connected"
-  return connected === 0 ? "disconnected" : `connected to ${connected} of ${members}`
-}
-
-/** Scripts may read the first four lines, so their words stay the same for any count. */
-export const describeLink = (link: LinkStatus.LinkStatus): string => {
-  const { applied, delay, differed, lastReason, members, outages, pending, refused, repaired } = link
-  const outage = `unavailable: its runners or fronts fail the probes of ${outages} of ${counted(members, "member")}`
-  return [
-    `${link.name.padEnd(12)} ${connectionOf(link)}, ${number(pending)} messages to read`,
-    `${number(applied)} changes applied${delay === undefined ? "" : `, ${describeDelay(delay)}`}`,
-    `${number(differed)} ranges differed, ${number(repaired)} changes repaired`,
-    `${number(refused)} messages refused${lastReason === undefined ? "" : `, the latest: ${lastReason}`}`,
-    ...outages === 0 ? [] : [outage]
-  ].join(`\n${" ".repeat(13)}`)
-}
-
 const show = Effect.gen(function*() {
   const found = yield* LinkStatus.read
   if (found === undefined) return yield* Console.log("there is only one datacenter")
   const { backlog, cacheHitRate, links, own, unasked = [] } = found
   yield* Console.log([
     `this is ${own}`,
-    ...links.map(describeLink),
+    ...links.map(LinkReport.describe),
     ...RejoinReport.ofUnasked(unasked),
     `to be sent: ${number(backlog.rows)} changes, the oldest ${backlog.oldestSeconds.toFixed(1)} s old`,
     `contents of remote posts: ${
