@@ -36,6 +36,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "cache-audit": "verifies cached entries",
     "change-log": "reads the change log, and renews cached entries",
     "signed-url-expiry": "drops cached entries with old signed URLs",
+    "uncertain-votes": "asks other datacenters whether failed votes counted",
     "uncertain-writes": "invalidates posts after failed likes, bookmarks and votes",
     "invalidations": "invalidates caches",
     "public-streams": "streams public and hashtag timelines",

@@ -36,7 +36,7 @@ const isRefusal = (error: unknown): boolean => Predicate.hasProperty(error, "sta
 export const start = Effect.fnUntraced(function*(
   deps: Pick<Deps, "bus" | "calls" | "hydration">
 ): Effect.fn.Return<(route: Route) => Route, never, Scope.Scope> {
-  const votes = yield* UncertainVotes.make(deps)
+  const noteVote = yield* UncertainVotes.start(deps)
   const waiting: Array<Write> = []
   const note = (route: Route, request: Request, cause: Cause.Cause<unknown>): Effect.Effect<void> => {
     const account = request.identity?.account?.id
@@ -63,13 +63,13 @@ export const start = Effect.fnUntraced(function*(
       postIds: originals.map(({ post }) => String(post)),
       by: due.map(({ account }) => String(account))
     })
-    for (const write of originals) if (write.isVote) votes.add(write)
+    for (const write of originals) if (write.isVote) noteVote(write)
     waiting.splice(0, due.length)
   })
   const watch = (route: Route): Route =>
     actsOnPost(route)
       ? { ...route, handle: (request) => Effect.onError(route.handle(request), (cause) => note(route, request, cause)) }
       : route
-  yield* Jobs.start({ name: "uncertain-writes", everyMillis: 2_000 }, Effect.andThen(announce, votes.resolve))
+  yield* Jobs.start({ name: "uncertain-writes", everyMillis: 2_000 }, announce)
   return watch
 })

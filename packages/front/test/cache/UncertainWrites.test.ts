@@ -50,4 +50,8 @@ it.effect("after a failed vote in another cell's poll, the front asks what was c
     assert.deepStrictEqual(yield* sentWithin(commitMillis), [[remotePoll, voter, 0]])
     answer = invalid("no such choice")
     assert.deepStrictEqual(yield* sentWithin(5 * commitMillis), [[remotePoll, voter, 0]], "until the cell answers")
+
+    answer = unavailable()
+    yield* fail("/api/v1/polls/:id/votes", remotePoll)
+    assert.lengthOf(yield* sentWithin(20 * commitMillis), 5, "a cell that is up but keeps failing")
   }))

@@ -4,7 +4,8 @@
  * answers with what the account has chosen (datacenters/src/posts/Votes.ts).
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { Effect } from "effect"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { Effect, type Scope } from "effect"
 import { commitMillis } from "../../cache/Revalidation.ts"
 import { Availability } from "../../datacenters/Availability.ts"
 import { Cells } from "../../datacenters/Cells.ts"
@@ -17,42 +18,48 @@ interface FailedVote {
   failedAt: number
 }
 
-export interface UncertainVotes {
-  /** Ignores the polls of this datacenter. */
-  readonly add: (vote: FailedVote) => void
-  /** Asks about the votes whose outcome is certain by now. */
-  readonly resolve: Effect.Effect<void>
+interface Waiting extends FailedVote {
+  readonly attempts: number
 }
 
 /** Further votes are left out, and so are those of a front that stops. The voter's next vote has the same effect. */
 const waitingMax = 10_000
 const votesAtOnce = 100
 
+/** No attempt is made while the poll's owner is known to be unavailable. */
+const attemptsMax = 5
+
 const noChoices = 0
 
-export const make = Effect.fnUntraced(function*(deps: Pick<Deps, "calls">): Effect.fn.Return<UncertainVotes> {
+/** Returns a function that notes a failed vote. It ignores the polls of this datacenter. */
+export const start = Effect.fnUntraced(function*(
+  deps: Pick<Deps, "calls">
+): Effect.fn.Return<(vote: FailedVote) => void, never, Scope.Scope> {
   const [availability, cells] = [yield* Availability, yield* Cells]
-  const waiting = new Map<string, FailedVote>()
-  const ask = ([key, vote]: readonly [string, FailedVote]): Effect.Effect<void> => {
+  const waiting = new Map<string, Waiting>()
+  const ask = ([key, vote]: readonly [string, Waiting]): Effect.Effect<void> => {
     waiting.delete(key)
     return deps.calls.vote(vote.post, vote.account, noChoices).pipe(
       Effect.asVoid,
-      Effect.catch(({ status }) =>
-        status < 500 ? Effect.void : Effect.sync(() => void waiting.set(key, { ...vote, failedAt: performance.now() }))
-      )
+      Effect.catch((error) => {
+        if (error.status < 500) return Effect.void
+        const attempts = vote.attempts + 1
+        return attempts < attemptsMax
+          ? Effect.sync(() => void waiting.set(key, { ...vote, attempts, failedAt: performance.now() }))
+          : Effect.logWarning("the outcome of a failed vote stays unknown until the voter's next vote", error)
+      })
     )
   }
-  return {
-    add: (vote) => {
-      if (cells.ownerOf(vote.post) === cells.own || waiting.size >= waitingMax) return
-      waiting.set(`${vote.post} ${vote.account}`, vote)
-    },
-    resolve: Effect.suspend(() => {
-      const [down, now] = [availability.namesOfDown?.() ?? [], performance.now()]
-      // A frozen datacenter counts the vote only after it has resumed.
-      for (const vote of waiting.values()) if (down.includes(cells.ownerOf(vote.post))) vote.failedAt = now
-      const due = [...waiting].filter(([, { failedAt }]) => now - failedAt > commitMillis).slice(0, votesAtOnce)
-      return Effect.forEach(due, ask, { concurrency: "unbounded", discard: true })
-    })
+  const askDue = Effect.suspend(() => {
+    const [down, now] = [availability.namesOfDown?.() ?? [], performance.now()]
+    // A frozen datacenter counts the vote only after it has resumed.
+    for (const vote of waiting.values()) if (down.includes(cells.ownerOf(vote.post))) vote.failedAt = now
+    const due = [...waiting].filter(([, { failedAt }]) => now - failedAt > commitMillis).slice(0, votesAtOnce)
+    return Effect.forEach(due, ask, { concurrency: "unbounded", discard: true })
+  })
+  yield* Jobs.start({ name: "uncertain-votes", everyMillis: 2_000 }, askDue)
+  return (vote) => {
+    if (cells.ownerOf(vote.post) === cells.own || waiting.size >= waitingMax) return
+    waiting.set(`${vote.post} ${vote.account}`, { ...vote, attempts: 0 })
   }
 })
