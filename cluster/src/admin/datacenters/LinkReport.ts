@@ -1,5 +1,4 @@
 /** What `rookery datacenters status` reports about one link, from the metrics of the members. */
-import type * as Status from "@rookery/datacenters/internal/postgres/Status"
 import { count, counted } from "../Figures.ts"
 import * as Scrape from "../Scrape.ts"
 
@@ -27,6 +26,12 @@ export interface LinkStatus {
   readonly lastReason: string | undefined
 }
 
+interface Refusals {
+  readonly origin: string
+  readonly count: bigint
+  readonly reason: string
+}
+
 const delayOf = (samples: ReadonlyArray<Scrape.Sample>, datacenter: string): LinkStatus["delay"] => {
   const at = (share: number) => Scrape.quantileOf(samples, "rookery_gossip_delay_seconds", { datacenter }, share)
   const [p50, p99] = [at(0.5), at(0.99)]
@@ -35,7 +40,7 @@ const delayOf = (samples: ReadonlyArray<Scrape.Sample>, datacenter: string): Lin
 
 export const linkOf = (
   samples: ReadonlyArray<Scrape.Sample>,
-  refused: ReadonlyArray<Status.Refusals>,
+  refused: ReadonlyArray<Refusals>,
   name: string
 ): LinkStatus => {
   const labels = { datacenter: name }
