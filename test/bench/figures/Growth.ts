@@ -73,5 +73,30 @@ export const growthLarge = {
   figures: byCells("large data set, with writes", "large", "withWrites")
 } satisfies Run<Data>
 
+const repairIn = (what: string, period: number): Figure<Data> => {
+  const perSecond = (name: "all" | "repair") => (data: Data) => {
+    const counted = runOf(data, "small", Growth.judgedCells).idle[period]!
+    return counted[name].buffers / counted.seconds
+  }
+  return {
+    what,
+    unit: unit("buffers/s"),
+    of: perSecond("repair"),
+    baseline: { what: "all work", of: perSecond("all") }
+  }
+}
+
+export const growthRepair = {
+  section,
+  method: "Repair is counted after the visits: for ten minutes, in which it comes to rest, and then for an hour.",
+  command: "growth --parts small --counts 4 --idle 600,3600",
+  trial: `growth --parts small --counts 4 --idle 1,1 ${trial}`,
+  seconds: 4_500,
+  figures: {
+    early: repairIn("repair in 4 idle cells, soon after their start", 0),
+    resting: repairIn("repair in 4 idle cells, at rest", 1)
+  }
+} satisfies Run<Data>
+
 export const plot = (value: (figure: `${Growth.Mix}${Count}`) => number): string =>
   Svg.render(Growth.chartOf(counts, (mix, count) => value(`${mix}${count as Count}`)))

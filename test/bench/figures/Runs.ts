@@ -11,7 +11,7 @@ import type { GossipData } from "../gossip/Gossip.ts"
 import { judged, type MemoryData } from "../memory/Report.ts"
 import type { StreamResult } from "../stream/Stream.ts"
 import { day } from "./Day.ts"
-import { growth, growthLarge } from "./Growth.ts"
+import { growth, growthLarge, growthRepair } from "./Growth.ts"
 import { clients, million, web } from "./OneProcess.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
 import { stars } from "./Stars.ts"
@@ -198,6 +198,7 @@ export const runs = {
   failover,
   growth,
   growthLarge,
+  growthRepair,
   cells,
   gossip,
   twitter: replayOf(
