@@ -85,10 +85,12 @@ describe("lists", () => {
         yield* add(list, bob)
         const stream = yield* Streams.serverSent(client.base, `/api/v1/streaming/list?list=${list}`, ann.token)
         const closed = yield* client.post(bob, "closed", { visibility: "private" })
+        yield* client.signUp("eve")
+        const toOther = yield* client.post(bob, "@eve hello", { visibility: "private" })
         const message = yield* client.post(bob, "@ann psst", { visibility: "direct" })
         const mention = yield* client.post(bob, "@ann hello", { visibility: "private" })
         yield* Streams.events(stream, "update", 1)
-        for (const { id } of [closed, message, mention]) {
+        for (const { id } of [closed, toOther, message, mention]) {
           yield* client.ok("DELETE", `/api/v1/statuses/${id}`, { token: bob.token })
         }
         const deleted = yield* Streams.events(stream, "delete", 1)
