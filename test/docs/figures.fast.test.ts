@@ -25,6 +25,14 @@ it("the pages show the published figures, and these belong to the runs of the ta
   }
 })
 
+it("the prose about eight cells has the published ratio", () => {
+  const { withWrites1, withWrites8 } = JSON.parse(read(publishedFile)).runs.growth.figures
+  const ratio = (withWrites8.baseline / withWrites1.baseline).toFixed(1)
+  for (const path of ["README.md", "docs/operations/capacity.md"]) {
+    assert.strictEqual(read(path).match(/read ([\d.]+) times the\s+buffers/)?.[1], ratio, path)
+  }
+})
+
 it("the estimates follow from the figures", () => {
   const figures = (run) =>
     Object.fromEntries(Object.keys(run.figures).map((key) => [key, { value: 2, baseline: 1_000 }]))
