@@ -1,12 +1,13 @@
 /**
  * Gives each attempt of a write a ticket, and revokes the ticket unless the actor reports the outcome (decision 172).
  * The request may still be in a frozen runner's socket or batch. It is repeated only when that copy cannot commit.
+ * If that copy has committed already, the actor must learn that the next one is a repeat.
  */
 import * as Batcher from "@rookery/protocol/internal/Batcher"
 import { NotFound, Refused, Unavailable } from "@rookery/protocol/internal/Errors"
 import { needsTicket, withTicket } from "@rookery/protocol/internal/WriteTickets"
 import * as WriteFence from "@rookery/store/internal/cluster/WriteFence"
-import { Cause, Effect, Exit, Layer } from "effect"
+import { Cause, Effect, Exit, Layer, Predicate } from "effect"
 import { Message, Reply, type RunnerAddress, Runners } from "effect/cluster"
 import type { Rpc } from "effect/rpc"
 import { SqlClient } from "effect/sql"
@@ -23,6 +24,15 @@ const isSettled = (exit: Exit.Exit<unknown, unknown>): boolean =>
   Exit.isSuccess(exit)
     ? !(Array.isArray(exit.value) && exit.value.some((outcome) => outcome instanceof Unavailable))
     : exit.cause.reasons.every(isRefusal)
+
+/** Whether `trackRetries` would send a repeat of this request with another payload. */
+const isFirstAttempt = (payload: unknown): boolean => Predicate.hasProperty(payload, "again") && payload.again === false
+
+const answerUnavailable = <R extends Rpc.Any>(request: Message.OutgoingRequest<R>, error: unknown) => {
+  const { requestId } = request.envelope
+  const exit = Exit.fail(new Unavailable({ reason: String(error) }) as never)
+  return request.respond(new Reply.WithExit({ id: requestId, requestId, exit }))
+}
 
 const make = Effect.gen(function*() {
   const runners = yield* Runners.Runners
@@ -78,19 +88,22 @@ const make = Effect.gen(function*() {
     )
   }
 
+  const fenced = <R extends Rpc.Any>(address: RunnerAddress.RunnerAddress, request: Message.OutgoingRequest<R>) =>
+    Effect.matchEffect(Effect.suspend(() => overdue.size === 0 ? Effect.void : retries.request()), {
+      onSuccess: () => attempt(address, request),
+      onFailure: (error) => answerUnavailable(request, error)
+    })
+
   return Runners.Runners.of({
     ...runners,
     send: (options) => {
       const { address, message } = options
-      if (message._tag !== "OutgoingRequest" || !needsTicket(message.rpc)) return runners.send(options)
-      const { requestId } = message.envelope
-      return Effect.matchEffect(Effect.suspend(() => overdue.size === 0 ? Effect.void : retries.request()), {
-        onSuccess: () => attempt(address, message),
-        onFailure: (error) => {
-          const exit = Exit.fail(new Unavailable({ reason: String(error) }) as never)
-          return message.respond(new Reply.WithExit({ id: requestId, requestId, exit }))
-        }
-      })
+      if (message._tag !== "OutgoingRequest") return runners.send(options)
+      const sent = needsTicket(message.rpc) ? fenced(address, message) : runners.send(options)
+      // After `RunnerUnavailable`, Effect would send the same payload again. This answer leaves the retry to the caller.
+      return isFirstAttempt(message.envelope.payload)
+        ? Effect.catchTag(sent, "RunnerUnavailable", (error) => answerUnavailable(message, error))
+        : sent
     }
   })
 })

@@ -108,8 +108,14 @@ const setUp = Effect.gen(function*() {
     yield* handle(held.pop())
     return JSON.stringify(yield* stored) !== before
   })
+  /** The actor commits the first attempt of `write`, and the connection ends before its answer. */
+  const losingAnswer = (write) =>
+    Effect.suspend(() => {
+      faults.push((request) => Effect.andThen(handle(request), connectionEnds))
+      return write
+    })
   const like = (liked, emoji?) => clients.calls.like(post, bob, liked, emoji)
-  return { ...clients, comesBack, like, post, sql }
+  return { ...clients, comesBack, like, losingAnswer, post, sql }
 })
 
 const pollOf = (option) => ({ options: [option, "no"], multiple: false, hideTotals: false, seconds: 3_600 })
@@ -206,5 +212,23 @@ describe("a request that a runner handles after its sender has given it up (I11)
     const refused = Effect.map(Effect.flip(override("push")), ({ reason }) => assert.include(reason, "out_of_order"))
     const repair = sql`ALTER TABLE revoked_writes DROP CONSTRAINT out_of_order`
     assert.isFalse(yield* comesBack(refused, Effect.andThen(repair, override("auto"))))
+  })
+})
+
+describe("a write whose runner dies between the commit and the answer", () => {
+  const statusOf = (call) => Effect.match(call, { onSuccess: () => 200, onFailure: ({ status }) => status })
+
+  test("succeeds, while the client's own repetition is refused", function*({ calls, losingAnswer, post }) {
+    const other = yield* calls.publish(ann, "other", draft("second"))
+    const writes = {
+      vote: () => calls.vote(post.id, bob, 1),
+      deletion: () => calls.remove(post.id, ann),
+      moderation: () => calls.moderate(other.id, null, "spam")
+    }
+    const statuses = {}
+    for (const [kind, write] of Object.entries(writes)) {
+      statuses[kind] = [yield* statusOf(losingAnswer(write())), yield* statusOf(write())]
+    }
+    assert.deepStrictEqual(statuses, { vote: [200, 422], deletion: [200, 404], moderation: [200, 404] })
   })
 })
