@@ -1,5 +1,5 @@
 /** Real refusals in the German app. With ROOKERY_SCREENSHOT_FOLDER, it saves each to look at. */
-import { afterAll, assert, beforeAll, it } from "@effect/vitest"
+import { afterAll, assert, beforeAll, it, onTestFinished } from "@effect/vitest"
 import { accountsKey } from "@rookery/web/internal/StorageKeys"
 import { de } from "@rookery/web/internal/words/de"
 import { groups } from "@rookery/web/internal/words/de/community/groups"
@@ -209,6 +209,13 @@ refuses("a frozen account", "Dein Konto ist eingefroren oder gesperrt.", async (
   const staff = await visitAs(site(), "marta", "/about")
   const token = await staff.page.evaluate<string>(`JSON.parse(localStorage["${accountsKey}"]).accounts[0].token`)
   await staff.close()
+  // A refused read would lead away from the form, so the app gets no answer to it.
+  await page.route("**/api/**", async (route) => {
+    if (route.request().method() !== "GET") return route.fallback()
+    const response = await route.fetch()
+    if (response.status() !== 403) await route.fulfill({ response })
+  })
+  onTestFinished(() => page.unrouteAll({ behavior: "ignoreErrors" }))
   await write("")
   await makeCall(site().url)("POST", `/api/v1/admin/accounts/${idOf("omar")}/action`, token, { type: "disable" })
   await send()
