@@ -1,6 +1,6 @@
 /** What people do and see on any page. */
 import { assert } from "@effect/vitest"
-import type { Page } from "playwright-core"
+import type { Page, WebSocketRoute } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"
 import { soon } from "./Site.ts"
 
@@ -27,4 +27,14 @@ export const openSearch = async (page: Page): Promise<void> => {
   if (page.viewportSize()!.width >= 700) return page.locator(".menu").getByRole("link", { name: "Search" }).click()
   await page.locator(".menu-me").click()
   await choose(page, "Explore")
+}
+
+/** Opens a page whose WebSockets never reach the server, and returns the growing list of them. */
+export const openWithMockSockets = async (page: Page, path: string): Promise<ReadonlyArray<WebSocketRoute>> => {
+  // The current page may still be starting, and its socket would be the first in the list.
+  await page.goto("about:blank")
+  const sockets: Array<WebSocketRoute> = []
+  await page.routeWebSocket(/streaming/, (socket) => void sockets.push(socket))
+  await page.goto(path, { waitUntil: "networkidle" })
+  return sockets
 }

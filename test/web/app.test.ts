@@ -4,10 +4,11 @@ import { languages } from "@rookery/domain/internal/words/Languages"
 import { wordsIn } from "@rookery/domain/internal/words/Words"
 import { ensureBuilt } from "@rookery/web/internal/Build"
 import { readdirSync, readFileSync } from "node:fs"
-import type { Locator, Response, WebSocketRoute } from "playwright-core"
+import type { Locator, Response } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"
 import { logIn } from "./Browser.ts"
 import * as FirstVisit from "./FirstVisit.ts"
+import { openWithMockSockets } from "./PageSteps.ts"
 import { withoutPushService } from "./Phone.ts"
 import { arriveInHome, callAs, postWith, runSql, soon, until, useSite, visit, visitAs, withWorker } from "./Site.ts"
 
@@ -107,10 +108,7 @@ describe("the reader's place", () => {
 describe("reading", () => {
   it("misses no post when the stream breaks", async () => {
     const { close, page } = await visitAs(site(), "kenji", "/about")
-    // These sockets never reach the server.
-    const sockets: Array<WebSocketRoute> = []
-    await page.routeWebSocket(/streaming/, (socket) => void sockets.push(socket))
-    await page.goto("/", { waitUntil: "networkidle" })
+    const sockets = await openWithMockSockets(page, "/")
     await page.locator("main .post:visible").first().waitFor()
     const id = await write("lena", "Did you get this?")
     await arriveInHome(site(), "kenji", [id])

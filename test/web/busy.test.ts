@@ -1,7 +1,7 @@
 /** The web app while the server refuses reads with 503 and `Retry-After`. */
 import { assert, it } from "@effect/vitest"
 import type { Page } from "playwright-core"
-import { isAccessible, sees } from "./PageSteps.ts"
+import { isAccessible, openWithMockSockets, sees } from "./PageSteps.ts"
 import { arriveInHome, callAs, postWith, soon, until, useSite, visitAs, withWorker } from "./Site.ts"
 
 const site = useSite()
@@ -29,9 +29,7 @@ const write = async (status: string) => {
 
 it("keeps its socket and its posts when home is refused after a reconnection, and catches up later", async () => {
   const { close, page } = await visitAs(site(), "kenji", "/about", phone)
-  const sockets = []
-  await page.routeWebSocket(/streaming/, (socket) => void sockets.push(socket))
-  await page.goto("/", { waitUntil: "networkidle" })
+  const sockets = await openWithMockSockets(page, "/")
   await postWith(page, "").first().waitFor()
   const server = await refuse(page, "/api/v1/timelines/home")
   await write("Missed in the surge")
@@ -88,9 +86,7 @@ it("says that a refused post is saved, and how long to wait", async () => {
 
 it("covers nothing with its note on a wide screen", async () => {
   const { close, page } = await visitAs(site(), "kenji", "/about", { viewport: { width: 1_280, height: 800 } })
-  const sockets = []
-  await page.routeWebSocket(/streaming/, (socket) => void sockets.push(socket))
-  await page.goto("/", { waitUntil: "networkidle" })
+  const sockets = await openWithMockSockets(page, "/")
   await refuse(page, "/api/v1/timelines/home")
   await sockets[0].close()
   await sees(page, old)

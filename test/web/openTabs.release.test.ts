@@ -2,7 +2,7 @@
 import { assert, it, onTestFinished } from "@effect/vitest"
 import { logIn } from "./Browser.ts"
 import { button, chooseOwn } from "./Journey.ts"
-import { follow, sees, send, textBox } from "./PageSteps.ts"
+import { follow, openWithMockSockets, sees, send, textBox } from "./PageSteps.ts"
 import { arriveInHome, callAs, hasTitle, postWith, soon, until, useSite, visit, visitAs, withWorker } from "./Site.ts"
 
 const site = useSite()
@@ -92,9 +92,7 @@ it("corrects a thread and its poll after the socket has closed", async () => {
   const reply = (name, text) => write(name, text, { in_reply_to_id: first.id })
   const [edited, deleted] = [await reply("lena", "Green tea"), await reply("lena", "Or coffee")]
   const page = await open("kenji", "/about")
-  const sockets = []
-  await page.routeWebSocket(/streaming/, (socket) => void sockets.push(socket))
-  await page.goto(`/@lena/${first.id}`, { waitUntil: "networkidle" })
+  const sockets = await openWithMockSockets(page, `/@lena/${first.id}`)
   await sees(page, "Or coffee")
   await callAs(site(), "ada", "POST", `polls/${first.poll.id}/votes`, { choices: [0] })
   await Promise.all([edit(edited, "Black tea"), remove(deleted), reply("ada", "With milk")])
