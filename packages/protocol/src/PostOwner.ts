@@ -91,7 +91,7 @@ export const SetLike = Rpc.make("SetLike", {
 
 /**
  * Counts a vote of `by` in the post's poll. `choices` comes from Poll.choicesSum. Returns the post with its new totals.
- * Fails with `Refused` if the vote does not count. With `again`, a vote that was counted before is a success.
+ * Fails with `Refused` if the vote does not count. With `again`, the same vote that was counted before is a success.
  */
 export const Vote = Rpc.make("Vote", {
   payload: { by: AccountId, choices: Schema.Int, again },

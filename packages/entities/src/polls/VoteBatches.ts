@@ -46,7 +46,8 @@ export const makeBatches = <A extends { readonly postId: PostId; readonly accoun
     return yield* Batcher.makeKeyed({ batchMax, send })
   })
 
-export type VoteBatches = (vote: Vote) => Effect.Effect<Committed<VoteResult>, Error>
+/** With `again`, a vote also counts if an earlier attempt has stored its choices. */
+export type VoteBatches = (vote: Vote, again?: boolean) => Effect.Effect<Committed<VoteResult>, Error>
 
 /** The datacenter that owns a poll counts its votes. */
 export const make = (replication: Pick<Replication, "ownerOf" | "vote">) =>
@@ -55,5 +56,13 @@ export const make = (replication: Pick<Replication, "ownerOf" | "vote">) =>
     const votes = yield* makeBatches((owner, all: ReadonlyArray<Vote>) =>
       owner === undefined ? polls.vote(all) : replication.vote(owner, all)
     )
-    return ((vote) => votes.request(replication.ownerOf(vote.postId), vote)) satisfies VoteBatches
+    const send = (vote: Vote) => votes.request(replication.ownerOf(vote.postId), vote)
+    const sendAgain = Effect.fnUntraced(function*(vote: Vote) {
+      const committed = yield* send(vote)
+      if (committed.result !== "Voted" && committed.result !== "Expired") return committed
+      const [stored] = yield* polls.votes([vote])
+      const isStored = stored !== undefined && (stored.choices & vote.choices) === vote.choices
+      return isStored ? { ...committed, result: "Counted" as const } : committed
+    })
+    return ((vote, again = false) => again ? sendAgain(vote) : send(vote)) satisfies VoteBatches
   })
