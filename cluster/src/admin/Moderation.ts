@@ -2,6 +2,7 @@
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { PostOwner } from "@rookery/protocol/internal/PostOwner"
+import { trackRetries } from "@rookery/protocol/internal/TrackRetries"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect } from "effect"
@@ -20,7 +21,9 @@ export const idOf = (text: string): Effect.Effect<bigint, AdminError> => {
 export const deleteThroughActor = Effect.fnUntraced(function*(text: string, reason: string) {
   const id = yield* idOf(text)
   const client = yield* (yield* Sharding.Sharding).makeClient(PostOwner)
-  return yield* client(`${id}`).Moderate({ by: null, reason }).pipe(
+  return yield* trackRetries((again) => client(`${id}`).Moderate({ by: null, reason, again })).pipe(
+    // The cluster resends only the second attempt by itself (`FencedWrites.ts`).
+    Effect.retry({ times: 1, while: (error) => error._tag === "Unavailable" }),
     Effect.timeout(CALL_LIMIT),
     Effect.mapError((error) =>
       new AdminError({

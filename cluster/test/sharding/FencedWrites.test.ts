@@ -1,4 +1,5 @@
 import { assert, describe, inject, it } from "@effect/vitest"
+import * as Moderation from "@rookery/cluster/internal/admin/Moderation"
 import * as FencedWrites from "@rookery/cluster/internal/sharding/FencedWrites"
 import { clusterConfig, defaultKnobs } from "@rookery/cluster/internal/sharding/ShardingSettings"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
@@ -108,14 +109,14 @@ const setUp = Effect.gen(function*() {
     yield* handle(held.pop())
     return JSON.stringify(yield* stored) !== before
   })
+  const withFault = (write, fault) => Effect.andThen(Effect.sync(() => faults.push(fault)), write)
   /** The actor commits the first attempt of `write`, and the connection ends before its answer. */
-  const losingAnswer = (write) =>
-    Effect.suspend(() => {
-      faults.push((request) => Effect.andThen(handle(request), connectionEnds))
-      return write
-    })
+  const losingAnswer = (write, meanwhile = Effect.void) =>
+    withFault(write, (request) => Effect.all([handle(request), meanwhile, connectionEnds()]))
+  const losingRequest = (write) => withFault(write, connectionEnds)
+  const deleteAsOperator = (id) => Effect.provide(Moderation.deleteThroughActor(`${id}`, "illegal"), front)
   const like = (liked, emoji?) => clients.calls.like(post, bob, liked, emoji)
-  return { ...clients, comesBack, like, losingAnswer, post, sql }
+  return { ...clients, comesBack, deleteAsOperator, like, losingAnswer, losingRequest, post, sql }
 })
 
 const pollOf = (option) => ({ options: [option, "no"], multiple: false, hideTotals: false, seconds: 3_600 })
@@ -215,20 +216,43 @@ describe("a request that a runner handles after its sender has given it up (I11)
   })
 })
 
-describe("a write whose runner dies between the commit and the answer", () => {
-  const statusOf = (call) => Effect.match(call, { onSuccess: () => 200, onFailure: ({ status }) => status })
+describe("a write whose runner dies", () => {
+  const statusOf = (call) =>
+    Effect.match(call, { onSuccess: () => 200, onFailure: ({ message, status }) => status ?? message })
 
-  test("succeeds, while the client's own repetition is refused", function*({ calls, losingAnswer, post }) {
-    const other = yield* calls.publish(ann, "other", draft("second"))
+  test("succeeds if it has committed, while the client's own repetition is refused", function*(site) {
+    const { calls, deleteAsOperator, losingAnswer, post } = site
+    const [reported, illegal] = yield* Effect.forEach(["a", "b"], (key) => calls.publish(ann, key, draft(key)))
+    yield* calls.setFollow(bob, locked, true)
     const writes = {
       vote: () => calls.vote(post.id, bob, 1),
       deletion: () => calls.remove(post.id, ann),
-      moderation: () => calls.moderate(other.id, null, "spam")
+      moderation: () => calls.moderate(reported.id, null, "spam"),
+      command: () => deleteAsOperator(illegal.id),
+      rejection: () => calls.answerFollow(locked, bob, false)
     }
     const statuses = {}
     for (const [kind, write] of Object.entries(writes)) {
       statuses[kind] = [yield* statusOf(losingAnswer(write())), yield* statusOf(write())]
     }
-    assert.deepStrictEqual(statuses, { vote: [200, 422], deletion: [200, 404], moderation: [200, 404] })
+    assert.deepStrictEqual(statuses, {
+      vote: [200, 422],
+      deletion: [200, 404],
+      moderation: [200, 404],
+      command: [200, `there is no post ${illegal.id}`],
+      rejection: [200, 404]
+    })
+  })
+
+  test("succeeds if it is a counted vote whose poll ends before the retry", function*(site) {
+    const { calls, losingAnswer, post, sql } = site
+    const end = Effect.orDie(sql`UPDATE polls SET expires_at = now()`)
+    assert.strictEqual(yield* statusOf(losingAnswer(calls.vote(post.id, bob, 1), end)), 200)
+  })
+
+  test("is refused if its retry has no effect either", function*({ calls, losingRequest, post }) {
+    yield* calls.vote(post.id, bob, 1)
+    assert.strictEqual(yield* statusOf(losingRequest(calls.vote(post.id, bob, 2))), 422)
+    assert.strictEqual(yield* statusOf(losingRequest(calls.answerFollow(locked, bob, true))), 404)
   })
 })

@@ -301,7 +301,8 @@ export const make = (
         write(userTimeline(String(id)).SetFollow({ followee, following, ...(flags === undefined ? {} : { flags }) })),
       setBlock: (id, other, blocked) => write(userTimeline(String(id)).SetBlock({ other, blocked })),
       setMute: (id, change) => write(userTimeline(String(id)).SetMute(change)),
-      answerFollow: (id, follower, accepted) => write(userTimeline(String(id)).AnswerFollow({ follower, accepted })),
+      answerFollow: (id, follower, accepted) =>
+        write(trackRetries((again) => userTimeline(String(id)).AnswerFollow({ follower, accepted, again }))),
       removeFollower: (id, follower) => write(userTimeline(String(id)).RemoveFollower({ follower })),
       resumeRelation: (id, outboxId) => write(userTimeline(String(id)).ResumeEdge({ outboxId })),
       readPages: (shard, requests) => read(timelineShard(directory.timelineShardId(shard)).Read({ requests })),

@@ -60,10 +60,10 @@ export const SetMute = Rpc.make("SetMute", {
 
 /**
  * Accepts or rejects a follow request. Fails with `NotFound` if there is none. Returns when the follower's window shows
- * an accepted follow.
+ * an accepted follow. `again` marks the repeat of a call whose answer was lost: a rejection then needs no request.
  */
 export const AnswerFollow = Rpc.make("AnswerFollow", {
-  payload: { follower: AccountId, accepted: Schema.Boolean },
+  payload: { follower: AccountId, accepted: Schema.Boolean, again: Schema.optionalKey(Schema.Boolean) },
   error: RelationError
 })
 
