@@ -248,11 +248,15 @@ describe("a write whose runner dies", () => {
     const { calls, losingAnswer, post, sql } = site
     const end = Effect.orDie(sql`UPDATE polls SET expires_at = now()`)
     assert.strictEqual(yield* statusOf(losingAnswer(calls.vote(post.id, bob, 1), end)), 200)
+    assert.strictEqual(yield* statusOf(losingAnswer(calls.vote(post.id, bob, 0))), 422)
   })
 
   test("is refused if its retry has no effect either", function*({ calls, losingRequest, post }) {
     yield* calls.vote(post.id, bob, 1)
     assert.strictEqual(yield* statusOf(losingRequest(calls.vote(post.id, bob, 2))), 422)
     assert.strictEqual(yield* statusOf(losingRequest(calls.answerFollow(locked, bob, true))), 404)
+    yield* calls.setFollow(bob, locked, true)
+    yield* calls.answerFollow(locked, bob, true)
+    assert.strictEqual(yield* statusOf(losingRequest(calls.answerFollow(locked, bob, false))), 404)
   })
 })

@@ -60,7 +60,8 @@ export const SetMute = Rpc.make("SetMute", {
 
 /**
  * Accepts or rejects a follow request. Fails with `NotFound` if there is none. Returns when the follower's window shows
- * an accepted follow. `again` marks the repeat of a call whose answer was lost: a rejection then needs no request.
+ * an accepted follow. `again` marks the repeat of a call whose answer was lost: a rejection then succeeds
+ * unless the follow stands.
  */
 export const AnswerFollow = Rpc.make("AnswerFollow", {
   payload: { follower: AccountId, accepted: Schema.Boolean, again: Schema.optionalKey(Schema.Boolean) },

@@ -47,7 +47,7 @@ export const makeBatches = <A extends { readonly postId: PostId; readonly accoun
   })
 
 /** With `again`, a vote also counts if an earlier attempt has stored its choices. */
-export type VoteBatches = (vote: Vote, again?: boolean) => Effect.Effect<Committed<VoteResult>, Error>
+export type VoteBatches = (vote: Vote & { readonly again?: boolean }) => Effect.Effect<Committed<VoteResult>, Error>
 
 /** The datacenter that owns a poll counts its votes. */
 export const make = (replication: Pick<Replication, "ownerOf" | "vote">) =>
@@ -61,8 +61,8 @@ export const make = (replication: Pick<Replication, "ownerOf" | "vote">) =>
       const committed = yield* send(vote)
       if (committed.result !== "Voted" && committed.result !== "Expired") return committed
       const [stored] = yield* polls.votes([vote])
-      const isStored = stored !== undefined && (stored.choices & vote.choices) === vote.choices
+      const isStored = stored !== undefined && vote.choices > 0 && (stored.choices & vote.choices) === vote.choices
       return isStored ? { ...committed, result: "Counted" as const } : committed
     })
-    return ((vote, again = false) => again ? sendAgain(vote) : send(vote)) satisfies VoteBatches
+    return (({ again = false, ...vote }) => again ? sendAgain(vote) : send(vote)) satisfies VoteBatches
   })

@@ -246,7 +246,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
         ticket: bigint | undefined
       ) =>
         Effect.flatMap(
-          owners.inTurn(id, "shared", () => votes({ postId: id, account: by, choices, ticket }, again)),
+          owners.inTurn(id, "shared", () => votes({ postId: id, account: by, choices, ticket, again })),
           ({ post, result }): Effect.Effect<Post, NotFound | Refused> => {
             if (post === undefined || result === "NotFound") return Effect.fail(gone)
             return result === "Counted" ? Effect.succeed(post) : Effect.fail(voteRefusals[result])

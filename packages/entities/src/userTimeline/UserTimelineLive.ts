@@ -5,7 +5,7 @@
 import { Bus } from "@rookery/bus/internal/Bus"
 import { AccountId, type LocalNo } from "@rookery/domain/internal/ids/Ids"
 import { type CallError, NotFound, Refused, refused, Unavailable } from "@rookery/protocol/internal/Errors"
-import { type AnswerFollow, type FollowFlags, UserTimeline } from "@rookery/protocol/internal/UserTimeline"
+import { type FollowFlags, UserTimeline } from "@rookery/protocol/internal/UserTimeline"
 import { ticketOf } from "@rookery/protocol/internal/WriteTickets"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
@@ -223,17 +223,6 @@ const actors = (runner: Needs, follows: FollowCommits.FollowCommits) =>
       const inTurn = <A, E>(change: Effect.Effect<A, E>) =>
         Effect.mapError(Effect.asVoid(turn.withPermits(1)(change)), asAnswer)
 
-      const answerFollow = (
-        { accepted, again = false, follower }: typeof AnswerFollow.payloadSchema.Type,
-        ticket: bigint | undefined
-      ) =>
-        Effect.catchIf(
-          changeRelation(follower, { _tag: "Answer", accepted }, ticket),
-          (error) => again && !accepted && error instanceof NotFound,
-          // The first attempt may have committed, and failed before its invalidation.
-          () => Invalidations.relationsChanged(bus, [reader, follower])
-        )
-
       const resumeEdge = (outboxId: bigint) =>
         Effect.gen(function*() {
           const row = yield* runner.claimOutboxRow(outboxId)
@@ -272,7 +261,8 @@ const actors = (runner: Needs, follows: FollowCommits.FollowCommits) =>
               ticketOf(headers)
             )
           ),
-        AnswerFollow: ({ headers, payload }) => inTurn(answerFollow(payload, ticketOf(headers))),
+        AnswerFollow: ({ headers, payload: { follower, ...answer } }) =>
+          inTurn(changeRelation(follower, { _tag: "Answer", ...answer }, ticketOf(headers))),
         RemoveFollower: ({ headers, payload }) =>
           inTurn(changeRelation(payload.follower, { _tag: "RemoveFollower" }, ticketOf(headers))),
         ResumeEdge: ({ payload }) => orUnavailable(resumeEdge(payload.outboxId))

@@ -154,9 +154,9 @@ const unmute = (sql: SqlClient.SqlClient, { account, other }: Input): Sql<Done> 
 
 /**
  * Accepts or rejects the follow request of `other`, and deletes it. If there is no request, it may have been accepted
- * before.
+ * before, or with `again` rejected by an earlier attempt.
  */
-const answer = (sql: SqlClient.SqlClient, input: Input, accepted: boolean): Sql<Done> =>
+const answer = (sql: SqlClient.SqlClient, input: Input, accepted: boolean, again = false): Sql<Done> =>
   Effect.gen(function*() {
     const { account, other } = input
     const [request] = yield* sql<Required<FollowFlags>>`
@@ -173,7 +173,8 @@ const answer = (sql: SqlClient.SqlClient, input: Input, accepted: boolean): Sql<
     if (request === undefined) {
       const stands =
         yield* sql`SELECT 1 AS one FROM follows WHERE follower = ${other} AND followee = ${account} AND active`
-      return { outcome: accepted && stands.length > 0 ? "same" : "missing", readers: [other], edges: [] }
+      const isDone = accepted ? stands.length > 0 : again && stands.length === 0
+      return { outcome: isDone ? "same" : "missing", readers: [other], edges: [] }
     }
     if (!accepted) {
       yield* GroupEvents.rejected(sql, account, other)
@@ -200,7 +201,7 @@ const carryOut = (sql: SqlClient.SqlClient, input: Input, change: RelationChange
     case "Unmute":
       return unmute(sql, input)
     case "Answer":
-      return answer(sql, input, change.accepted)
+      return answer(sql, input, change.accepted, change.again)
     case "RemoveFollower":
       return removeFollower(sql, input)
   }

@@ -35,7 +35,7 @@ export type RelationChange =
   | { readonly _tag: "Block"; readonly blocked: boolean }
   | { readonly _tag: "Mute"; readonly notifications: boolean; readonly millis: number | null }
   | { readonly _tag: "Unmute" }
-  | { readonly _tag: "Answer"; readonly accepted: boolean }
+  | { readonly _tag: "Answer"; readonly accepted: boolean; readonly again?: boolean }
   | { readonly _tag: "RemoveFollower" }
 
 /** The new relation of a reader to another person, for the reader's window. */
