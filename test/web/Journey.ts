@@ -24,6 +24,16 @@ const enter = async (input: Locator, text: string): Promise<void> => {
   await input.pressSequentially(text)
 }
 
+/** Firefox reports this for each request that the service worker was answering when its page ended. */
+const cutOff = /^error: Failed to load .* A ServiceWorker intercepted the request and encountered an unexpected error/
+
+/** Runs a step that replaces the document. The requests that it cuts off are no problems. */
+const leavePage = async ({ problems }: Visit, step: () => Promise<unknown>): Promise<void> => {
+  const before = problems.length
+  await step()
+  problems.push(...problems.splice(before).filter((problem) => !cutOff.test(problem)))
+}
+
 export const chooseOwn = async (page: Page, name: string): Promise<void> => {
   await button(page, /your pages and accounts$/).click()
   await page.getByRole("menuitem", { name }).click()
@@ -167,7 +177,7 @@ export const describeJourney = (site: () => Site) => describe("two people, one a
     await goTo(page, "Lists")
     await page.getByRole("main").getByRole("link", { name: "Birds" }).click()
     await postWith(page, "朝の鴨川").waitFor()
-    await page.reload()
+    await leavePage(ines, () => page.reload())
     await postWith(page, "朝の鴨川").waitFor()
     assert.strictEqual(await postWith(page, "herons").count(), 0)
   })
@@ -175,7 +185,7 @@ export const describeJourney = (site: () => Site) => describe("two people, one a
   it("read on offline, and get what they missed when they are back", async () => {
     const { page, problems } = theo
     await page.context().setOffline(true)
-    await page.reload()
+    await leavePage(theo, () => page.reload())
     await page.getByText("Offline. Showing what was loaded.").waitFor()
     await postWith(page, "When do we go?").waitFor()
     assert.strictEqual(await page.getByRole("alert").count(), 0)
@@ -197,11 +207,14 @@ export const describeJourney = (site: () => Site) => describe("two people, one a
   it("log out, and leave no timeline and no draft in the browser", async () => {
     const copies =
       "caches.open('answers').then((cache) => cache.keys()).then((keys) => keys.map(({ url }) => url).join())"
-    for (const { close, page } of [ines, theo]) {
+    for (const person of [ines, theo]) {
+      const { close, page } = person
       assert.include(await page.evaluate<string>(copies), "timelines/home")
       await writeDraft(page)
-      await chooseOwn(page, "Log out")
-      await page.getByRole("heading", { name: "Welcome to Testville" }).waitFor()
+      await leavePage(person, async () => {
+        await chooseOwn(page, "Log out")
+        await page.getByRole("heading", { name: "Welcome to Testville" }).waitFor()
+      })
       assert.notInclude(await page.evaluate<string>(copies), "timelines/home")
       assert.isFalse(await hasDraft(page))
       await close()
