@@ -10,6 +10,9 @@ const answers = {
 
 export type Fault = keyof typeof answers
 
+/** A request for this path gets no answer, even without a fault. */
+export const hangingPath = "/hanging"
+
 const sendScript = async (client: Socket, prelude: string, url: string): Promise<void> => {
   const script = await (await fetch(url)).text()
   client.end(`HTTP/1.1 200 OK\r\ncontent-type: text/javascript\r\nconnection: close\r\n\r\n${prelude};${script}`)
@@ -24,6 +27,7 @@ export const startBadNetwork = async (target: string, prelude?: string) => {
     let isDead = false
     sockets.add(client)
     client.on("data", (bytes) => {
+      isDead ||= bytes.includes(`GET ${hangingPath} `)
       if (isDead) return
       const boot = /^GET (\/assets\/boot-\S{1,40}) /.exec(bytes.toString())?.[1]
       if (fault === undefined && prelude && boot) return void sendScript(client, prelude, target + boot)

@@ -1,7 +1,7 @@
 /** A long list. Only the items near the screen are in the document, so it stays fast. */
 import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query"
-import { type ReactElement, type ReactNode, type Ref, useCallback, useEffect, useRef } from "react"
-import { WindowVirtualizer, type WindowVirtualizerHandle } from "virtua"
+import { type ReactElement, type ReactNode, type Ref, useCallback, useEffect, useLayoutEffect, useRef } from "react"
+import { type CustomItemComponentProps, WindowVirtualizer, type WindowVirtualizerHandle } from "virtua"
 import { type Identified, itemsOf, type Page } from "../api/Pages.ts"
 import * as Network from "../offline/Network.ts"
 import { useOnline } from "../offline/OfflineNote.tsx"
@@ -39,10 +39,19 @@ const EndMarker = ({ onNear }: { readonly onNear: () => void }): ReactNode => {
   return <div ref={marker} />
 }
 
+/**
+ * While a stylesheet loads, Safari gives new elements no box unless a script forces a layout. The list would measure its
+ * items as empty, and never render those at its top again.
+ */
+const Item = ({ children, ref, style }: CustomItemComponentProps): ReactNode => {
+  useLayoutEffect(() => void document.body.getBoundingClientRect(), [])
+  return <div ref={ref} style={style}>{children}</div>
+}
+
 export const LongList = <T,>({ children, items, ...more }: LongListProps<T>): ReactNode =>
   isServer
     ? items.map(children)
-    : <WindowVirtualizer data={items} bufferSize={800} {...more}>{children}</WindowVirtualizer>
+    : <WindowVirtualizer data={items} item={Item} bufferSize={800} {...more}>{children}</WindowVirtualizer>
 
 /** Under fewer items, everybody sees that the list ends. */
 const longMin = 10

@@ -1,0 +1,35 @@
+/** While a stylesheet loads, such as the composer's, WebKit reports new elements as empty to a `ResizeObserver`. */
+import { assert, it, onTestFinished } from "@effect/vitest"
+import { Effect } from "effect"
+import { hangingPath, startBadNetwork } from "../BadNetwork.ts"
+import { callAs, soon, useSite } from "../Site.ts"
+import { startWebKit } from "./WebKit.ts"
+
+const site = useSite({ browser: Effect.void })
+
+/** The items of a long list that it has measured. Reading a size or a position instead would force a layout. */
+const measured = `return [...document.querySelectorAll("main [style*='contain: layout']")]
+  .filter(({ style }) => style.visibility !== "hidden").map(({ style }) => parseFloat(style.top))`
+
+const openProfile = async ({ goTo, run }) => {
+  const network = await startBadNetwork(site().url)
+  onTestFinished(network.close)
+  const posts = await callAs(site(), "lena", "GET", `accounts/${site().seeded.people.get("lena")!.id}/statuses`)
+  assert.lengthOf(posts, 3)
+  await goTo(`${network.url}/@lena/${posts.at(-1).id}`)
+  await soon(async () =>
+    assert.isTrue(await run(`return Object.keys(document.querySelector("main")).some((key) => /^__react/.test(key))`))
+  )
+  await run(`
+    document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: "${hangingPath}" }))
+    document.querySelector("main a[href='/@lena']").click()`)
+  await soon(async () => assert.isNotEmpty(await run(measured)))
+  await run(`document.querySelector("link[href='${hangingPath}']").remove()`)
+  await soon(async () => assert.strictEqual(new Set(await run(measured)).size, posts.length))
+}
+
+it.live.skipIf(process.platform !== "linux")(
+  "shows all posts of a list that appears while a stylesheet loads",
+  () => Effect.flatMap(startWebKit, (page) => Effect.promise(() => openProfile(page))),
+  200_000
+)
