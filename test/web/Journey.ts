@@ -27,7 +27,10 @@ const enter = async (input: Locator, text: string): Promise<void> => {
 /** Firefox reports this for each request that the service worker was answering when its page ended. */
 const cutOff = /^error: Failed to load .* A ServiceWorker intercepted the request and encountered an unexpected error/
 
-/** Runs a step that replaces the document. The requests that it cuts off are no problems. */
+/**
+ * Runs a step that replaces the document. The requests that it cuts off are no problems. Offline, the same error can
+ * mean that the worker lacks a file.
+ */
 const leavePage = async ({ problems }: Visit, step: () => Promise<unknown>): Promise<void> => {
   const before = problems.length
   await step()
@@ -185,7 +188,7 @@ export const describeJourney = (site: () => Site) => describe("two people, one a
   it("read on offline, and get what they missed when they are back", async () => {
     const { page, problems } = theo
     await page.context().setOffline(true)
-    await leavePage(theo, () => page.reload())
+    await page.reload()
     await page.getByText("Offline. Showing what was loaded.").waitFor()
     await postWith(page, "When do we go?").waitFor()
     assert.strictEqual(await page.getByRole("alert").count(), 0)

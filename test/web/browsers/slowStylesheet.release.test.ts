@@ -21,10 +21,13 @@ const openProfile = async ({ goTo, run }) => {
     assert.isTrue(await run(`return Object.keys(document.querySelector("main")).some((key) => /^__react/.test(key))`))
   )
   await run(`
-    document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href: "${hangingPath}" }))
+    window.slow = Object.assign(document.createElement("link"), { rel: "stylesheet", href: "${hangingPath}" })
+    slow.onload = slow.onerror = () => slow.hasEnded = true
+    document.head.append(slow)
     document.querySelector("main a[href='/@lena']").click()`)
   await soon(async () => assert.isNotEmpty(await run(measured)))
-  await run(`document.querySelector("link[href='${hangingPath}']").remove()`)
+  assert.isFalse(await run(`return "hasEnded" in slow`), "the stylesheet has ended")
+  await run("slow.remove()")
   await soon(async () => assert.strictEqual(new Set(await run(measured)).size, posts.length))
 }
 

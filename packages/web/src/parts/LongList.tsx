@@ -40,8 +40,8 @@ const EndMarker = ({ onNear }: { readonly onNear: () => void }): ReactNode => {
 }
 
 /**
- * While a stylesheet loads, Safari gives new elements no box unless a script forces a layout. The list would measure its
- * items as empty, and never render those at its top again.
+ * Forces a layout when it mounts. Without one, Safari gives new elements no box while a stylesheet loads. virtua would
+ * store their height as 0, and never again render those at the top of the list.
  */
 const Item = ({ children, ref, style }: CustomItemComponentProps): ReactNode => {
   useLayoutEffect(() => void document.body.getBoundingClientRect(), [])
