@@ -3,13 +3,32 @@ import * as Durations from "@rookery/scripts/internal/testing/Durations"
 import { relative } from "node:path"
 import { BaseSequencer, type TestSpecification } from "vitest/node"
 
+/**
+ * A file that runs with several seeds counts as shorter each time. Otherwise its runs would start together, and two
+ * clusters of three cells leave each other too little CPU time for their deadlines.
+ */
+export const longestFirst = <A>(
+  files: ReadonlyArray<A>,
+  durations: Readonly<Record<string, number>>,
+  describe: (file: A) => { readonly path: string; readonly isIsolated: boolean }
+): Array<A> => {
+  const runs = new Map<string, number>()
+  const weighed = files.map((file) => {
+    const { isIsolated, path } = describe(file)
+    const run = (runs.get(path) ?? 0) + 1
+    runs.set(path, run)
+    // An isolated file between the others would end a worker that has loaded all modules.
+    return { file, rank: isIsolated ? 0 : 1, seconds: (durations[path] ?? 0) / run }
+  })
+  return weighed.sort((a, b) => a.rank - b.rank || b.seconds - a.seconds).map(({ file }) => file)
+}
+
 export class LongestFirst extends BaseSequencer {
   override async sort(files: Array<TestSpecification>): Promise<Array<TestSpecification>> {
     const { root } = this.ctx.config
-    const durations = Durations.read(root)
-    const secondsOf = ({ moduleId }: TestSpecification): number => durations[relative(root, moduleId)] ?? 0
-    // An isolated file between the others would end a worker that has loaded all modules.
-    const rankOf = ({ project }: TestSpecification): number => project.config.isolate ? 0 : 1
-    return (await super.sort(files)).sort((a, b) => rankOf(a) - rankOf(b) || secondsOf(b) - secondsOf(a))
+    return longestFirst(await super.sort(files), Durations.read(root), ({ moduleId, project }) => ({
+      path: relative(root, moduleId),
+      isIsolated: project.config.isolate
+    }))
   }
 }

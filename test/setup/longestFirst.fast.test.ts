@@ -1,0 +1,15 @@
+import { assert, it } from "@effect/vitest"
+import { longestFirst } from "./LongestFirst.ts"
+
+const durations = { cells: 270, a: 200, b: 150, c: 100, d: 50, shared: 300 }
+const order = (...paths: Array<string>) =>
+  longestFirst(paths, durations, (path) => ({ path, isIsolated: path !== "shared" }))
+
+it("starts with the longest isolated file", () =>
+  assert.deepStrictEqual(order("shared", "unknown", "b", "a"), ["a", "b", "unknown", "shared"]))
+
+it("keeps the runs of one file with different seeds apart", () =>
+  assert.deepStrictEqual(
+    order("cells", "cells", "cells", "a", "b", "c", "d"),
+    ["cells", "a", "b", "cells", "c", "cells", "d"]
+  ))
