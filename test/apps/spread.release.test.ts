@@ -132,6 +132,7 @@ const requests = Effect.fnUntraced(function*(site: Site) {
     "follow.created"
   ])
   yield* all[0]!.run(Webhooks.change(String(hook.id), { events: "follow.created,status.created" }, ""))
+  yield* everywhere("EXISTS (SELECT FROM webhooks WHERE 'status.created' = ANY (events))")
 
   // A deleted account stays deleted for signed tokens, and the server can create it again.
   yield* west!.ok("DELETE", `${Apps.accountsPath}/bob`, server)
@@ -166,7 +167,7 @@ const firstUses = Effect.fnUntraced(function*({ clients, sign, sizes }: Site) {
   assert.isAtMost(Math.max(...found) - Math.min(...found), 5 + crowd / 20, found.join())
 })
 
-const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, network, sizes }: Site, receiver) {
+const anImport = Effect.fnUntraced(function*({ all, as, clients, network, sizes }: Site, receiver) {
   const [east] = all
   const run = (lines: ReadonlyArray<object>) => importInto(east!, linesOf(lines))
   const ids = Array.from({ length: 9 }, (_, n) => `cook${n}`)
@@ -185,7 +186,6 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, net
     ...ids.flatMap((id) => [like(id, "step0"), like(id, "step8", { emoji: "🎉" })]),
     ...ids.map((follower) => ({ type: "feed_follow", follower, feed: "steps" }))
   ]
-  yield* everywhere("EXISTS (SELECT FROM webhooks WHERE 'status.created' = ANY (events))")
   const events = receiver.events().length
   const written = ({ follows, likes, people, posts }) => [people, follows, posts, likes].map((one) => one.written)
   assert.deepStrictEqual(written(yield* run(lines)), [9, 8, 9, 18])
@@ -222,7 +222,7 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, net
     }
   }
   assert.isEmpty(yield* client!.ok("GET", "/api/v1/notifications", as("cook0")))
-  assert.lengthOf(receiver.events(), events)
+  assert.deepStrictEqual(receiver.events().slice(events).map(({ type }) => type), [])
   for (const at of all) {
     const steps = yield* at.run(Stream.runCollect(checkCounters({ repair: false })))
     assert.deepStrictEqual(steps.flatMap(({ wrong }) => wrong), [], at.name)
