@@ -39,6 +39,19 @@ const start = Effect.gen(function*() {
 
 const textAt = (url: string) => Effect.promise(async () => (await fetch(url)).text())
 
+/** The change log drops the cached entries of a recent write once more. Waits for a read of it that begins from now on. */
+const changeLogIsRead = Effect.fnUntraced(function*(opsUrl: string) {
+  const lastRead = Effect.map(
+    textAt(`${opsUrl}/metrics`),
+    (text) => /^rookery_job_last_success_time_seconds\{name="change-log"\} (.+)$/m.exec(text)?.[1]
+  )
+  // The first read that ends may have begun earlier.
+  for (let reads = 0; reads < 2; reads++) {
+    const before = yield* lastRead
+    yield* Group.until(Effect.map(lastRead, (now) => now !== before))
+  }
+})
+
 it.live(
   "no acknowledged write is lost or doubled, and the cluster follows the new primary",
   () =>
@@ -49,6 +62,7 @@ it.live(
       const home = ask(`${api}/timelines/home`, bob!.token)
       yield* Visitors.write(bob!, `${api}/accounts/1/follow`)
       const first = yield* Visitors.post(ann!, front.url, "first")
+      yield* changeLogIsRead(front.opsUrl)
       yield* Group.until(Effect.map(home, ({ body }) => JSON.stringify(body).includes(first)))
 
       // The standby is unavailable. Somebody also cancels the waits, so that the rows become visible.
