@@ -39,7 +39,10 @@ const start = Effect.gen(function*() {
 
 const textAt = (url: string) => Effect.promise(async () => (await fetch(url)).text())
 
-/** The change log drops the cached entries of a recent write once more. Waits for a read of it that begins from now on. */
+/**
+ * The bus drops a write's cached entries at once, and the change log again up to a second later. Waits until a read of
+ * the log has begun and ended.
+ */
 const changeLogIsRead = Effect.fnUntraced(function*(opsUrl: string) {
   const lastRead = Effect.map(
     textAt(`${opsUrl}/metrics`),

@@ -28,8 +28,8 @@ const enter = async (input: Locator, text: string): Promise<void> => {
 const cutOff = /^error: Failed to load .* A ServiceWorker intercepted the request and encountered an unexpected error/
 
 /**
- * Runs a step that replaces the document. The requests that it cuts off are no problems. Offline, the same error can
- * mean that the worker lacks a file.
+ * Runs a step that replaces the document. The requests that it cuts off are no problems. Do not use it offline, where
+ * the same error can mean that the worker lacks a file.
  */
 const leavePage = async ({ problems }: Visit, step: () => Promise<unknown>): Promise<void> => {
   const before = problems.length
