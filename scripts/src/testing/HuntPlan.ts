@@ -8,7 +8,7 @@ export const FLAKY_FILES: ReadonlyArray<string> = [
   "test/datacenters/inProcess.test.ts",
   "test/datacenters/processes.release.test.ts",
   "test/faults/front.test.ts",
-  "test/web/browsers/webKit.release.test.ts"
+  "test/hot/large.release.test.ts"
 ]
 
 /** Each round has its own seed. In shorter ones, workers would mostly wait for the longest file. */
