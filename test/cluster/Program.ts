@@ -1,5 +1,5 @@
 /** Runs the real programs as child processes, as people and scripts start them. */
-import { Data, Effect, type Scope } from "effect"
+import { Data, Effect, Exit, type Scope } from "effect"
 import { type ChildProcess, spawn } from "node:child_process"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
@@ -75,11 +75,18 @@ export interface Place {
   readonly uid?: number | undefined
 }
 
-/** Starts any command. It is killed when the scope ends. */
+/** Characters of a program's output that a failed test prints. */
+const shownMax = 6_000
+
+/** Starts any command. It is killed when the scope ends. After a failure, its last output shows the server's side. */
 export const startCommand = (command: string, args: ReadonlyArray<string>, env: Environment, place: Place = {}) =>
   Effect.acquireRelease(
     Effect.sync(() => launch(command, args, env, place)),
-    ({ ended, kill }) => Effect.andThen(Effect.sync(() => kill("SIGKILL")), ended)
+    Effect.fnUntraced(function*({ ended, kill }, exit) {
+      kill("SIGKILL")
+      const { output } = yield* ended
+      if (Exit.isFailure(exit)) console.log(`The last output of ${args.join(" ")}:\n${output.slice(-shownMax)}`)
+    })
   )
 
 /** Runs a program until it ends. */
