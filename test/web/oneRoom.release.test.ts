@@ -145,9 +145,16 @@ const story = async (school: School): Promise<void> => {
   const headers = { authorization: `Bearer ${await appTokenOf(call)}` }
   const apply = async (username: string, invite_code = "") => {
     const body = new URLSearchParams({ username, email: emailOf(username), password, agreement: "1", invite_code })
-    return (await fetch(`${url}/api/v1/accounts`, { method: "POST", headers, body })).status
+    const answer = await fetch(`${url}/api/v1/accounts`, { method: "POST", headers, body })
+    return { status: answer.status, text: await answer.text() }
   }
-  await inClasses("signed up in apps", 200, async (n) => assert.strictEqual(await apply(`pupil${100 + n}`, code), 200))
+  const signUp = async (n: number) => {
+    const { status, text } = await apply(`pupil${100 + n}`, code)
+    assert.strictEqual(status, 200, `pupil${100 + n}: ${text}`)
+  }
+  // A front hashes one new password at a time, so more at once would only wait. Beside other tests a hash can take
+  // 1.5 s, and ten of them exceed a request's time limit.
+  await inClasses("signed up in apps", 200, signUp, 3)
 
   const tokens = await inClasses("logged in", 300, (n) => repeat(school, loggingIn, `pupil${n}`, n % 10 === 0))
 
@@ -161,7 +168,7 @@ const story = async (school: School): Promise<void> => {
   console.log(`guesses until the refusal: ${guesses.length - 1}`)
   assert.isAtMost(guesses.length - 1, 50)
   const strangers: Array<number> = []
-  for (const n of range(6)) strangers.push(await apply(`stranger${n}`))
+  for (const n of range(6)) strangers.push((await apply(`stranger${n}`)).status)
   assert.deepStrictEqual(strangers, [200, 200, 200, 200, 200, 429])
 
   const homework = new Blob(["%PDF-1.4\n", Buffer.alloc(25_000_000, "x"), "\n%%EOF\n"])
