@@ -5,23 +5,43 @@ import * as OtherDatacenters from "@rookery/front/internal/OtherDatacenters"
 import * as GraphJob from "@rookery/graph/internal/jobs/GraphJob"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { sweep } from "@rookery/store/internal/db/Sweep"
+import { StoreError } from "@rookery/store/internal/StoreError"
 import * as NoSnapshots from "@rookery/testkit/internal/NoSnapshots"
 import { smtpSink } from "@rookery/testkit/internal/servers/SmtpSink"
 import * as TestCluster from "@rookery/testkit/internal/TestCluster"
-import { Effect, Layer } from "effect"
+import { Cause, Effect, Layer } from "effect"
 import * as Fronts from "../datacenters/inProcess/Fronts.ts"
 
 const hour = 3_600_000
 const trends = { searchIndexMillis: hour, trendsMillis: hour, trendsHalfLifeMillis: hour, trendsAccountsMin: 2 }
 
+/**
+ * With a plan for each statement of its triggers, a slice of 1,000 rows takes up to 2 s on an idle machine, and a busy
+ * one can exceed the time limits. These tests judge rows and not time. So a request may take longer, and a job gets
+ * further rounds after an operation's timeout, as it would on a real server.
+ */
+const requestMillisMax = 120_000
+const repeatsMax = 2
+
+const isTimeout = (error: unknown): boolean => error instanceof StoreError && Cause.isTimeoutError(error.cause)
+
+const repeatAfterTimeouts = Layer.succeed(Jobs.AroundRounds, (name, round) =>
+  round.pipe(
+    Effect.tapError((error) => isTimeout(error) ? Effect.logWarning(`${name} timed out`, error) : Effect.void),
+    Effect.retry({ while: isTimeout, times: repeatsMax })
+  ))
+
 export const start = Effect.fnUntraced(function*(databaseUrl: string) {
-  const settings = yield* Fronts.settingsOf({
+  const usual = yield* Fronts.settingsOf({
     PUBLIC_URL: "http://localhost:8080",
     SMTP_URL: (yield* smtpSink).url,
     SMTP_FROM: "no-reply@rookery.example"
   })
-  const services = yield* Layer.build(
-    Layer.provideMerge(SearchAndTrends.layer(trends), TestCluster.layer({ databaseUrl, snapshots: NoSnapshots.layer }))
+  const settings = { ...usual, limits: { ...usual.limits, requestMillisMax } }
+  const services = yield* SearchAndTrends.layer(trends).pipe(
+    Layer.provideMerge(TestCluster.layer({ databaseUrl, snapshots: NoSnapshots.layer })),
+    Layer.provideMerge(repeatAfterTimeouts),
+    Layer.build
   )
   const { port } = yield* Effect.gen(function*() {
     yield* GraphJob.start({ runAt: "off", followsMax: 1_000_000 })
