@@ -121,7 +121,7 @@ const shifted = (clock: Clock.Clock, millis: number): Clock.Clock =>
     currentTimeNanos: Effect.map(clock.currentTimeNanos, (now) => now + BigInt(millis) * 1_000_000n)
   })
 
-const patience = { attemptMillis: 10_000, patienceMillis: 30_000 }
+export const patience = { attemptMillis: 10_000, patienceMillis: 30_000 }
 
 /** Short intervals, so that tests do not wait long. */
 const gossipSettings = {

@@ -11,12 +11,12 @@ import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import * as Oracle from "@rookery/testkit/internal/Oracle"
 import type { Seeded } from "@rookery/testkit/internal/Seeded"
-import { Effect } from "effect"
+import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { newest, withQuote } from "../../oracle/Perform.ts"
 import type { Operation } from "../../oracle/Plan.ts"
 import { violated } from "../../oracle/Scenario.ts"
-import type { Datacenter, Deployment } from "./Deployment.ts"
+import { type Datacenter, type Deployment, patience } from "./Deployment.ts"
 
 export interface Person {
   readonly id: AccountId
@@ -95,13 +95,17 @@ export const addCell = Effect.fnUntraced(function*({ deployment, oracle, people 
 
 type Of<Tag extends Operation["_tag"]> = Extract<Operation, { readonly _tag: Tag }>
 
+/** `keep` fails with 503 after 5 s. It is repeated for as long as the client repeats its other calls. */
+const whileUnavailable = Schedule.upTo(Schedule.spaced("100 millis"), { duration: patience.patienceMillis })
+
 /**
  * True if all posts have arrived in the person's datacenter and are not deleted there. A sparse one first stores those
  * that it can read, as fronts do before a write.
  */
 const areHere = Effect.fnUntraced(function*(datacenter: Datacenter, ids: ReadonlyArray<PostId>) {
   const { load, owners } = datacenter.running()!.client
-  for (const { id, repostOf } of yield* load(ids)) yield* Effect.forEach([id, repostOf ?? []].flat(), owners.keep)
+  const keep = (id: PostId) => Effect.retry(owners.keep(id), whileUnavailable)
+  for (const { id, repostOf } of yield* load(ids)) yield* Effect.forEach([id, repostOf ?? []].flat(), keep)
   return (yield* datacenter.run(Effect.flatMap(PostStore, (posts) => posts.byIds(ids)))).length === ids.length
 })
 
