@@ -53,13 +53,24 @@ const finder = `const [selector, text] = arguments
   found.scrollIntoView({ block: "center" })
   return found`
 
+/** Runs in the page. React marks the elements that it manages. `isLeft` marks the previous page. */
+const hasApp = `return !window.isLeft &&
+  Object.keys(document.querySelector("main")).some((key) => key.startsWith("__react"))`
+
 const pageOf = (session: string) => {
   const run = (script: string, ...args: Array<string>) => call(`${session}/execute/sync`, { script, args })
   const find = async (selector: string, text: string) =>
     `${session}/element/${Object.values(await run(finder, selector, text)).join()}`
+  const goTo = (url: string) => call(`${session}/url`, { url })
   return {
     run,
-    goTo: (url: string) => call(`${session}/url`, { url }),
+    goTo,
+    /** Waits until the app has taken over from the server's page. */
+    openApp: async (url: string) => {
+      await run("window.isLeft = true")
+      await goTo(url)
+      await soon(async () => assert(await run(hasApp), `the app has not started at ${url}`))
+    },
     back: () => call(`${session}/back`, {}),
     sees: (selector: string, text = "") => soon(() => find(selector, text)),
     click: (selector: string, text = "") => soon(async () => call(`${await find(selector, text)}/click`, {})),

@@ -11,15 +11,12 @@ const site = useSite({ browser: Effect.void })
 const measured = `return [...document.querySelectorAll("main [style*='contain: layout']")]
   .filter(({ style }) => style.visibility !== "hidden").map(({ style }) => parseFloat(style.top))`
 
-const openProfile = async ({ goTo, run }) => {
+const openProfile = async ({ openApp, run }) => {
   const network = await startBadNetwork(site().url)
   onTestFinished(network.close)
   const posts = await callAs(site(), "lena", "GET", `accounts/${site().seeded.people.get("lena")!.id}/statuses`)
   assert.lengthOf(posts, 3)
-  await goTo(`${network.url}/@lena/${posts.at(-1).id}`)
-  await soon(async () =>
-    assert.isTrue(await run(`return Object.keys(document.querySelector("main")).some((key) => /^__react/.test(key))`))
-  )
+  await openApp(`${network.url}/@lena/${posts.at(-1).id}`)
   await run(`
     window.slow = Object.assign(document.createElement("link"), { rel: "stylesheet", href: "${hangingPath}" })
     slow.onload = slow.onerror = () => slow.hasEnded = true

@@ -14,18 +14,11 @@ const noteErrors = `sessionStorage.wasOld = !Map.groupBy
     addEventListener(name, (event) => sessionStorage.errors = (sessionStorage.errors ?? "") + (event.error ?? event.reason ?? ""))
   }`
 
-const journey = async ({ back, click, goTo, run, sees, type }) => {
+const journey = async ({ back, click, openApp, run, sees, type }) => {
   const network = await startBadNetwork(site().url, imitation + noteErrors)
   onTestFinished(network.close)
   const until = (expression) => soon(async () => assert.isTrue(await run(`return ${expression}`), expression))
-  /** Waits until the app has taken over from the server's page. */
-  const open = async (path) => {
-    await run("window.isLeft = true")
-    await goTo(network.url + path)
-    await until(
-      `!window.isLeft && Object.keys(document.querySelector("main")).some((key) => key.startsWith("__react"))`
-    )
-  }
+  const open = (path) => openApp(network.url + path)
   const asLena = (...request) => callAs(site(), "lena", ...request)
   const send = async (text) => {
     await type("Text of the post", text)
