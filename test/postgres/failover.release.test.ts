@@ -51,6 +51,7 @@ const changeLogIsRead = Effect.fnUntraced(function*(opsUrl: string) {
   // The first read that ends may have begun earlier.
   for (let reads = 0; reads < 2; reads++) {
     const before = yield* lastRead
+    assert.isDefined(before, "the metric of the change log's last read")
     yield* Group.until(Effect.map(lastRead, (now) => now !== before))
   }
 })

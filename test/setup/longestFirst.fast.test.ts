@@ -13,3 +13,11 @@ it("keeps the runs of one file with different seeds apart", () =>
     order("cells", "cells", "cells", "a", "b", "c", "d"),
     ["cells", "a", "b", "cells", "c", "cells", "d"]
   ))
+
+it("keeps a run in a shared process behind the isolated runs of the same file", () => {
+  const runs = [
+    { path: "cells", isIsolated: false },
+    ...["cells", "cells", "d"].map((path) => ({ path, isIsolated: true }))
+  ]
+  assert.deepStrictEqual(longestFirst(runs, durations, (run) => run), [runs[1], runs[2], runs[3], runs[0]])
+})
