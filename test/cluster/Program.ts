@@ -75,17 +75,19 @@ export interface Place {
   readonly uid?: number | undefined
 }
 
-/** Characters of a program's output that a failed test prints. */
+/** Characters of a program's output that are printed after a failure. */
 const shownMax = 6_000
 
-/** Starts any command. It is killed when the scope ends. After a failure, its last output shows the server's side. */
+/** Starts any command. It is killed when the scope ends. If the scope fails, its last output is printed. */
 export const startCommand = (command: string, args: ReadonlyArray<string>, env: Environment, place: Place = {}) =>
   Effect.acquireRelease(
     Effect.sync(() => launch(command, args, env, place)),
     Effect.fnUntraced(function*({ ended, kill }, exit) {
       kill("SIGKILL")
       const { output } = yield* ended
-      if (Exit.isFailure(exit)) console.log(`The last output of ${args.join(" ")}:\n${output.slice(-shownMax)}`)
+      if (Exit.isFailure(exit)) {
+        console.log(`The last output of ${[command, ...args].join(" ")}:\n${output.slice(-shownMax)}`)
+      }
     })
   )
 

@@ -17,8 +17,8 @@ const trends = { searchIndexMillis: hour, trendsMillis: hour, trendsHalfLifeMill
 
 /**
  * With a plan for each statement of its triggers, a slice of 1,000 rows takes up to 2 s on an idle machine, and a busy
- * one can exceed the time limits. These tests judge rows and not time. So a request may take longer, and a job gets
- * further rounds after an operation's timeout, as it would on a real server.
+ * one can exceed the time limits. The hot and the aged tests judge rows and not time. So a request may take longer,
+ * and a job gets further rounds after an operation's timeout, as it would on a real server.
  */
 const requestMillisMax = 120_000
 const repeatsMax = 2

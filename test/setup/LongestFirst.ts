@@ -4,8 +4,8 @@ import { relative } from "node:path"
 import { BaseSequencer, type TestSpecification } from "vitest/node"
 
 /**
- * A file that runs with several seeds counts as shorter each time. Otherwise its runs would start together, and two
- * clusters of three cells leave each other too little CPU time for their deadlines.
+ * A file that runs with several seeds counts as shorter each time. Otherwise its runs would start together, and several
+ * clusters of three cells slow each other down so much that requests come near their time limits.
  */
 export const longestFirst = <A>(
   files: ReadonlyArray<A>,

@@ -95,7 +95,7 @@ export const addCell = Effect.fnUntraced(function*({ deployment, oracle, people 
 
 type Of<Tag extends Operation["_tag"]> = Extract<Operation, { readonly _tag: Tag }>
 
-/** `keep` fails with 503 after 5 s. It is repeated for as long as the client repeats its other calls. */
+/** `keep` fails with 503, such as after 5 s. It is repeated for as long as the client repeats its other calls. */
 const whileUnavailable = Schedule.upTo(Schedule.spaced("100 millis"), { duration: patience.patienceMillis })
 
 /**
