@@ -7,8 +7,7 @@ export const FLAKY_FILES: ReadonlyArray<string> = [
   "test/datacenters/everyRoute/everyRoute.test.ts",
   "test/datacenters/inProcess.test.ts",
   "test/datacenters/processes.release.test.ts",
-  "test/faults/front.test.ts",
-  "test/hot/large.release.test.ts"
+  "test/faults/front.test.ts"
 ]
 
 /** Each round has its own seed. In shorter ones, workers would mostly wait for the longest file. */
