@@ -84,8 +84,12 @@ const staysOutside = Effect.fnUntraced(function*(outsider: Person, owner: Person
 })
 
 /** Both post to a private group of `owner`, and read it. Somebody in the datacenter of `member` finds nothing of it. */
-const shareGroup = Effect.fnUntraced(function*(owner: Person, member: Person) {
+const shareGroup = Effect.fnUntraced(function*(owner: Person, member: Person, membersVersion?: Release["version"]) {
   const group = yield* PrivateGroups.make(owner, `class_of_${owner.name}`, member)
+  // Releases up to 0.8 take a new group for a person until their poll brings its row.
+  if (membersVersion !== undefined && isAtLeast("0.8", membersVersion)) {
+    yield* soon("the group's row", at(member).api(`/../x/groups/${group.id}`))
+  }
   yield* PrivateGroups.join(group, member)
   const outsider = yield* signUp(member.frontsUrl, `near_${member.name}`)
   const posts = yield* PrivateGroups.staysPrivate(group, [owner, member], outsider)
@@ -123,7 +127,7 @@ export const describeMixed = (releases: ReadonlyArray<Release>): void =>
         yield* Effect.all([follows(ann, bob), follows(bob, ann)], { concurrency: 2 })
         yield* readsLongTexts(bob, ann)
         yield* isAtLeast(version, "0.4")
-          ? Effect.all([shareGroup(ann, bob), shareGroup(bob, ann)], { concurrency: 2 })
+          ? Effect.all([shareGroup(ann, bob, version), shareGroup(bob, ann)], { concurrency: 2 })
           : staysOutside(bob, ann)
         const site = yield* QuotesAndLinks.site
         if (version === "0.2") {

@@ -12,6 +12,7 @@ import type { ShardingConfig } from "effect/cluster"
 import * as FeedSender from "../changeFeed/FeedSender.ts"
 import * as DiscoveryAnswers from "../discovery/DiscoveryAnswers.ts"
 import * as RemainsElsewhere from "../erasure/RemainsElsewhere.ts"
+import * as GroupRowsFirst from "../groups/GroupRowsFirst.ts"
 import { encodeWants, wantsMax } from "../messages/PostContentCodec.ts"
 import * as Moves from "../moves/Moves.ts"
 import * as OwnChanges from "../owner/OwnChanges.ts"
@@ -65,8 +66,9 @@ const throughFetchers = Effect.map(
 )
 
 /** Starts the loops for as long as the scope is open. Returns the layer of the actors that belong to them. */
-const start = (runner: ReplicationRunner, context: GossipContext, due: Latch.Latch) =>
+const start = (runner: ReplicationRunner, given: GossipContext, due: Latch.Latch) =>
   Effect.gen(function*() {
+    const context = yield* GroupRowsFirst.addTo(given)
     const { publicTimelines, wake } = runner
     yield* context.gossip.enable
     yield* Expiry.start(context)

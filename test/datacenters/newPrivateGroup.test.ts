@@ -1,0 +1,85 @@
+/** Holds that a datacenter does not take a new private group for a person while the copy of its tables is behind. */
+import { assert, inject, it } from "@effect/vitest"
+import { LinkDown, Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
+import * as TableRequests from "@rookery/datacenters/internal/messages/requests/TableRequests"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { Effect, Layer, References } from "effect"
+import * as PrivateGroups from "../releases/PrivateGroups.ts"
+import * as Deployment from "./inProcess/Deployment.ts"
+import * as Fronts from "./inProcess/Fronts.ts"
+import * as Network from "./inProcess/Network.ts"
+import { query } from "./inProcess/People.ts"
+import { at, signUp, soon, until } from "./People.ts"
+
+/** Links on which requests for table rows fail while `isBroken` says so. */
+const breakable = (isBroken) => (names) => {
+  const network = Network.inMemory(names)
+  const wrapped = Effect.map(Links, (links) => ({
+    ...links,
+    ask: (datacenter, kind, ...rest) =>
+      Effect.suspend(() =>
+        isBroken() && kind === TableRequests.changes.name
+          ? Effect.fail(new LinkDown({ datacenter, reason: "timeout" }))
+          : links.ask(datacenter, kind, ...rest)
+      )
+  }))
+  return Effect.succeed({ ...network, links: (own) => Layer.provide(Layer.effect(Links, wrapped), network.links(own)) })
+}
+
+it.live("the first post of a member in another datacenter stays in a new private group", () => {
+  let [isPolling, skippedPolls, isBroken] = [true, 0, false]
+  const aroundRounds = (name, round) =>
+    name === "replicated-tables:east"
+      ? Effect.suspend(() => isPolling ? round : Effect.sync(() => void skippedPolls++))
+      : round
+  return Effect.gen(function*() {
+    const { all } = yield* Deployment.make({
+      postgresUrl: inject("postgresUrl"),
+      seed: 1,
+      datacenters: 2,
+      network: breakable(() => isBroken)
+    })
+    const [east, west] = all
+    const [eastUrl, westUrl] = yield* Effect.forEach(all, (one) => Fronts.serve(one))
+    const teacher = yield* soon("the teacher signs up", signUp(eastUrl, "teacher"))
+    const pupil = yield* soon("the pupil signs up", signUp(westUrl, "pupil"))
+    const outsider = yield* soon("the outsider signs up", signUp(westUrl, "outsider"))
+    for (const one of all) {
+      const levels = query(one, "SELECT FROM gossip_datacenters WHERE answers_reads")
+      yield* until("the other's level", levels, (rows) => rows.length > 0)
+    }
+    isPolling = false
+    yield* until("the pause of the poll", Effect.sync(() => skippedPolls), (count) => count > 0)
+
+    // Open to all, since an invitation would need the poll.
+    const makeGroup = (username) =>
+      at(teacher).api("/../x/groups", { body: { username, visibility: "private", joining: "open" } })
+    const staysInside = Effect.fnUntraced(function*(group, name) {
+      yield* PrivateGroups.join(group, pupil)
+      const post = yield* at(pupil).post(`@${name} homework`, { visibility: "public" })
+      assert.strictEqual((yield* at(outsider).status(post.id)).status, 404, name)
+      assert.strictEqual(post.group.id, group.id)
+    })
+
+    yield* staysInside(yield* makeGroup("by_gossip"), "by_gossip")
+
+    // The east cannot send its changes, so repair brings the account.
+    east.linkFaults.away = true
+    const repaired = yield* makeGroup("by_repair")
+    const account = (name) => query(west, `SELECT FROM accounts WHERE username_key = '${name}'`)
+    yield* until("the repair", account("by_repair"), (rows) => rows.length > 0)
+    assert.lengthOf(yield* query(west, `SELECT FROM groups WHERE account = ${repaired.id}`), 1)
+    east.linkFaults.away = false
+    yield* staysInside(repaired, "by_repair")
+
+    // A copy that fails holds up no change.
+    isBroken = true
+    yield* makeGroup("without_copy")
+    yield* until("the account", account("without_copy"), (rows) => rows.length > 0)
+    assert.deepStrictEqual(yield* query(west, "SELECT reason FROM gossip_refused"), [])
+  }).pipe(
+    Effect.scoped,
+    Effect.provideService(Jobs.AroundRounds, aroundRounds),
+    Effect.provideService(References.MinimumLogLevel, "Error")
+  )
+}, 120_000)
