@@ -1,6 +1,6 @@
 /** Holds that a datacenter does not take a new private group for a person while the copy of its tables is behind. */
 import { assert, inject, it } from "@effect/vitest"
-import { LinkDown, Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
+import { Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
 import * as TableRequests from "@rookery/datacenters/internal/messages/requests/TableRequests"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { Effect, Layer, References } from "effect"
@@ -11,23 +11,24 @@ import * as Network from "./inProcess/Network.ts"
 import { query } from "./inProcess/People.ts"
 import { at, signUp, soon, until } from "./People.ts"
 
-/** Links on which requests for table rows fail while `isBroken` says so. */
-const breakable = (isBroken) => (names) => {
+/** Links on which `intercept` may answer a request, by its kind and the asker. */
+const intercepted = (intercept) => (names) => {
   const network = Network.inMemory(names)
-  const wrapped = Effect.map(Links, (links) => ({
-    ...links,
-    ask: (datacenter, kind, ...rest) =>
-      Effect.suspend(() =>
-        isBroken() && kind === TableRequests.changes.name
-          ? Effect.fail(new LinkDown({ datacenter, reason: "timeout" }))
-          : links.ask(datacenter, kind, ...rest)
-      )
-  }))
-  return Effect.succeed({ ...network, links: (own) => Layer.provide(Layer.effect(Links, wrapped), network.links(own)) })
+  const wrapped = (own) =>
+    Effect.map(Links, (links) => ({
+      ...links,
+      ask: (to, kind, ...rest) => Effect.suspend(() => intercept(kind, own) ?? links.ask(to, kind, ...rest))
+    }))
+  const links = (own) => Layer.provide(Layer.effect(Links, wrapped(own)), network.links(own))
+  return Effect.succeed({ ...network, links })
 }
 
 it.live("the first post of a member in another datacenter stays in a new private group", () => {
-  let [isPolling, skippedPolls, isBroken] = [true, 0, false]
+  let [isPolling, skippedPolls, isHanging, hungCopies] = [true, 0, false, 0]
+  const hang = (kind, asker) =>
+    isHanging && asker === "west" && kind === TableRequests.changes.name
+      ? Effect.andThen(Effect.sync(() => hungCopies++), Effect.never)
+      : undefined
   const aroundRounds = (name, round) =>
     name === "replicated-tables:east"
       ? Effect.suspend(() => isPolling ? round : Effect.sync(() => void skippedPolls++))
@@ -37,7 +38,7 @@ it.live("the first post of a member in another datacenter stays in a new private
       postgresUrl: inject("postgresUrl"),
       seed: 1,
       datacenters: 2,
-      network: breakable(() => isBroken)
+      network: intercepted(hang)
     })
     const [east, west] = all
     const [eastUrl, westUrl] = yield* Effect.forEach(all, (one) => Fronts.serve(one))
@@ -66,17 +67,29 @@ it.live("the first post of a member in another datacenter stays in a new private
     // The east cannot send its changes, so repair brings the account.
     east.linkFaults.away = true
     const repaired = yield* makeGroup("by_repair")
+    const unsent = yield* query(
+      east,
+      `SELECT DISTINCT payload #> '{settings,hideCollections}' AS hides FROM gossip_outbox
+      WHERE payload ->> 'username' = 'by_repair'`
+    )
+    assert.deepStrictEqual(unsent, [{ hides: true }], "every version of the account leads to the copy")
     const account = (name) => query(west, `SELECT FROM accounts WHERE username_key = '${name}'`)
     yield* until("the repair", account("by_repair"), (rows) => rows.length > 0)
     assert.lengthOf(yield* query(west, `SELECT FROM groups WHERE account = ${repaired.id}`), 1)
     east.linkFaults.away = false
     yield* staysInside(repaired, "by_repair")
 
-    // A copy that fails holds up no change.
-    isBroken = true
-    yield* makeGroup("without_copy")
-    yield* until("the account", account("without_copy"), (rows) => rows.length > 0)
-    assert.deepStrictEqual(yield* query(west, "SELECT reason FROM gossip_refused"), [])
+    // A copy that hangs delays the east's changes once, and not for each account.
+    isHanging = true
+    const hungCopiesAfter = Effect.fnUntraced(function*(name) {
+      yield* makeGroup(name)
+      yield* until("the account", account(name), (rows) => rows.length > 0)
+      return hungCopies
+    })
+    const first = yield* hungCopiesAfter("hanging")
+    assert.isAbove(first, 0)
+    assert.strictEqual(yield* hungCopiesAfter("soon_after"), first)
+    assert.lengthOf(yield* query(west, "SELECT FROM groups"), 2)
   }).pipe(
     Effect.scoped,
     Effect.provideService(Jobs.AroundRounds, aroundRounds),

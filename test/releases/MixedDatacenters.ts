@@ -87,9 +87,8 @@ const staysOutside = Effect.fnUntraced(function*(outsider: Person, owner: Person
 const shareGroup = Effect.fnUntraced(function*(owner: Person, member: Person, membersVersion?: Release["version"]) {
   const group = yield* PrivateGroups.make(owner, `class_of_${owner.name}`, member)
   // Releases up to 0.8 take a new group for a person until their poll brings its row.
-  if (membersVersion !== undefined && isAtLeast("0.8", membersVersion)) {
-    yield* soon("the group's row", at(member).api(`/../x/groups/${group.id}`))
-  }
+  const isUpTo08 = membersVersion !== undefined && isAtLeast("0.8", membersVersion)
+  if (isUpTo08) yield* soon("the group's row", at(member).api(`/../x/groups/${group.id}`))
   yield* PrivateGroups.join(group, member)
   const outsider = yield* signUp(member.frontsUrl, `near_${member.name}`)
   const posts = yield* PrivateGroups.staysPrivate(group, [owner, member], outsider)

@@ -9,34 +9,40 @@ import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import * as TableReplication from "../tables/TableReplication.ts"
 import { nameOf } from "../Topology.ts"
 
-/** The longest that the origin's changes wait for the copy. They include deletions and blocks. */
+/** The time limit of a copy. Deletions and blocks wait behind it, and links send a message again after 5 s. */
 const copyMillisMax = 3_000
+
+/** The pause after a failed copy, so that a backlog does not wait again for each of its transactions. */
+const pauseMillis = 30_000
 
 /** A profile does not say whether it is a group's. All private groups hide their followers, and few people do. */
 const mayBePrivateGroup = (change: ReplicatedChange): boolean =>
   change._tag === "Account" && change.settings?.hideCollections === true
 
-const copyGroups = (context: GossipContext, origin: number): Effect.Effect<void, never, SqlClient.SqlClient> =>
-  TableReplication.catchUp(context, origin, (table) => table === "groups").pipe(
-    Effect.timeout(copyMillisMax),
-    Effect.flatMap((hasAnswered) => hasAnswered ? Effect.void : Effect.fail("no answer")),
-    Effect.catch((error) =>
-      Effect.annotateLogs(
-        Effect.logWarning("the groups of another datacenter could not be copied before its accounts", error),
-        "datacenter",
-        nameOf(context, origin)
-      )
+const makeCopy = (context: GossipContext, sql: SqlClient.SqlClient): (origin: number) => Effect.Effect<void> => {
+  const pausedUntil = new Map<number, number>()
+  return Effect.fnUntraced(function*(origin) {
+    if (performance.now() < (pausedUntil.get(origin) ?? 0)) return
+    yield* TableReplication.catchUp(context, origin, (table) => table === "groups").pipe(
+      Effect.provideService(SqlClient.SqlClient, sql),
+      Effect.timeout(copyMillisMax),
+      Effect.flatMap((hasAnswered) => hasAnswered ? Effect.void : Effect.fail("no answer")),
+      Effect.catch((error) => {
+        pausedUntil.set(origin, performance.now() + pauseMillis)
+        return Effect.logWarning("the groups of another datacenter could not be copied before its accounts", error)
+      }),
+      Effect.annotateLogs("datacenter", nameOf(context, origin))
     )
-  )
+  })
+}
 
-/** Returns the context with an `apply` that does so, for gossip and repair alike. */
+/** Returns the context with an `apply` that copies first, for gossip and repair alike. */
 export const addTo = (context: GossipContext): Effect.Effect<GossipContext, never, SqlClient.SqlClient> =>
   Effect.map(SqlClient.SqlClient, (sql) => {
+    const copy = makeCopy(context, sql)
     const apply: GossipContext["gossip"]["apply"] = (origin, changes, ...rest) => {
       const applying = context.gossip.apply(origin, changes, ...rest)
-      return changes.some(mayBePrivateGroup)
-        ? Effect.andThen(Effect.provideService(copyGroups(context, origin), SqlClient.SqlClient, sql), applying)
-        : applying
+      return changes.some(mayBePrivateGroup) ? Effect.andThen(copy(origin), applying) : applying
     }
     return { ...context, gossip: { ...context.gossip, apply } }
   })

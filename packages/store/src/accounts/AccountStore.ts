@@ -73,12 +73,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     return sql`
       WITH made AS (
         INSERT INTO accounts (id, shard, username, username_key, email, password_hash, admin, locked, disabled_at,
-          display_name, custom)
+          display_name, custom, hide_collections)
         VALUES (${account.id}, ${account.shard}, ${storable(account.username)}, ${usernameKey(account.username)},
           ${
             email === null ? null : EmailSpellings.storedFormOf(storable(email))
           }, ${account.passwordHash}, ${account.admin}, ${account.locked === true},
-          CASE WHEN ${isPending} THEN now() END, ${storable(account.displayName ?? "")}, ${account.custom ?? null})
+          CASE WHEN ${isPending} THEN now() END, ${storable(account.displayName ?? "")}, ${account.custom ?? null},
+          ${account.group?.visibility === "private"})
         RETURNING id, no, username, email
       ), author AS (INSERT INTO authors (account, no, disabled) SELECT id, no, ${isPending} FROM made)${signedUp}${linked}
       INSERT INTO readers (account) SELECT id FROM made`

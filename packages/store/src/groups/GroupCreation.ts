@@ -37,7 +37,10 @@ const addOwner = (sql: SqlClient.SqlClient, id: AccountId, owner: AccountId) =>
       ), owned AS (INSERT INTO group_roles VALUES (${id}, ${owner}, 'owner')), ${edgeChange(sql, true, 0)}`
   )
 
-/** `insertAccount` writes the account `id`. It comes second, so that its triggers do not take it for a person. */
+/**
+ * `insertAccount` writes the account `id`. It comes second, so that its triggers do not take it for a person. It must
+ * set `hide_collections` for a private group, since other datacenters look for that in the first version they get.
+ */
 export const create = (
   sql: SqlClient.SqlClient,
   id: AccountId,
@@ -51,9 +54,7 @@ export const create = (
       VALUES (${id}, ${isPrivate}, ${group.joining}, ${group.posting ?? "members"}, ${storable(group.rules)})`
     yield* insertAccount
     yield* sql`
-      UPDATE accounts SET note = ${
-        storable(group.note)
-      }, discoverable = ${group.discoverable}, hide_collections = ${isPrivate}
+      UPDATE accounts SET note = ${storable(group.note)}, discoverable = ${group.discoverable}
       WHERE id = ${id}`
     yield* silence(sql, id)
     yield* addOwner(sql, id, group.owner)
