@@ -1,6 +1,6 @@
 /** Holds that a datacenter does not take a new private group for a person while the copy of its tables is behind. */
 import { assert, inject, it } from "@effect/vitest"
-import { Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
+import { LinkDown, Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
 import * as TableRequests from "@rookery/datacenters/internal/messages/requests/TableRequests"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { Effect, Layer, References } from "effect"
@@ -24,10 +24,11 @@ const intercepted = (intercept) => (names) => {
 }
 
 it.live("the first post of a member in another datacenter stays in a new private group", () => {
-  let [isPolling, skippedPolls, isHanging, hungCopies] = [true, 0, false, 0]
-  const hang = (kind, asker) =>
-    isHanging && asker === "west" && kind === TableRequests.changes.name
-      ? Effect.andThen(Effect.sync(() => hungCopies++), Effect.never)
+  let [isPolling, skippedPolls, failedCopies] = [true, 0, 0]
+  let fault
+  const failCopies = (kind, asker) =>
+    fault !== undefined && asker === "west" && kind === TableRequests.positions.name
+      ? Effect.andThen(Effect.sync(() => failedCopies++), fault)
       : undefined
   const aroundRounds = (name, round) =>
     name === "replicated-tables:east"
@@ -38,7 +39,7 @@ it.live("the first post of a member in another datacenter stays in a new private
       postgresUrl: inject("postgresUrl"),
       seed: 1,
       datacenters: 2,
-      network: intercepted(hang)
+      network: intercepted(failCopies)
     })
     const [east, west] = all
     const [eastUrl, westUrl] = yield* Effect.forEach(all, (one) => Fronts.serve(one))
@@ -79,20 +80,22 @@ it.live("the first post of a member in another datacenter stays in a new private
     east.linkFaults.away = false
     yield* staysInside(repaired, "by_repair")
 
-    // A copy that hangs delays the east's changes once, and not for each account.
-    isHanging = true
-    const hungCopiesAfter = Effect.fnUntraced(function*(name) {
+    const failedCopiesFor = Effect.fnUntraced(function*(name) {
+      const before = failedCopies
       yield* makeGroup(name)
       yield* until("the account", account(name), (rows) => rows.length > 0)
-      return hungCopies
+      return failedCopies - before
     })
-    const first = yield* hungCopiesAfter("hanging")
-    assert.isAbove(first, 0)
-    assert.strictEqual(yield* hungCopiesAfter("soon_after"), first)
+    // A copy that fails at once is tried again for the next account. One that hangs delays the east's changes once.
+    fault = Effect.fail(new LinkDown({ datacenter: "east", reason: "nobody" }))
+    assert.isAbove(yield* failedCopiesFor("refused"), 0)
+    fault = Effect.never
+    assert.isAbove(yield* failedCopiesFor("hanging"), 0)
+    assert.strictEqual(yield* failedCopiesFor("soon_after"), 0)
     assert.lengthOf(yield* query(west, "SELECT FROM groups"), 2)
   }).pipe(
     Effect.scoped,
     Effect.provideService(Jobs.AroundRounds, aroundRounds),
-    Effect.provideService(References.MinimumLogLevel, "Error")
+    Effect.provideService(References.MinimumLogLevel, "Warn")
   )
 }, 120_000)

@@ -12,7 +12,8 @@ import { nameOf } from "../Topology.ts"
 /** The time limit of a copy. Deletions and blocks wait behind it, and links send a message again after 5 s. */
 const copyMillisMax = 3_000
 
-/** The pause after a failed copy, so that a backlog does not wait again for each of its transactions. */
+/** A copy that fails after this long pauses further ones, so that a backlog does not wait in each transaction. */
+const slowMillis = 1_000
 const pauseMillis = 30_000
 
 /** A profile does not say whether it is a group's. All private groups hide their followers, and few people do. */
@@ -22,13 +23,15 @@ const mayBePrivateGroup = (change: ReplicatedChange): boolean =>
 const makeCopy = (context: GossipContext, sql: SqlClient.SqlClient): (origin: number) => Effect.Effect<void> => {
   const pausedUntil = new Map<number, number>()
   return Effect.fnUntraced(function*(origin) {
-    if (performance.now() < (pausedUntil.get(origin) ?? 0)) return
+    const startedAt = performance.now()
+    if (startedAt < (pausedUntil.get(origin) ?? 0)) return
     yield* TableReplication.catchUp(context, origin, (table) => table === "groups").pipe(
       Effect.provideService(SqlClient.SqlClient, sql),
       Effect.timeout(copyMillisMax),
       Effect.flatMap((hasAnswered) => hasAnswered ? Effect.void : Effect.fail("no answer")),
       Effect.catch((error) => {
-        pausedUntil.set(origin, performance.now() + pauseMillis)
+        const now = performance.now()
+        if (now - startedAt >= slowMillis) pausedUntil.set(origin, now + pauseMillis)
         return Effect.logWarning("the groups of another datacenter could not be copied before its accounts", error)
       }),
       Effect.annotateLogs("datacenter", nameOf(context, origin))
