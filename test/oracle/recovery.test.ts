@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Jobs from "@rookery/observe/internal/Jobs"
 import { authorStarts, followerCacheLoads } from "@rookery/observe/internal/Metrics"
 import { Publisher } from "@rookery/protocol/internal/Publisher"
 import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
@@ -125,6 +126,12 @@ describe("after a crash between a post's commit and its fan-out", () => {
 })
 
 describe("an author's actor that an envelope has started", () => {
+  // A swept row starts the actor's entity, which then waits for edges. A new runner sweeps even rows in delivery.
+  const withoutSweeps = Effect.provideService(
+    Jobs.AroundRounds,
+    (name, round) => name === "outbox-sweep" ? Effect.void : round
+  )
+
   it.live("keeps the order of its posts, and learns what another owner did meanwhile", () =>
     withPeople((scenario) =>
       Effect.gen(function*() {
@@ -164,7 +171,7 @@ describe("an author's actor that an envelope has started", () => {
         assert.deepStrictEqual((yield* homeOf(scenario, author)).slice(0, 3), ids.toReversed())
         assert.strictEqual(authorStarts.value - startsBefore, 1)
       })
-    ))
+    ).pipe(withoutSweeps))
 })
 
 describe("a follow that commits while its answer is lost", () => {
