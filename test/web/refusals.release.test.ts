@@ -1,5 +1,6 @@
 /** Real refusals in the German app. With ROOKERY_SCREENSHOT_FOLDER, it saves each to look at. */
 import { afterAll, assert, beforeAll, it, onTestFinished } from "@effect/vitest"
+import { healthPath } from "@rookery/web/internal/offline/Health"
 import { accountsKey } from "@rookery/web/internal/StorageKeys"
 import { de } from "@rookery/web/internal/words/de"
 import { groups } from "@rookery/web/internal/words/de/community/groups"
@@ -199,6 +200,9 @@ refuses("a rate limit", "zu oft gemacht. Versuch es in 30 Minuten noch einmal.",
 })
 refuses("a lost network", "Du bist offline.", async () => {
   await open("lena")
+  // The offline event can precede the emulated cut, and the app would believe a health check that gets through.
+  await page.route(healthPath, (route) => route.abort())
+  onTestFinished(() => page.unroute(healthPath))
   await page.context().setOffline(true)
   await like()
   await page.locator(".message").waitFor()
