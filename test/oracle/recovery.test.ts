@@ -54,6 +54,9 @@ const withPeople = <E, R>(test: (scenario: Scenario.Scenario) => Effect.Effect<v
 
 const snapshots = SnapshotStoreMemory.layer({ entriesMax: 10_000, ttlSeconds: 60 })
 
+const withoutJob = (job: string) =>
+  Effect.provideService(Jobs.AroundRounds, (name, round) => name === job ? Effect.void : round)
+
 const homeOf = (scenario: Scenario.Scenario, reader: Scenario.TestPerson) =>
   Effect.map(scenario.client.home(reader, newest(10)), (page) => page.map((post) => post.id))
 
@@ -126,12 +129,8 @@ describe("after a crash between a post's commit and its fan-out", () => {
 })
 
 describe("an author's actor that an envelope has started", () => {
-  // A swept row starts the actor's entity, which then waits for edges. A new runner sweeps even rows in delivery.
-  const withoutSweeps = Effect.provideService(
-    Jobs.AroundRounds,
-    (name, round) => name === "outbox-sweep" ? Effect.void : round
-  )
-
+  // A new runner releases all claims of its shards. The sweep could then deliver the follow, or start the actor's
+  // entity. An actor with an entity does not check its followers after a commit.
   it.live("keeps the order of its posts, and learns what another owner did meanwhile", () =>
     withPeople((scenario) =>
       Effect.gen(function*() {
@@ -171,7 +170,7 @@ describe("an author's actor that an envelope has started", () => {
         assert.deepStrictEqual((yield* homeOf(scenario, author)).slice(0, 3), ids.toReversed())
         assert.strictEqual(authorStarts.value - startsBefore, 1)
       })
-    ).pipe(withoutSweeps))
+    ).pipe(withoutJob("outbox-sweep")))
 })
 
 describe("a follow that commits while its answer is lost", () => {
@@ -204,7 +203,7 @@ describe("a runner that gets the shards of another", () => {
         yield* made.client.setFollow(follower.id, author.id, true)
         yield* quiesce(10_000)
         return [made, yield* commitWithoutFanout(author, "key", "public", 600_000)] as const
-      }).pipe(Effect.provide(cluster, { local: true }))
+      }).pipe(Effect.provide(cluster, { local: true }), withoutJob("outbox-takeover"))
       yield* Effect.gen(function*() {
         yield* quiesce(30_000)
         const client = yield* Client.make({ attemptMillis: 5_000, patienceMillis: 20_000 })
