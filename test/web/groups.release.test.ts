@@ -362,7 +362,8 @@ describe("a group", () => {
     await press(page, "Options for Rowers")
     await choose(page, "Block Rowers")
     await sees(page, "it can’t invite you")
-    await confirm(page, "Block")
+    // The page shows the block at once, and the reload would cancel its request.
+    await Promise.all([page.waitForResponse("**/block"), confirm(page, "Block")])
     await post.waitFor({ state: "detached" })
     await sees(page, "Rowers is blocked")
     await page.reload()
