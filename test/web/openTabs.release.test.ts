@@ -33,8 +33,9 @@ const setHidden = (page, isHidden) =>
     }", configurable: true })
     document.dispatchEvent(new Event("visibilitychange", { bubbles: true }))`)
 
-const hasExtras = (page) =>
-  until(page, `performance.getEntriesByType("resource").some(({ name }) => name.includes("/Extras-"))`)
+const hasLoaded = (page, urlPart) =>
+  until(page, `performance.getEntriesByType("resource").some(({ name }) => name.includes("${urlPart}"))`)
+const hasExtras = (page) => hasLoaded(page, "/Extras-")
 
 const refusal = { status: 503, headers: { "retry-after": "2" }, json: { error: "Overloaded" } }
 
@@ -164,6 +165,8 @@ it("says that home is a stored copy after one 503, and then shows the reader's n
 it("finds the posts below the reader's own when a tab returns after home was refused", async () => {
   const page = await open("kenji", "/")
   await postWith(page, "").first().waitFor()
+  // The read that follows the opening of the socket would bring the missed post, if it were still under way.
+  await hasLoaded(page, "since_id")
   await setHidden(page, true)
   await arriveInHome(site(), "kenji", [(await write("lena", "Below my own")).id])
   await page.route(/timelines\/home/, (route) => route.fulfill(refusal))
