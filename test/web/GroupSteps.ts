@@ -1,7 +1,7 @@
 /** Longer steps on the pages of groups. */
 import { assert } from "@effect/vitest"
 import type { Page } from "playwright-core"
-import { confirm, follow, isAccessible, press, sees } from "./PageSteps.ts"
+import { choose, confirm, follow, isAccessible, press, sees } from "./PageSteps.ts"
 import { postWith } from "./Site.ts"
 
 export const opensRequests = async (page: Page, group: string): Promise<void> => {
@@ -21,6 +21,14 @@ export const deleteGroup = async (page: Page, name: string): Promise<void> => {
   await isAccessible(page)
   await typed.fill(`${name} `)
   await confirm(page, "Delete group")
+}
+
+/** Waits for the response. The page shows the block earlier, and a reload would cancel the request. */
+export const blockGroup = async (page: Page, name: string): Promise<void> => {
+  await press(page, `Options for ${name}`)
+  await choose(page, `Block ${name}`)
+  await sees(page, "it can’t invite you")
+  await Promise.all([page.waitForResponse("**/block"), confirm(page, "Block")])
 }
 
 export const findsOnly = async (page: Page, words: string, text: string): Promise<void> => {

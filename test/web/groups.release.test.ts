@@ -1,6 +1,6 @@
 /** Groups in a real browser: a private class, a public club with its moderator's tools, and the server's staff. */
 import { assert, describe, it } from "@effect/vitest"
-import { deleteGroup, findsOnly, opensRequests, readsAsStaff, staffMenuFits, triesTakenName } from "./GroupSteps.ts"
+import * as GroupSteps from "./GroupSteps.ts"
 import {
   audienceIs,
   choose,
@@ -29,7 +29,7 @@ describe("a group", () => {
     const teacher = await visitAs(site(), "ada", "/groups")
     const { page } = teacher
     await follow(page, "New group")
-    await triesTakenName(page)
+    await GroupSteps.triesTakenName(page)
     teacher.problems.length = 0
     await page.getByLabel("Username").fill("class5b")
     await press(page, "Create group")
@@ -110,7 +110,7 @@ describe("a group", () => {
     await postWith(marta.page, "The test is on Monday").waitFor()
     await marta.page.locator(".menu a[href='/groups'] .badge").waitFor({ state: "detached" })
 
-    await findsOnly(marta.page, "chapter", "Read chapter three")
+    await GroupSteps.findsOnly(marta.page, "chapter", "Read chapter three")
 
     const html = await (await fetch(`${site().url}/@class5b`)).text()
     assert.include(html, "This group is private")
@@ -257,7 +257,7 @@ describe("a group", () => {
     await sees(omar.page, "Waiting for approval")
     await isAccessible(omar.page)
     const { close, page, problems } = await visitAs(site(), "lena", "/groups/@cyclists", phone)
-    await opensRequests(page, "Cyclists")
+    await GroupSteps.opensRequests(page, "Cyclists")
     await page.goto("/groups/@cyclists")
     await follow(page, "People are asking to join")
     await sees(page, "@omar")
@@ -322,7 +322,7 @@ describe("a group", () => {
     await press(omar.page, "Join")
     await audienceIs(omar.page, "Posting in Cyclists. Anyone can see this.")
 
-    await deleteGroup(page, "Cyclists")
+    await GroupSteps.deleteGroup(page, "Cyclists")
     await sees(page, "You’re not in any groups yet")
     assert.deepStrictEqual([...problems, ...omar.problems], [])
     await Promise.all([close(), omar.close()])
@@ -359,11 +359,7 @@ describe("a group", () => {
     const post = postWith(page, "Oars are in the shed")
     await post.getByRole("button", { name: /^Like/ }).click()
     await sees(page, "You are banned from this group.")
-    await press(page, "Options for Rowers")
-    await choose(page, "Block Rowers")
-    await sees(page, "it can’t invite you")
-    // The page shows the block at once, and the reload would cancel its request.
-    await Promise.all([page.waitForResponse("**/block"), confirm(page, "Block")])
+    await GroupSteps.blockGroup(page, "Rowers")
     await post.waitFor({ state: "detached" })
     await sees(page, "Rowers is blocked")
     await page.reload()
@@ -385,7 +381,7 @@ describe("a group", () => {
       assert.deepStrictEqual<unknown>(await callX("noor", "GET", "groups/permission"), { allowed: false })
     )
     await isAccessible(page)
-    await readsAsStaff(page, "choir", "A song for the mayor")
+    await GroupSteps.readsAsStaff(page, "choir", "A song for the mayor")
 
     await page.goto("/admin/invitations")
     await page.getByRole("checkbox", { name: "crew" }).check()
@@ -394,7 +390,7 @@ describe("a group", () => {
     await isAccessible(page)
     const [invitation] = await callX("kenji", "GET", "invitations")
     assert.deepStrictEqual(invitation.group_ids, [crew["id"]])
-    await staffMenuFits(page)
+    await GroupSteps.staffMenuFits(page)
     assert.deepStrictEqual(problems, [])
     await close()
   }, 180_000)
