@@ -10,6 +10,8 @@ export const follow = (page: Page, name: RegExp | string) =>
 export const choose = (page: Page, name: string) => page.getByRole("menuitem", { name, exact: true }).click()
 export const confirm = (page: Page, name: string) => page.getByRole("dialog").getByRole("button", { name }).click()
 export const sees = (page: Page, text: string) => page.getByText(text).filter({ visible: true }).first().waitFor()
+/** `sees` would also find "Saved" across two buttons, "Save" and "Delete". */
+export const seesSaved = (page: Page) => page.locator(".message").getByText("Saved", { exact: true }).waitFor()
 export const textBox = (page: Page) => page.locator(".composer textarea:visible")
 export const send = (page: Page) => page.locator(".composer:visible").getByRole("button", { name: "Post", exact: true })
 export const openAudience = (page: Page) => page.locator(".audience-button:visible").click()

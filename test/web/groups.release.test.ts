@@ -10,6 +10,7 @@ import {
   openAudience,
   press,
   sees,
+  seesSaved,
   send,
   textBox
 } from "./PageSteps.ts"
@@ -311,7 +312,7 @@ describe("a group", () => {
     await page.locator("main").getByRole("link", { name: "Settings" }).click()
     await page.getByLabel("Anyone can join").check()
     await press(page, "Save")
-    await sees(page, "Saved")
+    await seesSaved(page)
     await isAccessible(page)
     assert.include(await callX("omar", "GET", `groups/${id}`), { joining: "open", note_source: "Rides on Sundays." })
 

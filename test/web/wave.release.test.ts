@@ -3,7 +3,7 @@ import { assert, it, vi } from "@effect/vitest"
 import { Effect } from "effect"
 import type { Locator } from "playwright-core"
 import { makeLooks } from "./Looks.ts"
-import { confirm, follow, isAccessible, press, sees } from "./PageSteps.ts"
+import { confirm, follow, isAccessible, press, sees, seesSaved } from "./PageSteps.ts"
 import { makeCall, password } from "./Seed.ts"
 import { callAs, runSql, soon, useSite, visitAs } from "./Site.ts"
 
@@ -43,7 +43,7 @@ it("a wave is cleaned up in 12 clicks, and that is undone in 3", async () => {
   const { page, problems } = await visitAs(site(), "ada", "/admin")
   await follow(page, "Spam protection")
   await page.getByLabel("Spam protection").click()
-  await sees(page, "Saved")
+  await seesSaved(page)
   const popular = await callAs(site(), "kenji", "POST", "statuses", { status: "The rooks are back" })
   await sendWave(popular.id)
   const hasReplies = (count: number) =>
