@@ -29,7 +29,7 @@ export const make = (runner: Needs, timeoutMillis: number): Required<Omit<Runner
     send: (shard, batch) => Effect.timeout(actorOf(shard).Deliver({ batch }), timeoutMillis),
     sendToRunner: (shard, batches): Effect.Effect<RunnerMessages.RunnerAnswer | undefined, SendError> =>
       isLocal(shard)
-        ? Effect.try(() => ({ runner: token, statuses: RunnerDeliveries.receive(runner, batches) }))
+        ? Effect.map(RunnerDeliveries.receiveInSlices(runner, batches), (statuses) => ({ runner: token, statuses }))
         : actorOf(shard).DeliverToRunner({ batches }).pipe(
           Effect.catchDefect(unknownMessage),
           Effect.timeout(timeoutMillis)

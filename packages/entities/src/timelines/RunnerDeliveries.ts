@@ -1,6 +1,8 @@
 /** Splits a message of fan-out among the shards of this runner. */
+import * as Slices from "@rookery/domain/internal/structures/Slices"
 import * as RunnerBatch from "@rookery/protocol/internal/RunnerBatch"
 import type { ShardDirectory } from "@rookery/protocol/internal/ShardDirectory"
+import { Cause, Effect } from "effect"
 import type { PauseGuard } from "../PauseGuard.ts"
 import * as Prefetch from "../userTimeline/Prefetch.ts"
 import * as ShardWindows from "../userTimeline/ShardWindows.ts"
@@ -45,14 +47,45 @@ const deliver = (
   return RunnerBatch.statuses.delivered
 }
 
-/** Applies a `RunnerBatch`, and returns the status of each section. Throws `RangeError` on invalid bytes. */
+/** Returns a function that applies the section with an index, and records its status. Call it in ascending order. */
+const receiverOf = (
+  runner: Needs,
+  sections: ReadonlyArray<RunnerBatch.Section>,
+  statuses: Uint8Array
+): (index: number) => void => {
+  let prefetchedTo = 0
+  return (index) => {
+    if (index >= prefetchedTo) prefetchedTo = prefetchGroup(runner, sections, index)
+    statuses[index] = deliver(runner, sections[index]!, index < prefetchedTo)
+  }
+}
+
+/** Slices begin only after this many milliseconds, since each further turn slows the fan-out of a busy runner. */
+const unslicedMillis = 8
+
+/**
+ * Applies a `RunnerBatch`, and returns the status of each section. Fails on invalid bytes. A slow message continues in
+ * slices: a pulled post visits every window of a shard if the runner does not pull the author, or is about to stop.
+ */
+export const receiveInSlices = (runner: Needs, message: Uint8Array): Effect.Effect<Uint8Array, Cause.UnknownError> =>
+  Effect.suspend(() => {
+    const sections = RunnerBatch.decode(message)
+    const statuses = new Uint8Array(sections.length)
+    const receiveAt = receiverOf(runner, sections, statuses)
+    const slicesFrom = performance.now() + unslicedMillis
+    const indexes = sections.keys()
+    for (const index of indexes) {
+      receiveAt(index)
+      if (performance.now() >= slicesFrom) return Effect.as(Slices.forEach(indexes, receiveAt), statuses)
+    }
+    return Effect.succeed(statuses)
+  }).pipe(Effect.catchDefect((defect) => Effect.fail(new Cause.UnknownError(defect))))
+
+/** @public Like `receiveInSlices`, but in one step, and throws `RangeError` on invalid bytes. Releases export it. */
 export const receive = (runner: Needs, message: Uint8Array): Uint8Array => {
   const sections = RunnerBatch.decode(message)
   const statuses = new Uint8Array(sections.length)
-  let prefetchedTo = 0
-  sections.forEach((section, i) => {
-    if (i >= prefetchedTo) prefetchedTo = prefetchGroup(runner, sections, i)
-    statuses[i] = deliver(runner, section, i < prefetchedTo)
-  })
+  const receiveAt = receiverOf(runner, sections, statuses)
+  for (const index of sections.keys()) receiveAt(index)
   return statuses
 }

@@ -91,7 +91,10 @@ export const TimelineShardLive = (runner: Needs, openChannel = EventChannels.mak
       return TimelineShard.of({
         Deliver: ({ payload }) => delivering(() => ShardWindows.deliverBatch(shard, payload.batch)),
         DeliverToRunner: ({ payload }) =>
-          delivering(() => ({ runner: runner.token, statuses: RunnerDeliveries.receive(runner, payload.batches) })),
+          whenTrusted(Effect.mapBoth(RunnerDeliveries.receiveInSlices(runner, payload.batches), {
+            onSuccess: (statuses) => ({ runner: runner.token, statuses }),
+            onFailure: ({ cause }) => new Unavailable({ reason: String(cause) })
+          })),
         Read: ({ payload }) =>
           whenReadable(
             Effect.suspend(() =>

@@ -74,6 +74,12 @@ describe("a message for several shards", () => {
     assert.deepStrictEqual(runner.lengths(), [0, 0, 0])
   })
 
+  it.effect("fails without a defect if it is cut off, so that the sender tries again", () =>
+    Effect.gen(function*() {
+      const cutOff = messageFor(1, 3).subarray(0, -4)
+      assert.instanceOf((yield* Effect.flip(RunnerDeliveries.receiveInSlices(makeRunner(), cutOff))).cause, RangeError)
+    }))
+
   it.effect("needs no actor on this runner, and has no answer from a runner that does not know it", () =>
     Effect.gen(function*() {
       const runner = makeRunner()

@@ -1,13 +1,17 @@
 /** Work on all windows of a large runner leaves turns to requests, and timelines stay right meanwhile. */
-import { assert, it, onTestFinished } from "@effect/vitest"
+import { assert, it, onTestFinished, vi } from "@effect/vitest"
 import * as Slices from "@rookery/domain/internal/structures/Slices"
 import * as WindowSlab from "@rookery/domain/internal/structures/WindowSlab"
 import { residentTimelines } from "@rookery/observe/internal/Metrics"
+import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
+import * as RunnerBatch from "@rookery/protocol/internal/RunnerBatch"
+import * as WordCodec from "@rookery/protocol/internal/WordCodec"
 import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
 import { SnapshotStore } from "@rookery/store/internal/timelines/SnapshotStore"
 import { largestStep } from "@rookery/testkit/internal/runner/Steps"
 import { eventually } from "@rookery/testkit/internal/runner/Waiting"
 import { Effect, Fiber } from "effect"
+import * as DeliveryTransport from "../../src/author/DeliveryTransport.ts"
 import * as SessionState from "../../src/session/SessionState.ts"
 import { defaults } from "../../src/Settings.ts"
 import * as Modes from "../../src/timelines/Modes.ts"
@@ -105,6 +109,46 @@ it.live("a change to push copies the feed cache in slices, and loses no post tha
     assert.isAtMost(yield* largestStep(copied, twice), Slices.itemsMax)
     assert.isFalse(runner.pulled.byNo.has(author))
     assert.deepStrictEqual([...new Set(windows.map((resident) => ids(resident).join()))], ["1,2,3"])
+  }))
+
+/** Sends a pulled post to all shards in one message. The runner no longer pulls the author, so it visits each window. */
+const sendLatePost = (runner, millisPerShard, holdsLock = () => true) =>
+  Effect.suspend(() => {
+    let now = performance.now()
+    const clock = vi.spyOn(performance, "now").mockImplementation(() => now)
+    onTestFinished(() => clock.mockRestore())
+    const out = WordCodec.writer()
+    const header = { kind: DeliveryBatch.kinds.refresh, lo: 3, hi: 0, authorNo: author, epoch: 1 }
+    DeliveryBatch.append(out, header, new Uint32Array(0), 0, 0)
+    const message = RunnerBatch.encode([...runner.shards.keys()].map((shard) => ({ shard, out })))
+    const directory = { holdsLock: (shard) => (now += millisPerShard, holdsLock(shard)) }
+    return DeliveryTransport.make({ ...runner, directory }, 1_000).sendToRunner(0, message)
+  })
+
+it.live("a late post of a formerly pulled author reaches the shards in slices, and the answer waits for all", () =>
+  Effect.gen(function*() {
+    const { runner, windows } = yield* makeRunner(1_000)
+    const reached = () => windows.filter((resident) => ids(resident).includes(3)).length
+    assert.isAtMost(yield* largestStep(reached, sendLatePost(runner, 20)), 2 * windows.length / shardCount)
+    assert.strictEqual(reached(), windows.length)
+  }))
+
+it.live("a shard whose lock is lost between two slices gets no delivery", () =>
+  Effect.gen(function*() {
+    const { runner, windows } = yield* makeRunner(shardCount)
+    let isLost = false
+    setImmediate(() => isLost = true)
+    const { statuses } = yield* sendLatePost(runner, 20, (shard) => !isLost || shard !== shardCount - 1)
+    const { delivered, wrongRunner } = RunnerBatch.statuses
+    assert.deepStrictEqual([...statuses], [...Array(shardCount - 1).fill(delivered), wrongRunner])
+    assert.deepStrictEqual(ids(windows.at(-1)), [])
+  }))
+
+it.live("a message of a few milliseconds is delivered in one turn", () =>
+  Effect.gen(function*() {
+    const { runner, windows } = yield* makeRunner(shardCount)
+    const reached = () => windows.filter((resident) => ids(resident).includes(3)).length
+    assert.strictEqual(yield* largestStep(reached, sendLatePost(runner, 0.5)), shardCount)
   }))
 
 it.live.each([
