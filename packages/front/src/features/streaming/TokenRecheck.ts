@@ -1,7 +1,9 @@
 /**
  * Checks the tokens of open streams again when they may have changed. Closes a stream if its token is no longer valid.
  */
+import * as Slices from "@rookery/domain/internal/structures/Slices"
 import { Array as Arrays, Effect } from "effect"
+import * as KeyFormat from "../apps/KeyFormat.ts"
 import type { Tokens } from "../auth/Tokens.ts"
 import * as Client from "./Client.ts"
 import * as People from "./People.ts"
@@ -37,6 +39,13 @@ export const make = (
   const check = (found: ReadonlyArray<Client.Client>): void => {
     if (found.length > 0) run(Effect.forEach(found, checkOne, { concurrency: checksAtOnce, discard: true }))
   }
+  const revoked = new Set<string>()
+  /** The revocations of one turn share one search, since the change log can bring thousands at once. */
+  const checkRevoked: Effect.Effect<void> = Effect.flatMap(Effect.yieldNow, () => {
+    const found = [...open].filter((client) => revoked.has(client.tokenHash))
+    revoked.clear()
+    return Effect.asVoid(Slices.forEachEffect(found, checkOne, sliceSize))
+  })
   let isPassDue = false
   let isPassing = false
   /** One pass runs at a time, since an outage of the bus asks for one every 2 s. */
@@ -51,8 +60,16 @@ export const make = (
   }).pipe(Effect.ensuring(Effect.sync(() => void (isPassing = false))))
   return {
     one: (client) => run(checkOne(client)),
-    // The id of a key is the start of all that its streams have in place of a hash.
-    ofToken: (tokenHash) => check([...open].filter((client) => client.tokenHash.startsWith(tokenHash))),
+    ofToken: (tokenHash) => {
+      // The id of a key is the start of all that its streams have in place of a hash. These streams close in one step,
+      // since no event may follow the revocation of a key.
+      if (KeyFormat.isKeyId(tokenHash)) {
+        return check([...open].filter((client) => client.tokenHash.startsWith(tokenHash)))
+      }
+      const isSearchDue = revoked.size > 0
+      revoked.add(tokenHash)
+      if (!isSearchDue) run(checkRevoked)
+    },
     // Do not search all streams here: any client can cause this at any time by changing its account.
     ofAccount: (account) => {
       const person = people.byId.get(account)
