@@ -80,14 +80,17 @@ const endWhenSilent = (from: IncomingMessage, response: ServerResponse, millis: 
   from.on("close", () => clearTimeout(timer))
 }
 
+/** All connections of one side break in the same turn when a proxy or the other datacenter's front ends. */
+const destroySoon = Slices.makeQueue((side: IncomingMessage | ServerResponse): void => void side.destroy())
+
 /** Streams the answer to the client. If one side disconnects, the other connection closes. */
 const pipeResponse = (from: IncomingMessage, response: ServerResponse, silentMillisMax: number): void => {
   endWhenSilent(from, response, silentMillisMax)
   response.writeHead(from.statusCode!, Vary.inOneLine([...withoutRefunded(ForwardedHeaders.ofAnswer(from))]))
   response.flushHeaders()
-  from.on("error", () => response.destroy())
-  from.on("close", () => from.complete || response.destroy())
-  response.on("close", () => from.complete || from.destroy())
+  from.on("error", () => destroySoon(response))
+  from.on("close", () => from.complete || destroySoon(response))
+  response.on("close", () => from.complete || destroySoon(from))
   from.pipe(response)
 }
 

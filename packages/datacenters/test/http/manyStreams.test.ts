@@ -6,7 +6,7 @@ import { largestStep } from "@rookery/testkit/internal/runner/Steps"
 import { eventually } from "@rookery/testkit/internal/runner/Waiting"
 import { Clock, Effect } from "effect"
 import { once } from "node:events"
-import { createServer, get, ServerResponse } from "node:http"
+import { createServer, get, IncomingMessage, ServerResponse } from "node:http"
 import { WebSocket, WebSocketServer } from "ws"
 import * as Forwarder from "../../src/http/Forwarder.ts"
 import { defaults } from "../../src/http/ForwardingLimits.ts"
@@ -37,7 +37,7 @@ const setUp = Effect.gen(function*() {
   const directed = (request) => (forwarder.directing.sendTo(request, 1), request)
   const front = createServer((request, response) => forwarder.tryForwardStream(directed(request), response))
   front.on("upgrade", (request, socket, head) => forwarder.tryForwardUpgrade(directed(request), socket, head))
-  return { atOwner, forwarder, host: yield* listen(front) }
+  return { atOwner, forwarder, host: yield* listen(front), owner }
 })
 
 const openAll = (open) => Effect.promise(() => Promise.all(Array.from({ length: count }, open)))
@@ -103,4 +103,38 @@ it.live("WebSockets that the owner drops at once are closed in slices", () =>
     const drop = Effect.andThen(Effect.sync(() => atOwner.forEach((socket) => socket.terminate())), allHave(codes))
     assert.isAtMost(yield* largestStep(told, drop), 2)
     assert.deepStrictEqual(codes, Array(count).fill(1012))
+  }))
+
+/** Returns the clients' answers, and those of them that have broken off so far. */
+const openEventStreams = (host) => {
+  const broken = []
+  const open = async () => {
+    const [answer] = await once(get(`http://${host}${path}/user`), "response")
+    return answer.resume().on("error", () => broken.push(answer))
+  }
+  return Effect.map(openAll(open), (answers) => ({ answers, broken }))
+}
+
+it.live("event streams that the owner drops at once are closed in slices", () =>
+  Effect.gen(function*() {
+    const { host, owner } = yield* setUp
+    const { broken } = yield* openEventStreams(host)
+    const { mock } = vi.spyOn(ServerResponse.prototype, "destroy")
+    endSlicesEarly()
+    const drop = Effect.andThen(Effect.sync(() => owner.closeAllConnections()), allHave(broken))
+    assert.isAtMost(yield* largestStep(() => new Set(mock.contexts).size, drop), 2)
+  }))
+
+it.live("event streams that the clients drop at once are closed at the owner in slices", () =>
+  Effect.gen(function*() {
+    const { host, owner } = yield* setUp
+    const closed = []
+    owner.on("connection", (socket) => socket.on("close", () => closed.push(socket)))
+    const { answers } = yield* openEventStreams(host)
+    const { mock } = vi.spyOn(IncomingMessage.prototype, "destroy")
+    endSlicesEarly()
+    // Only answers have a status, and those that the clients do not hold are the owner's.
+    const cut = () => new Set(mock.contexts.filter((one) => one.statusCode === 200 && !answers.includes(one))).size
+    const drop = Effect.andThen(Effect.sync(() => answers.forEach((answer) => answer.destroy())), allHave(closed))
+    assert.isAtMost(yield* largestStep(cut, drop), 2)
   }))
