@@ -61,11 +61,11 @@ interface DirtyWindow {
 }
 
 /**
- * Returns no window if the snapshots of all windows would have more than `entriesMax` entries. A store in this process
+ * Returns undefined if the snapshots of all windows would have more than `entriesMax` entries. A store in this process
  * helps after a restart, if it can hold most windows. Otherwise each round would mainly replace its own copies, and a
  * restart brings so many readers that `RecentIdIndex.ts` builds their windows anyway.
  */
-const dirtyWindows = (runner: Needs, entriesMax = Infinity): Effect.Effect<ReadonlyArray<DirtyWindow>> => {
+const dirtyWindows = (runner: Needs, entriesMax = Infinity): Effect.Effect<ReadonlyArray<DirtyWindow> | undefined> => {
   const dirty: Array<DirtyWindow> = []
   let entries = 0
   const collect = (shard: ShardWindows): void => {
@@ -76,7 +76,7 @@ const dirtyWindows = (runner: Needs, entriesMax = Infinity): Effect.Effect<Reado
       if (resident.dirty) dirty.push({ shard, resident })
     }
   }
-  return Effect.map(Slices.forEach(runner.shards.values(), collect), () => entries > entriesMax ? [] : dirty)
+  return Effect.map(Slices.forEach(runner.shards.values(), collect), () => entries > entriesMax ? undefined : dirty)
 }
 
 /** Whether the window is still in memory. A dropped window gets no more deliveries, so its copy may be incomplete. */
@@ -100,7 +100,10 @@ const saveBatch = (runner: Needs, batch: ReadonlyArray<DirtyWindow>, below: bigi
 /** Saves all windows that have changed. Pauses between writes keep the load on the runner small. */
 export const save = (runner: Needs) =>
   Effect.gen(function*() {
-    const dirty = yield* dirtyWindows(runner, (yield* SnapshotStore).residentEntriesMax)
+    const { clear = Effect.void, residentEntriesMax } = yield* SnapshotStore
+    const dirty = yield* dirtyWindows(runner, residentEntriesMax)
+    // The snapshots from the time with fewer windows would only age, in about 60 MB.
+    if (dirty === undefined) return yield* clear
     let bound = { below: 0n, readAt: Number.NEGATIVE_INFINITY }
     for (let at = 0; at < dirty.length; at += batchMax) {
       const startedAt = runner.now()

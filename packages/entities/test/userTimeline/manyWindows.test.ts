@@ -166,13 +166,16 @@ it.live.each([
       for (const resident of windows.slice(0, incomplete)) resident.filling = 1
       windows.slice(0, unchanged).forEach(UserTimelineState.noteSnapshot)
       const saved = []
+      let isCleared = false
       yield* SnapshotSaver.save(runner).pipe(
         Effect.provideService(OutboxStore, { backlog: Effect.succeed({}) }),
         Effect.provideService(SnapshotStore, {
           residentEntriesMax,
+          clear: Effect.sync(() => isCleared = true),
           saveWindows: (copies) => Effect.sync(() => saved.push(...copies))
         })
       )
       assert.lengthOf(saved, expected)
+      assert.strictEqual(isCleared, expected === 0, "earlier snapshots would only take memory")
     })
 )

@@ -29,6 +29,8 @@ export class SnapshotStore extends Context.Service<SnapshotStore, {
   readonly ping: Effect.Effect<void, StoreError>
   /** A runner whose snapshots would have more entries than this saves none, since the store would keep too few. */
   readonly residentEntriesMax?: number | undefined
+  /** Deletes all snapshots. Only a store in this process has it. */
+  readonly clear?: Effect.Effect<void>
   /** Only a store with a server has it. */
   readonly describeServer?: Effect.Effect<ServerInfo, StoreError>
 }>()("rookery/store/SnapshotStore") {}

@@ -89,7 +89,11 @@ const make = (settings: Settings, cache: Cache): SnapshotStore["Service"] => ({
     }),
   loadWindow: (reader) => Effect.map(Clock.currentTimeMillis, (now) => get(cache, reader, now)?.snapshot),
   ping: Effect.void,
-  residentEntriesMax: settings.residentEntriesMax
+  residentEntriesMax: settings.residentEntriesMax,
+  clear: Effect.sync(() => {
+    cache.held.clear()
+    cache.entries = 0
+  })
 })
 
 export const layer = (settings: Settings): Layer.Layer<SnapshotStore> =>

@@ -37,6 +37,16 @@ const isGone = (effect: Effect.Effect<unknown, unknown>) =>
     Effect.timeout("5 seconds")
   )
 
+it.effect("a cleared store in memory has no snapshots, and room for new ones", () =>
+  Effect.gen(function*() {
+    const store = yield* SnapshotStore
+    yield* store.saveWindows([{ reader, snapshot: window(10_000) }])
+    yield* store.clear
+    assert.isUndefined(yield* store.loadWindow(reader))
+    yield* store.saveWindows([{ reader, snapshot: window(10_000) }])
+    assert.isDefined(yield* store.loadWindow(reader))
+  }).pipe(Effect.provide(inMemory(60))))
+
 describe("snapshots in memory with a file", () => {
   it.live("are there in the next run, unless the file is damaged", () =>
     Effect.gen(function*() {
