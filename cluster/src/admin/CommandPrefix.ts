@@ -37,6 +37,12 @@ export const prefixOf = (where: Where): string => {
 }
 
 /**
+ * Returns the prefix for a command that follows another one in the same terminal. `DATABASE_URL` is set there already,
+ * and a copy without its password would override it.
+ */
+export const inSameTerminal = (where: Where): string => where.databaseUrl === undefined ? prefixOf(where) : ""
+
+/**
  * Returns all that comes before a subcommand in a new terminal on this machine, for the web app. It never has
  * `DATABASE_URL`, which is the operator's secret.
  */

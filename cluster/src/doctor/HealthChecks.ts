@@ -43,7 +43,7 @@ const withDatabase = Effect.fnUntraced(function*(rookery: string, check: Check) 
 /** Without `postgresUrl`, the embedded database is stopped. */
 export const make = (configuration: Configuration, postgresUrl: string | undefined): Group =>
   AllChecks.of(configuration, { kind: "doctor" }).flatMap((check): Group => {
-    const rookery = CommandPrefix.prefixOf(configuration) + CommandLine.rookery
+    const rookery = CommandPrefix.inSameTerminal(configuration) + CommandLine.rookery
     const named = { name: check.title, advise: () => "correct what the other checks have found" }
     const alone = check.needs === "nothing"
       ? Effect.map(check.run, (found) => findingOf(rookery, check, found))

@@ -1,7 +1,7 @@
 import { assert, it } from "@effect/vitest"
 import { load } from "@rookery/config/internal/Load"
 import { Effect } from "effect"
-import { inNewTerminal } from "../../src/admin/CommandPrefix.ts"
+import { inNewTerminal, inSameTerminal } from "../../src/admin/CommandPrefix.ts"
 import { withEnvironment } from "../../src/local/CellFolder.ts"
 import { quote } from "../../src/programs/CommandLine.ts"
 
@@ -18,4 +18,11 @@ it.each([
 ])("%s with %o finds its server from a new terminal", async (command, env, isEmbedded, expected) => {
   const configuration = await Effect.runPromise(withEnvironment(env)(load))
   assert.strictEqual(inNewTerminal(configuration, isEmbedded, command), expected)
+})
+
+it.each([
+  [{ DATA_DIR: "/srv/data" }, "DATA_DIR=/srv/data "],
+  [{ DATABASE_URL }, ""]
+])("the doctor's advice with %o works in the same terminal", async (env, expected) => {
+  assert.strictEqual(inSameTerminal(await Effect.runPromise(withEnvironment(env)(load))), expected)
 })
