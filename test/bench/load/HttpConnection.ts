@@ -69,9 +69,9 @@ const readBytes = 64 * 1024
 /**
  * Connects at once; requests wait in the socket until it is connected. After a broken connection, the next request
  * connects again. It reads into a single buffer, so the body of an answer is valid only until the next request.
- * `localAddress` is the client address that the server sees.
+ * `localAddress` is the client address that the server sees. Binding to it is slow beside thousands of sockets.
  */
-export const open = (port: number, localAddress = "127.0.0.1"): HttpConnection => {
+export const open = (port: number, localAddress?: string): HttpConnection => {
   const buffer = Buffer.allocUnsafe(readBytes)
   let socket: Socket | undefined
   /** The start of an answer that arrives in several parts. */

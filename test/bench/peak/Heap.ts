@@ -1,6 +1,7 @@
 /** Watches the heap of a server, through `heapProbe.ts`. */
 import { Effect } from "effect"
 import { join } from "node:path"
+import { peakMegabytes } from "../harness/PeakMemory.ts"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import * as Control from "./Control.ts"
 
@@ -13,8 +14,7 @@ export interface HeapState {
   readonly heapUsed: number
   readonly external: number
   readonly rss: number
-  /** The highest RSS since the start, which includes the warm-up. */
-  readonly rssMax: number
+  readonly pid: number
 }
 
 /** V8's limit on a machine with 4 GB. */
@@ -31,7 +31,8 @@ export const make = Effect.fnUntraced(function*(processesFile: string | undefine
       ROOKERY_BENCH_HEAP: socketPath,
       ...processesFile !== undefined && { ROOKERY_BENCH_CGROUP: processesFile }
     },
-    state: send("state"),
+    /** `rssMax` is the highest RSS since the start, which includes the warm-up and earlier parts. */
+    state: Effect.map(send("state"), (state) => ({ ...state, rssMax: 1e6 * (peakMegabytes(state.pid) ?? Number.NaN) })),
     /** Starts a major collection, and does not wait for it. */
     collect: send("collect"),
     snapshot: (file: string) => send(`snapshot?${encodeURIComponent(file)}`)

@@ -59,9 +59,11 @@ export const run = Effect.fnUntraced(
       if ((metrics.get("rookery_overload_level") ?? 0) > 0) degradedSeconds += levelPollMillis / 1_000
     })
     const watched = Effect.gen(function*() {
-      yield* Effect.forkChild(Effect.forever(watchLevel))
       const cpu = yield* server.cpu
-      const [passed] = yield* Effect.all([pass(subject, plan, before.heap.majors), event], { concurrency: 2 })
+      const [passed] = yield* Effect.raceFirst(
+        Effect.all([pass(subject, plan, before.heap.majors), event], { concurrency: 2 }),
+        Effect.forever(watchLevel)
+      )
       return { ...passed, micros: microsOf(cpu, yield* server.cpu, 1) }
     })
     const [[{ isForced, late, micros }, { heaviest, total }, mostFrequent], traffic] = yield* server.profiled(

@@ -16,7 +16,7 @@ import * as Streams from "./Streams.ts"
 import * as Subject from "./Subject.ts"
 
 const set: DataSet = { ...dataSets["young"]!, people: 100_000, postsPerPerson: 14, historyDays: 7 }
-const allParts = ["load", "plain", "rates", "clients", "reconnect"] as const
+const allParts = ["load", "plain", "clients", "reconnect", "rates"] as const
 const full = {
   /** Three times the mean of a day. */
   rate: 230,
@@ -28,6 +28,8 @@ const full = {
   /** The default with that memory. */
   cache: 512
 }
+/** The load that capacity.md extrapolates from. */
+export const fullSize = { people: set.people, rate: full.rate, streams: full.streams }
 /** With fewer, the graph has no room for 20 follows each. */
 const peopleMin = 1_000
 /** Room for the connections and streams of the visits. */
@@ -84,18 +86,7 @@ const measureServer = Effect.fnUntraced(
         return measurement
       }
     )
-    yield* subject.warmUp
-    if (has("plain")) yield* measure({ part: "plain", seconds: plan.seconds / 2 })
-    let misses = 0
-    for (const rate of has("rates") ? plan.rates : []) {
-      // Collections follow the number of requests, so each rate gets as many.
-      misses = isSustained(yield* measure({ part: "rates", rate, seconds: plan.seconds / 4 * plan.rate / rate }))
-        ? 0
-        : misses + 1
-      if (misses === missesMax) break
-    }
-    if (subject.name === "bare") return
-    if (has("clients") || has("reconnect")) {
+    const withIdleStreams = Effect.gen(function*() {
       const streams = yield* Streams.open(subject.server.port, plan.people, plan.streams)
       const record = Effect.fnUntraced(function*(part: "clients" | "reconnect", state: Effect.Effect<Streams.State>) {
         const begun = performance.now()
@@ -108,8 +99,21 @@ const measureServer = Effect.fnUntraced(
         const own = { part: "reconnect", seconds: options.seconds, forcesCollection: false } as const
         yield* measure(own, record("reconnect", streams.reconnect))
       }
+    })
+
+    yield* subject.warmUp
+    if (has("plain")) yield* measure({ part: "plain", seconds: plan.seconds / 2 })
+    if (subject.name !== "bare" && (has("clients") || has("reconnect"))) yield* Effect.scoped(withIdleStreams)
+    // The rates come last, since they end in overload, which would raise the highest memory of a later part.
+    let misses = 0
+    for (const rate of has("rates") ? plan.rates : []) {
+      // Collections follow the number of requests, so each rate gets as many.
+      misses = isSustained(yield* measure({ part: "rates", rate, seconds: plan.seconds / 4 * plan.rate / rate }))
+        ? 0
+        : misses + 1
+      if (misses === missesMax) break
     }
-    if (!plan.hasSnapshot) return
+    if (subject.name === "bare" || !plan.hasSnapshot) return
     const file = resolve(join(options.out, `peak-${subject.name}.heapsnapshot`))
     yield* subject.warmUp
     yield* say(`writing ${file}`)
@@ -125,7 +129,8 @@ const run = Effect.fnUntraced(function*(options: BenchOptions) {
   yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
   const folder = resolve(options.more.get("keep") ?? (yield* temporaryFolder))
   const data = yield* Data.prepare({ set, months: 0, people, seed: options.seed, checkout, folder })
-  const isFullSize = people >= set.people && plan.rate >= full.rate && plan.streams >= full.streams
+  const isFullSize = people >= set.people && plan.rate >= full.rate && plan.streams >= full.streams &&
+    plan.cacheMegabytes === full.cache && plan.memoryMegabytes === full.memory
   const results: PeakData = { people, isFullSize, measurements: [], streams: [] }
   for (const name of plan.servers) {
     const hasWork = name === "bare"

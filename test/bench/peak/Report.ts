@@ -1,5 +1,4 @@
 /** The tables and the goals of `peak`. */
-import { identity } from "effect"
 import type { Goal, Report } from "../harness/Bench.ts"
 import { type Cell, format, type Table } from "../harness/Table.ts"
 import { p99MillisMax } from "../million/Run.ts"
@@ -18,7 +17,7 @@ interface IdleStreams extends Streams.State {
 
 export interface PeakData {
   readonly people: number
-  /** Whether people, rate and streams are those for which the goals were set. */
+  /** Whether people, rate, streams and memory are those for which the goals were set. */
   readonly isFullSize: boolean
   readonly measurements: Array<Measurement>
   readonly streams: Array<IdleStreams>
@@ -28,8 +27,8 @@ const didAllWork = ({ degradedSeconds, failed }: Measurement): boolean => failed
 
 export const isSustained = (one: Measurement): boolean => one.latency.p99 < p99MillisMax && didAllWork(one)
 
-const statementsOf = ({ statements, visits }: Measurement): number => statements.total.statements / visits
-const cpuOf = ({ nodeMillis, postgresMillis }: Measurement): number => nodeMillis + postgresMillis
+export const statementsOf = ({ statements, visits }: Measurement): number => statements.total.statements / visits
+export const cpuOf = ({ nodeMillis, postgresMillis }: Measurement): number => nodeMillis + postgresMillis
 const percent = (share: number | undefined): Cell => share === undefined ? "" : 100 * share
 
 const tableOf = (
@@ -105,7 +104,7 @@ const atMost = (what: string, value: number, max: number, aim = ""): Goal => ({
   isMet: value <= max
 })
 
-const clientGoals = (own: Measurement): ReadonlyArray<Goal> => [
+const clientGoals = (own: Measurement, { open, wanted }: IdleStreams): ReadonlyArray<Goal> => [
   {
     what: "real clients: minutes measured",
     goal: "at least 20",
@@ -113,6 +112,8 @@ const clientGoals = (own: Measurement): ReadonlyArray<Goal> => [
     isMet: own.seconds >= 1_200
   },
   atMost("real clients: refused or failed requests", own.failed, 0),
+  atMost("real clients: seconds degraded", own.degradedSeconds, 0),
+  atMost("real clients: idle streams lost", wanted - open, 0),
   atMost("real clients: p99, ms", own.latency.p99, 50),
   atMost("real clients: the slowest request, ms", own.latency.max, 250, " (aim)"),
   atMost("real clients: statements of a visit", statementsOf(own), 6),
@@ -122,22 +123,34 @@ const clientGoals = (own: Measurement): ReadonlyArray<Goal> => [
 const undecided = (goals: ReadonlyArray<Goal>): ReadonlyArray<Goal> =>
   goals.map((goal) => ({ ...goal, isMet: undefined }))
 
-const cpuGoals = (own: Measurement, bare: Measurement): ReadonlyArray<Goal> => [
-  atMost("CPU time relative to the bare server", cpuOf(own) / cpuOf(bare), 1, " (aim: 0.8)"),
-  atMost("Postgres' CPU time relative to the bare server", own.postgresMillis / bare.postgresMillis, 0.7, " (aim: 0.5)")
-]
+const cpuGoals = (own: Measurement, bare: Measurement): ReadonlyArray<Goal> => {
+  const postgresRatio = own.postgresMillis / bare.postgresMillis
+  const goals = [
+    atMost("CPU time relative to the bare server", cpuOf(own) / cpuOf(bare), 1, " (aim: 0.8)"),
+    atMost("Postgres' CPU time relative to the bare server", postgresRatio, 0.7, " (aim: 0.5)")
+  ]
+  // A refused request is cheap. So are a degraded response, and a time without a major collection.
+  return didAllWork(own) && didAllWork(bare) && own.majors > 0 ? goals : undecided(goals)
+}
+
+/** 0 if the server sustained none. */
+export const highestRate = (all: ReadonlyArray<Measurement>, name: Name): number =>
+  Math.max(
+    0,
+    ...all.filter((one) => one.server === name && one.part === "rates" && isSustained(one)).map(({ rate }) => rate)
+  )
 
 const rateGoal = (all: ReadonlyArray<Measurement>): Goal => {
-  const highest = (name: Name): number =>
-    Math.max(
-      0,
-      ...all.filter((one) => one.server === name && one.part === "rates" && isSustained(one)).map(({ rate }) => rate)
-    )
+  const [own, bare] = [highestRate(all, "rookery"), highestRate(all, "bare")]
+  const steps = all.filter(({ part }) => part === "rates")
+  const top = Math.max(...steps.map(({ rate }) => rate))
+  const best = steps.find(({ rate, server }) => server === "rookery" && rate === own)
   return {
     what: `highest rate with p99 under ${p99MillisMax} ms and no load shedding`,
-    goal: `above the bare server's ${format(highest("bare"))} (aim: 1.5 times)`,
-    measured: format(highest("rookery")),
-    isMet: highest("rookery") > highest("bare")
+    goal: `above the bare server's ${format(bare)} (aim: 1.5 times)`,
+    measured: format(own),
+    // The rates were too low or too high to tell the servers apart, or Rookery had no major collection at its best.
+    isMet: bare === 0 || Math.min(own, bare) === top || best?.majors === 0 ? undefined : own > bare
   }
 }
 
@@ -160,11 +173,12 @@ const goalsOf = ({ measurements, streams }: PeakData): ReadonlyArray<Goal> => {
     find("bare", "plain"),
     find("rookery", "reconnect")
   ]
-  const returned = streams.find(({ part, server }) => server === "rookery" && part === "reconnect")
+  const [idle, returned] = (["clients", "reconnect"] as const).map((wanted) =>
+    streams.find(({ part, server }) => server === "rookery" && part === wanted)
+  )
   return [
-    ...clients ? clientGoals(clients) : [],
-    // A refused request is cheap, and so is a degraded response.
-    ...plain && bare ? (didAllWork(plain) && didAllWork(bare) ? identity : undecided)(cpuGoals(plain, bare)) : [],
+    ...clients && idle ? clientGoals(clients, idle) : [],
+    ...plain && bare ? cpuGoals(plain, bare) : [],
     ...find("rookery", "rates") && find("bare", "rates") ? [rateGoal(measurements)] : [],
     ...reconnect && returned ? reconnectGoals(reconnect, returned) : []
   ]

@@ -43,7 +43,6 @@ if (socketPath !== undefined) {
     if (command === "collect") force(true)
     if (command === "snapshot") writeHeapSnapshot(decodeURIComponent(file!))
     const { external, heapUsed, rss } = process.memoryUsage()
-    const rssMax = process.resourceUsage().maxRSS * 1_024
-    response.end(JSON.stringify({ majors, promoted, external, heapUsed, rss, rssMax } satisfies HeapState))
+    response.end(JSON.stringify({ majors, promoted, external, heapUsed, rss, pid: process.pid } satisfies HeapState))
   }).listen(socketPath).unref()
 }
