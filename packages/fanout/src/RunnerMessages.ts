@@ -49,7 +49,7 @@ type Queues = ReadonlyArray<ShardQueue.ShardQueue>
  */
 export type SendReady = (ready: Set<ShardQueue.ShardQueue>) => number
 
-/** The receiver handles a message without yielding. Only a single batch may be larger than this. */
+/** The receiver handles a message in one step, unless that takes over 8 ms. Only a single batch may be larger than this. */
 export const messageBytesMax = 128 * 1024
 
 /** A larger message would gain little from waiting for more records, so the budget of messages does not count it. */
