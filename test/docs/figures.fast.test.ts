@@ -4,6 +4,7 @@ import { Effect } from "effect"
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
+import { headlines } from "../bench/figures/Headlines.ts"
 import * as Measure from "../bench/figures/Measure.ts"
 import { pagesOf, publishedFile } from "../bench/figures/Pages.ts"
 import { carryOver, pick } from "../bench/figures/Results.ts"
@@ -37,27 +38,40 @@ it("the estimates follow from the figures", () => {
   const all = Object.entries(runs).map(([name, run]) => [name, { command: run.command, figures: figures(run) }])
   const pages = pagesOf({ origin: "A machine", runs: Object.fromEntries(all) }, read)
   assert.notInclude(Object.values(pages).join(), "not measured")
-  // A million users send 2,800 requests a second, of 2 ms each, to cores that are half busy.
-  assert.include(pages["docs/operations/capacity.md"], "| cores for Postgres | 0.11 | 11 | 1,700 |")
-  assert.include(pages["docs/operations/install.md"], "| 1,000,000 | 11 fronts and runners | 11, and 11 for Postgres |")
-  // They write 67 posts a second on average, of 1,000 bytes and as much in indexes.
-  assert.include(pages["docs/operations/capacity.md"], "| growth of the databases in a year | 42 GB | 4.2 TB |")
+  // A million users send 2,300 requests a second, of 2 ms each, to cores that are half busy.
+  assert.include(pages["docs/operations/capacity.md"], "| cores for Postgres | 0.92 | 9.2 | 1,400 |")
+  assert.include(pages["docs/operations/install.md"], "| 1 million | 9 fronts and runners | 9, and 9 for Postgres |")
+  // They write 23 posts a second on average, of 1,000 bytes and as much in indexes.
+  assert.include(pages["docs/operations/capacity.md"], "| growth of the databases in a year | 150 GB | 1.5 TB |")
 
-  const costlyCells = Object.fromEntries(all)
-  costlyCells.growthLarge.figures.withWrites8.baseline = 3_000
-  const capacity = pagesOf({ origin: "A machine", runs: costlyCells }, read)["docs/operations/capacity.md"]
-  assert.include(capacity, "| cores for Postgres | 0.11 | 11 | 5,000 |")
+  const changed = Object.fromEntries(all)
+  changed.growthLarge.figures.withWrites8.baseline = 3_000
+  changed.peakClients.figures.postgresCpu.value = 1
+  const capacity = pagesOf({ origin: "A machine", runs: changed }, read)["docs/operations/capacity.md"]
+  assert.include(capacity, "| cores for Postgres | 0.46 | 9.2 | 4,100 |")
+})
+
+it("each figure of the README is the median of three runs, and so is its baseline", () => {
+  for (const { run } of headlines) assert.strictEqual(runs[run].repeats, 3)
+  const repeats = [[20, 1], [900, 3], [10, 2]].map(([own, bare]) => ({
+    figures: [{ origins: 1, messages: 10, announcementsPerSecond: own }],
+    bare: [{ connections: 1, postsPerSecond: bare }]
+  }))
+  const { published } = pick(runs, { gossip: { command: "gossip", version: "1.0", machine, repeats } })
+  assert.deepStrictEqual(published.runs.gossip.figures.rows, { value: 20, baseline: 2 })
 })
 
 it("a figure that a result lacks is named, and the others are published", () => {
   const data = { figures: [{ origins: 1, messages: 10, announcementsPerSecond: 12_345 }], bare: [] }
-  const { problems, published } = pick(runs, { gossip: { command: "gossip", version: "1.0", machine, data } })
+  const { problems, published } = pick(runs, {
+    gossip: { command: "gossip", version: "1.0", machine, repeats: [data] }
+  })
   assert.deepStrictEqual(problems, ["gossip, baseline of rows: Error: the result does not have it"])
   assert.include(pagesOf(published, read)["docs/operations/benchmarks.md"], "per second | 12,000 | not measured (")
 })
 
 it("results of different machines or versions are not mixed", () => {
-  const result = { command: "", version: "1.0", machine, data: [] }
+  const result = { command: "", version: "1.0", machine, repeats: [[]] }
   for (const other of [{ version: "1.1" }, { machine: { ...machine, cpu: "EPYC" } }]) {
     assert.throws(() => pick(runs, { gossip: result, web: { ...result, ...other } }), "cannot be mixed")
   }
@@ -78,7 +92,7 @@ it("a run that is not repeated keeps its figures and names their origin, unless 
   const pages = pagesOf(carryOver(runs, { origin: "version 3", runs: {} }, second), read)
   assert.include(pages["docs/operations/benchmarks.md"], "| home timelines per second | 77 |")
   assert.include(pages["docs/operations/benchmarks.md"], "Measured with version 1.")
-  assert.include(pages["README.md"], "who read all the time | 77 |")
+  assert.include(pages["README.md"], "who read without a pause | 77 |")
   assert.include(pages["README.md"], "Partly measured with version 1.")
 })
 
@@ -98,9 +112,9 @@ it.live("runs go on after one that fails or hangs, and its earlier result is gon
       else if (name === "fails") process.exitCode = 1
       else require("node:fs").writeFileSync(out + "/" + name + "-now.json", '{ "data": 7 }')`
     )
-    writeFileSync(join(folder, "fails.json"), JSON.stringify({ command: "fails" }))
+    writeFileSync(join(folder, "fails.json"), JSON.stringify({ command: "fails", repeats: [7, 7] }))
     const jobs = ["fails", "hangs", "works"].map((name) => (
-      { name, command: name, args: [name], secondsMax: name === "hangs" ? 0.1 : 600 }
+      { name, command: name, args: [name], repeats: 2, secondsMax: name === "hangs" ? 0.1 : 600 }
     ))
     const ended = yield* Measure.measure(jobs, { script, root, version: "1.0", folder })
     assert.deepStrictEqual(ended.map(({ outcome }) => outcome), [
@@ -108,6 +122,7 @@ it.live("runs go on after one that fails or hangs, and its earlier result is gon
       "stopped after 0.1 s",
       "measured"
     ])
-    assert.deepStrictEqual(Measure.kept(jobs, folder), { works: { command: "works", version: "1.0", data: 7 } })
-    assert.deepStrictEqual(Measure.kept([{ name: "works", command: "works --seconds 1" }], folder), {})
+    assert.deepStrictEqual(Measure.kept(jobs, folder), { works: { command: "works", version: "1.0", repeats: [7, 7] } })
+    assert.deepStrictEqual(Measure.kept([{ name: "works", command: "works --seconds 1", repeats: 2 }], folder), {})
+    assert.deepStrictEqual(Measure.kept([{ name: "works", command: "works", repeats: 3 }], folder), {})
   }))

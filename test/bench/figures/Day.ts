@@ -19,19 +19,23 @@ const withSmallCaches = (what: string, symbol: string, of: (cost: Cost) => numbe
 
 export const day = {
   section: "An ordinary day",
-  method:
-    "One process has 800 people with two weeks of posts. Each comes eight times a day, for about 60 reads, four " +
-    "likes and two posts.\nRequests go singly, and [the time between them is skipped](../development/measuring.md#the-benches).",
+  method: "One process has 800 people with two weeks of posts, who visit as in the peak hour. The requests are sent " +
+    "one at a time, and [the time between them is skipped](../development/measuring.md#the-benches). CPU time " +
+    "includes Postgres.",
   command: "day",
   trial: "day --scale 0.1",
   seconds: 330,
   figures: {
-    cpu: besideBare("CPU time of a visit with Postgres, following 20", "ms", 20, cpuOf),
-    statements: besideBare("its statements", "", 20, ({ statements }) => statements),
-    buffers: besideBare("its buffers", "", 20, ({ buffers }) => buffers),
-    home: besideBare("its first page of home, median", "ms", 20, ({ homeMillis }) => homeMillis),
-    cpuOfMany: besideBare("CPU time of a visit, following 200", "ms", 200, cpuOf),
-    smallCpu: withSmallCaches("following 20, with only 5 kB of cache for each person", "ms", cpuOf),
-    smallStatements: withSmallCaches("its statements", "", ({ statements }) => statements)
+    cpu: besideBare("CPU time of a visit, if people follow 20 others", "ms", 20, cpuOf),
+    statements: besideBare("SQL statements in that visit", "", 20, ({ statements }) => statements),
+    buffers: besideBare("buffers in that visit", "", 20, ({ buffers }) => buffers),
+    home: besideBare("response time of its first page of Home, median", "ms", 20, ({ homeMillis }) => homeMillis),
+    cpuOfMany: besideBare("CPU time of a visit, if people follow 200 others", "ms", 200, cpuOf),
+    smallCpu: withSmallCaches(
+      "CPU time of a visit with 20 follows, and only 5 kB of cache for each person",
+      "ms",
+      cpuOf
+    ),
+    smallStatements: withSmallCaches("SQL statements in that visit", "", ({ statements }) => statements)
   }
 } satisfies Run<Costs>

@@ -1,26 +1,38 @@
-/** The arithmetic of capacity.md and install.md: what a service needs, from assumptions and published figures. */
+/** The arithmetic of capacity.md and install.md: what a service needs, from the peak hour and other published figures. */
 import { visitsPerDay } from "../day/Visits.ts"
+import { fullSize } from "../peak/Peak.ts"
 import { type Lookup, markdownTable, rounded } from "./Format.ts"
 import { measuredCells } from "./Runs.ts"
 
-/** For each daily user at the peak. */
-const peak = { reads: 0.002, posts: 0.0002, streams: 0.1 }
 /** The peak is this many times the mean. */
 const peakFactor = 3
-const post = { followers: 200, likes: 3 }
+const postsPerDay = 2
+const secondsOfDay = 86_400
+/** For each daily user at the peak. Requests and posts are per second. */
+const peak = {
+  requests: fullSize.rate / fullSize.people,
+  posts: peakFactor * postsPerDay / secondsOfDay,
+  streams: fullSize.streams / fullSize.people
+}
+/** The share of requests that is assumed to fetch a whole page of posts. */
+const pageShare = 0.3
 /** Cores are half busy at the peak, and indexes are as large as the rows. */
 const [reserve, withIndexes] = [2, 2]
-const secondsOfYear = 365 * 86_400
+const secondsOfYear = 365 * secondsOfDay
 /** The share of all posts that somebody in a cell follows, among 60 cells with random follows. */
 const followedShare = 0.79
 /** Dollars a month. */
 const prices = { core: 30, storedTerabyte: 300, sentTerabyte: 10 }
 
-const sizes = [
-  { name: "10,000", users: 1e4, cells: 1 },
-  { name: "1 million", users: 1e6, cells: 1 },
-  { name: "150 million, in 60 cells", users: 150e6, cells: 60 }
-]
+interface Size {
+  readonly name: string
+  readonly users: number
+  readonly cells: number
+}
+
+const measured: Size = { name: fullSize.people.toLocaleString("en-GB"), users: fullSize.people, cells: 1 }
+const million: Size = { name: "1 million", users: 1e6, cells: 1 }
+const sizes: ReadonlyArray<Size> = [measured, million, { name: "150 million, in 60 cells", users: 150e6, cells: 60 }]
 
 const inBytes = (bytes: number, per = ""): string => {
   const step = Math.max(0, Math.min(4, Math.floor(Math.log10(bytes) / 3)))
@@ -33,104 +45,107 @@ const plain = (value: number, symbol = ""): string => rounded(value, { symbol, d
 const cellsFactor = ({ baseline }: Lookup): number =>
   baseline("growthLarge", "withWrites8") / baseline("growthLarge", "withWrites1")
 
-const loadOf = ({ value }: Lookup, users: number, costFactor = 1) => {
-  const [reads, posts] = [users * peak.reads, users * peak.posts]
-  const requests = reads + posts * (1 + post.likes)
-  const cores = {
-    server: reserve * costFactor * requests * value("million", "serverCpu") / 1e3,
-    postgres: reserve * costFactor * requests * value("million", "postgresCpu") / 1e3,
-    fanout: reserve * posts * post.followers * value("fanout", "cpu") / 1e6
+/** Beyond the measured size, the caches no longer hold everybody, as in the bench `million`. */
+const coresOf = (lookup: Lookup, { cells, users }: Size) => {
+  const run = users <= measured.users ? "peakClients" : "million"
+  const coresPerMilli = reserve * (cells === 1 ? 1 : cellsFactor(lookup)) * users * peak.requests / 1e3
+  return {
+    server: coresPerMilli * lookup.value(run, "serverCpu"),
+    postgres: coresPerMilli * lookup.value(run, "postgresCpu")
   }
-  return { cores, posts, reads, requests }
 }
 
-const columnOf = (lookup: Lookup, { cells, users }: (typeof sizes)[number]): Record<string, string> => {
+const columnOf = (lookup: Lookup, size: Size): Record<string, string> => {
   const { baseline, value } = lookup
-  const { cores, posts, reads, requests } = loadOf(lookup, users, cells === 1 ? 1 : cellsFactor(lookup))
+  const { cells, users } = size
+  const [cores, posts, requests] = [coresOf(lookup, size), users * peak.posts, users * peak.requests]
   const memory = 1e3 * users * (value("memory", "timeline") + peak.streams * value("memory", "stream"))
   const keptBytes = cells === 1 ? baseline("cells", "kept") : measuredCells * value("cells", "kept")
   const growth = withIndexes * keptBytes * posts / peakFactor * secondsOfYear
-  const sent = 1e3 * reads * value("clients", "pageBytes")
+  const sent = 1e3 * pageShare * requests * value("clients", "pageBytes")
   const remoteRows = followedShare * posts * (cells - 1) / cells
   const ofCell = (text: string): string => cells === 1 ? "" : text
-  const dollars = prices.core * (cores.server + cores.postgres + cores.fanout) +
+  const dollars = prices.core * (cores.server + cores.postgres) +
     (prices.storedTerabyte * growth + prices.sentTerabyte * sent / peakFactor * secondsOfYear / 12) / 1e12
   return {
     "requests per second at the peak": plain(requests),
-    "cores for Rookery: requests and deliveries": plain(cores.server + cores.fanout),
+    "cores for Rookery": plain(cores.server),
     "cores for Postgres": plain(cores.postgres),
-    "memory for timelines and streams": inBytes(memory),
+    "memory for full timelines, and streams": inBytes(memory),
     "growth of the databases in a year": inBytes(growth),
     "sent to clients at the peak": inBytes(sent, "/s"),
     "dollars a month for cores, traffic and a year's data": cells === 1 ? plain(dollars) : "",
-    "remote rows per second in each cell": ofCell(plain(remoteRows)),
-    "links needed to receive these rows, at the measured rate of one link": ofCell(
-      plain(Math.ceil(remoteRows / value("gossip", "rows")))
-    ),
-    "WAL of these rows, with Postgres' defaults": ofCell(inBytes(remoteRows * baseline("cells", "rowWal"), "/s")),
-    "with [other settings](postgres.md#wal-of-a-busy-server)": ofCell(
+    "remote posts that each cell stores per second": ofCell(plain(remoteRows)),
+    "links that a cell needs to receive them": ofCell(plain(Math.ceil(remoteRows / value("gossip", "rows")))),
+    "WAL of these posts, with Postgres' defaults": ofCell(inBytes(remoteRows * baseline("cells", "rowWal"), "/s")),
+    "the same with [other settings](postgres.md#wal-of-a-busy-server)": ofCell(
       inBytes(remoteRows * value("cells", "rowWal"), "/s")
     )
   }
 }
 
-/** Bytes of the machine's 4 GB that are left beside Postgres, the caches and the program. */
-const freeBytes = 1e9
-
-/** One process can use one core, which leaves the other as the reserve. */
-const oneMachine = ({ value }: Lookup): string => {
-  const visitMillis = value("day", "smallCpu")
-  const byCpu = 86_400_000 / (peakFactor * visitsPerDay * visitMillis)
-  const byMemory = freeBytes / (1e3 * (value("memory", "timeline") + peak.streams * value("memory", "stream")))
-  return `**Two cores and 4 GB hold about ${
-    rounded(Math.min(byCpu, byMemory), { symbol: "", digits: 1 })
-  } daily users**, by extrapolation from [an ordinary day](benchmarks.md#an-ordinary-day) of 800 people. ` +
-    `With little cache, the visits of ${
-      plain(byCpu)
-    } keep one core busy at the peak, and the timelines and streams of ${plain(byMemory)} fill 1 GB. ` +
-    "That leaves out pictures, live events, and a database that outgrows the memory. The table assumes cold caches instead:"
+const whatWasRun = ({ value }: Lookup): string => {
+  const highestRate = rounded(value("peakClients", "rate"), { symbol: "requests a second", digits: 3 })
+  return `**Two cores and 4 GB carry ${measured.name} daily users.** That [was measured](benchmarks.md#the-peak-hour-with-real-clients), ` +
+    `with ${fullSize.rate} requests a second and ${plain(fullSize.streams)} open streams. ` +
+    `Without streams, the same server kept up with ${highestRate}.\n` +
+    'The bench has only a week of posts, and leaves out TLS, pictures, "For you" and the nightly job. On a real server, these need a part of that reserve.'
 }
 
 export const estimates = (lookup: Lookup): string => {
   const columns = sizes.map((size) => columnOf(lookup, size))
-  const factor = plain(cellsFactor(lookup), "times")
   return [
-    oneMachine(lookup),
+    whatWasRun(lookup),
     "",
-    `- At the peak, 1,000 daily users cause ${1e3 * peak.reads} reads and ${
-      1e3 * peak.posts
-    } posts a second, and keep ${1e3 * peak.streams} streams open. The peak is ${peakFactor} times the mean.`,
-    `- A post goes to ${post.followers} timelines and gets ${post.likes} likes. A request costs what it does [with a million people](benchmarks.md#a-million-people).`,
-    `- With cells, a request costs ${factor} as much, in Postgres and in Rookery. That is the [measured ratio](benchmarks.md#growth) of buffers for 8 cells and the large data set.`,
-    "- Cores are as fast as the measured ones, and half busy at the peak. Indexes take as much space as rows. Nothing is archived.",
-    `- Among 60 cells, each needs rows for ${100 * followedShare} % of the others' posts, as with random follows.`,
-    `- A month costs $${prices.core} for a core, $${prices.storedTerabyte} for a TB in three copies, and $${prices.sentTerabyte} for a sent TB.`,
+    `**Everything else on this page is extrapolated.** In the table, only the requests and cores for ${measured.name} users come from a run at that size.`,
     "",
     markdownTable(
       ["daily users", ...sizes.map(({ name }) => name)],
       Object.keys(columns[0]!).map((row) => [row, ...columns.map((column) => column[row]!)])
-    )
+    ),
+    "",
+    "The table assumes the following:",
+    "",
+    `- People behave as in that bench. Each visits ${visitsPerDay} times a day and writes ${postsPerDay} posts. At the peak, the load is ${peakFactor} times the mean, and ${
+      100 * peak.streams
+    } % of the people have a stream open. ${100 * pageShare} % of the requests fetch a page of posts.`,
+    "- With a million users or more, the caches no longer hold everybody. So a request costs what it did [with a million people who come rarely](benchmarks.md#a-million-people), which is several times as much.",
+    `- With cells, a request costs another ${
+      plain(cellsFactor(lookup), "times")
+    } as much. That is how many more buffers [eight cells](benchmarks.md#growth) touched than one database, with the large data set.`,
+    "- Cores are as fast as in those benches, and half busy at the peak. Indexes take as much space as rows, and nothing is archived.",
+    `- With 60 cells, somebody in a cell follows the authors of ${
+      100 * followedShare
+    } % of the other cells' posts, as happens with random follows. The cell stores a row for each of these remote posts.`,
+    `- A month costs $${prices.core} for a core, $${prices.storedTerabyte} for a TB in three copies, and $${prices.sentTerabyte} for a sent TB.`
   ].join("\n")
 }
 
-/** A process uses about one core. A cluster has at least two fronts and two runners, so that one can fail. */
-const clusterMin = 4
 const gigabytes = { process: 3, postgresCore: 2 }
 
 /** The table of install.md. */
 export const sizing = (lookup: Lookup): string => {
-  const ofCluster = (users: number): Array<string> => {
-    const { fanout, postgres, server } = loadOf(lookup, users).cores
-    const [processes, forPostgres] = [Math.max(clusterMin, Math.round(server + fanout)), Math.round(postgres)]
-    return [
-      users.toLocaleString("en-GB"),
-      `${plain(processes)} fronts and runners`,
-      `${plain(processes)}, and ${plain(forPostgres)} for Postgres`,
-      plain(gigabytes.process * processes + gigabytes.postgresCore * forPostgres, "GB")
-    ]
-  }
+  const { postgres, server } = coresOf(lookup, million)
+  // A process uses about one core.
+  const [processes, forPostgres] = [Math.round(server), Math.round(postgres)]
   return markdownTable(
-    ["daily users", "processes", "cores", "memory"],
-    [["1,000", "one process", "2", "2 GB"], ["10,000", "one process", "2", "4 GB"], ofCluster(1e5), ofCluster(1e6)]
+    ["daily users", "processes", "cores", "memory", "basis"],
+    [
+      ["up to 1,000", "one process", "2", "2 GB", "estimated"],
+      [
+        `up to ${measured.name}`,
+        "one process",
+        "2",
+        "4 GB",
+        "[measured](benchmarks.md#the-peak-hour-with-real-clients)"
+      ],
+      [
+        million.name,
+        `${plain(processes)} fronts and runners`,
+        `${plain(processes)}, and ${plain(forPostgres)} for Postgres`,
+        plain(gigabytes.process * processes + gigabytes.postgresCore * forPostgres, "GB"),
+        "extrapolated"
+      ]
+    ]
   )
 }

@@ -28,9 +28,12 @@ const jobOf = (name: string, run: Run<never>, isTrial: boolean, { more }: BenchO
     word.startsWith(outside) && data !== undefined ? resolve(data, word.slice(outside.length)) : word
   )
   // A trial loads less data, which must not take the place of the kept.
-  if (keep !== undefined && run.loadingSeconds !== undefined && !isTrial) args.push("--keep", resolve(keep))
+  if (keep !== undefined && run.loadingSeconds !== undefined && !isTrial) {
+    args.push("--keep", resolve(keep, run.keptIn ?? ""))
+  }
   if (more.has("checkout")) args.push("--checkout", resolve(more.get("checkout")!))
-  return { name, command, args, secondsMax: patience * (run.seconds + (run.loadingSeconds ?? 0)) }
+  const repeats = isTrial ? 1 : run.repeats ?? 1
+  return { name, command, args, repeats, secondsMax: patience * (run.seconds + (run.loadingSeconds ?? 0)) }
 }
 
 /** Returns the names of the runs to measure. Throws `UsageError`. */
@@ -102,7 +105,7 @@ const run = Effect.fnUntraced(function*(options: BenchOptions, benches: Readonly
     rows: names.map((name) => {
       const { outcome = name in published.runs ? "kept" : "not measured", seconds = "" } =
         ended.find((one) => one.name === name) ?? {}
-      return [name, outcome, seconds, runs[name]!.seconds]
+      return [name, outcome, seconds, runs[name]!.seconds * (runs[name]!.repeats ?? 1)]
     })
   }
   const missing = names.filter((name) => !(name in published.runs) && (chosen.includes(name) || !needsData(name)))
@@ -118,7 +121,7 @@ export const figures = (benches: ReadonlyArray<Bench>, root: string): Bench => (
   about: "measures all published figures, and writes them into the manual and the README",
   options: {
     only: `runs to repeat, while the others keep their figures: ${names.join(", ")}; or none, to only write (all)`,
-    keep: "folder that keeps the loaded data of million and stars for later runs",
+    keep: "folder that keeps the loaded data of peak, million and stars for later runs",
     checkout: "passed on to the chosen runs, which then also print the figures of that checkout",
     data: "folder with the public data sets that benchmarks.md names. Without it, their runs are left out",
     size: "full, or trial: the shortest form of each run, whose pages go to the output folder instead (full)"

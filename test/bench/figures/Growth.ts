@@ -32,12 +32,15 @@ const freezeIn = (data: Data) => runOf(data, "small", Growth.judgedCells).freeze
 
 export const growth = {
   section,
-  method:
-    "4,000 people, spread evenly over cells, follow 20 others and have four posts each. A visit has eight reads; " +
-    "with writes also a like, and every second visit a post. Caches are mostly cold. Figures are for one request, from " +
-    "`pg_stat_statements`, without repair and the work at rest. Rare jobs make the statements vary by a tenth or more. " +
-    "Postgres runs without `fsync`. With newcomers, each earlier member also follows five of them, and half of a " +
-    "newcomer's follows go to earlier members.",
+  method: "This bench shows how much work is left for the busiest database when the same people are spread evenly " +
+    "over more cells. In the small data set, 4,000 people each follow 20 others and have four posts. A visit " +
+    'has eight reads. "With writes", it also has a like, and every second visit has a post. The caches are ' +
+    "mostly cold.\n\n" +
+    "Buffers and statements are for one request, and come from `pg_stat_statements`. They leave out repair " +
+    "and the work of an idle server. Rare jobs make the statements vary by a tenth or more. Postgres runs " +
+    "without `fsync`.\n\n" +
+    "In the row about newcomers, the number of people doubles. Each earlier member follows five newcomers, " +
+    "and half of a newcomer's follows go to earlier members.",
   command: "growth --parts small,added",
   trial: `growth --parts small,added ${trial}`,
   seconds: 1_200,
@@ -51,7 +54,7 @@ export const growth = {
     ),
     rest: besideOneProcess("statements per second of 4 idle cells", "small", Growth.atRest),
     freeze: {
-      what: "p90 of home while another of 4 cells is frozen",
+      what: "time for 90 % of the reads of Home, while another of 4 cells is frozen",
       unit: unit("ms"),
       of: (data) => freezeIn(data).frozen,
       baseline: { what: "usual", of: (data) => freezeIn(data).usual }
@@ -88,7 +91,8 @@ const repairIn = (what: string, period: number): Figure<Data> => {
 
 export const growthRepair = {
   section,
-  method: "Repair is counted after the visits: for ten minutes, in which it comes to rest, and then for an hour.",
+  method:
+    "Repair compares the cells' data in the background. It is counted for ten minutes after the visits, and then for an hour.",
   command: "growth --parts small --counts 4 --idle 600,3600",
   trial: `growth --parts small --counts 4 --idle 1,1 ${trial}`,
   seconds: 4_500,

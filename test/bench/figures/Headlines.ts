@@ -10,10 +10,11 @@ export interface Headline {
 
 const line = <Run extends RunName>(what: string, run: Run, figure: FigureName<Run>): Headline => ({ what, run, figure })
 
+/** Each of their runs has `headlineRepeats`. */
 export const headlines: ReadonlyArray<Headline> = [
-  line("response time of Home on a quiet server with 800 members (median)", "day", "home"),
-  line("home timelines per second, for 2,000 people who read all the time", "clients", "reads"),
-  line("new posts per second, each to 100 followers", "clients", "posts"),
-  line("requests per second with a million members who come rarely, 99 % answered within 100 ms", "million", "rate"),
-  line("time until a post has reached 10,000 followers who are online", "stream", "last")
+  line("100,000 daily users at their peak: 99 % of requests are answered within", "peak", "p99"),
+  line("database queries for one of their visits", "peak", "statements"),
+  line("memory of that server, without the database", "peak", "memory"),
+  line("home timelines per second, for 2,000 people who read without a pause", "clients", "reads"),
+  line("new posts per second, each to 100 followers", "clients", "posts")
 ]

@@ -1,6 +1,6 @@
 /** Runs benches one after the other, each in a process of its own, and keeps each result at once. */
 import * as ChildProgram from "@rookery/scripts/internal/testing/ChildProgram"
-import { Effect } from "effect"
+import { Array as Arr, Effect } from "effect"
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Result, Results } from "./Results.ts"
@@ -11,7 +11,8 @@ export interface Job {
   readonly command: string
   /** The bench's name and arguments, with the folders of this machine. */
   readonly args: ReadonlyArray<string>
-  /** After this time, the bench counts as hung. */
+  readonly repeats: number
+  /** After this time, a repeat counts as hung. */
   readonly secondsMax: number
 }
 
@@ -26,10 +27,7 @@ export interface Place {
 
 const fileOf = (folder: string, name: string): string => join(folder, `${name}.json`)
 
-const measureOne = Effect.fnUntraced(function*({ args, command, name, secondsMax }: Job, place: Place) {
-  const out = join(place.folder, name)
-  // If the run fails, an earlier result must not pass for its own.
-  for (const path of [out, fileOf(place.folder, name)]) rmSync(path, { recursive: true, force: true })
+const runOnce = Effect.fnUntraced(function*({ args, secondsMax }: Job, place: Place, out: string) {
   mkdirSync(out, { recursive: true })
   const { code } = yield* Effect.timeoutOrElse(
     ChildProgram.run({ script: place.script, args: ["bench", ...args, "--out", out], cwd: place.root, isShown: true }),
@@ -37,9 +35,17 @@ const measureOne = Effect.fnUntraced(function*({ args, command, name, secondsMax
   )
   const written = readdirSync(out).find((file) => file.startsWith(`${args[0]}-`) && file.endsWith(".json"))
   if (code !== 0 || written === undefined) return yield* Effect.fail(`failed with code ${code}`)
-  const { data, machine } = JSON.parse(readFileSync(join(out, written), "utf8")) as Pick<Result, "data" | "machine">
-  const result: Result = { command, version: place.version, machine, data }
-  writeFileSync(fileOf(place.folder, name), JSON.stringify(result))
+  return JSON.parse(readFileSync(join(out, written), "utf8")) as Pick<Result, "machine"> & { readonly data: unknown }
+})
+
+const measureOne = Effect.fnUntraced(function*(job: Job, place: Place) {
+  const [out, file] = [join(place.folder, job.name), fileOf(place.folder, job.name)]
+  // If the run fails, an earlier result must not pass for its own.
+  for (const path of [out, file]) rmSync(path, { recursive: true, force: true })
+  const all = yield* Effect.forEach(Arr.range(1, job.repeats), (repeat) => runOnce(job, place, join(out, `${repeat}`)))
+  const repeats = all.map(({ data }) => data)
+  const result: Result = { command: job.command, version: place.version, machine: all[0].machine, repeats }
+  writeFileSync(file, JSON.stringify(result))
   return "measured"
 })
 
@@ -57,10 +63,10 @@ export const measure = (jobs: ReadonlyArray<Job>, place: Place) =>
     })
   )
 
-/** Returns the kept results of these runs. One that was measured with other arguments does not count. */
-export const kept = (jobs: ReadonlyArray<Pick<Job, "command" | "name">>, folder: string): Results =>
-  Object.fromEntries(jobs.flatMap(({ command, name }) => {
+/** Returns the kept results of these runs. One that was measured with other arguments or repeats does not count. */
+export const kept = (jobs: ReadonlyArray<Pick<Job, "command" | "name" | "repeats">>, folder: string): Results =>
+  Object.fromEntries(jobs.flatMap(({ command, name, repeats }) => {
     if (!existsSync(fileOf(folder, name))) return []
     const result = JSON.parse(readFileSync(fileOf(folder, name), "utf8")) as Result
-    return result.command === command ? [[name, result]] : []
+    return result.command === command && result.repeats?.length === repeats ? [[name, result]] : []
   }))

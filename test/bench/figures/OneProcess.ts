@@ -5,7 +5,7 @@ import type { ClientsData } from "../clients/Report.ts"
 import type { MillionData } from "../million/Report.ts"
 import { highestSustained, p99MillisMax } from "../million/Run.ts"
 import type * as FirstPost from "../web/FirstPost.ts"
-import { type Figure, one, type Run, type Unit, unit } from "./Run.ts"
+import { type Figure, headlineRepeats, one, type Run, type Unit, unit } from "./Run.ts"
 
 const phaseOf = (server: ClientsData[number] | undefined, name: string): Phase =>
   one(server?.runs[0]?.phases, (phase) => phase.name === name)
@@ -24,24 +24,28 @@ const cpuMillis = ({ micros }: Pick<Phase, "micros">): number => (micros["server
 const pagesFor = ([own]: ClientsData, asking: string) =>
   one(own?.wire?.[0]?.reads, ({ connections, name }) => name === asking && connections > 1)
 
-const clientsParts = "--parts reads,posts,likes,lone-posts,lone-likes,compression,bare --connections 32"
+const clientsParts = "--parts reads,posts,likes,compression,bare --connections 32"
 
 export const clients = {
-  section: "One process",
-  method:
-    "2,000 people each follow 100 others and have 50 posts. 32 connections read pages of 20 posts, or 64 write, " +
-    "each waiting for its response.\nLone writes come 8 a second for a minute, and their CPU time includes Postgres and all " +
-    "background work. The bare server is `node:http` with an SQL join for each timeline\nand one batched statement " +
-    "for posts or likes, which writes Rookery's tables with their counters and notifications. It has no rules, search " +
-    "or delivery. Memory excludes Postgres.",
+  section: "Clients that never pause",
+  method: "One process has 2,000 people, who each follow 100 others and have 50 posts. 32 connections read pages of " +
+    "20 posts, or 64 connections write. Each connection sends its next request as soon as it has a response.\n\n" +
+    "Here, the bare server reads each timeline with an SQL join. It writes posts or likes in batches, each with one " +
+    "statement that also writes their counters and notifications. It has no rules, search or delivery.",
   command: `clients ${clientsParts} --seconds 8 --warm 8`,
-  trial: `clients ${clientsParts} --scale 0.25 --lone 2 --seconds 1 --warm 1`,
-  seconds: 580,
+  trial: `clients ${clientsParts} --scale 0.25 --seconds 1 --warm 1`,
+  repeats: headlineRepeats,
+  seconds: 300,
   figures: {
     reads: besideBare("home timelines per second", unit(), "reads", rate),
     posts: besideBare("posts per second, each to 100 followers", unit(), "posts", rate),
     likes: besideBare("likes per second", unit(), "likes", rate),
-    memory: besideBare("memory after the reads", unit("MB"), "reads", ({ residentBytes }) => residentBytes / 1e6),
+    memory: besideBare(
+      "memory after the reads, without Postgres",
+      unit("MB"),
+      "reads",
+      ({ residentBytes }) => residentBytes / 1e6
+    ),
     firstReads: {
       what: "first home timelines per second after a start",
       unit: unit(),
@@ -58,7 +62,21 @@ export const clients = {
       unit: unit("kB"),
       of: (data) => pagesFor(data, "browser").bodyBytes / 1_000,
       baseline: { what: "not compressed", of: (data) => pagesFor(data, "nothing").bodyBytes / 1_000 }
-    },
+    }
+  }
+} satisfies Run<ClientsData>
+
+const loneParts = "--parts lone-posts,lone-likes,bare"
+
+export const loneWrites = {
+  section: "Lone writes",
+  method:
+    "The same server gets eight writes a second for a minute, so it has nothing to batch. The CPU time includes " +
+    "Postgres and all background work.",
+  command: `clients ${loneParts} --warm 8`,
+  trial: `clients ${loneParts} --scale 0.25 --lone 2 --warm 1`,
+  seconds: 330,
+  figures: {
     lonePost: besideBare("CPU time of a lone post", unit("ms"), "lone-posts", cpuMillis),
     loneLike: besideBare("CPU time of a lone like", unit("ms"), "lone-likes", cpuMillis)
   }
@@ -84,33 +102,43 @@ const databaseSize = "8 GB"
 
 export const million = {
   section: "A million people",
-  method: "One process has 1,000,000 people, 20 million follows and 3 million posts. Visits arrive at fixed rates: " +
-    "home, notifications, a thread, a like, sometimes a post.\n1 % of the people make 30 % of them. The database has " +
-    `${databaseSize}. What the system does not keep of it in its file cache, which does not count as memory, comes ` +
-    "from disk. Only the newest 3 % of the posts are searchable.\nThe rate rises until p99 is over 100 ms twice in a " +
-    "row. Then one is tried between the highest that held and the next.\n" +
-    "The bare server has pull queries and two more indexes. It checks tokens, blocks and replies, and has no " +
-    "cache, streams, search, groups or filters.",
+  method: "One process has 1,000,000 people, 20 million follows and 3 million posts. Most people come rarely, so " +
+    "the caches are mostly cold: 1 % of the people make 30 % of the visits. A visit reads Home, the " +
+    "notifications and a thread, likes a post, and sometimes writes one. Only the newest 3 % of the posts are " +
+    "searchable.\n\n" +
+    "Visits arrive at a fixed rate, which rises until p99 is over 100 ms twice in a row. The bench then tries " +
+    `one more rate, just above the highest that held. The database has ${databaseSize}, and may not fit into ` +
+    "the file cache. That cache does not count as memory.\n\n" +
+    "The bare server has two more indexes for its timelines. It checks tokens, blocks and replies, but has no " +
+    "groups or filters.",
   command: "million --parts visits,bare --rates 125,250,375,500,750,1000,1250 --seconds 15 --warm 30",
   trial: "million --parts visits,bare --scale 0.005 --rates 20 --seconds 2 --warm 1",
   seconds: 500,
   loadingSeconds: 900,
   figures: {
     median: ofVisits("median latency at 125 requests a second", unit("ms"), ({ steps }) => steps[0]!.latency.p50),
-    p99: ofVisits("its p99", unit("ms"), ({ steps }) => steps[0]!.latency.p99),
+    p99: ofVisits("p99 at that rate", unit("ms"), ({ steps }) => steps[0]!.latency.p99),
     cpu: ofVisits("CPU time of such a request, with Postgres", unit("ms"), ({ steps }) => cpuMillis(steps[0]!)),
     rate: ofVisits(
       `requests per second: the highest rate with p99 under ${p99MillisMax} ms and no failure`,
       unit("", 3),
       ({ steps }) => highestSustained(steps)?.rate ?? 0
     ),
-    busyP99: ofVisits("their p99", unit("ms"), ({ steps }) => highestSustained(steps)?.latency.p99 ?? Number.NaN),
+    busyP99: ofVisits(
+      "p99 at that highest rate",
+      unit("ms"),
+      ({ steps }) => highestSustained(steps)?.latency.p99 ?? Number.NaN
+    ),
     serverCpu: ofVisits(
       "CPU time of a request in the server, at the highest rate without a failure",
       unit("ms"),
       (visits) => busiestStep(visits).micros["server"]! / 1_000
     ),
-    postgresCpu: ofVisits("in Postgres", unit("ms"), (visits) => busiestStep(visits).micros["postgres"]! / 1_000),
+    postgresCpu: ofVisits(
+      "the same in Postgres",
+      unit("ms"),
+      (visits) => busiestStep(visits).micros["postgres"]! / 1_000
+    ),
     memory: ofVisits(
       `memory with Postgres, for a database of ${databaseSize}`,
       unit("MB"),

@@ -5,7 +5,7 @@ import { lookupIn, markdownTable, rounded } from "./Format.ts"
 import { plot } from "./Growth.ts"
 import { headlines } from "./Headlines.ts"
 import type { Published } from "./Results.ts"
-import type { Runs } from "./Run.ts"
+import { headlineRepeats, type Runs } from "./Run.ts"
 import { runs } from "./Runs.ts"
 
 export const publishedFile = "test/bench/figures/published.json"
@@ -33,10 +33,12 @@ const sectionOf = (published: Published, title: string, names: ReadonlyArray<str
   const rows = names.flatMap((run) =>
     Object.entries(all[run]!.figures).map(([name, { what }]) => [what, ...cellsOf(published, run, name)])
   )
+  const { repeats } = all[names[0]!]!
   const width = rows.some((row) => row[2] !== "") ? 3 : 2
   return [
     `## ${title}`,
-    names.map((run) => all[run]!.method).join("\n").trim(),
+    ...names.map((run) => all[run]!.method).filter((method) => method !== ""),
+    ...repeats === undefined ? [] : [`Each figure is the median of ${repeats} runs.`],
     markdownTable(columns.slice(0, width), rows.map((row) => row.slice(0, width))),
     ...otherOrigins(published, names),
     ["```sh", ...names.map((run) => `npm run bench -- ${published.runs[run]?.command ?? all[run]!.command}`), "```"]
@@ -45,17 +47,24 @@ const sectionOf = (published: Published, title: string, names: ReadonlyArray<str
 }
 
 const originIn = ({ origin }: Published): string =>
-  origin === undefined
-    ? "Nothing has been measured yet."
-    : `${origin}, which also ran the load generator and Postgres with its durable defaults.`
+  origin === undefined ? "Nothing has been measured yet." : `The figures are from ${origin}.`
 
 const benchmarks = (published: Published): string => `<!-- ${generated} -->
 
 # Benchmarks
 
-${originIn(published)}
-Each figure is from one run. Speed can vary by half between runs, so trust the ratio to a baseline more than a rate.
-[One command](../development/measuring.md#published-figures) measures all of them, and [Capacity planning](capacity.md) extrapolates from them.
+This page shows what Rookery costs, mostly beside a simpler program that does the same work. To choose a machine, read [Sizing](install.md#sizing) instead.
+
+${originIn(published)} Sections with another version or machine say so.
+The same machine also ran the load generator, and Postgres with its durable defaults. Unless a section says otherwise, each figure is from one run.
+Speed can vary by half between runs, so trust the ratio to a baseline more than a rate. [One command](../development/measuring.md#published-figures) measures everything again.
+
+| word | meaning |
+|---|---|
+| bare | a server that has only \`node:http\` and hand-written SQL, and no cache, search or live updates |
+| p99 | the time within which 99 % of the requests were answered |
+| buffers | the pages of 8 kB that Postgres touched. They show its work, whatever the speed of the machine |
+| WAL | the log to which Postgres writes every change |
 
 ${
   [...Map.groupBy(Object.keys(all), (run) => all[run]!.section)]
@@ -72,12 +81,19 @@ const narrowedTo = (published: Published, names: ReadonlyArray<string>): Publish
 
 const readme = (published: Published): string =>
   [
-    `${originIn(published)}\nEach figure is from one run, and speed can vary by half between runs. ` +
-    `The baseline "bare" is a server with only HTTP and plain SQL, without search or live updates.`,
-    markdownTable(columns, headlines.map(({ figure, run, what }) => [what, ...cellsOf(published, run, figure)])),
+    `The baseline is a server with only plain SQL, and no cache, search or live updates. Each figure is the median of ${headlineRepeats} runs.`,
+    markdownTable(
+      ["", "Rookery", "plain SQL"],
+      headlines.map(({ figure, run, what }) => {
+        const { unit } = all[run]!.figures[figure]!
+        const picked = published.runs[run]?.figures[figure]
+        return [what, rounded(picked?.value, unit), rounded(picked?.baseline, unit)]
+      })
+    ),
     ...otherOrigins(published, headlines.map(({ run }) => run)),
-    "Plain SQL wins for writes, and when members come rarely and follow few people. " +
-    "[Benchmarks](docs/operations/benchmarks.md) has the methods and all other figures."
+    `${
+      originIn(published)
+    } [Benchmarks](docs/operations/benchmarks.md) has the methods, and more cases in which plain SQL wins.`
   ].join("\n\n")
 
 /** Returns the text of each page by its path. `read` returns the present text of those that are partly written by hand. */

@@ -7,7 +7,8 @@ export interface Result {
   readonly command: string
   readonly version: string
   readonly machine: Machine
-  readonly data: unknown
+  /** The bench's `data` of each repeat. */
+  readonly repeats: ReadonlyArray<unknown>
 }
 
 export type Results = Readonly<Record<string, Result>>
@@ -53,25 +54,30 @@ export const carryOver = (runs: Runs, published: Published, earlier: Published):
   return { ...published, runs: { ...Object.fromEntries(carried), ...published.runs } }
 }
 
-/** `problems` names the figures that a result does not have. Throws `UsageError` for results of different origins. */
+const numberOf = (value: Value): number => typeof value === "number" ? value : value?.mean
+
+/**
+ * Picks the median of each figure's repeats. `problems` names the figures that a repeat does not have. Throws
+ * `UsageError` for results of different origins.
+ */
 export const pick = (runs: Runs, results: Results): { published: Published; problems: Array<string> } => {
   const problems: Array<string> = []
-  const attempt = (label: string, of: Figure<never>["of"], data: unknown): Value | undefined => {
+  const attempt = (label: string, of: Figure<never>["of"], repeats: Result["repeats"]): Value | undefined => {
     try {
-      const value = of(data as never)
+      const values = repeats.map((data) => of(data as never)).toSorted((a, b) => numberOf(a) - numberOf(b))
       // JSON keeps NaN as null.
-      if (Number.isFinite(typeof value === "number" ? value : value?.mean)) return value
+      if (values.map(numberOf).every(Number.isFinite)) return values[values.length >> 1]
       problems.push(`${label}: not a number`)
     } catch (error) {
       problems.push(`${label}: ${String(error)}`)
     }
     return undefined
   }
-  const picked = Object.entries(results).map(([name, { command, data }]) => {
+  const picked = Object.entries(results).map(([name, { command, repeats }]) => {
     const figures = Object.entries(runs[name]!.figures).map(([key, { baseline, of }]) =>
       [key, {
-        value: attempt(`${name}, ${key}`, of, data),
-        baseline: baseline && attempt(`${name}, baseline of ${key}`, baseline.of, data)
+        value: attempt(`${name}, ${key}`, of, repeats),
+        baseline: baseline && attempt(`${name}, baseline of ${key}`, baseline.of, repeats)
       }] as const
     )
     return [name, { command, figures: Object.fromEntries(figures) }] as const

@@ -29,12 +29,19 @@ export interface Run<Data> {
   readonly command: string
   /** The same in its shortest form, which only shows that it works. */
   readonly trial: string
-  /** Expected duration on two slow cores. */
+  /** How often the bench runs. Each figure is the median. Default: once. */
+  readonly repeats?: number
+  /** Expected duration of one repeat on two slow cores. */
   readonly seconds: number
   /** Expected duration of loading data that the bench can keep. Only such a bench gets `--keep`. */
   readonly loadingSeconds?: number
+  /** The subfolder of `--keep` for that data. Default: none. */
+  readonly keptIn?: string
   readonly figures: Readonly<Record<string, Figure<Data>>>
 }
+
+/** For the runs that the README shows. */
+export const headlineRepeats = 3
 
 export type Runs = Readonly<Record<string, Run<never>>>
 

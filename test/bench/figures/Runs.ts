@@ -1,5 +1,5 @@
 /**
- * All published figures, and the runs that measure them. Together they take over an hour on two slow cores, so
+ * All published figures, and the runs that measure them. Together they take about three hours on two slow cores, so
  * a figure belongs here only if it helps somebody to choose or to size a server.
  */
 import * as Cells from "../cells/Report.ts"
@@ -12,15 +12,16 @@ import { judged, type MemoryData } from "../memory/Report.ts"
 import type { StreamResult } from "../stream/Stream.ts"
 import { day } from "./Day.ts"
 import { growth, growthLarge, growthRepair } from "./Growth.ts"
-import { clients, million, web } from "./OneProcess.ts"
+import { clients, loneWrites, million, web } from "./OneProcess.ts"
+import { peak, peakClients } from "./Peak.ts"
 import { type Figure, one, type Run, unit } from "./Run.ts"
 import { stars } from "./Stars.ts"
 import { surge } from "./Surge.ts"
 
 const fanout = {
   section: "Delivery and memory",
-  method: "Two runners deliver posts with about 400 followers to 10,000 timelines in memory. The time includes each " +
-    "post's commit. Redis has 2,000 timelines of 800 entries, which favours it.",
+  method: "Two runners deliver posts with about 400 followers each to 10,000 timelines in memory. The time includes " +
+    "each post's commit. The baseline in Redis has only 2,000 timelines of 800 entries, which favours it.",
   command: "fanout --readers 10000 --seconds 5 --warm 15 --redis-timelines 2000",
   trial: "fanout --readers 2000 --seconds 1 --redis-timelines 1000",
   seconds: 110,
@@ -71,7 +72,8 @@ const memory = {
 
 const stream = {
   section: "Delivery and memory",
-  method: "A star's 10,000 followers each have a WebSocket on one front. The slowest of ten posts counts.",
+  method:
+    "For the last row, a star's 10,000 followers each have a WebSocket on one front. The slowest of ten posts counts.",
   command: "stream --idle 0 --active 10000 --rates 1 --seconds 10",
   trial: "stream --idle 0 --active 500 --rates 1 --seconds 1",
   seconds: 80,
@@ -93,7 +95,8 @@ const slowestIn = (...changes: ReadonlyArray<Change>) => (data: FailoverData): n
 
 const failover = {
   section: "Failures",
-  method: "1,000 people send 50 requests a second through HAProxy to two fronts, while two or three runners change.",
+  method:
+    "1,000 people send 50 requests a second through HAProxy to two fronts, while runners are added, stopped or frozen.",
   command: "failover --only runner",
   trial: "failover --only runner --scale 0.2",
   seconds: 90,
@@ -104,8 +107,8 @@ const failover = {
       of: slowestIn("added", "drained"),
       baseline: { what: "no change", of: slowestIn("no change") }
     },
-    killed: { what: "when one is killed", unit: unit("ms"), of: slowestIn("killed") },
-    frozen: { what: "when one freezes", unit: unit("ms"), of: slowestIn("frozen", "continued") },
+    killed: { what: "the same when a runner is killed", unit: unit("ms"), of: slowestIn("killed") },
+    frozen: { what: "the same when a runner freezes", unit: unit("ms"), of: slowestIn("frozen", "continued") },
     errors: {
       what: "failed requests in all of these",
       unit: unit("", 3),
@@ -129,9 +132,9 @@ const walOfRow = (compression: string, interval: 0 | 1) => ({ rows }: Cells.Resu
 
 const cells = {
   section: "Cells",
-  method:
-    `1,500 people are spread over ${measuredCells} cells in one process. A post has about 200 followers in random cells, ` +
-    "and gets 3 likes. The WAL of a remote row is that of a full table, whose authors post evenly, so it errs high.",
+  method: `1,500 people are spread over ${measuredCells} cells in one process. A post has about 200 followers in ` +
+    "random cells, and gets 3 likes. A remote row is what a cell stores of another cell's post. Its WAL is " +
+    "measured in a full table whose authors all post equally often, so that figure is on the high side.",
   command: `cells --scale 0.2 --people 1500 --cells 1,${measuredCells} --parts spread,rows`,
   trial: `cells --scale 0.02 --people 200 --cells 1,${measuredCells} --parts spread,rows`,
   seconds: 100,
@@ -149,7 +152,7 @@ const cells = {
 
 const gossip = {
   section: "Cells",
-  method: "A link's rate counts from the received bytes to the commit.",
+  method: "A link carries one cell's posts to another. Its time counts from the received bytes to the commit.",
   command: "gossip --announcements 30000 --million 1000",
   trial: "gossip --scale 0.1 --million 1000",
   seconds: 50,
@@ -186,8 +189,11 @@ const replayOf = (file: string, what: string, method = ""): Run<ForYouData> => (
 })
 
 export const runs = {
+  peak,
+  peakClients,
   day,
   clients,
+  loneWrites,
   million,
   stars,
   surge,
@@ -204,8 +210,9 @@ export const runs = {
   twitter: replayOf(
     "twitter-links-2010-events.txt.gz",
     "links shared on Twitter in 2010",
-    `How often "For you" has a person's next item among its first 20, with 95 % intervals, in public data from the ` +
-      "repository `slingling/MS-HGAT`. It has no follows, and Twitter's has many bots, so this is only a regression check."
+    `The bench replays public data from the repository \`slingling/MS-HGAT\`. It counts how often "For you" has the ` +
+      "item that a person chose next among its first 20, with 95 % intervals. The data has no follows, and many of its " +
+      "Twitter accounts are bots. So these figures only show whether a change made the ranking worse."
   ),
   android: replayOf(
     "android-slow-events.txt.gz",

@@ -17,24 +17,26 @@ const amongMany = (what: string, work: string): Figure<Ledger> =>
 
 export const stars = {
   section: "Many stars",
-  method:
-    "One process has 125,000 accounts and 625,000 posts. 10,000 stars write 45 % of these, and are pulled. Each " +
-    "reader follows 100 stars and 100 others, and comes for the first time.\nCPU time includes Postgres. The bare " +
-    "server has the cheaper of [two tuned queries](../development/measuring.md#many-stars), with indexes of its own.",
+  method: "A star has so many followers that its posts are not pushed into their timelines, but pulled when " +
+    "somebody reads. One process has 125,000 accounts and 625,000 posts, of which 10,000 stars wrote 45 %. " +
+    "Each reader follows 100 stars and 100 other people, and comes for the first time.\n\n" +
+    "CPU time includes Postgres. The bare server has the cheaper of [two tuned " +
+    'queries](../development/measuring.md#many-stars), with indexes of its own. The baseline "pushed" is ' +
+    "Rookery with the stars' posts pushed like all others.",
   command: "stars --parts homes,cold",
   trial: "stars --parts homes,cold --scale 0.04 --seconds 1",
   seconds: 300,
   loadingSeconds: 120,
   figures: {
     cold: {
-      what: "CPU time of the first three pages, with Postgres",
+      what: "CPU time of the first three pages of Home",
       unit: unit("ms"),
       of: (ledger) => mean(ledger, ColdPages.work, withIndex.name),
       baseline: { what: "bare", of: (ledger) => mean(ledger, ColdPages.work, ColdPages.cheapestBare(ledger)) }
     },
-    first: cpu("of the first page, one reader at a time", works.first, names.pulled, names.pushed),
-    later: cpu("of that page 20 s and 150 posts later", works.later, names.pulled, names.pushed),
-    firstOfMany: amongMany("of the first page with 100,000 stars", works.first),
-    postOfMany: amongMany("of a star's post with 100,000 stars", works.post)
+    first: cpu("CPU time of the first page, one reader at a time", works.first, names.pulled, names.pushed),
+    later: cpu("CPU time of that page 20 s and 150 posts later", works.later, names.pulled, names.pushed),
+    firstOfMany: amongMany("CPU time of the first page with 100,000 stars", works.first),
+    postOfMany: amongMany("CPU time of a star's post with 100,000 stars", works.post)
   }
 } satisfies Run<Ledger>

@@ -16,8 +16,8 @@ const onBothDays = (what: string, as: Unit, of: (day: Lived) => number): Figure<
 
 export const surge = {
   section: "A surge",
-  method: "One process gets ten times the load of twelve clients in a closed loop, for 30 s. Half of the requests " +
-    "are for Home. All threads, likes and replies are those of one viral post.",
+  method: "For 30 s, one process gets ten times the load that twelve clients cause when they never pause. Half of " +
+    "the requests are for Home. All threads, likes and replies belong to one viral post.",
   command: "surge --parts hot-day",
   trial: "surge --parts hot-day --scale 0.1 --seconds 1",
   seconds: 240,
@@ -27,6 +27,10 @@ export const surge = {
       unit(),
       ({ phases, result }) => goodOf(result.phases[surging]!) / phases[surging]!.seconds
     ),
-    home: onBothDays("p99 of answered Homes", unit("ms"), ({ result }) => result.phases[surging]!.home.latency.p99)
+    home: onBothDays(
+      "p99 of the requests for Home that were answered",
+      unit("ms"),
+      ({ result }) => result.phases[surging]!.home.latency.p99
+    )
   }
 } satisfies Run<Data>
