@@ -30,7 +30,7 @@ export const clients = {
   section: "Clients that never pause",
   method: "One process has 2,000 people, who each follow 100 others and have 50 posts. 32 connections read pages of " +
     "20 posts, or 64 connections write. Each connection sends its next request as soon as it has a response.\n\n" +
-    "Here, the bare server reads each timeline with an SQL join. It writes posts or likes in batches, each with one " +
+    "In this bench, the bare server reads each timeline with an SQL join. It writes posts or likes in batches, each with one " +
     "statement that also writes their counters and notifications. It has no rules, search or delivery.",
   command: `clients ${clientsParts} --seconds 8 --warm 8`,
   trial: `clients ${clientsParts} --scale 0.25 --seconds 1 --warm 1`,
@@ -71,8 +71,8 @@ const loneParts = "--parts lone-posts,lone-likes,bare"
 export const loneWrites = {
   section: "Lone writes",
   method:
-    "The same server gets eight writes a second for a minute, so it has nothing to batch. The CPU time includes " +
-    "Postgres and all background work.",
+    "One process with 2,000 people gets eight posts or likes a second for a minute. That is too few to write " +
+    "several at once. The CPU time includes Postgres and all background work.",
   command: `clients ${loneParts} --warm 8`,
   trial: `clients ${loneParts} --scale 0.25 --lone 2 --warm 1`,
   seconds: 330,

@@ -1,0 +1,86 @@
+/** The published figures of the peak hour of 100,000 daily users. */
+import type { Measurement } from "../peak/Measurement.ts"
+import { cpuOf, highestRate, type PeakData, statementsOf } from "../peak/Report.ts"
+import type { Name } from "../peak/Subject.ts"
+import { type Figure, headlineRepeats, one, type Run, type Unit, unit } from "./Run.ts"
+
+type Of = (measurement: Measurement) => number
+
+const picking = (name: Name, wanted: Measurement["part"], of: Of) => ({ measurements }: PeakData): number =>
+  of(one(measurements, ({ part, server }) => server === name && part === wanted))
+
+const besideBare = (what: string, as: Unit, of: Of): Figure<PeakData> => ({
+  what,
+  unit: as,
+  of: picking("rookery", "plain", of),
+  baseline: { what: "bare", of: picking("bare", "plain", of) }
+})
+
+const alone = (part: Measurement["part"], what: string, as: Unit, of: Of): Figure<PeakData> => ({
+  what,
+  unit: as,
+  of: picking("rookery", part, of)
+})
+
+const gigabytesOf: Of = ({ heap }) => heap.rssMax / 1e9
+
+const trial = "--scale 0.01 --rate 20 --minutes 0.1 --seconds 1 --warm 1"
+const kept = { loadingSeconds: 150, keptIn: "peak" }
+
+export const peak = {
+  section: "The peak hour",
+  method:
+    "One process serves 100,000 daily users, who each follow 20 others. The database has a week of their posts, " +
+    "which is 2.7 GB. Each person comes eight times a day, and makes about 60 reads, four likes and two posts in all. " +
+    "At the peak, they send 230 requests a second, which is three times the mean.\n\n" +
+    "The server, Postgres and their file cache are limited to 4 GB together. Everybody has visited once before, so " +
+    "the caches are warm. A measurement takes two minutes, and includes a major garbage collection. The visits share " +
+    'their connections, as they do behind a proxy. The bench leaves out TLS, pictures, "For you" and the nightly job.',
+  command: "peak --parts plain --minutes 4",
+  trial: `peak --parts plain ${trial}`,
+  repeats: headlineRepeats,
+  seconds: 900,
+  ...kept,
+  figures: {
+    p99: besideBare("response time, p99", unit("ms"), ({ latency }) => latency.p99),
+    cpu: besideBare("CPU time of a request", unit("ms", 3), cpuOf),
+    postgresCpu: besideBare("Postgres' part of that time", unit("ms"), ({ postgresMillis }) => postgresMillis),
+    statements: besideBare("SQL statements in a visit", unit(), statementsOf),
+    memory: besideBare("highest memory of the server, without Postgres", unit("GB"), gigabytesOf)
+  }
+} satisfies Run<PeakData>
+
+export const peakClients = {
+  section: "The peak hour with real clients",
+  method: "This run repeats [the peak hour](#the-peak-hour) of 100,000 daily users, and measures it for 20 minutes. " +
+    "As real apps do, each visit opens a connection and a stream of its own, and 10,000 more streams are open and " +
+    "idle. Then all idle streams close and reconnect at once, as after the restart of a proxy.\n\n" +
+    "For the last row, the streams are closed, and the rate of requests rises in steps of about a quarter. Each step " +
+    "includes a major garbage collection. The load generator runs on the same two cores as the server.",
+  command: "peak --parts clients,reconnect,rates --rates 950,1200,1500,1900,2400,3000",
+  trial: `peak --parts clients,reconnect,rates --rates 40 ${trial}`,
+  seconds: 2_700,
+  ...kept,
+  figures: {
+    p99: alone("clients", "response time, p99", unit("ms"), ({ latency }) => latency.p99),
+    slowest: alone("clients", "slowest request", unit("ms"), ({ latency }) => latency.max),
+    failed: alone("clients", "refused or failed requests", unit("", 3), ({ failed }) => failed),
+    serverCpu: alone("clients", "CPU time of a request in the server", unit("ms"), ({ nodeMillis }) => nodeMillis),
+    postgresCpu: alone("clients", "CPU time of a request in Postgres", unit("ms"), (it) => it.postgresMillis),
+    statements: alone("clients", "SQL statements in a visit", unit(), statementsOf),
+    memory: alone("clients", "highest memory of the server, without Postgres", unit("GB"), gigabytesOf),
+    hits: alone("clients", "posts that came from the cache, at the end", unit("%"), (it) => 100 * it.postHits.atEnd!),
+    reconnect: {
+      what: "time until 10,000 streams have reconnected",
+      unit: unit("s"),
+      of: ({ streams }) => one(streams, ({ part, server }) => server === "rookery" && part === "reconnect").seconds
+    },
+    meanwhile: alone("reconnect", "slowest request during that time", unit("ms"), ({ latency }) => latency.max),
+    rate: {
+      what: "highest rate with a p99 under 100 ms and no load shedding",
+      unit: unit("requests/s", 3),
+      of: ({ measurements }) => highestRate(measurements, "rookery"),
+      baseline: { what: "bare", of: ({ measurements }) => highestRate(measurements, "bare") }
+    }
+  }
+} satisfies Run<PeakData>
