@@ -70,6 +70,12 @@ it("a figure that a result lacks is named, and the others are published", () => 
   assert.include(pagesOf(published, read)["docs/operations/benchmarks.md"], "per second | 12,000 | not measured (")
 })
 
+it("figures of the peak hour are not published if its memory was not limited", () => {
+  const measured = (memory) => ({ measurements: [{ server: "rookery", part: "plain", latency: { p99: 5 }, memory }] })
+  assert.strictEqual(runs.peak.figures.p99.of(measured("limited to 4096 MiB")), 5)
+  assert.throws(() => runs.peak.figures.p99.of(measured("NOT limited")), "memory was NOT limited")
+})
+
 it("results of different machines or versions are not mixed", () => {
   const result = { command: "", version: "1.0", machine, repeats: [[]] }
   for (const other of [{ version: "1.1" }, { machine: { ...machine, cpu: "EPYC" } }]) {

@@ -85,11 +85,17 @@ const columnOf = (lookup: Lookup, size: Size): Record<string, string> => {
 }
 
 const whatWasRun = ({ value }: Lookup): string => {
-  const highestRate = rounded(value("peakClients", "rate"), { symbol: "requests a second", digits: 3 })
-  return `**Two cores and 4 GB carry ${measured.name} daily users.** That [was measured](benchmarks.md#the-peak-hour-with-real-clients), ` +
-    `with ${fullSize.rate} requests a second and ${plain(fullSize.streams)} open streams. ` +
-    `Without streams, the same server kept up with ${highestRate}.\n` +
-    'The bench has only a week of posts, and leaves out TLS, pictures, "For you" and the nightly job. On a real server, these need a part of that reserve.'
+  const exactly = (figure: "failed" | "rate"): string => rounded(value("peakClients", figure), { symbol: "", digits: 3 })
+  const [streams, p99] = [plain(fullSize.streams), plain(value("peakClients", "p99"), "ms")]
+  return [
+    `**One server with two cores and 4 GB [was run](benchmarks.md#the-peak-hour-with-real-clients) with ${measured.name} daily users**, who follow 20 others on average.`,
+    `For 20 minutes it had ${fullSize.rate} requests a second and ${streams} open streams.`,
+    `It answered 99 % of the requests within ${p99}, and ${exactly("failed")} failed.`,
+    `Without streams, it kept up with a short burst of ${exactly("rate")} requests a second.`,
+    "",
+    "The run with 100,000 users shows a reserve of CPU time, but not of memory. Its database had only a week of posts. An older database no longer fits into the file cache, so",
+    "Postgres reads more from disk, and no bench covers that. The run also left out TLS, pictures, \"For you\" and the nightly job. Add memory as your server ages."
+  ].join("\n")
 }
 
 export const estimates = (lookup: Lookup): string => {
@@ -106,14 +112,16 @@ export const estimates = (lookup: Lookup): string => {
     "",
     "The table assumes the following:",
     "",
-    `- People behave as in that bench. Each visits ${visitsPerDay} times a day and writes ${postsPerDay} posts. At the peak, the load is ${peakFactor} times the mean, and ${
+    `- Each daily user visits ${visitsPerDay} times a day and writes ${postsPerDay} posts. At the peak, the load is ${peakFactor} times the mean, and ${
       100 * peak.streams
     } % of the people have a stream open. ${100 * pageShare} % of the requests fetch a page of posts.`,
-    "- With a million users or more, the caches no longer hold everybody. So a request costs what it did [with a million people who come rarely](benchmarks.md#a-million-people), which is several times as much.",
+    "- With a million users or more, the caches no longer hold everybody. So a request costs what it did [with a million people who come rarely](benchmarks.md#a-million-people).",
+    "- For the growth of the databases and for remote posts, people are better connected than in the peak hour: a post has 200 followers and gets 3 likes.",
     `- With cells, a request costs another ${
       plain(cellsFactor(lookup), "times")
     } as much. That is how many more buffers [eight cells](benchmarks.md#growth) touched than one database, with the large data set.`,
-    "- Cores are as fast as in those benches, and half busy at the peak. Indexes take as much space as rows, and nothing is archived.",
+    "- Cores are half busy at the peak, and as fast as in the bench that a column comes from. [Benchmarks](benchmarks.md) names the version and machine of each bench.",
+    "- Indexes take as much space as rows, and nothing is archived.",
     `- With 60 cells, somebody in a cell follows the authors of ${
       100 * followedShare
     } % of the other cells' posts, as happens with random follows. The cell stores a row for each of these remote posts.`,

@@ -92,7 +92,7 @@ const repairIn = (what: string, period: number): Figure<Data> => {
 export const growthRepair = {
   section,
   method:
-    "Repair compares the cells' data in the background. It is counted for ten minutes after the visits, and then for an hour.",
+    "Repair compares the cells' data in the background. It is counted for the ten minutes after the visits, in which it comes to rest, and then for an hour.",
   command: "growth --parts small --counts 4 --idle 600,3600",
   trial: `growth --parts small --counts 4 --idle 1,1 ${trial}`,
   seconds: 4_500,

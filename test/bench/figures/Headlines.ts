@@ -12,7 +12,7 @@ const line = <Run extends RunName>(what: string, run: Run, figure: FigureName<Ru
 
 /** Each of their runs has `headlineRepeats`. */
 export const headlines: ReadonlyArray<Headline> = [
-  line("100,000 daily users at their peak: 99 % of requests are answered within", "peak", "p99"),
+  line("100,000 daily users at their peak, without live updates: 99 % of requests are answered within", "peak", "p99"),
   line("database queries for one of their visits", "peak", "statements"),
   line("memory of that server, without the database", "peak", "memory"),
   line("home timelines per second, for 2,000 people who read without a pause", "clients", "reads"),

@@ -102,15 +102,15 @@ const databaseSize = "8 GB"
 
 export const million = {
   section: "A million people",
-  method: "One process has 1,000,000 people, 20 million follows and 3 million posts. Most people come rarely, so " +
-    "the caches are mostly cold: 1 % of the people make 30 % of the visits. A visit reads Home, the " +
-    "notifications and a thread, likes a post, and sometimes writes one. Only the newest 3 % of the posts are " +
-    "searchable.\n\n" +
-    "Visits arrive at a fixed rate, which rises until p99 is over 100 ms twice in a row. The bench then tries " +
-    `one more rate, just above the highest that held. The database has ${databaseSize}, and may not fit into ` +
-    "the file cache. That cache does not count as memory.\n\n" +
-    "The bare server has two more indexes for its timelines. It checks tokens, blocks and replies, but has no " +
-    "groups or filters.",
+  method: "One process has 1,000,000 people, 20 million follows and 3 million posts. 1 % of the people make 30 % " +
+    "of the visits. The others come rarely, so little of their data is cached. A visit reads Home, the " +
+    "notifications and a thread, likes a post, and sometimes writes one. Only the newest 3 % of the posts " +
+    "are searchable.\n\n" +
+    "Visits arrive at a fixed rate, which rises until p99 is over 100 ms twice in a row. The bench then " +
+    `tries the rate halfway between the highest that held and the next. The database has ${databaseSize}, ` +
+    "and may not fit into the file cache. The figure for memory leaves that cache out.\n\n" +
+    "The bare server has two more indexes for its timelines. It checks tokens, blocks and replies, but has " +
+    "no groups or filters.",
   command: "million --parts visits,bare --rates 125,250,375,500,750,1000,1250 --seconds 15 --warm 30",
   trial: "million --parts visits,bare --scale 0.005 --rates 20 --seconds 2 --warm 1",
   seconds: 500,

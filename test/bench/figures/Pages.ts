@@ -91,9 +91,8 @@ const readme = (published: Published): string =>
       })
     ),
     ...otherOrigins(published, headlines.map(({ run }) => run)),
-    `${
-      originIn(published)
-    } [Benchmarks](docs/operations/benchmarks.md) has the methods, and more cases in which plain SQL wins.`
+    `${originIn(published)} That machine also ran the database and the clients.\n` +
+    "[Benchmarks](docs/operations/benchmarks.md) has the methods, and more cases in which plain SQL wins."
   ].join("\n\n")
 
 /** Returns the text of each page by its path. `read` returns the present text of those that are partly written by hand. */

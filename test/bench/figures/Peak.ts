@@ -6,8 +6,15 @@ import { type Figure, headlineRepeats, one, type Run, type Unit, unit } from "./
 
 type Of = (measurement: Measurement) => number
 
-const picking = (name: Name, wanted: Measurement["part"], of: Of) => ({ measurements }: PeakData): number =>
-  of(one(measurements, ({ part, server }) => server === name && part === wanted))
+/** Throws if the machine did not let the bench limit the memory, since the pages say that it did. */
+const limited = ({ measurements }: PeakData): ReadonlyArray<Measurement> => {
+  const unlimited = measurements.find(({ memory }) => !memory.startsWith("limited"))
+  if (unlimited !== undefined) throw new Error(`memory was ${unlimited.memory}`)
+  return measurements
+}
+
+const picking = (name: Name, wanted: Measurement["part"], of: Of) => (data: PeakData): number =>
+  of(one(limited(data), ({ part, server }) => server === name && part === wanted))
 
 const besideBare = (what: string, as: Unit, of: Of): Figure<PeakData> => ({
   what,
@@ -29,13 +36,16 @@ const kept = { loadingSeconds: 150, keptIn: "peak" }
 
 export const peak = {
   section: "The peak hour",
-  method:
-    "One process serves 100,000 daily users, who each follow 20 others. The database has a week of their posts, " +
-    "which is 2.7 GB. Each person comes eight times a day, and makes about 60 reads, four likes and two posts in all. " +
-    "At the peak, they send 230 requests a second, which is three times the mean.\n\n" +
-    "The server, Postgres and their file cache are limited to 4 GB together. Everybody has visited once before, so " +
-    "the caches are warm. A measurement takes two minutes, and includes a major garbage collection. The visits share " +
-    'their connections, as they do behind a proxy. The bench leaves out TLS, pictures, "For you" and the nightly job.',
+  method: "One process serves 100,000 daily users, who follow 20 others on average. The database has a week of " +
+    "their posts, which is 2.7 GB. Each person visits eight times a day, which makes about 60 reads, four " +
+    "likes and two posts a day. At the peak, the server gets 230 requests a second, which is three times " +
+    "the mean.\n\n" +
+    "The server, Postgres and their file cache are limited to 4 GB together. Everybody has visited once " +
+    "before, so the caches are warm. A measurement takes two minutes. If no major garbage collection has " +
+    "come by itself after two thirds of that time, the bench forces one.\n\n" +
+    "The visits open no streams, and share their connections as they do behind a proxy. People pause for " +
+    "only a second or two between requests. The bench leaves out TLS, rate limits, pictures, \"For you\" and " +
+    "the nightly job.",
   command: "peak --parts plain --minutes 4",
   trial: `peak --parts plain ${trial}`,
   repeats: headlineRepeats,
@@ -52,11 +62,14 @@ export const peak = {
 
 export const peakClients = {
   section: "The peak hour with real clients",
-  method: "This run repeats [the peak hour](#the-peak-hour) of 100,000 daily users, and measures it for 20 minutes. " +
-    "As real apps do, each visit opens a connection and a stream of its own, and 10,000 more streams are open and " +
-    "idle. Then all idle streams close and reconnect at once, as after the restart of a proxy.\n\n" +
-    "For the last row, the streams are closed, and the rate of requests rises in steps of about a quarter. Each step " +
-    "includes a major garbage collection. The load generator runs on the same two cores as the server.",
+  method: "This run repeats [the peak hour](#the-peak-hour) of 100,000 daily users, and measures it for 20 " +
+    "minutes. As real apps do, each visit opens a connection and a stream of its own, and 10,000 more " +
+    "streams are open and idle. Then all idle streams close and reconnect at once, as after the restart of " +
+    "a proxy.\n\n" +
+    "For the last row of the table, the streams are closed, and the rate of requests rises in steps of " +
+    "about a quarter. A step has 69,000 requests, so it lasts only 36 s at 1,900 requests a second. The " +
+    "bench forces a major garbage collection if a step has none. The highest step that held counts, even if " +
+    "a lower one failed.",
   command: "peak --parts clients,reconnect,rates --rates 950,1200,1500,1900,2400,3000",
   trial: `peak --parts clients,reconnect,rates --rates 40 ${trial}`,
   seconds: 2_700,
@@ -79,8 +92,8 @@ export const peakClients = {
     rate: {
       what: "highest rate with a p99 under 100 ms and no load shedding",
       unit: unit("requests/s", 3),
-      of: ({ measurements }) => highestRate(measurements, "rookery"),
-      baseline: { what: "bare", of: ({ measurements }) => highestRate(measurements, "bare") }
+      of: (data) => highestRate(limited(data), "rookery"),
+      baseline: { what: "bare", of: (data) => highestRate(limited(data), "bare") }
     }
   }
 } satisfies Run<PeakData>

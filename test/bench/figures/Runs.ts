@@ -96,7 +96,7 @@ const slowestIn = (...changes: ReadonlyArray<Change>) => (data: FailoverData): n
 const failover = {
   section: "Failures",
   method:
-    "1,000 people send 50 requests a second through HAProxy to two fronts, while runners are added, stopped or frozen.",
+    "1,000 people send 50 requests a second through HAProxy to two fronts and two or three runners. Meanwhile runners are added, stopped or frozen.",
   command: "failover --only runner",
   trial: "failover --only runner --scale 0.2",
   seconds: 90,
