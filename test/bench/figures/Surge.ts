@@ -16,8 +16,9 @@ const onBothDays = (what: string, as: Unit, of: (day: Lived) => number): Figure<
 
 export const surge = {
   section: "A surge",
-  method: "For 30 s, one process gets ten times the load that twelve clients cause when they never pause. Half of " +
-    "the requests are for Home. All threads, likes and replies belong to one viral post.",
+  method: "The bench first measures how many requests one process answers for twelve clients that never pause. Then " +
+    "it sends ten times that rate for 30 s. Half of the requests are for Home. The requests that read a thread, like " +
+    "or reply all go to one viral post.",
   command: "surge --parts hot-day",
   trial: "surge --parts hot-day --scale 0.1 --seconds 1",
   seconds: 240,
