@@ -37,10 +37,15 @@ export const prefixOf = (where: Where): string => {
 }
 
 /**
- * Returns the prefix for a command that follows another one in the same terminal. `DATABASE_URL` is set there already,
- * and a copy without its password would override it.
+ * Completes each “rookery …” in `advice`, so that it works when it is pasted into the same terminal. A `DATABASE_URL`
+ * with a password is not repeated: it is a secret, and a masked copy would override the exported one.
  */
-export const inSameTerminal = (where: Where): string => where.databaseUrl === undefined ? prefixOf(where) : ""
+export const inAdvice = (advice: string, where: Where): string => {
+  const isSecret = where.databaseUrl !== undefined && withoutPassword(where.databaseUrl) !== where.databaseUrl
+  const parts = advice.split("“rookery ")
+  const completed = parts.join(`“${isSecret ? "" : prefixOf(where)}${CommandLine.rookery} `)
+  return isSecret && parts.length > 1 ? `${completed} Use the same DATABASE_URL as for this command.` : completed
+}
 
 /**
  * Returns all that comes before a subcommand in a new terminal on this machine, for the web app. It never has

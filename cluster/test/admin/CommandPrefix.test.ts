@@ -1,9 +1,9 @@
 import { assert, it } from "@effect/vitest"
 import { load } from "@rookery/config/internal/Load"
 import { Effect } from "effect"
-import { inNewTerminal, inSameTerminal } from "../../src/admin/CommandPrefix.ts"
+import { inAdvice, inNewTerminal } from "../../src/admin/CommandPrefix.ts"
 import { withEnvironment } from "../../src/local/CellFolder.ts"
-import { quote } from "../../src/programs/CommandLine.ts"
+import { quote, rookery } from "../../src/programs/CommandLine.ts"
 
 const cd = `cd ${quote(process.cwd())} && `
 const DATABASE_URL = "postgres://rookery:secret@db/rookery"
@@ -21,8 +21,14 @@ it.each([
 })
 
 it.each([
-  [{ DATA_DIR: "/srv/data" }, "DATA_DIR=/srv/data "],
-  [{ DATABASE_URL }, ""]
+  [{ DATA_DIR: "/srv/data" }, `Run “DATA_DIR=/srv/data ${rookery} doctor”.`],
+  [
+    { DATABASE_URL: "postgres://db/rookery" },
+    `Run “DATABASE_URL=${quote("postgres://db/rookery")} ${rookery} doctor”.`
+  ],
+  [{ DATABASE_URL }, `Run “${rookery} doctor”. Use the same DATABASE_URL as for this command.`]
 ])("the doctor's advice with %o works in the same terminal", async (env, expected) => {
-  assert.strictEqual(inSameTerminal(await Effect.runPromise(withEnvironment(env)(load))), expected)
+  const configuration = await Effect.runPromise(withEnvironment(env)(load))
+  assert.strictEqual(inAdvice("Run “rookery doctor”.", configuration), expected)
+  assert.strictEqual(inAdvice("Free some space.", configuration), "Free some space.")
 })
