@@ -85,7 +85,8 @@ const columnOf = (lookup: Lookup, size: Size): Record<string, string> => {
 }
 
 const whatWasRun = ({ value }: Lookup): string => {
-  const exactly = (figure: "failed" | "rate"): string => rounded(value("peakClients", figure), { symbol: "", digits: 3 })
+  const exactly = (figure: "failed" | "rate"): string =>
+    rounded(value("peakClients", figure), { symbol: "", digits: 3 })
   const [streams, p99] = [plain(fullSize.streams), plain(value("peakClients", "p99"), "ms")]
   return [
     `**One server with two cores and 4 GB [was run](benchmarks.md#the-peak-hour-with-real-clients) with ${measured.name} daily users**, who follow 20 others on average.`,
@@ -94,7 +95,7 @@ const whatWasRun = ({ value }: Lookup): string => {
     `Without streams, it kept up with a short burst of ${exactly("rate")} requests a second.`,
     "",
     "The run with 100,000 users shows a reserve of CPU time, but not of memory. Its database had only a week of posts. An older database no longer fits into the file cache, so",
-    "Postgres reads more from disk, and no bench covers that. The run also left out TLS, pictures, \"For you\" and the nightly job. Add memory as your server ages."
+    'Postgres reads more from disk, and no bench covers that. The run also left out TLS, pictures, "For you" and the nightly job. Add memory as your server ages.'
   ].join("\n")
 }
 

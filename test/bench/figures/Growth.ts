@@ -35,7 +35,7 @@ export const growth = {
   method: "A large service is divided into [cells](cells.md), which each have a database. This bench shows how much " +
     "work is left for the busiest database when the same people are spread evenly over more cells.\n\n" +
     "In the small data set, 4,000 people each follow 20 others and have four posts. A visit has eight reads. In the " +
-    "rows \"with writes\", each visit also likes a post, and every second visit writes one. The caches are mostly cold.\n\n" +
+    'rows "with writes", each visit also likes a post, and every second visit writes one. The caches are mostly cold.\n\n' +
     "Buffers and statements are for one request, and come from `pg_stat_statements`. They leave out repair and the " +
     "work of an idle server. Rare jobs make the statements vary by a tenth or more. Postgres runs without `fsync`.\n\n" +
     "In the row about newcomers, the number of people doubles. Each earlier member follows five newcomers, and half " +

@@ -70,8 +70,7 @@ const loneParts = "--parts lone-posts,lone-likes,bare"
 
 export const loneWrites = {
   section: "Lone writes",
-  method:
-    "One process with 2,000 people gets eight posts or likes a second for a minute. That is too few to write " +
+  method: "One process with 2,000 people gets eight posts or likes a second for a minute. That is too few to write " +
     "several at once. The CPU time includes Postgres and all background work.",
   command: `clients ${loneParts} --warm 8`,
   trial: `clients ${loneParts} --scale 0.25 --lone 2 --warm 1`,

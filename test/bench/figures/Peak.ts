@@ -44,7 +44,7 @@ export const peak = {
     "before, so the caches are warm. A measurement takes two minutes. If no major garbage collection has " +
     "come by itself after two thirds of that time, the bench forces one.\n\n" +
     "The visits open no streams, and share their connections as they do behind a proxy. People pause for " +
-    "only a second or two between requests. The bench leaves out TLS, rate limits, pictures, \"For you\" and " +
+    'only a second or two between requests. The bench leaves out TLS, rate limits, pictures, "For you" and ' +
     "the nightly job.",
   command: "peak --parts plain --minutes 4",
   trial: `peak --parts plain ${trial}`,
