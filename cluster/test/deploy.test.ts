@@ -231,7 +231,7 @@ describe("Kubernetes", () => {
   it("uploads and conversions at their limits fit into the emptyDir", () => {
     const videoBytes = settings.videoMaxBytes.fallback
     const { totalBytesMax } = WorkFolder.spool("", videoBytes, "file", () => true)
-    const [factor] = matches(read("../../docs/community/video.md"), /and (\d+) times for each conversion/g)
+    const [factor] = matches(read("../../docs/community/video.md"), /plus (\d+) times that size for each/g)
     const convertingBytes = settings.videoConversions.fallback * Number(factor) * videoBytes
     const [gigabytes] = matches(read("kubernetes/base/member.yaml"), /sizeLimit: (\d+)Gi/g)
     assert.isAbove(Number(gigabytes) * 2 ** 30, arrivingBytesMax + totalBytesMax + convertingBytes)
