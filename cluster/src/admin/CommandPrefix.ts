@@ -21,10 +21,10 @@ const { quote } = CommandLine
 export type Where = Pick<Configuration, (typeof commandLineSettings)[number]>
 
 /**
- * Returns `NAME=value ` for each setting that differs from its default. Paths are absolute, so the commands work in any
- * folder.
+ * Returns `NAME=value ` for each setting that differs from its default, except `omitted`. Paths are absolute, so the
+ * commands work in any folder.
  */
-export const prefixOf = (where: Where): string => {
+export const prefixOf = (where: Where, omitted?: keyof Where): string => {
   const actual = { ...where, dataDir: resolve(where.dataDir) }
   // With DATABASE_URL, the data folder does not matter.
   const defaultFolder = where.databaseUrl === undefined ? resolve(settings.dataDir.fallback) : actual.dataDir
@@ -32,7 +32,8 @@ export const prefixOf = (where: Where): string => {
   const needed = where.databaseUrl === undefined && CellFolder.isCell(where.dataDir)
     ? commandLineSettings.slice(0, commandLineSettings.indexOf("topology"))
     : commandLineSettings
-  return needed.filter((key) => actual[key] !== (key === "dataDir" ? defaultFolder : settings[key].fallback))
+  return needed.filter((key) => key !== omitted)
+    .filter((key) => actual[key] !== (key === "dataDir" ? defaultFolder : settings[key].fallback))
     .map((key) => `${settings[key].name}=${quote(withoutPassword(`${actual[key]}`))} `).join("")
 }
 
@@ -43,7 +44,8 @@ export const prefixOf = (where: Where): string => {
 export const inAdvice = (advice: string, where: Where): string => {
   const isSecret = where.databaseUrl !== undefined && withoutPassword(where.databaseUrl) !== where.databaseUrl
   const parts = advice.split("“rookery ")
-  const completed = parts.join(`“${isSecret ? "" : prefixOf(where)}${CommandLine.rookery} `)
+  const prefix = prefixOf(where, isSecret ? "databaseUrl" : undefined)
+  const completed = parts.join(`“${prefix}${CommandLine.rookery} `)
   return isSecret && parts.length > 1 ? `${completed} Use the same DATABASE_URL as for this command.` : completed
 }
 

@@ -11,12 +11,17 @@ import type { Check } from "../health/Check.ts"
 import { type Finding, type Group, ok, skipped, warning } from "./Check.ts"
 import * as PostgresChecks from "./PostgresChecks.ts"
 
-const findingOf = (where: CommandPrefix.Where, { fine }: Check, problems: ReadonlyArray<Problems.Problem>): Finding => {
+export const findingOf = (
+  where: CommandPrefix.Where,
+  { fine, isAboutOtherCells = false }: Check,
+  problems: ReadonlyArray<Problems.Problem>
+): Finding => {
   const bySubject = new Map(problems.filter(({ isTentative }) => isTentative !== true).map((one) => [one.subject, one]))
   const described = [...bySubject.values()].map((problem) => Problems.describe(problem, english))
   const all = (part: "advice" | "text"): string => [...new Set(described.map((one) => one[part]))].join(" ")
   const advice = all("advice").replaceAll("“rookery backup”", "“rookery backup rookery.backup”")
-  return described.length === 0 ? ok(fine) : warning(all("text"), CommandPrefix.inAdvice(advice, where))
+  if (described.length === 0) return ok(fine)
+  return warning(all("text"), isAboutOtherCells ? advice : CommandPrefix.inAdvice(advice, where))
 }
 
 const notServed = skipped("no server is running")

@@ -51,6 +51,7 @@ export const make = (cells: Cells | undefined): ReadonlyArray<Check> => [{
   title: "Other cells",
   fine: "none has been unavailable for minutes",
   needs: "server",
+  isAboutOtherCells: true,
   // A restart or an upgrade takes less.
   afterMillis: 120_000,
   run: Effect.sync(() => (cells?.unavailable() ?? []).map((name) => Problems.make("cell-unavailable", { name }, name)))
@@ -59,5 +60,6 @@ export const make = (cells: Cells | undefined): ReadonlyArray<Check> => [{
   title: "Checks of other cells",
   fine: "they report no problem",
   needs: "server",
+  isAboutOtherCells: true,
   run: cells?.theirProblems ?? Effect.succeed([])
 }]

@@ -11,6 +11,8 @@ interface Facts {
   readonly fine: string
   /** A problem counts only after it has lasted so long. */
   readonly afterMillis?: number
+  /** The commands in its advice are for another cell's machine, so they must not get this cell's settings. */
+  readonly isAboutOtherCells?: boolean
 }
 
 /** Returns what is wrong now. Every process runs it twice a minute, so it must be cheap. */

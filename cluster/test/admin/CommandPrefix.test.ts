@@ -26,7 +26,11 @@ it.each([
     { DATABASE_URL: "postgres://db/rookery" },
     `Run “DATABASE_URL=${quote("postgres://db/rookery")} ${rookery} doctor”.`
   ],
-  [{ DATABASE_URL }, `Run “${rookery} doctor”. Use the same DATABASE_URL as for this command.`]
+  [{ DATABASE_URL }, `Run “${rookery} doctor”. Use the same DATABASE_URL as for this command.`],
+  [
+    { DATABASE_URL, SHARDS_PER_GROUP: "31" },
+    `Run “SHARDS_PER_GROUP=31 ${rookery} doctor”. Use the same DATABASE_URL as for this command.`
+  ]
 ])("the doctor's advice with %o works in the same terminal", async (env, expected) => {
   const configuration = await Effect.runPromise(withEnvironment(env)(load))
   assert.strictEqual(inAdvice("Run “rookery doctor”.", configuration), expected)
