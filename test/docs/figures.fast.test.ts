@@ -76,6 +76,15 @@ it("figures of the peak hour are not published if its memory was not limited", (
   assert.throws(() => runs.peak.figures.p99.of(measured("NOT limited")), "memory was NOT limited")
 })
 
+it("a rate that no step sustained is not published, and neither is a reconnect that lost streams", () => {
+  const { rate, reconnect } = runs.peakClients.figures
+  const step = { server: "bare", part: "rates", rate: 950, latency: { p99: 140 }, memory: "limited" }
+  assert.throws(() => rate.baseline.of({ measurements: [step] }), "too high")
+  const returned = (open) => ({ streams: [{ server: "rookery", part: "reconnect", wanted: 10, open, seconds: 3 }] })
+  assert.strictEqual(reconnect.of(returned(10)), 3)
+  assert.throws(() => reconnect.of(returned(9)), "streams were lost")
+})
+
 it("results of different machines or versions are not mixed", () => {
   const result = { command: "", version: "1.0", machine, repeats: [[]] }
   for (const other of [{ version: "1.1" }, { machine: { ...machine, cpu: "EPYC" } }]) {

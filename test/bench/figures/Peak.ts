@@ -29,6 +29,20 @@ const alone = (part: Measurement["part"], what: string, as: Unit, of: Of): Figur
   of: picking("rookery", part, of)
 })
 
+/** Throws if the server sustained none of the rates, since its limit is then unknown. */
+const rateOf = (name: Name) => (data: PeakData): number => {
+  const rate = highestRate(limited(data), name)
+  if (rate === 0) throw new Error("the lowest of --rates is too high for this machine")
+  return rate
+}
+
+/** Throws if a stream was lost, since the pages say that all of them were open. */
+const reconnectSeconds = ({ streams }: PeakData): number => {
+  const own = streams.filter(({ server }) => server === "rookery")
+  if (own.some(({ open, wanted }) => open < wanted)) throw new Error("some idle streams were lost")
+  return one(own, ({ part }) => part === "reconnect").seconds
+}
+
 const gigabytesOf: Of = ({ heap }) => heap.rssMax / 1e9
 
 const trial = "--scale 0.01 --rate 20 --minutes 0.1 --seconds 1 --warm 1"
@@ -83,17 +97,13 @@ export const peakClients = {
     statements: alone("clients", "SQL statements in a visit", unit(), statementsOf),
     memory: alone("clients", "highest memory of the server, without Postgres", unit("GB"), gigabytesOf),
     hits: alone("clients", "posts that came from the cache, at the end", unit("%"), (it) => 100 * it.postHits.atEnd!),
-    reconnect: {
-      what: "time until 10,000 streams have reconnected",
-      unit: unit("s"),
-      of: ({ streams }) => one(streams, ({ part, server }) => server === "rookery" && part === "reconnect").seconds
-    },
+    reconnect: { what: "time until 10,000 streams have reconnected", unit: unit("s"), of: reconnectSeconds },
     meanwhile: alone("reconnect", "slowest request during that time", unit("ms"), ({ latency }) => latency.max),
     rate: {
       what: "highest rate with a p99 under 100 ms and no load shedding",
       unit: unit("requests/s", 3),
-      of: (data) => highestRate(limited(data), "rookery"),
-      baseline: { what: "bare", of: (data) => highestRate(limited(data), "bare") }
+      of: rateOf("rookery"),
+      baseline: { what: "bare", of: rateOf("bare") }
     }
   }
 } satisfies Run<PeakData>
