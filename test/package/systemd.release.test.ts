@@ -128,6 +128,7 @@ const live = Effect.gen(function*() {
     yield* type("rookery backups rehearse --identity /root/key.txt"),
     /1 account .*: 3 posts, and (\d) of \1 media files[^]*has succeeded/
   )
+  assert.include(yield* type("rookery backups rehearse --identity /root/deleted.txt", 1), "no such file")
   const restore = `rookery restore --identity /root/key.txt ${file}`
   assert.match(yield* type(`DATA_DIR=/other ${restore}`), /uses DATA_DIR=\/other[^]*restored/)
   assert.match(yield* type(restore, 1), /not empty: \/var\/lib\/rookery has/)

@@ -31,11 +31,14 @@ const readSettings = (): EnvironmentFile.Settings => {
 
 const idOf = (option: "-g" | "-u"): number => Number(execFileSync("id", [option, USER], { stdio: "pipe" }))
 
-/** Backups and keys that root has brought to the machine are root's, and too large or too secret to copy. */
+/**
+ * Backups and keys that root has brought to the machine are root's, and too large or too secret to copy. A missing file
+ * in /root counts too, since the command would otherwise blame the folder's permissions.
+ */
 const needsRootsFiles = (args: ReadonlyArray<string>, uid: number): boolean =>
   args.slice(0, 2).some((word) => word === "restore" || word === "rehearse") &&
   args.map((one) => one.replace(/^--identity=/, "")).some((one) =>
-    isAbsolute(one) && existsSync(one) && (statSync(one).uid !== uid || one.startsWith("/root/"))
+    one.startsWith("/root/") || (isAbsolute(one) && existsSync(one) && statSync(one).uid !== uid)
   )
 
 /** Containers often lack `CAP_DAC_READ_SEARCH` in their bounding set. */
