@@ -11,6 +11,7 @@ import * as Data from "../million/Data.ts"
 import { type DataSet, dataSets } from "../million/DataSets.ts"
 import { otherCheckout } from "../neighbours/Server.ts"
 import * as Measurement from "./Measurement.ts"
+import * as Rates from "./Rates.ts"
 import { isSustained, type PeakData, peakReport } from "./Report.ts"
 import * as Streams from "./Streams.ts"
 import * as Subject from "./Subject.ts"
@@ -34,8 +35,6 @@ export const fullSize = { people: set.people, rate: full.rate, streams: full.str
 const peopleMin = 1_000
 /** Room for the connections and streams of the visits. */
 const visitSockets = 2_000
-/** The rates end after this many in a row that the server did not sustain. */
-const missesMax = 2
 
 const choiceOf = <Name extends string>(
   { more }: BenchOptions,
@@ -105,14 +104,11 @@ const measureServer = Effect.fnUntraced(
     if (has("plain")) yield* measure({ part: "plain", seconds: plan.seconds / 2 })
     if (subject.name !== "bare" && (has("clients") || has("reconnect"))) yield* Effect.scoped(withIdleStreams)
     // The rates come last, since they end in overload, which would raise the highest memory of a later part.
-    let misses = 0
-    for (const rate of has("rates") ? plan.rates : []) {
+    yield* Rates.climb(has("rates") ? plan.rates : [], (rate) => {
       // Collections follow the number of requests, so each rate gets as many.
-      misses = isSustained(yield* measure({ part: "rates", rate, seconds: plan.seconds / 4 * plan.rate / rate }))
-        ? 0
-        : misses + 1
-      if (misses === missesMax) break
-    }
+      const seconds = plan.seconds / 4 * plan.rate / rate
+      return Effect.map(measure({ part: "rates", rate, seconds }), isSustained)
+    })
     if (subject.name === "bare" || !plan.hasSnapshot) return
     const file = resolve(join(options.out, `peak-${subject.name}.heapsnapshot`))
     yield* subject.warmUp
