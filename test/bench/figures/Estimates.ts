@@ -91,7 +91,7 @@ const whatWasRun = ({ value }: Lookup): string => {
   return [
     `**One server with two cores and 4 GB [was run](benchmarks.md#the-peak-hour-with-real-clients) with ${measured.name} daily users**, who follow 20 others on average.`,
     `For 20 minutes it had ${fullSize.rate} requests a second and ${streams} open streams.`,
-    `It answered 99 % of the requests within ${p99}, and ${exactly("failed")} failed.`,
+    `It answered 99 % of the requests within ${p99}, and ${exactly("failed")} requests failed or were refused.`,
     `Without streams, it kept up with a short burst of ${exactly("rate")} requests a second.`,
     "",
     "The run with 100,000 users shows a reserve of CPU time, but not of memory. Its database had only a week of posts. An older database no longer fits into the file cache, so",

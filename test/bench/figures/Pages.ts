@@ -39,8 +39,8 @@ const sectionOf = (published: Published, title: string, names: ReadonlyArray<str
     `## ${title}`,
     ...names.map((run) => all[run]!.method).filter((method) => method !== ""),
     ...repeats === undefined ? [] : [`Each figure is the median of ${repeats} runs.`],
-    markdownTable(columns.slice(0, width), rows.map((row) => row.slice(0, width))),
     ...otherOrigins(published, names),
+    markdownTable(columns.slice(0, width), rows.map((row) => row.slice(0, width))),
     ["```sh", ...names.map((run) => `npm run bench -- ${published.runs[run]?.command ?? all[run]!.command}`), "```"]
       .join("\n")
   ].join("\n\n")
