@@ -16,7 +16,7 @@ const otherRoutes = [
 const otherFields = new Set([
   ...["id", "account_id", "account_ids", "status_id", "status_ids", "group_id", "group_ids", "rule_ids", "media_ids"],
   ...["in_reply_to_id", "quoted_status_id", "last_read_id", "allowed_mentions"],
-  ...["language", "languages", "locale", "content_type", "focus", "emoji"],
+  ...["language", "languages", "locale", "content_type", "focus", "avatar_crop", "header_crop", "emoji"],
   ...["password", "new_password", "key", "invite_code", "p256dh", "auth"]
 ])
 

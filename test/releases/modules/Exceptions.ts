@@ -42,7 +42,6 @@ export const madeByRookery: ReadonlyArray<string> = [
   "front/features/signUp/Joining Joining",
   "front/features/video/ClipUpload ClipUpload",
   // Results that one function hands to the next.
-  "datacenters/postgres/ApplyEdges AppliedRelations",
   "domain/words/Words Words",
   "front/features/posts/StatusJson RenderedPost",
   // Settings with dozens of values. A program loads them, or starts from the module's defaults.
