@@ -1,5 +1,6 @@
 /** A badge shows the true number, or ends in "+". */
 import { assert, it, onTestFinished } from "@effect/vitest"
+import { setTimeout } from "node:timers/promises"
 import { sees } from "./PageSteps.ts"
 import { makeCall } from "./Seed.ts"
 import { callAs, hasTitle, soon, useSite, visitAs } from "./Site.ts"
@@ -45,6 +46,29 @@ it("counts the unread chats beyond the first page", async () => {
   await page.reload()
   await hasBadge(page, "/conversations", "1+")
   await hasTitle(page, /^\(\d+\+\)/)
+}, 180_000)
+
+it("leaves the rest of a very long backlog of threads unread until the next visit", async () => {
+  for (const { id } of await callAs(site(), "omar", "GET", "conversations")) {
+    await callAs(site(), "omar", "DELETE", `conversations/${id}`)
+  }
+  for (let thread = 0; thread < 290; thread++) await message("ada", ["omar"])
+  const marked = new Set()
+  const page = await open("omar", "/about")
+  page.on("response", (response) => /conversations\/\d+\/read$/.test(response.url()) && marked.add(response.url()))
+  for (let visit = 0; visit < 2; visit++) {
+    marked.clear()
+    await page.goto("/conversations/@ada")
+    await soon(async () => assert.isAtLeast(marked.size, 100))
+    // Time for a round too many.
+    await setTimeout(2_000)
+    assert.isAtMost(marked.size, 120)
+    await page.goto("/conversations")
+    await page.locator(".conversation-unread").waitFor()
+  }
+  await page.goto("/conversations/@ada")
+  await soon(async () => assert.isEmpty(await callAs(site(), "omar", "GET", "conversations?only_unread=true")))
+  await page.locator('.menu [href="/conversations"] .badge').waitFor({ state: "detached" })
 }, 180_000)
 
 it("ends the bell and the title in a plus where the count stops", async () => {

@@ -60,7 +60,8 @@ it("counts a chat only in Messages, shows what a reply answers, and opens no out
   // More than the API counts by default.
   for (let i = 0; i < 101; i++) await chat(`line ${i}`)
   const { close, page } = await visitAs(site(), "omar", "/about", phone)
-  await shows(page, messages, ["1"])
+  // The app reads only the newest unread threads, so it cannot know whether an older chat is unread too.
+  await shows(page, messages, ["1+"])
   await shows(page, bell, ["1"])
   await follow(page, /^Notifications/)
   await shows(page, ".post-text", ["I will"])

@@ -26,13 +26,20 @@ import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import { keyOf, titleOf } from "./Chats.ts"
 import { historyQuery } from "./History.ts"
+import { markRead, useChats } from "./ListedChats.ts"
 import { Message } from "./Message.tsx"
 import { MessageForm } from "./MessageForm.tsx"
-import { markRead, useChats } from "./Queries.ts"
+import { pageSize } from "./Queries.ts"
 import { conversationsOf } from "./Texts.ts"
 import { useReadLines } from "./useReadLines.ts"
 
 type People = ReadonlyArray<Account>
+
+/**
+ * Marking takes a request for each thread, and hundreds would use up the viewer's rate limit. After this many threads, a
+ * long backlog waits for the next visit.
+ */
+const backlogMax = 100
 
 /** Marks the chat as read once its messages are shown, and again after each new one. */
 const useMarkRead = (people: People, ids: ReadonlySet<string>, isShown: boolean): void => {
@@ -45,8 +52,11 @@ const useMarkRead = (people: People, ids: ReadonlySet<string>, isShown: boolean)
   const unread = chat?.isUnread === true ? [chat.last.id, ...threads, ...ids].join() : undefined
   // While newer reloads keep cancelling the list's, the list calls the chat unread although it is marked.
   const marked = useRef<string>(undefined)
+  const markedThreads = useRef(0)
   useReadLines()
   const mark = useEffectEvent(() => {
+    if (threads.length > pageSize && markedThreads.current >= backlogMax) return
+    markedThreads.current += threads.length
     marked.current = unread
     markRead(api, queries, chat!).catch((error: unknown) => {
       marked.current = undefined
@@ -58,7 +68,10 @@ const useMarkRead = (people: People, ids: ReadonlySet<string>, isShown: boolean)
     else if (isShown && marked.current !== unread) mark()
   }, [isShown, unread])
   // A page that was left keeps its refs, and the list can mark its chat as unread meanwhile.
-  useEffect(() => () => void (marked.current = undefined), [])
+  useEffect(() => () => {
+    marked.current = undefined
+    markedThreads.current = 0
+  }, [])
 }
 
 /** Says why a message would not arrive. The server would accept it all the same. */

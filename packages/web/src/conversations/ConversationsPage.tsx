@@ -26,7 +26,8 @@ import { excerpt } from "../posts/PlainText.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import { type Chat, pathOfChat, titleOf, withoutAddress } from "./Chats.ts"
 import { Faces } from "./Faces.tsx"
-import { markRead, reloadMessages, useChats } from "./Queries.ts"
+import { markRead, useChats } from "./ListedChats.ts"
+import { reloadMessages } from "./Queries.ts"
 import { conversationsOf } from "./Texts.ts"
 
 const excerptMax = 160

@@ -1,11 +1,10 @@
 /** What the pages for messages read from the API, and how they stay current. */
 import { type QueryClient, useInfiniteQuery, useQuery } from "@tanstack/react-query"
-import type { Api, Conversation } from "../api/Api.ts"
+import type { Conversation } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { unlessMissing } from "../api/Errors.ts"
 import { conversationsQuery, unreadConversationsMax, unreadConversationsQuery } from "../api/ListQueries.ts"
 import { itemsOf } from "../api/Pages.ts"
-import { type Chat, chatsOf } from "./Chats.ts"
+import { chatsOf } from "./Chats.ts"
 
 /** Loads the list of conversations and the open chat again. Other chats load when they are next shown. */
 export const reloadMessages = async (queries: QueryClient): Promise<void> => {
@@ -16,42 +15,32 @@ export const reloadMessages = async (queries: QueryClient): Promise<void> => {
   }))
 }
 
-/** The chats in the loaded pages of the list. At least the page with the newest is loaded. */
-export const useChats = (): ReadonlyArray<Chat> => {
-  const { data } = useInfiniteQuery(conversationsQuery(useApi()))
-  return data === undefined ? [] : chatsOf(itemsOf(data))
-}
-
 export const countUnreadChats = (conversations: ReadonlyArray<Conversation>): number =>
   chatsOf(conversations).filter(({ isUnread }) => isUnread).length
 
-const pageSize = 20
+export const pageSize = 20
 
 /** Whether more conversations may be unread. A front of 0.9 ignores `only_unread`, and gives an ordinary page. */
 export const mayLackUnread = (conversations: ReadonlyArray<Conversation>): boolean =>
   conversations.length >= (conversations.every(({ unread }) => unread) ? unreadConversationsMax : pageSize)
 
-/**
- * `isCut` says that more chats may be unread. Only a list with further pages needs a second request. With `enabled`
- * false, this reads what others have loaded.
- */
-export const useUnreadChats = (enabled = true) => {
+/** Only a list with further pages needs the second request. With `enabled` false, this reads what others have loaded. */
+export const useConversations = (enabled = true) => {
   const api = useApi()
   const list = useInfiniteQuery({ ...conversationsQuery(api), enabled })
   // A short page is the end, although it has a link.
   const isLong = list.data?.pages.at(-1)!.items.length === pageSize
   const unread = useQuery({ ...unreadConversationsQuery(api), enabled: enabled && isLong })
+  return { isLong, list, unread }
+}
+
+/** `isCut` says that more chats may be unread. */
+export const useUnreadChats = (enabled = true) => {
+  const { isLong, list, unread } = useConversations(enabled)
   const known = isLong && !unread.isError && unread.data || list.data && itemsOf(list.data)
   return {
     count: known && countUnreadChats(known),
     isCut: isLong && (unread.isError || mayLackUnread(unread.data ?? [])),
     isFetching: list.isFetching || unread.isFetching
   }
-}
-
-/** A conversation is gone if its only message has been deleted meanwhile. */
-export const markRead = async (api: Api, queries: QueryClient, { conversations }: Chat): Promise<void> => {
-  const open = conversations.filter(({ unread }) => unread)
-  await Promise.all(open.map(({ id }) => api.v1.conversations.$select(id).read().catch(unlessMissing)))
-  await queries.invalidateQueries({ queryKey: conversationsQuery(api).queryKey })
 }

@@ -4,7 +4,7 @@ import { useEffect, useEffectEvent } from "react"
 import type { Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { countAll, readChatLines, readMarkerQuery, unreadQuery } from "../api/NotificationQueries.ts"
-import { useChats } from "./Queries.ts"
+import { useChats } from "./ListedChats.ts"
 
 /** Moves the marker past the lines, unless it would pass something else. */
 const markChatLinesRead = async (api: Api, queries: QueryClient): Promise<void> => {
