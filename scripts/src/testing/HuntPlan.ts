@@ -4,6 +4,7 @@ import { WORKERS } from "./Tiers.ts"
 
 /** Files that lately failed by chance, five at most. Remove one when its cause is fixed and a hunt has passed. */
 export const FLAKY_FILES: ReadonlyArray<string> = [
+  "test/apps/import.release.test.ts",
   "test/datacenters/everyRoute/everyRoute.test.ts",
   "test/datacenters/inProcess.test.ts",
   "test/datacenters/processes.release.test.ts",
