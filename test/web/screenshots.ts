@@ -253,7 +253,8 @@ const takeOthers = Effect.fnUntraced(function*(folder: string | undefined) {
   const [, url = ""] = yield* one.says(/is running at (http:\S+)/, 120_000)
   const browser = yield* startBrowser
   const seeded = yield* Effect.promise(() => seed(url))
-  if (isAdmin) yield* Program.run("rookery", ["accounts", "role", "ada", "owner"], env)
+  // Without an owner, the start page shows a note on the setup. The other pictures show what a plain member sees.
+  yield* Program.run("rookery", ["accounts", "role", isAdmin ? "ada" : "sam", "owner"], env)
   const owner = isAdmin ? (yield* Program.run("rookery", ["accounts", "token", "ada"], env)).stdout.trim() : undefined
   yield* Effect.promise(async () => {
     const all = owner === undefined
