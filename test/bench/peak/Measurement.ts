@@ -55,8 +55,13 @@ export const run = Effect.fnUntraced(
     const sample = Effect.all({ metrics: server.metrics, heap: heap.state, timelines: subject.timelines })
     const before = yield* sample
     let degradedSeconds = 0
-    const watchLevel = Effect.map(Effect.delay(server.metrics, levelPollMillis), (metrics) => {
-      if ((metrics.get("rookery_overload_level") ?? 0) > 0) degradedSeconds += levelPollMillis / 1_000
+    // A server that is too busy to answer must fail its step, and not end the whole bench.
+    const isDegraded = Effect.match(server.metrics, {
+      onFailure: () => true,
+      onSuccess: (metrics) => (metrics.get("rookery_overload_level") ?? 0) > 0
+    })
+    const watchLevel = Effect.map(Effect.delay(isDegraded, levelPollMillis), (wasDegraded) => {
+      if (wasDegraded) degradedSeconds += levelPollMillis / 1_000
     })
     const watched = Effect.gen(function*() {
       const cpu = yield* server.cpu
