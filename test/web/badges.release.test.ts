@@ -21,12 +21,20 @@ const hasBadge = (page, path, text) =>
     assert.deepStrictEqual(await page.locator(`.menu [href="${path}"] .badge`).allTextContents(), [text])
   )
 
+const removeConversations = async (name) => {
+  for (const { id } of await callAs(site(), name, "GET", "conversations?limit=40")) {
+    await callAs(site(), name, "DELETE", `conversations/${id}`)
+  }
+}
+
+const unreadOf = (name) => callAs(site(), name, "GET", "conversations?only_unread=true")
+
+const losesBadge = (page) => page.locator('.menu [href="/conversations"] .badge').waitFor({ state: "detached" })
+
 it("counts the unread chats beyond the first page", async () => {
   const others = [...site().seeded.people.keys()].filter((name) => name !== "kenji" && name !== "lena").slice(0, 5)
   assert.lengthOf(others, 5)
-  for (const { id } of await callAs(site(), "kenji", "GET", "conversations")) {
-    await callAs(site(), "kenji", "DELETE", `conversations/${id}`)
-  }
+  await removeConversations("kenji")
   await callAs(site(), "kenji", "POST", "notifications/clear")
   // Each set of people is a chat.
   for (let set = 0; set < 25; set++) await message("lena", ["kenji", ...others.filter((_, i) => set >> i & 1)])
@@ -48,27 +56,72 @@ it("counts the unread chats beyond the first page", async () => {
   await hasTitle(page, /^\(\d+\+\)/)
 }, 180_000)
 
-it("leaves the rest of a very long backlog of threads unread until the next visit", async () => {
-  for (const { id } of await callAs(site(), "omar", "GET", "conversations")) {
-    await callAs(site(), "omar", "DELETE", `conversations/${id}`)
+/** Leaves the person with one unread thread from Ada, below a first page of chats that are read. */
+const buryThread = async (name) => {
+  await removeConversations(name)
+  await message("ada", [name])
+  const others = [...site().seeded.people.keys()].filter((one) => ![name, "lena", "ada"].includes(one)).slice(0, 5)
+  for (let set = 0; set < 20; set++) await message("lena", [name, ...others.filter((_, i) => set >> i & 1)])
+  for (const { id } of await callAs(site(), name, "GET", "conversations")) {
+    await callAs(site(), name, "POST", `conversations/${id}/read`)
   }
-  for (let thread = 0; thread < 290; thread++) await message("ada", ["omar"])
-  const marked = new Set()
+}
+
+it("marks a chat below the first page as read when it is opened by its address", async () => {
+  await buryThread("omar")
   const page = await open("omar", "/about")
-  page.on("response", (response) => /conversations\/\d+\/read$/.test(response.url()) && marked.add(response.url()))
-  for (let visit = 0; visit < 2; visit++) {
-    marked.clear()
-    await page.goto("/conversations/@ada")
-    await soon(async () => assert.isAtLeast(marked.size, 100))
+  await hasBadge(page, "/conversations", "1")
+  await page.goto("/conversations/@ada")
+  await soon(async () => assert.isEmpty(await unreadOf("omar")))
+  await losesBadge(page)
+}, 180_000)
+
+it("marks a chat's threads below the first page with one command in the list", async () => {
+  await buryThread("omar")
+  await message("ada", ["omar"])
+  const page = await open("omar", "/about")
+  // Keeps the second page from loading.
+  await page.route(/conversations\?.*max_id/, () => {})
+  const unread = page.waitForResponse(/only_unread/)
+  await page.goto("/conversations")
+  await (await unread).finished()
+  await page.locator(".conversation-unread").getByRole("button").click()
+  await page.getByRole("menuitem", { name: "Mark as read" }).click()
+  await soon(async () => assert.isEmpty(await unreadOf("omar")))
+  await losesBadge(page)
+}, 180_000)
+
+it("leaves the rest of a very long backlog of threads unread until the next visit", async () => {
+  await removeConversations("omar")
+  for (let thread = 0; thread < 290; thread++) await message("ada", ["omar"])
+  const page = await open("omar", "/about")
+  let requests = 0
+  page.on("response", (response) => void (requests += Number(/conversations\/\d+\/read$/.test(response.url()))))
+  const marks = async (threads) => {
+    await soon(async () => assert.isAtLeast(requests, threads))
     // Time for a round too many.
     await setTimeout(2_000)
-    assert.isAtMost(marked.size, 120)
-    await page.goto("/conversations")
-    await page.locator(".conversation-unread").waitFor()
+    assert.strictEqual(requests, threads)
   }
+  // The list has one row, so it loads all its pages.
+  await page.goto("/conversations")
+  await page.waitForLoadState("networkidle")
+  await page.locator(".conversation-link").click()
+  // The chat shows 40 messages.
+  await marks(140)
+
+  const { id } = await message("ada", ["omar"])
+  await soon(async () => {
+    const [newest] = await callAs(site(), "omar", "GET", "conversations")
+    assert.deepStrictEqual([newest.last_status.id, newest.unread], [id, false])
+  })
+  await page.goto("/about")
+  requests = 0
   await page.goto("/conversations/@ada")
-  await soon(async () => assert.isEmpty(await callAs(site(), "omar", "GET", "conversations?only_unread=true")))
-  await page.locator('.menu [href="/conversations"] .badge').waitFor({ state: "detached" })
+  await marks(100)
+  await page.goto("/conversations/@ada")
+  await soon(async () => assert.isEmpty(await unreadOf("omar")))
+  await losesBadge(page)
 }, 180_000)
 
 it("ends the bell and the title in a plus where the count stops", async () => {

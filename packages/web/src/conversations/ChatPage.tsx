@@ -29,15 +29,14 @@ import { historyQuery } from "./History.ts"
 import { markRead, useChats } from "./ListedChats.ts"
 import { Message } from "./Message.tsx"
 import { MessageForm } from "./MessageForm.tsx"
-import { pageSize } from "./Queries.ts"
 import { conversationsOf } from "./Texts.ts"
 import { useReadLines } from "./useReadLines.ts"
 
 type People = ReadonlyArray<Account>
 
 /**
- * Marking takes a request for each thread, and hundreds would use up the viewer's rate limit. After this many threads, a
- * long backlog waits for the next visit.
+ * The most threads that one visit marks as read beyond those that it shows. Each takes a request, and hundreds would use
+ * up the viewer's rate limit.
  */
 const backlogMax = 100
 
@@ -46,19 +45,22 @@ const useMarkRead = (people: People, ids: ReadonlySet<string>, isShown: boolean)
   const words = useWords()
   const api = useApi()
   const queries = useQueryClient()
-  const chat = useChats().find(({ key }) => key === keyOf(people))
+  const chat = useChats().known.find(({ key }) => key === keyOf(people))
+  const threads = chat?.conversations.filter((one) => one.unread) ?? []
   // A message from another cell can arrive after a newer one, so the last id does not tell all that is new.
-  const threads = chat?.conversations.filter((one) => one.unread).map(({ id }) => id) ?? []
-  const unread = chat?.isUnread === true ? [chat.last.id, ...threads, ...ids].join() : undefined
+  const unread = chat?.isUnread === true ? [chat.last.id, ...threads.map(({ id }) => id), ...ids].join() : undefined
   // While newer reloads keep cancelling the list's, the list calls the chat unread although it is marked.
   const marked = useRef<string>(undefined)
-  const markedThreads = useRef(0)
+  const markedBacklog = useRef(new Set<string>())
   useReadLines()
   const mark = useEffectEvent(() => {
-    if (threads.length > pageSize && markedThreads.current >= backlogMax) return
-    markedThreads.current += threads.length
+    const shown = threads.filter(({ lastStatus }) => ids.has(lastStatus!.id))
+    const backlog = threads.filter(({ id, lastStatus }) => !ids.has(lastStatus!.id) && !markedBacklog.current.has(id))
+      .slice(0, backlogMax - markedBacklog.current.size)
+    if (shown.length + backlog.length === 0) return
+    for (const { id } of backlog) markedBacklog.current.add(id)
     marked.current = unread
-    markRead(api, queries, chat!).catch((error: unknown) => {
+    markRead(api, queries, [...shown, ...backlog]).catch((error: unknown) => {
       marked.current = undefined
       if (isOnline()) say(explainFailure(error, words))
     })
@@ -70,7 +72,7 @@ const useMarkRead = (people: People, ids: ReadonlySet<string>, isShown: boolean)
   // A page that was left keeps its refs, and the list can mark its chat as unread meanwhile.
   useEffect(() => () => {
     marked.current = undefined
-    markedThreads.current = 0
+    markedBacklog.current.clear()
   }, [])
 }
 

@@ -4,7 +4,6 @@ import "../styles/chat.css"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
-import { unlessMissing } from "../api/Errors.ts"
 import { conversationsQuery } from "../api/ListQueries.ts"
 import { isComplete, itemsOf } from "../api/Pages.ts"
 import { useMe } from "../auth/Accounts.ts"
@@ -26,7 +25,7 @@ import { excerpt } from "../posts/PlainText.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import { type Chat, pathOfChat, titleOf, withoutAddress } from "./Chats.ts"
 import { Faces } from "./Faces.tsx"
-import { markRead, useChats } from "./ListedChats.ts"
+import { markRead, removeChat, useChats } from "./ListedChats.ts"
 import { reloadMessages } from "./Queries.ts"
 import { conversationsOf } from "./Texts.ts"
 
@@ -37,13 +36,13 @@ const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
   const texts = conversationsOf(words)
   const api = useApi()
   const queries = useQueryClient()
-  const targets = chat.conversations.map(({ id }) => api.v1.conversations.$select(id))
   const fail = (error: unknown): void => void say(explainFailure(error, words))
+  const markUnread = (): Promise<void> =>
+    api.v1.conversations.$select(chat.conversations[0]!.id).unread().then(() => reloadMessages(queries))
   const toggle = (): void =>
-    void (chat.isUnread ? markRead(api, queries, chat) : targets[0]!.unread().then(() => reloadMessages(queries)))
-      .catch(fail)
+    void (chat.isUnread ? markRead(api, queries, chat.conversations) : markUnread()).catch(fail)
   const remove = (): void =>
-    void Promise.all(targets.map((target) => target.remove().catch(unlessMissing)))
+    void removeChat(api, chat)
       .then(() => say(texts.removed), fail)
       .then(() => reloadMessages(queries))
   return [
@@ -107,7 +106,7 @@ export default function ConversationsPage(): ReactNode {
   const words = useWords()
   const texts = conversationsOf(words)
   const query = useInfiniteQuery(conversationsQuery(useApi()))
-  const chats = useChats()
+  const chats = useChats().listed
   const requests = useRequestCount()
   const isEmpty = query.data !== undefined && isComplete(query.data.pages) && chats.length === 0 &&
     !query.hasNextPage && requests === undefined

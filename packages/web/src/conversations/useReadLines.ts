@@ -19,7 +19,7 @@ const markChatLinesRead = async (api: Api, queries: QueryClient): Promise<void> 
 export const useReadLines = (): void => {
   const api = useApi()
   const queries = useQueryClient()
-  const chats = useChats()
+  const chats = useChats().known
   const mark = useEffectEvent(() => {
     // After a failure, the next visit of a chat or of the bell marks them.
     if (chats.length > 0 && !chats.some(({ isUnread }) => isUnread)) markChatLinesRead(api, queries).catch(() => {})
