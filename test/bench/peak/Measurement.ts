@@ -55,7 +55,7 @@ export const run = Effect.fnUntraced(
     const sample = Effect.all({ metrics: server.metrics, heap: heap.state, timelines: subject.timelines })
     const before = yield* sample
     let degradedSeconds = 0
-    // A server that is too busy to answer must fail its step, and not end the whole bench.
+    // A server that is too busy to answer this poll counts as degraded.
     const isDegraded = Effect.match(server.metrics, {
       onFailure: () => true,
       onSuccess: (metrics) => (metrics.get("rookery_overload_level") ?? 0) > 0
