@@ -78,15 +78,30 @@ it("marks a chat below the first page as read when it is opened by its address",
 
 it("marks a chat's threads below the first page with one command in the list", async () => {
   await buryThread("omar")
-  await message("ada", ["omar"])
   const page = await open("omar", "/about")
   // Keeps the second page from loading.
   await page.route(/conversations\?.*max_id/, () => {})
-  const unread = page.waitForResponse(/only_unread/)
   await page.goto("/conversations")
-  await (await unread).finished()
+  await hasBadge(page, "/conversations", "1")
+  await message("ada", ["omar"])
   await page.locator(".conversation-unread").getByRole("button").click()
   await page.getByRole("menuitem", { name: "Mark as read" }).click()
+  await soon(async () => assert.isEmpty(await unreadOf("omar")))
+  await losesBadge(page)
+}, 180_000)
+
+it("marks an older thread at the next message if the first request failed", async () => {
+  await removeConversations("omar")
+  // One more than the chat shows.
+  for (let thread = 0; thread < 41; thread++) await message("ada", ["omar"])
+  const oldest = (await callAs(site(), "omar", "GET", "conversations?only_unread=true&limit=100")).at(-1)
+  const page = await open("omar", "/about")
+  const path = `**/conversations/${oldest.id}/read`
+  await page.route(path, (route) => route.fulfill({ status: 503, json: { error: "Try again" } }), { times: 1 })
+  const refused = page.waitForResponse(path)
+  await page.goto("/conversations/@ada")
+  await refused
+  await message("ada", ["omar"])
   await soon(async () => assert.isEmpty(await unreadOf("omar")))
   await losesBadge(page)
 }, 180_000)
@@ -105,7 +120,7 @@ it("leaves the rest of a very long backlog of threads unread until the next visi
   }
   // The list has one row, so it loads all its pages.
   await page.goto("/conversations")
-  await page.waitForLoadState("networkidle")
+  await page.getByText("You’ve reached the end").waitFor()
   await page.locator(".conversation-link").click()
   // The chat shows 40 messages.
   await marks(140)

@@ -62,6 +62,7 @@ const useMarkRead = (people: People, ids: ReadonlySet<string>, isShown: boolean)
     marked.current = unread
     markRead(api, queries, [...shown, ...backlog]).catch((error: unknown) => {
       marked.current = undefined
+      for (const { id } of backlog) markedBacklog.current.delete(id)
       if (isOnline()) say(explainFailure(error, words))
     })
   })
