@@ -101,13 +101,14 @@ const faultsOf = (
       failing: ["picture"]
     },
     { name: "Postgres is slow", ...slow(links.postgres) },
-    { name: "Postgres is unavailable", begin: postgres.stop, end: postgres.start, ...withoutPostgres },
     {
       name: "Postgres hangs",
       begin: links.postgres.change({ isCut: true }),
       end: links.postgres.change({ isCut: false }),
       ...withoutPostgres
     },
+    // Fronts empty their caches a moment after a restart of Postgres, so the next fault must not need warm caches.
+    { name: "Postgres is unavailable", begin: postgres.stop, end: postgres.start, ...withoutPostgres },
     { name: "NATS is slow", ...slow(links.nats) },
     {
       name: "NATS is unavailable",
