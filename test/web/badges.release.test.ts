@@ -59,6 +59,7 @@ it("counts the unread chats beyond the first page", async () => {
 /** Leaves the person with one unread thread from Ada, below a first page of chats that are read. */
 const buryThread = async (name) => {
   await removeConversations(name)
+  await callAs(site(), name, "POST", "notifications/clear")
   await message("ada", [name])
   const others = [...site().seeded.people.keys()].filter((one) => ![name, "lena", "ada"].includes(one)).slice(0, 5)
   for (let set = 0; set < 20; set++) await message("lena", [name, ...others.filter((_, i) => set >> i & 1)])
@@ -88,6 +89,23 @@ it("marks a chat's threads below the first page with one command in the list", a
   await page.getByRole("menuitem", { name: "Mark as read" }).click()
   await soon(async () => assert.isEmpty(await unreadOf("omar")))
   await losesBadge(page)
+}, 180_000)
+
+it("marks a chat's notifications as read once its badge is gone, even if the list still reloads", async () => {
+  await buryThread("omar")
+  const page = await open("omar", "/about")
+  await hasBadge(page, "/conversations", "1")
+  await message("ada", ["omar"])
+  await page.route(/conversations\?.*max_id/, () => {})
+  await page.locator('.menu [href="/conversations"]').click()
+  await page.locator(".conversation-unread").waitFor()
+  await page.route((url) => url.pathname === "/api/v1/conversations" && !url.search.includes("only_unread"), () => {})
+  await page.locator(".conversation-unread .conversation-link").click()
+  await losesBadge(page)
+  await page.goBack()
+  await soon(async () =>
+    assert.strictEqual((await callAs(site(), "omar", "GET", "notifications/unread_count")).count, 0)
+  )
 }, 180_000)
 
 it("marks an older thread at the next message if the first request failed", async () => {

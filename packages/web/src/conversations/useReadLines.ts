@@ -4,7 +4,7 @@ import { useEffect, useEffectEvent } from "react"
 import type { Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { countAll, readChatLines, readMarkerQuery, unreadQuery } from "../api/NotificationQueries.ts"
-import { useChats } from "./ListedChats.ts"
+import { useUnreadChats } from "./Queries.ts"
 
 /** Moves the marker past the lines, unless it would pass something else. */
 const markChatLinesRead = async (api: Api, queries: QueryClient): Promise<void> => {
@@ -19,10 +19,10 @@ const markChatLinesRead = async (api: Api, queries: QueryClient): Promise<void> 
 export const useReadLines = (): void => {
   const api = useApi()
   const queries = useQueryClient()
-  const chats = useChats().known
+  const { count } = useUnreadChats()
   const mark = useEffectEvent(() => {
     // After a failure, the next visit of a chat or of the bell marks them.
-    if (chats.length > 0 && !chats.some(({ isUnread }) => isUnread)) markChatLinesRead(api, queries).catch(() => {})
+    if (count === 0) markChatLinesRead(api, queries).catch(() => {})
   })
   useEffect(() => () => mark(), [])
 }
