@@ -54,7 +54,8 @@ const verdictAbout = (posts: string): string => `CASE
  * same are ignored, except for the end of a poll. An existing notification stays as it is. One that was withdrawn is
  * back in the list, but people are not notified of it again. Only a repeated edit notifies again. The
  * trigger `merge_notification` makes one of several kinds for the same post; filtered ones come last, and give way.
- * Mentions need `posts`, the name of a CTE with the `id`, `visibility`, `parts` and `thread` of their posts.
+ * Mentions need `posts`, the name of a CTE with the `id`, `visibility`, `parts` and `thread` of their posts. Older posts
+ * get their verdicts first, since each verdict can use up some of a newcomer's allowance.
  */
 export const createNotifications = (
   sql: SqlClient.SqlClient,
@@ -64,7 +65,9 @@ export const createNotifications = (
     noticed AS (
       INSERT INTO notifications AS n (account, kind, object, from_account, group_key, filtered)
       SELECT c.account, c.kind, c.object, c.from_account, ${sql.literal(groupKey)}, v.verdict = 1
-      FROM (SELECT DISTINCT * FROM (${candidates}) AS x (account, kind, from_account, object, private)) c
+      FROM (
+        SELECT DISTINCT * FROM (${candidates}) AS x (account, kind, from_account, object, private) ORDER BY object, account
+      ) c
       CROSS JOIN LATERAL (SELECT ${sql.literal(posts === undefined ? policyVerdict : verdictAbout(posts))} OFFSET 0)
         AS v (verdict)
       WHERE (c.account <> c.from_account OR c.kind = ${sql.literal(String(notificationKind.poll))}) AND v.verdict < 2

@@ -1,5 +1,7 @@
 /** Whom strangers reach: under a notification policy, in safety mode, and as newcomers. */
 import { assert, it } from "@effect/vitest"
+import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
+import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { withFront } from "../../fixtures/FrontFixture.ts"
@@ -205,4 +207,34 @@ test("those for whom somebody vouches are no newcomers", function*({ ann, bob, e
   assert.isFalse(yield* after("vouched = false"))
   yield* sql`DELETE FROM sign_ups WHERE username = 'bob'`
   assert.isFalse(yield* isNew(bob))
+})
+
+test("a batch uses a newcomer's allowance in the order of its posts", function*({ eve, join, olga, sql }) {
+  yield* olga.send("PATCH", "x/admin/settings", { spam_protection: true })
+  const names = ["one", "two", "three", "four", "five", "six", "seven", "eight"]
+  const people = (yield* Effect.forEach(names.toReversed(), join)).toReversed()
+  yield* sql`UPDATE sign_ups SET created_at = now() - interval '7 days' WHERE username <> 'eve'`
+  const first = BigInt((yield* olga.post("Hello")).id)
+  const author = BigInt(eve.id)
+  const { version } = yield* AuthorStore.use((authors) => authors.load(author))
+  const rows = names.map((name, i) => ({
+    id: first + BigInt(i + 1),
+    author,
+    version,
+    requestKey: name,
+    claimMillis: 60_000,
+    draft: {
+      text: `@${name} Buy`,
+      mentions: [name],
+      spoiler: "",
+      sensitive: false,
+      visibility: name === "eight" ? "direct" : "public",
+      language: null,
+      replyTo: null,
+      repostOf: null
+    }
+  }))
+  yield* PostStore.use((posts) => posts.publish(rows))
+  const [shown, held] = [{ notified: "eve", held: "", messages: "" }, { notified: "", held: "eve", messages: "" }]
+  assert.deepStrictEqual(yield* Effect.forEach(people, ({ inbox }) => inbox), names.map((_, i) => i < 5 ? shown : held))
 })
