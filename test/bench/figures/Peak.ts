@@ -83,7 +83,11 @@ export const peakClients = {
     "For the last row of the table, the streams are closed, and the rate of requests rises in steps of " +
     "about a quarter. A step has 69,000 requests, so it lasts only 36 s at 1,900 requests a second. The " +
     "bench forces a major garbage collection if a step has none. The highest step that held counts, even if " +
-    "a lower one failed.",
+    "a lower one failed.\n\n" +
+    "The table shows a single run, and the machine's speed varies. When the machine was about 1.7 times " +
+    "slower, p99 was 15 ms and the slowest request took 390 ms. The server then refused no request in the " +
+    "20 minutes, but 62 while the streams reconnected. It sustained 950 requests a second, and the bare " +
+    "server did not.",
   command: "peak --parts clients,reconnect,rates --rates 950,1200,1500,1900,2400,3000",
   trial: `peak --parts clients,reconnect,rates --rates 40 ${trial}`,
   seconds: 2_700,
