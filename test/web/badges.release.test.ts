@@ -84,6 +84,8 @@ it("marks a chat's threads below the first page with one command in the list", a
   await page.route(/conversations\?.*max_id/, () => {})
   await page.goto("/conversations")
   await hasBadge(page, "/conversations", "1")
+  await page.locator(".conversation").first().waitFor()
+  assert.strictEqual(await page.locator(".conversation-unread").count(), 0, "the list shows only its loaded pages")
   await message("ada", ["omar"])
   await page.locator(".conversation-unread").getByRole("button").click()
   await page.getByRole("menuitem", { name: "Mark as read" }).click()
