@@ -84,10 +84,9 @@ export const peakClients = {
     "about a quarter. A step has 69,000 requests, so it lasts only 36 s at 1,900 requests a second. The " +
     "bench forces a major garbage collection if a step has none. The highest step that held counts, even if " +
     "a lower one failed.\n\n" +
-    "The table shows a single run, and the machine's speed varies. When the machine was about 1.7 times " +
-    "slower, p99 was 15 ms and the slowest request took 390 ms. The server then refused no request in the " +
-    "20 minutes, but 62 while the streams reconnected. It sustained 950 requests a second, and the bare " +
-    "server did not.",
+    "The machine's speed varies, so compare times only within one run. The last row is from a run in which " +
+    "the machine was faster. In the run of the other rows, Rookery sustained 950 requests a second, and the " +
+    "bare server did not.",
   command: "peak --parts clients,reconnect,rates --rates 950,1200,1500,1900,2400,3000",
   trial: `peak --parts clients,reconnect,rates --rates 40 ${trial}`,
   seconds: 2_700,
@@ -103,6 +102,7 @@ export const peakClients = {
     hits: alone("clients", "posts that came from the cache, at the end", unit("%"), (it) => 100 * it.postHits.atEnd!),
     reconnect: { what: "time until 10,000 streams have reconnected", unit: unit("s"), of: reconnectSeconds },
     meanwhile: alone("reconnect", "slowest request during that time", unit("ms"), ({ latency }) => latency.max),
+    refused: alone("reconnect", "refused or failed requests during that time", unit("", 3), ({ failed }) => failed),
     rate: {
       what: "highest rate with a p99 under 100 ms and no load shedding",
       unit: unit("requests/s", 3),
