@@ -84,9 +84,9 @@ export const peakClients = {
     "about a quarter. A step has 69,000 requests, so it lasts only 36 s at 1,900 requests a second. The " +
     "bench forces a major garbage collection if a step has none. The highest step that held counts, even if " +
     "a lower one failed.\n\n" +
-    "The machine's speed varies, so compare times only within one run. The last row is from a run in which " +
-    "the machine was faster. In the run of the other rows, Rookery sustained 950 requests a second, and the " +
-    "bare server did not.",
+    "The machine's speed varies, so compare times only within one run. The last row is from an earlier run, " +
+    "when the machine was faster. In the later run, which gave the other rows, Rookery's highest rate was 950 " +
+    "requests a second. The bare server missed the limit of 100 ms even at that rate.",
   command: "peak --parts clients,reconnect,rates --rates 950,1200,1500,1900,2400,3000",
   trial: `peak --parts clients,reconnect,rates --rates 40 ${trial}`,
   seconds: 2_700,
@@ -102,7 +102,12 @@ export const peakClients = {
     hits: alone("clients", "posts that came from the cache, at the end", unit("%"), (it) => 100 * it.postHits.atEnd!),
     reconnect: { what: "time until 10,000 streams have reconnected", unit: unit("s"), of: reconnectSeconds },
     meanwhile: alone("reconnect", "slowest request during that time", unit("ms"), ({ latency }) => latency.max),
-    refused: alone("reconnect", "refused or failed requests during that time", unit("", 3), ({ failed }) => failed),
+    refused: alone(
+      "reconnect",
+      "refused or failed requests in the 20 s around it",
+      unit("", 3),
+      ({ failed }) => failed
+    ),
     rate: {
       what: "highest rate with a p99 under 100 ms and no load shedding",
       unit: unit("requests/s", 3),

@@ -85,8 +85,8 @@ export const getsMessage = `CASE WHEN who.account = t.author THEN NOT is_remote(
  * thread and its participants identify a conversation. Each participant is checked separately: one may have the post
  * already, while another may become able to see it later.
  *
- * Put these CTEs before those of `createNotifications`. Postgres runs unread writing CTEs from the last to the first, and
- * only the notifications use a newcomer's allowance in the order of the posts.
+ * Put these CTEs before those of `createNotifications`. Postgres runs writing CTEs whose results nothing reads from the
+ * last to the first, so the notifications run first. Only they use a newcomer's allowance in the order of the posts.
  */
 export const insertConversations = (
   sql: SqlClient.SqlClient,
