@@ -25,7 +25,6 @@ const PROGRAMS = {
   rookery: "cluster/src/rookery.ts",
   bench: "test/bench/main.ts",
   soak: "test/faults/soak.ts",
-  imports: "scripts/src/checkImports.ts",
   dashboards: "scripts/src/writeDashboards.ts",
   screenshots: "test/web/screenshots.ts"
 }

@@ -184,15 +184,6 @@ describe("the layout", () => {
     assert.include(problemsOf("Post"), "no module has this path")
   })
 
-  it("keeps released names and their adapters for other programs", () => {
-    const [name, adapter] = [`import "@rookery/domain/posts/Post"`, `import "../released/Deps.ts"`]
-    assert.match(checkSource("packages/front/src/Front.ts", name).join(), /released names are only for other programs/)
-    assert.match(checkSource("packages/front/test/Front.test.ts", name).join(), /released names are only/)
-    assert.match(checkSource("packages/front/src/Front.ts", adapter).join(), /may not import the adapters/)
-    assert.isFalse(isRefused("packages/front/released/Front.ts", `${name}\n${adapter}`))
-    assert.isFalse(isRefused("test/releases/modules.test.ts", name))
-  })
-
   it("has no large folder of sources, except the migrations", () => {
     const filesIn = (folder) => Array.from({ length: 30 }, (_, index) => `packages/store/src/${folder}/F${index}.ts`)
     assert.deepStrictEqual(folderProblems([...filesIn("posts"), ...filesIn("db/migrations")]), [

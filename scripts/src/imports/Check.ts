@@ -1,22 +1,13 @@
 /** Checks every source file and package.json of the project against the import rules. */
-import { glob, readdir, readFile, writeFile } from "node:fs/promises"
+import { glob, readdir, readFile } from "node:fs/promises"
 import { dirname, join, posix, relative, sep } from "node:path"
-import { isDeepStrictEqual } from "node:util"
 import { outsiderProblems, stateProblems } from "./Actors.ts"
 import { bareVisibilityProblems } from "./BareVisibilities.ts"
 import { cycleProblems } from "./Cycles.ts"
 import { datacenterProblems } from "./Datacenters.ts"
-import { readHistory, withExports } from "./Exports.ts"
 import { fileOf, folderProblems, targetProblem } from "./Layout.ts"
 import { rawFieldProblems } from "./RawFields.ts"
-import {
-  importProblem,
-  mayReadEnvironment,
-  PACKAGES,
-  type Place,
-  relativeProblem,
-  releasedNameProblem
-} from "./Rules.ts"
+import { importProblem, mayReadEnvironment, PACKAGES, type Place, relativeProblem } from "./Rules.ts"
 import { readFacts } from "./SourceFile.ts"
 
 const SOURCE = /\.[cm]?[jt]sx?$/
@@ -26,8 +17,7 @@ const placeOf = (path: string): Place | undefined => {
   const [top, second, third] = path.split("/")
   const within = (packageName: string, folder: string | undefined): Place => ({
     packageName,
-    isTest: folder === "test",
-    isAdapter: folder === "released"
+    isTest: folder === "test"
   })
   if (top === "packages" && second !== undefined) return within(second, third)
   if (top === "cluster" || top === "config" || top === "scripts") return within(top, second)
@@ -48,20 +38,18 @@ export const checkSource = (
   if (place === undefined) return []
   const wrongImports = facts.imports.flatMap(({ line, text: specifier }) => {
     const file = fileOf(path, specifier)
-    if (file === undefined && !specifier.startsWith("@rookery/")) return []
-    const problem = file === undefined
-      ? releasedNameProblem(path, place, specifier)
-      : (specifier.startsWith(".") ? relativeProblem(place, placeOf(file)) : importProblem(place, specifier)) ??
+    if (file === undefined) return []
+    const problem =
+      (specifier.startsWith(".") ? relativeProblem(place, placeOf(file)) : importProblem(place, specifier)) ??
         (paths && targetProblem(specifier, file, paths))
     return problem === undefined ? [] : [`${path}:${line}: ${problem} (${specifier})`]
   })
   const reads = mayReadEnvironment(place) ? [] : facts.environmentReads
   const datacenters = place.isTest ? [] : datacenterProblems(path, facts)
-  const isLive = !place.isTest && !place.isAdapter
   return [
     ...wrongImports,
     ...datacenters,
-    ...isLive ? outsiderProblems(path, text, facts.imports.map((one) => one.text)) : [],
+    ...place.isTest ? [] : outsiderProblems(path, text, facts.imports.map((one) => one.text)),
     ...rawFieldProblems(path, text),
     ...bareVisibilityProblems(path, text),
     ...reads.map(({ line, text: what }) => `${path}:${line}: packages never read the environment (${what})`)
@@ -85,27 +73,6 @@ interface ProjectFile {
   readonly text: string
 }
 
-const isManifestOfPackage = (path: string): boolean =>
-  posix.basename(path) === "package.json" && placeOf(path)?.isTest === false
-
-/** Returns the problems of all `exports`. With `save`, it corrects those that it can. */
-const checkExports = async (root: string, files: ReadonlyArray<ProjectFile>, save: boolean): Promise<Array<string>> => {
-  const history = readHistory(root)
-  if (history === undefined) return save ? ["git does not have the last release. Use a full clone"] : []
-  const paths = new Set(files.map(({ path }) => path))
-  const problems: Array<string> = []
-  for (const { path, text } of files.filter((file) => isManifestOfPackage(file.path))) {
-    const wanted = withExports(path, text, paths, history)
-    problems.push(...wanted.problems)
-    const { exports, ...json }: { readonly exports?: object } = JSON.parse(text)
-    if (isDeepStrictEqual(wanted.entries, exports)) continue
-    // The long list comes last, after what a reader of the file looks for.
-    if (save) await writeFile(join(root, path), `${JSON.stringify({ ...json, exports: wanted.entries }, null, 2)}\n`)
-    else problems.push(`${path}: its exports are stale; run \`npm run exports\``)
-  }
-  return problems
-}
-
 const checkSqlFunctions = async (root: string): Promise<Array<string>> => {
   const problems: Array<string> = []
   for await (const file of glob("packages/*/src/**/functions.sql", { cwd: root })) {
@@ -115,10 +82,7 @@ const checkSqlFunctions = async (root: string): Promise<Array<string>> => {
 }
 
 /** Returns all problems of the project under `root`, and the number of checked files. */
-export const checkProject = async (
-  root: string,
-  { save = false } = {}
-): Promise<{ files: number; problems: Array<string> }> => {
+export const checkProject = async (root: string): Promise<{ files: number; problems: Array<string> }> => {
   const files = await readProject(root)
   const paths = new Set(files.map(({ path }) => path))
   const imports = new Map<string, Array<string>>()
@@ -137,8 +101,7 @@ export const checkProject = async (
       ...folderProblems([...paths]),
       ...cycleProblems(imports),
       ...stateProblems(files),
-      ...await checkSqlFunctions(root),
-      ...await checkExports(root, files, save)
+      ...await checkSqlFunctions(root)
     ]
   }
 }

@@ -86,8 +86,6 @@ export interface Place {
   readonly packageName: string
   /** Tests of a package may import everything that `test` may. */
   readonly isTest: boolean
-  /** The file is in `released/`, and only programs of a release use it. */
-  readonly isAdapter: boolean
 }
 
 /**
@@ -100,8 +98,6 @@ export const importProblem = (place: Place, specifier: string): string | undefin
   const allowed = PACKAGES[from]
   if (allowed === undefined) return `package ${from} has no rule`
   if (!allowed.includes(target)) return `${from} may not import ${target}`
-  // Adapters make the stores that a program of a release lacks.
-  if (place.isAdapter && specifier === "@rookery/store/internal/releases/LaterStores") return undefined
   if (isImplementation(specifier) && !SEES_IMPLEMENTATIONS.has(from)) {
     return `${from} may import the ports of ${target}, not an implementation`
   }
@@ -112,15 +108,8 @@ export const importProblem = (place: Place, specifier: string): string | undefin
 export const relativeProblem = (from: Place, to: Place | undefined): string | undefined => {
   if (to === undefined) return "the path leads out of the packages"
   if (to.packageName !== from.packageName) return `import @rookery/${to.packageName} by name, not by path`
-  if (to.isAdapter && !from.isAdapter && !from.isTest) return "live code may not import the adapters in released/"
   return to.isTest && !from.isTest ? "a package's code may not import its tests" : undefined
 }
-
-/** Returns why the file at `path` may not use a released name of a module. Only adapters and their tests may. */
-export const releasedNameProblem = (path: string, place: Place, specifier: string): string | undefined =>
-  place.isAdapter || (place.isTest && /\/release[ds]\//.test(path))
-    ? importProblem(place, specifier)
-    : "released names are only for other programs; import @rookery/PACKAGE/internal/PATH"
 
 /** True if code at `place` may read the environment. */
 export const mayReadEnvironment = (place: Place): boolean => place.isTest || READS_ENVIRONMENT.has(place.packageName)

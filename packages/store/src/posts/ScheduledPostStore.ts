@@ -17,7 +17,6 @@ import { mediaOf, states, type StoredMedia } from "../media/MediaRows.ts"
 import { isFree } from "../media/PublishMedia.ts"
 import { isFrozen } from "../moderation/sanctions/Restrictions.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
-import * as StoreOrigin from "../releases/StoreOrigin.ts"
 
 export interface ScheduledPost {
   readonly id: bigint
@@ -273,7 +272,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     /** The groups that a draft's text may address by now. `names` are in lower case. */
     groupsNamed: (names: ReadonlyArray<string>) => GroupNames.byNames(sql, names)
   })
-}).pipe(Effect.flatMap(StoreOrigin.remember))
+})
 
 export class ScheduledPostStore
   extends Context.Service<ScheduledPostStore>()("rookery/store/ScheduledPostStore", { make })

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { streamEventKinds } from "@rookery/store/internal/streaming/StreamEventStore"
 import { Effect } from "effect"
-import { notificationSubjects } from "../../../released/defaults/Defaults.ts"
+import * as NotificationSubjects from "../../../src/features/notifications/NotificationSubjects.ts"
 import * as Frames from "../../../src/features/streaming/Frames.ts"
 import * as PageFrames from "../../../src/features/streaming/resumable/PageFrames.ts"
 import * as Hydration from "../../../src/read/Hydration.ts"
@@ -47,7 +47,7 @@ const showPage = Effect.fnUntraced(function*(names, isEdited) {
   })
   const deps = {
     hydration,
-    notificationSubjects,
+    notificationSubjects: NotificationSubjects.make(),
     notifications: { byIds: () => Effect.as(Effect.sync(() => notificationReads++), [mention]) },
     reader: {
       isRepeat: () => Effect.succeed(false),

@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import { Effect, Fiber, Latch } from "effect"
 import { TestClock } from "effect/testing"
-import { notificationSubjects } from "../../../released/defaults/Defaults.ts"
+import * as NotificationSubjects from "../../../src/features/notifications/NotificationSubjects.ts"
 import * as Dispatch from "../../../src/features/streaming/Dispatch.ts"
 import * as EventRetries from "../../../src/features/streaming/EventRetries.ts"
 import * as People from "../../../src/features/streaming/People.ts"
@@ -41,7 +41,7 @@ const homeStream = Effect.gen(function*() {
     people,
     hydration,
     retries: yield* EventRetries.make,
-    notificationSubjects,
+    notificationSubjects: NotificationSubjects.make(),
     notificationLoader: { request: () => Effect.succeed(mention) },
     reader: {
       isRepeat: () => Effect.succeed(false),

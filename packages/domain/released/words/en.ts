@@ -1,2 +1,0 @@
-/** @public */
-export { sanctions as texts } from "../../src/words/en.ts"

@@ -1,8 +1,0 @@
-/** `SavedPostRoutes` for programs that were written against a release. */
-import * as Live from "../../../src/features/posts/SavedPostRoutes.ts"
-import { interactions, supply } from "../Defaults.ts"
-
-export * from "../../../src/features/posts/SavedPostRoutes.ts"
-
-/** @public */
-export const routes = supply(Live.routes, { interactions })
