@@ -1,5 +1,5 @@
 /** Finds URLs of Postgres that ask for TLS but do not prove which server answers. Release 0.2 always checked. */
-import type * as PostgresUrl from "@rookery/domain/internal/servers/PostgresUrl"
+import type * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
 import { existsSync } from "node:fs"
 import { isIP } from "node:net"
 

@@ -1,5 +1,5 @@
 /** The settings of the "For you" timeline. */
-import * as Score from "@rookery/domain/internal/forYou/Score"
+import * as Score from "@rookery/domain/forYou/Score"
 import { fraction, integer, type Setting } from "./Setting.ts"
 
 const weight = (source: Score.Source, doc: string): Setting<number> =>

@@ -1,5 +1,5 @@
 /** Reads the JSON files of operators. Each problem names its line and its key, but no value: those may be secret. */
-import { unicodeText } from "@rookery/domain/internal/tables/Encoding"
+import { unicodeText } from "@rookery/domain/tables/Encoding"
 import { Console, Effect, Schema, SchemaIssue } from "effect"
 import { readFile, stat } from "node:fs/promises"
 import { type Path, type Place, placesIn } from "./JsonText.ts"

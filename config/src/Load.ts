@@ -2,7 +2,7 @@
  * Reads all settings when a program starts. Reports all wrong values together, so that operators can correct them at
  * once.
  */
-import { oldNamesOf, warnOnce } from "@rookery/observe/internal/OldNames"
+import { oldNamesOf, warnOnce } from "@rookery/observe/OldNames"
 import { Config, ConfigProvider, Effect, Option, Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import { hasScheme } from "./BackupSettings.ts"

@@ -1,5 +1,5 @@
 /** The setting for the URL of a Postgres server. */
-import * as PostgresUrl from "@rookery/domain/internal/servers/PostgresUrl"
+import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
 import { Result } from "effect"
 import { type Setting, withoutPassword } from "./Setting.ts"
 

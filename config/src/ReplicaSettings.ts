@@ -1,5 +1,5 @@
 /** Settings of read replicas. */
-import * as PostgresUrl from "@rookery/domain/internal/servers/PostgresUrl"
+import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
 import { Result } from "effect"
 import type { Setting } from "./Setting.ts"
 

@@ -1,6 +1,6 @@
 /** Settings for Redis and NATS. Their URLs may name several servers. */
-import * as NatsUrl from "@rookery/domain/internal/servers/NatsUrl"
-import * as SentinelUrl from "@rookery/domain/internal/servers/SentinelUrl"
+import * as NatsUrl from "@rookery/domain/servers/NatsUrl"
+import * as SentinelUrl from "@rookery/domain/servers/SentinelUrl"
 import { integer, optional, type Setting, url } from "./Setting.ts"
 
 const singleRedis = url("REDIS_URL", ["redis:", "rediss:"], {

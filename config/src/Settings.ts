@@ -1,7 +1,7 @@
 /** All settings of the programs. */
-import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
-import { reservedByDefault } from "@rookery/domain/internal/accounts/Usernames"
-import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
+import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
+import { reservedByDefault } from "@rookery/domain/accounts/Usernames"
+import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
 import type { Types } from "effect"
 import { isIP } from "node:net"
 import { backups } from "./BackupSettings.ts"

@@ -1,5 +1,5 @@
 /** Checks certificates and keys at the start. Otherwise a wrong file would only show as a link that never connects. */
-import * as PostgresUrl from "@rookery/domain/internal/servers/PostgresUrl"
+import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
 import { Effect, Result, Schema } from "effect"
 import { createPrivateKey, X509Certificate } from "node:crypto"
 import { existsSync } from "node:fs"

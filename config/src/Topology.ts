@@ -3,8 +3,8 @@
  * where others reach it. Ids contain a machine id, so they show which datacenter owns a record. All datacenters use the
  * same file; only the addresses may differ. Secrets are in another file (`LinkCredentials.ts`).
  */
-import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
-import { machineMax } from "@rookery/domain/internal/ids/Snowflake"
+import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
+import { machineMax } from "@rookery/domain/ids/Snowflake"
 import { Effect, Schema } from "effect"
 import { isAbsolute, join } from "node:path"
 import { fileURLToPath } from "node:url"

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import { ConfigurationError, load, settingsTable, valuesTable } from "@rookery/config/internal/Load"
-import * as Topology from "@rookery/config/internal/Topology"
+import { ConfigurationError, load, settingsTable, valuesTable } from "@rookery/config/Load"
+import * as Topology from "@rookery/config/Topology"
 import { ConfigProvider, Effect, Redacted } from "effect"
 import { mkdtemp, rm, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { load, valuesTable } from "@rookery/config/internal/Load"
+import { load, valuesTable } from "@rookery/config/Load"
 import { ConfigProvider, Effect } from "effect"
 
 const loadWith = (DATABASE_REPLICA_URLS: string) =>

@@ -2,8 +2,8 @@
  * `npm pack`, and an installation from a git URL: builds `dist/`, which has the programs, the web app and the notices
  * of their libraries.
  */
-import { describeVersion, version } from "@rookery/cluster/internal/programs/Version"
-import { ensureBuilt } from "@rookery/web/internal/Build"
+import { describeVersion, version } from "@rookery/cluster/programs/Version"
+import { ensureBuilt } from "@rookery/web/Build"
 import { cp, rm, writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"

@@ -2,11 +2,11 @@
  * `npm run dev`: the single process, which restarts when its code changes, behind Vite, which serves the web app and
  * replaces its modules in the open page.
  */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as Main from "@rookery/cluster/internal/programs/Main"
-import { refuseArguments } from "@rookery/cluster/internal/programs/NoArguments"
-import { load } from "@rookery/config/internal/Load"
-import * as DevServer from "@rookery/web/internal/DevServer"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as Main from "@rookery/cluster/programs/Main"
+import { refuseArguments } from "@rookery/cluster/programs/NoArguments"
+import { load } from "@rookery/config/Load"
+import * as DevServer from "@rookery/web/DevServer"
 import { Effect } from "effect"
 import { globSync } from "node:fs"
 import { join } from "node:path"

@@ -2,7 +2,7 @@
  * `node scripts/src/writeDemoClip.ts`: draws the demo's video again. It needs ffmpeg with libx264. The result is kept
  * in the repository, so that the demo has a video on machines without ffmpeg.
  */
-import { landscape } from "@rookery/cluster/internal/demo/Pictures"
+import { landscape } from "@rookery/cluster/demo/Pictures"
 import { execFileSync } from "node:child_process"
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os"

@@ -1,5 +1,5 @@
 import { afterAll, assert, it } from "@effect/vitest"
-import * as CodeCache from "@rookery/scripts/internal/package/CodeCache"
+import * as CodeCache from "@rookery/scripts/package/CodeCache"
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"

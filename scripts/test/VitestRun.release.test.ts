@@ -9,7 +9,7 @@ import { promisify } from "node:util"
 const root = join(import.meta.dirname, "../..")
 
 const prelude = `
-  import { skipWhenPassed } from "@rookery/testkit/internal/runner/Skipping"
+  import { skipWhenPassed } from "@rookery/testkit/runner/Skipping"
   import { appendFileSync, readFileSync } from "node:fs"
   import { assert, inject, it } from "vitest"
   appendFileSync(import.meta.filename + ".seeds", inject("oracleSeed") + " ")
@@ -23,7 +23,7 @@ const config = `export default {
 
 /** In another process, so that the failures are not printed. */
 const runner = `
-  import { runVitest } from "@rookery/scripts/internal/testing/VitestRun"
+  import { runVitest } from "@rookery/scripts/testing/VitestRun"
   import * as Effect from "effect/Effect"
   delete process.env.ROOKERY_SEED
   const result = await Effect.runPromise(runVitest(process.cwd(), process.cwd(), process.argv.slice(1), {}))

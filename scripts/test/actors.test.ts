@@ -20,7 +20,7 @@ describe("an actor's folder", () => {
   it.each([
     `import { forget } from "../author/AuthorState.ts"`,
     `import { setPost as make } from "../postOwner/PostOwnerState.ts"`,
-    `import { unfollow } from "@rookery/entities/internal/userTimeline/UserTimelineState"`,
+    `import { unfollow } from "@rookery/entities/userTimeline/UserTimelineState"`,
     `import * as W from "../userTimeline/ShardWindows.ts"; const { forget } = W`,
     `import * as W from "../userTimeline/ShardWindows.ts"; W["forget"](shard, 1)`,
     `export * from "../userTimeline/UserTimelineState.ts"`,

@@ -6,9 +6,9 @@ import { join } from "node:path"
 
 it("resolves a name once for this checkout, and gives another checkout its own module", () => {
   using other = mkdtempDisposableSync(join(tmpdir(), "rookery-other-"))
-  const [name, folder] = ["@rookery/domain/internal/Limits", join(other.path, "node_modules/@rookery/domain")]
+  const [name, folder] = ["@rookery/domain/Limits", join(other.path, "node_modules/@rookery/domain")]
   mkdirSync(folder, { recursive: true })
-  writeFileSync(join(folder, "package.json"), JSON.stringify({ exports: { "./internal/Limits": "./old.mjs" } }))
+  writeFileSync(join(folder, "package.json"), JSON.stringify({ exports: { "./Limits": "./old.mjs" } }))
   writeFileSync(join(folder, "old.mjs"), "")
   writeFileSync(join(other.path, "main.mjs"), `export default import.meta.resolve("${name}")`)
   const script = `

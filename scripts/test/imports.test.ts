@@ -19,20 +19,20 @@ describe("the import rules", () => {
 
   it("refuses forbidden imports, and names the file and line", () => {
     assert.deepStrictEqual(
-      checkSource("packages/domain/src/Post.ts", `\nimport * as P from "@rookery/protocol/internal/Author"\n`),
+      checkSource("packages/domain/src/Post.ts", `\nimport * as P from "@rookery/protocol/Author"\n`),
       [
-        "packages/domain/src/Post.ts:2: domain may not import protocol (@rookery/protocol/internal/Author)"
+        "packages/domain/src/Post.ts:2: domain may not import protocol (@rookery/protocol/Author)"
       ]
     )
-    assert.isTrue(isRefused("packages/front/src/Api.ts", `import * as A from "@rookery/entities/internal/AuthorLive"`))
+    assert.isTrue(isRefused("packages/front/src/Api.ts", `import * as A from "@rookery/entities/AuthorLive"`))
     assert.isTrue(
-      isRefused("packages/fanout/src/Plan.ts", `import * as A from "@rookery/entities/internal/AuthorLive"`)
+      isRefused("packages/fanout/src/Plan.ts", `import * as A from "@rookery/entities/AuthorLive"`)
     )
     assert.isTrue(
-      isRefused("cluster/src/singleProcess.ts", `import * as T from "@rookery/testkit/internal/TestDatabase"`)
+      isRefused("cluster/src/singleProcess.ts", `import * as T from "@rookery/testkit/TestDatabase"`)
     )
     assert.isTrue(
-      isRefused("packages/store/src/Posts.ts", `import * as C from "@rookery/cluster/internal/singleProcess"`)
+      isRefused("packages/store/src/Posts.ts", `import * as C from "@rookery/cluster/singleProcess"`)
     )
   })
 
@@ -67,33 +67,33 @@ describe("the import rules", () => {
 
   it("accepts imports that the rules allow", () => {
     assert.isFalse(
-      isRefused("packages/entities/src/AuthorLive.ts", `import * as F from "@rookery/fanout/internal/Batcher"`)
+      isRefused("packages/entities/src/AuthorLive.ts", `import * as F from "@rookery/fanout/Batcher"`)
     )
     assert.isFalse(
-      isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/internal/posts/PostStore"`)
+      isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/posts/PostStore"`)
     )
     assert.isFalse(
       isRefused(
         "cluster/src/singleProcess.ts",
-        `import * as P from "@rookery/store/internal/timelines/SnapshotStoreRedis"`
+        `import * as P from "@rookery/store/timelines/SnapshotStoreRedis"`
       )
     )
     assert.isFalse(
-      isRefused("packages/front/test/Api.test.ts", `import * as T from "@rookery/testkit/internal/TestDatabase"`)
+      isRefused("packages/front/test/Api.test.ts", `import * as T from "@rookery/testkit/TestDatabase"`)
     )
   })
 
   it("refuses implementations where only ports are allowed", () => {
-    const text = `import * as P from "@rookery/store/internal/timelines/SnapshotStoreRedis"`
+    const text = `import * as P from "@rookery/store/timelines/SnapshotStoreRedis"`
     assert.isTrue(isRefused("packages/entities/src/AuthorLive.ts", text))
-    assert.isTrue(isRefused("packages/front/src/Api.ts", `export * from "@rookery/bus/internal/nats/Bus"`))
+    assert.isTrue(isRefused("packages/front/src/Api.ts", `export * from "@rookery/bus/nats/Bus"`))
     assert.isTrue(
-      isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/internal/media/MediaStoreS3"`)
+      isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/media/MediaStoreS3"`)
     )
     assert.isTrue(
       isRefused(
         "packages/entities/src/AuthorLive.ts",
-        `import * as F from "@rookery/store/internal/media/MediaStoreFolder"`
+        `import * as F from "@rookery/store/media/MediaStoreFolder"`
       )
     )
     assert.isFalse(isRefused("packages/testkit/src/TestCluster.ts", text))
@@ -101,16 +101,16 @@ describe("the import rules", () => {
 
   it("checks type imports, dynamic imports and re-exports", () => {
     const path = "packages/domain/src/Post.ts"
-    assert.isTrue(isRefused(path, `import type { X } from "@rookery/store/internal/X"`))
-    assert.isTrue(isRefused(path, `export const x = () => import("@rookery/store/internal/X")`))
-    assert.isTrue(isRefused(path, `export type X = import("@rookery/store/internal/X").X`))
-    assert.isTrue(isRefused(path, `export { x } from "@rookery/store/internal/X"`))
+    assert.isTrue(isRefused(path, `import type { X } from "@rookery/store/X"`))
+    assert.isTrue(isRefused(path, `export const x = () => import("@rookery/store/X")`))
+    assert.isTrue(isRefused(path, `export type X = import("@rookery/store/X").X`))
+    assert.isTrue(isRefused(path, `export { x } from "@rookery/store/X"`))
   })
 
   it("refuses code that depends on other datacenters, except in a few files", () => {
     const branch = `export const x = (topology: unknown) => topology === undefined`
     const call = `import * as D from "./D.ts"\nexport const x = D.isSingle(1)`
-    const imported = `import * as G from "@rookery/datacenters/internal/gossip/Gossip"`
+    const imported = `import * as G from "@rookery/datacenters/gossip/Gossip"`
     for (
       const path of ["packages/front/src/Front.ts", "packages/entities/src/Runner.ts", "cluster/src/programs/front.ts"]
     ) {
@@ -173,7 +173,7 @@ describe("the layout", () => {
     ["posts/Post.ts", "posts/postText.ts", "posts/useText.ts"].map((one) => `packages/domain/src/${one}`)
   )
   const problemsOf = (name) =>
-    checkSource("cluster/src/A.ts", `import * as A from "@rookery/domain/internal/${name}"`, paths).join()
+    checkSource("cluster/src/A.ts", `import * as A from "@rookery/domain/${name}"`, paths).join()
 
   it("has modules in PascalCase, and hooks as React names them", () => {
     assert.deepStrictEqual(["posts/Post", "posts/useText"].map(problemsOf), ["", ""])

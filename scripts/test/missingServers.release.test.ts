@@ -1,6 +1,6 @@
 /** Checks what `npm test` prints on a machine that lacks a server, if the server cannot be downloaded. */
 import { assert, describe, it } from "@effect/vitest"
-import { installAdvice } from "@rookery/cluster/internal/servers/Debian"
+import { installAdvice } from "@rookery/cluster/servers/Debian"
 import { spawnSync } from "node:child_process"
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"

@@ -32,7 +32,7 @@ describe("the check of regular expressions", () => {
     const { problems } = await checkRegexes([
       { path: "packages/domain/src/Parts.ts", text: 'const letter = "a"\nexport const word = `${letter}+`' },
       { path: code, text: using("./Parts.ts") },
-      { path: "packages/front/src/Other.ts", text: using("@rookery/domain/internal/Parts") }
+      { path: "packages/front/src/Other.ts", text: using("@rookery/domain/Parts") }
     ])
     assert.deepStrictEqual(problems.map((problem) => problem.includes("exponential")), [true, true])
   })

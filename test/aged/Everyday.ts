@@ -1,8 +1,8 @@
 /** The members of an ordinary server, and the requests of their day. */
-import * as HotClient from "@rookery/testkit/internal/hot/HotClient"
-import * as HotData from "@rookery/testkit/internal/hot/HotData"
-import * as Names from "@rookery/testkit/internal/hot/Names"
-import * as Rows from "@rookery/testkit/internal/hot/Rows"
+import * as HotClient from "@rookery/testkit/hot/HotClient"
+import * as HotData from "@rookery/testkit/hot/HotData"
+import * as Names from "@rookery/testkit/hot/Names"
+import * as Rows from "@rookery/testkit/hot/Rows"
 import { Array as Arrays } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Json } from "../datacenters/everyRoute/Answers.ts"

@@ -1,8 +1,8 @@
 /** The past of an ordinary server: many partitions with few posts each, by the bystanders of the hot data set. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Archive from "@rookery/store/internal/archive/Archive"
-import type { Names } from "@rookery/testkit/internal/hot/Names"
-import * as Rows from "@rookery/testkit/internal/hot/Rows"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Archive from "@rookery/store/archive/Archive"
+import type { Names } from "@rookery/testkit/hot/Names"
+import * as Rows from "@rookery/testkit/hot/Rows"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Months from "../bench/million/Months.ts"

@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
-import { migrate } from "@rookery/store/internal/db/Migrate"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import { migrate } from "@rookery/store/db/Migrate"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { join } from "node:path"

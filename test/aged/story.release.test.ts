@@ -1,9 +1,9 @@
 /** Plays the story of `test/hot` with a small crowd, on servers with a long past. */
 import { inject, it } from "@effect/vitest"
-import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
-import * as HotData from "@rookery/testkit/internal/hot/HotData"
-import { equalSizes } from "@rookery/testkit/internal/hot/Names"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as Autovacuum from "@rookery/testkit/databases/Autovacuum"
+import * as HotData from "@rookery/testkit/hot/HotData"
+import { equalSizes } from "@rookery/testkit/hot/Names"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { connect } from "../bench/clients/Query.ts"
 import * as Guard from "../hot/Guard.ts"

@@ -1,7 +1,7 @@
 /** Compares a server of ten years with a young one that has the same members and the same last two months. */
 import { assert, inject, it } from "@effect/vitest"
-import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as Autovacuum from "@rookery/testkit/databases/Autovacuum"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Array as Arrays, Console, Effect } from "effect"
 import { readFileSync } from "node:fs"
 import { connect } from "../bench/clients/Query.ts"

@@ -1,7 +1,7 @@
 /** Follows every page of docs/api on one server. A block of code that no step runs fails the test. */
 import { assert, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import { findBinary } from "@rookery/cluster/internal/servers/Binaries"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import { findBinary } from "@rookery/cluster/servers/Binaries"
 import { Cause, Effect } from "effect"
 import { readdirSync, symlinkSync } from "node:fs"
 import { join } from "node:path"

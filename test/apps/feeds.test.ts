@@ -1,6 +1,6 @@
 /** Tests an app's feeds with their authors in one cell and their readers in another. */
 import { assert, inject, it } from "@effect/vitest"
-import { SearchStore } from "@rookery/store/internal/search/SearchStore"
+import { SearchStore } from "@rookery/store/search/SearchStore"
 import { Effect, References } from "effect"
 import * as Deployment from "../datacenters/inProcess/Deployment.ts"
 import * as Fronts from "../datacenters/inProcess/Fronts.ts"

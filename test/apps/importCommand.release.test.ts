@@ -1,9 +1,9 @@
 /** Tests `rookery import` as a process that is killed. */
 import { assert, inject, it } from "@effect/vitest"
-import { removeAccount } from "@rookery/store/internal/accounts/AccountRemoval"
-import { AppStore } from "@rookery/store/internal/apps/AppStore"
-import * as Client from "@rookery/store/internal/db/Client"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { removeAccount } from "@rookery/store/accounts/AccountRemoval"
+import { AppStore } from "@rookery/store/apps/AppStore"
+import * as Client from "@rookery/store/db/Client"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { writeFile } from "node:fs/promises"

@@ -1,8 +1,8 @@
 /** A bucket for backups in a real S3 server, behind a proxy that can hold an upload halfway. */
 import { assert } from "@effect/vitest"
-import * as Seaweed from "@rookery/cluster/internal/servers/Seaweed"
-import * as Listing from "@rookery/store/internal/s3/Listing"
-import * as Requests from "@rookery/store/internal/s3/Requests"
+import * as Seaweed from "@rookery/cluster/servers/Seaweed"
+import * as Listing from "@rookery/store/s3/Listing"
+import * as Requests from "@rookery/store/s3/Requests"
 import { Deferred, Effect, Redacted, Stream } from "effect"
 import { randomBytes } from "node:crypto"
 import { createServer, request } from "node:http"

@@ -1,6 +1,6 @@
 /** Encrypted backups to a real S3 server, and the way back when nothing else is left. */
 import { assert, it } from "@effect/vitest"
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
+import { requireServer } from "@rookery/cluster/servers/Debian"
 import { Effect } from "effect"
 import { execFileSync } from "node:child_process"
 import { randomBytes } from "node:crypto"

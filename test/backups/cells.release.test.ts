@@ -1,8 +1,8 @@
 /** Each cell makes its own backups, and `site restore` puts them together. */
 import { assert, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as NatsServer from "@rookery/cluster/internal/servers/NatsServer"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as NatsServer from "@rookery/cluster/servers/NatsServer"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect, Exit, Scope } from "effect"
 import { execFileSync } from "node:child_process"
 import { existsSync, readFileSync, rmSync } from "node:fs"

@@ -1,6 +1,6 @@
 /** Encrypted backups with a pool in a real S3 server, with real uploads and processes. */
 import { assert, inject, it } from "@effect/vitest"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { readdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs"

@@ -1,6 +1,6 @@
 /** Two cells keep their pools in one folder. */
 import { assert, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { readdirSync, rmSync } from "node:fs"
 import { join } from "node:path"

@@ -1,6 +1,6 @@
 /** Nothing that an operator does with a backup harms the live server by surprise. */
 import { assert, it } from "@effect/vitest"
-import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
+import * as WebhookReceiver from "@rookery/testkit/servers/WebhookReceiver"
 import { Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import { existsSync, readdirSync, readFileSync, rmSync, truncateSync } from "node:fs"

@@ -1,6 +1,6 @@
 /** The server makes its backups by itself. The longer stories, with S3 and cells, are beside this file. */
 import { assert, inject, it } from "@effect/vitest"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { execFileSync } from "node:child_process"

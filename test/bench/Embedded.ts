@@ -1,8 +1,8 @@
 /** A Postgres for one bench with default settings, so every commit is written to disk. */
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
-import { run } from "@rookery/scripts/internal/testing/ChildProgram"
-import * as Client from "@rookery/store/internal/db/Client"
-import { migrate } from "@rookery/store/internal/db/Migrate"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import { run } from "@rookery/scripts/testing/ChildProgram"
+import * as Client from "@rookery/store/db/Client"
+import { migrate } from "@rookery/store/db/Migrate"
 import { Effect, Redacted } from "effect"
 import { join } from "node:path"
 import { temporaryFolder } from "./harness/TemporaryFolder.ts"

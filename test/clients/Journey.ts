@@ -3,7 +3,7 @@
  * come from another.
  */
 import { assert } from "@effect/vitest"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect, Schedule } from "effect"
 import {
   type App,

@@ -1,6 +1,6 @@
 /** Tests published client libraries with a cluster of two fronts and two runners. */
 import { describe, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
 import { Effect, References } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"

@@ -1,6 +1,6 @@
 /** Helpers that start the single process, and use it like people and operators. */
 import { assert } from "@effect/vitest"
-import { embeddedFolder } from "@rookery/cluster/internal/admin/Database"
+import { embeddedFolder } from "@rookery/cluster/admin/Database"
 import { Effect } from "effect"
 import * as Program from "./Program.ts"
 import { preparePostgres } from "./Templates.ts"

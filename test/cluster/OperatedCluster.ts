@@ -1,9 +1,9 @@
 /** A cluster with its own database, Redis and NATS, and the CLI for it. */
 import { inject } from "@effect/vitest"
-import * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
-import * as NatsServer from "@rookery/cluster/internal/servers/NatsServer"
-import * as RedisServer from "@rookery/cluster/internal/servers/RedisServer"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
+import * as NatsServer from "@rookery/cluster/servers/NatsServer"
+import * as RedisServer from "@rookery/cluster/servers/RedisServer"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { join } from "node:path"
 import * as Program from "./Program.ts"

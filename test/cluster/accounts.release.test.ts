@@ -1,8 +1,8 @@
 /** Tests `rookery accounts …` while a server is running. */
 import * as PgClient from "@effect/sql-pg/PgClient"
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
-import { codeOf } from "@rookery/testkit/internal/Totp"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
+import { codeOf } from "@rookery/testkit/Totp"
 import { Effect, Redacted } from "effect"
 import { soon } from "./Actors.ts"
 import { ask, commandOn, makeToken, startOne } from "./One.ts"

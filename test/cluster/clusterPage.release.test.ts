@@ -1,7 +1,7 @@
 /** Tests the route of the page for the cluster with real processes, while each kind of part is frozen. */
 import { assert, it } from "@effect/vitest"
-import * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
-import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
+import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import { Duration, Effect } from "effect"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"

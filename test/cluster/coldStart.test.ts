@@ -1,7 +1,7 @@
 /** Tests how home timelines get into memory: the newest entries first, the others when somebody reads them. */
 import { assert, describe, it } from "@effect/vitest"
-import { pagesFromDatabase, windowExtensions, windowsOfAwayPeople } from "@rookery/observe/internal/Metrics"
-import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import { pagesFromDatabase, windowExtensions, windowsOfAwayPeople } from "@rookery/observe/Metrics"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Fiber, Latch } from "effect"
 import { soon, withActors } from "./Actors.ts"
 

@@ -1,8 +1,8 @@
 /** What `rookery` prints for a person at a terminal, and that scripts get what they got before. */
 import { assert, describe, it } from "@effect/vitest"
-import { embeddedFolder } from "@rookery/cluster/internal/admin/Database"
-import { quote } from "@rookery/cluster/internal/programs/CommandLine"
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
+import { embeddedFolder } from "@rookery/cluster/admin/Database"
+import { quote } from "@rookery/cluster/programs/CommandLine"
+import { requireServer } from "@rookery/cluster/servers/Debian"
 import { Effect } from "effect"
 import { existsSync, mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

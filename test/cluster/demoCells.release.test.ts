@@ -1,7 +1,7 @@
 /** Tests `rookery demo --cells` with the commands of its guide. */
 import { assert, it } from "@effect/vitest"
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
-import * as Client from "@rookery/store/internal/db/Client"
+import { requireServer } from "@rookery/cluster/servers/Debian"
+import * as Client from "@rookery/store/db/Client"
 import { Effect, Redacted, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { readdirSync, readFileSync } from "node:fs"

@@ -1,6 +1,6 @@
 /** Thirty people send 330 requests at once to a server that has just started, with the default load shedding. */
 import { assert, inject, it } from "@effect/vitest"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { appTokenOf, makeCall, password } from "../web/Seed.ts"
 import { startOne } from "./One.ts"

@@ -1,9 +1,9 @@
 /** Tests that fronts are members without shards. Nothing is sent to them, and their requests are not confused. */
 import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
-import * as ClusterSockets from "@rookery/cluster/internal/sharding/ClusterSockets"
-import { defaultKnobs } from "@rookery/cluster/internal/sharding/ShardingSettings"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
+import * as ClusterSockets from "@rookery/cluster/sharding/ClusterSockets"
+import { defaultKnobs } from "@rookery/cluster/sharding/ShardingSettings"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Context, Effect, Latch, Layer, Redacted, Schema } from "effect"
 import { Entity, Sharding, Snowflake } from "effect/cluster"
 import { Rpc } from "effect/rpc"

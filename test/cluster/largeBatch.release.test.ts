@@ -1,8 +1,8 @@
 /** A batch of 10,000 accounts, in a real process. */
 import { PgClient } from "@effect/sql-pg"
 import { assert, inject, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Redacted, Schedule } from "effect"
 import { ask, makeToken, startOne } from "./One.ts"
 import * as Program from "./Program.ts"

@@ -1,6 +1,6 @@
 /** Tests picture uploads with the real programs, into an S3 bucket and into a folder that two fronts share. */
 import { assert, describe, it } from "@effect/vitest"
-import * as TestObjectServer from "@rookery/testkit/internal/TestObjectServer"
+import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"

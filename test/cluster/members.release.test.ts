@@ -1,9 +1,9 @@
 /** Tests the errors of runners and fronts that cannot join a cluster. */
 import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
-import * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
-import { migrate } from "@rookery/store/internal/db/Migrate"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
+import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
+import { migrate } from "@rookery/store/db/Migrate"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Layer, Redacted } from "effect"
 import { Reactivity } from "effect/reactivity"
 import { inject } from "vitest"

@@ -1,8 +1,8 @@
 /** Tests commands that use an actor if there is a runner, and otherwise write to the database. */
 import { assert, describe, it } from "@effect/vitest"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { AuthorStore } from "@rookery/store/author/AuthorStore"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { soon } from "./Actors.ts"
 import { ask, makeToken } from "./One.ts"

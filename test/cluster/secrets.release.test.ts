@@ -1,7 +1,7 @@
 /** An operator adds a key to a server that has secrets, rotates it, restores a backup, and loses the key. */
 import { assert, inject, it } from "@effect/vitest"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
-import { codeOf } from "@rookery/testkit/internal/Totp"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
+import { codeOf } from "@rookery/testkit/Totp"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { randomBytes } from "node:crypto"

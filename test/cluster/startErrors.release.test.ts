@@ -1,6 +1,6 @@
 /** Tests the error line of programs that cannot start: what failed, why, and what to do. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { writeFile } from "node:fs/promises"
 import { createServer } from "node:net"

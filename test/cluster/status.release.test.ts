@@ -1,6 +1,6 @@
 /** Tests `rookery status` with a cluster, with a single process, and without any server. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Logs from "@rookery/observe/internal/Logs"
+import * as Logs from "@rookery/observe/Logs"
 import { Effect } from "effect"
 import { soon } from "./Actors.ts"
 import { ask, makeToken, startOne } from "./One.ts"

@@ -1,7 +1,7 @@
 /** Damages the data of a running server, and repairs it with the operator's commands. */
 import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
-import * as SingleProcessFile from "@rookery/cluster/internal/local/SingleProcessFile"
+import * as SingleProcessFile from "@rookery/cluster/local/SingleProcessFile"
 import { Effect, Redacted, Schedule } from "effect"
 import { existsSync } from "node:fs"
 import { join } from "node:path"

@@ -1,8 +1,8 @@
 /** Webhooks of the single process, managed with the command. */
 import { PgClient } from "@effect/sql-pg"
 import { assert, inject, it } from "@effect/vitest"
-import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as WebhookReceiver from "@rookery/testkit/servers/WebhookReceiver"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Redacted } from "effect"
 import { ask, makeToken, startOne } from "./One.ts"
 import * as Program from "./Program.ts"

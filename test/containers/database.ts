@@ -1,7 +1,7 @@
 /** Opens the embedded database as `rookery start` does, counts its starts there, and stops at the first input. */
 import { PgClient } from "@effect/sql-pg"
-import * as DataFolder from "@rookery/cluster/internal/local/DataFolder"
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
+import * as DataFolder from "@rookery/cluster/local/DataFolder"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
 import { Effect, Redacted } from "effect"
 import { Reactivity } from "effect/reactivity"
 import { join } from "node:path"

@@ -1,9 +1,9 @@
 /** A server on a platform that provides only DATABASE_URL. */
 import { assert, inject, it } from "@effect/vitest"
-import * as TemporaryStorage from "@rookery/cluster/internal/health/TemporaryStorage"
-import * as CellFolder from "@rookery/cluster/internal/local/CellFolder"
-import { load } from "@rookery/config/internal/Load"
-import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import * as TemporaryStorage from "@rookery/cluster/health/TemporaryStorage"
+import * as CellFolder from "@rookery/cluster/local/CellFolder"
+import { load } from "@rookery/config/Load"
+import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs"

@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
-import { soon } from "@rookery/testkit/internal/runner/Waiting"
+import { requireServer } from "@rookery/cluster/servers/Debian"
+import { soon } from "@rookery/testkit/runner/Waiting"
 import { Effect } from "effect"
 import { once } from "node:events"
 import { readFileSync, writeFileSync } from "node:fs"

@@ -1,9 +1,9 @@
 /** The embedded database on volumes as container platforms provide them. It needs root. */
 import { assert, describe, it } from "@effect/vitest"
-import { fetchPackages, libraryFolders } from "@rookery/cluster/internal/servers/Debian"
-import { DOWNLOADS } from "@rookery/cluster/internal/servers/Downloads"
-import { findPostgres } from "@rookery/cluster/internal/servers/PostgresBinaries"
-import { NOBODY } from "@rookery/cluster/internal/servers/PostgresFolder"
+import { fetchPackages, libraryFolders } from "@rookery/cluster/servers/Debian"
+import { DOWNLOADS } from "@rookery/cluster/servers/Downloads"
+import { findPostgres } from "@rookery/cluster/servers/PostgresBinaries"
+import { NOBODY } from "@rookery/cluster/servers/PostgresFolder"
 import { Effect } from "effect"
 import { execSync } from "node:child_process"
 import { cpSync, existsSync, readFileSync, statSync } from "node:fs"

@@ -1,6 +1,6 @@
 /** Two people sign up at the address of a site, land in different cells, and talk to each other in the web app. */
 import { assert } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Page } from "playwright-core"
 import { password } from "../web/Seed.ts"
 import { postWith, type Site, soon, visit } from "../web/Site.ts"

@@ -3,7 +3,7 @@
  * account.
  */
 import { assert } from "@effect/vitest"
-import type { LocalDatacenter } from "@rookery/cluster/internal/local/LocalDatacenter"
+import type { LocalDatacenter } from "@rookery/cluster/local/LocalDatacenter"
 import { Effect } from "effect"
 import { rm } from "node:fs/promises"
 import { dirname, join } from "node:path"

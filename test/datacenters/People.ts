@@ -1,5 +1,5 @@
 /** People who use the API of their datacenter's fronts, as client apps do. */
-import { WaitExpired } from "@rookery/testkit/internal/runner/Waiting"
+import { WaitExpired } from "@rookery/testkit/runner/Waiting"
 import { Effect, Schedule } from "effect"
 
 export interface Person {

@@ -1,7 +1,7 @@
 /** Two complete datacenters for tests, with a latency of 20 ms between them. */
-import type { LocalDatacenter } from "@rookery/cluster/internal/local/LocalDatacenter"
-import * as LocalDatacenters from "@rookery/cluster/internal/local/LocalDatacenters"
-import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
+import type { LocalDatacenter } from "@rookery/cluster/local/LocalDatacenter"
+import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import { Effect } from "effect"
 import { join } from "node:path"
 import * as Program from "../cluster/Program.ts"

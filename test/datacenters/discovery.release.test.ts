@@ -1,9 +1,9 @@
 /** Search, public timelines and trends in sparse datacenters, which must ask each other for them. */
 import { assert, describe, it } from "@effect/vitest"
-import * as TrendsElsewhere from "@rookery/datacenters/internal/discovery/TrendsElsewhere"
-import type { Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
-import { SearchStore } from "@rookery/store/internal/search/SearchStore"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as TrendsElsewhere from "@rookery/datacenters/discovery/TrendsElsewhere"
+import type { Links } from "@rookery/datacenters/links/DatacenterLinks"
+import { SearchStore } from "@rookery/store/search/SearchStore"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, References } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"

@@ -1,9 +1,9 @@
 /** Calls every reading route while the processes of a cell are frozen and its link is up. */
 import { assert, it } from "@effect/vitest"
-import { LinkDown, Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { breakersOpen } from "@rookery/observe/internal/Metrics"
-import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
+import { LinkDown, Links } from "@rookery/datacenters/links/DatacenterLinks"
+import * as Jobs from "@rookery/observe/Jobs"
+import { breakersOpen } from "@rookery/observe/Metrics"
+import * as WebhookReceiver from "@rookery/testkit/servers/WebhookReceiver"
 import { Context, Effect, Layer, References } from "effect"
 import { once } from "node:events"
 import { createServer } from "node:http"

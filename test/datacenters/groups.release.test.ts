@@ -1,9 +1,9 @@
 /** Groups whose members, moderators and authors are in other datacenters than the group. */
 import { assert, it } from "@effect/vitest"
-import * as TrendsElsewhere from "@rookery/datacenters/internal/discovery/TrendsElsewhere"
-import * as Expiry from "@rookery/datacenters/internal/rows/Expiry"
-import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
-import { SearchStore } from "@rookery/store/internal/search/SearchStore"
+import * as TrendsElsewhere from "@rookery/datacenters/discovery/TrendsElsewhere"
+import * as Expiry from "@rookery/datacenters/rows/Expiry"
+import { checkCounters } from "@rookery/store/db/CounterRepair"
+import { SearchStore } from "@rookery/store/search/SearchStore"
 import { Effect, References, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"

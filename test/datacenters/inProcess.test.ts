@@ -3,9 +3,9 @@
  * stop, and clocks are wrong.
  */
 import { describe, it } from "@effect/vitest"
-import * as CellStore from "@rookery/datacenters/internal/site/CellStore"
-import * as Replay from "@rookery/testkit/internal/Replay"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as CellStore from "@rookery/datacenters/site/CellStore"
+import * as Replay from "@rookery/testkit/Replay"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, References } from "effect"
 import { inject } from "vitest"
 import * as Deployment from "./inProcess/Deployment.ts"

@@ -1,6 +1,6 @@
 /** Tests the README's `npm run cluster`: three cells that look like one server, and whose links an operator can cut. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect, Schedule } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"

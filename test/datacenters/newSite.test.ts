@@ -1,6 +1,6 @@
 import { assert, inject, it } from "@effect/vitest"
-import { readKnown } from "@rookery/cluster/internal/admin/datacenters/AddDatacenters"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { readKnown } from "@rookery/cluster/admin/datacenters/AddDatacenters"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Program from "../cluster/Program.ts"

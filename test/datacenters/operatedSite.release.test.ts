@@ -3,12 +3,12 @@
  * standby, and the site is backed up and restored.
  */
 import { assert, layer } from "@effect/vitest"
-import * as SiteRestore from "@rookery/cluster/internal/backup/site/SiteRestore"
-import * as ConnectionLimits from "@rookery/cluster/internal/doctor/ConnectionLimits"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as NatsServer from "@rookery/cluster/internal/servers/NatsServer"
-import * as Client from "@rookery/store/internal/db/Client"
-import { schemaLock } from "@rookery/store/internal/db/Partitions"
+import * as SiteRestore from "@rookery/cluster/backup/site/SiteRestore"
+import * as ConnectionLimits from "@rookery/cluster/doctor/ConnectionLimits"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as NatsServer from "@rookery/cluster/servers/NatsServer"
+import * as Client from "@rookery/store/db/Client"
+import { schemaLock } from "@rookery/store/db/Partitions"
 import { Context, Effect, Fiber, Layer, Redacted, Schedule, Scope } from "effect"
 import { SqlClient } from "effect/sql"
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs"

@@ -3,7 +3,7 @@
  * their data.
  */
 import { assert, describe, it } from "@effect/vitest"
-import * as Replay from "@rookery/testkit/internal/Replay"
+import * as Replay from "@rookery/testkit/Replay"
 import { Effect, References } from "effect"
 import { inject } from "vitest"
 import * as OverNats from "./inProcess/OverNats.ts"

@@ -1,9 +1,9 @@
 /** Holds the requests and statements that a page of remote posts costs, and checks what the owner's cache may answer. */
 import { assert, it } from "@effect/vitest"
-import * as OwnedPosts from "@rookery/datacenters/internal/owner/OwnedPosts"
-import * as StateRequests from "@rookery/datacenters/internal/rows/StateRequests"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import * as OwnedPosts from "@rookery/datacenters/owner/OwnedPosts"
+import * as StateRequests from "@rookery/datacenters/rows/StateRequests"
+import * as Jobs from "@rookery/observe/Jobs"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Effect, Struct } from "effect"
 import { SqlClient, Statement } from "effect/sql"
 import * as Site from "./answers/Site.ts"

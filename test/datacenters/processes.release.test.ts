@@ -1,7 +1,7 @@
 /** Compares three cells with the oracle. They run as separate processes, and the test uses only HTTP. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Replay from "@rookery/testkit/internal/Replay"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Replay from "@rookery/testkit/Replay"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, References } from "effect"
 import { inject } from "vitest"
 import * as Program from "../cluster/Program.ts"

@@ -1,7 +1,7 @@
 /** Holds that a runner which stops leaves the progress of repair to the next one. */
 import { assert, inject, it } from "@effect/vitest"
-import * as ScanStore from "@rookery/datacenters/internal/gossip/ScanStore"
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as ScanStore from "@rookery/datacenters/gossip/ScanStore"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Effect } from "effect"
 import * as Deployment from "./inProcess/Deployment.ts"
 import { query } from "./inProcess/People.ts"

@@ -1,7 +1,7 @@
 /** Holds what idle cells cost, and that writes cross without polling. */
 import { inject, it } from "@effect/vitest"
-import * as GossipContext from "@rookery/datacenters/internal/gossip/GossipContext"
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as GossipContext from "@rookery/datacenters/gossip/GossipContext"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Effect } from "effect"
 import { Statement } from "effect/sql"
 import * as Site from "./answers/Site.ts"

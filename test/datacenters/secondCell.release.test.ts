@@ -1,9 +1,9 @@
 /** A server that has used up its machine numbers becomes the first of two cells. */
 import { assert, inject, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as NatsServer from "@rookery/cluster/internal/servers/NatsServer"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as NatsServer from "@rookery/cluster/servers/NatsServer"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { readFileSync, writeFileSync } from "node:fs"

@@ -1,9 +1,9 @@
 /** Datacenters that keep only the rows that their people need, seen through their fronts. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Expiry from "@rookery/datacenters/internal/rows/Expiry"
-import * as Limits from "@rookery/domain/internal/Limits"
-import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
-import * as ManyReplies from "@rookery/testkit/internal/ManyReplies"
+import * as Expiry from "@rookery/datacenters/rows/Expiry"
+import * as Limits from "@rookery/domain/Limits"
+import { checkCounters } from "@rookery/store/db/CounterRepair"
+import * as ManyReplies from "@rookery/testkit/ManyReplies"
 import { Effect, References, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"

@@ -1,6 +1,6 @@
 /** A surge of sign-ups that is spread over three cells, and a batch of the largest size. */
 import { assert, it } from "@effect/vitest"
-import { accountsMax } from "@rookery/domain/internal/moderation/Batches"
+import { accountsMax } from "@rookery/domain/moderation/Batches"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Servers from "./everyRoute/Servers.ts"

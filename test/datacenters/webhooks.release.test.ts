@@ -1,8 +1,8 @@
 /** Webhooks with two datacenters, which both store the rows that cause events. */
 import { assert, inject, it } from "@effect/vitest"
-import * as Webhooks from "@rookery/cluster/internal/admin/Webhooks"
-import { events } from "@rookery/domain/internal/webhooks/Webhooks"
-import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
+import * as Webhooks from "@rookery/cluster/admin/Webhooks"
+import { events } from "@rookery/domain/webhooks/Webhooks"
+import * as WebhookReceiver from "@rookery/testkit/servers/WebhookReceiver"
 import { Effect, References } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Deployment from "./inProcess/Deployment.ts"

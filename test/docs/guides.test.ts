@@ -3,7 +3,7 @@
  * far as it can. `references.test.ts` checks their commands of `rookery`, and `test/api` runs their SQL.
  */
 import { assert, describe, it } from "@effect/vitest"
-import { settings } from "@rookery/config/internal/Settings"
+import { settings } from "@rookery/config/Settings"
 import { execFileSync } from "node:child_process"
 import { cpSync, existsSync, globSync, mkdtempSync, rmSync, statSync } from "node:fs"
 import { tmpdir } from "node:os"

@@ -1,6 +1,6 @@
 /** Generates docs/operations/job-list.md. */
 import { expect, it } from "@effect/vitest"
-import * as JobCatalog from "@rookery/observe/internal/JobCatalog"
+import * as JobCatalog from "@rookery/observe/JobCatalog"
 
 const introduction =
   `<!-- Generated from packages/observe/src/JobCatalog.ts by "npm test -- test/docs -u". Do not edit. -->

@@ -1,7 +1,7 @@
 /** Generates docs/operations/metrics.md. The comments between the metrics in their sources are its headings. */
 import { assert, expect, it } from "@effect/vitest"
-import { registered } from "@rookery/observe/internal/Counters"
-import "@rookery/observe/internal/Metrics"
+import { registered } from "@rookery/observe/Counters"
+import "@rookery/observe/Metrics"
 import { read } from "./Manual.ts"
 
 const introduction =

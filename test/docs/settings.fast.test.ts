@@ -2,7 +2,7 @@
  * Generates docs/operations/settings.md. After a change of a setting, `npm test -- test/docs/settings -u` rewrites it.
  */
 import { expect, it } from "@effect/vitest"
-import { settingGroups } from "@rookery/config/internal/Settings"
+import { settingGroups } from "@rookery/config/Settings"
 
 const introduction = `<!-- Generated from config/src/Settings.ts by "npm test -- test/docs -u". Do not edit. -->
 

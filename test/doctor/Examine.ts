@@ -1,6 +1,6 @@
 /** Runs the doctor in this process, with an environment of its own. */
-import * as Doctor from "@rookery/cluster/internal/doctor/Doctor"
-import * as Report from "@rookery/cluster/internal/doctor/Report"
+import * as Doctor from "@rookery/cluster/doctor/Doctor"
+import * as Report from "@rookery/cluster/doctor/Report"
 import { ConfigProvider, Effect } from "effect"
 import { readdir } from "node:fs/promises"
 import { type AddressInfo, createServer, type Socket } from "node:net"

@@ -1,7 +1,7 @@
 /** The doctor on a weight of 0 for `similar_likes`, with databases of each origin. */
 import { assert, inject, it } from "@effect/vitest"
-import { migrate, migrateTo } from "@rookery/store/internal/db/Migrate"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
+import { migrate, migrateTo } from "@rookery/store/db/Migrate"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { onDatabase } from "../releases/SchemaText.ts"

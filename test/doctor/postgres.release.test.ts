@@ -1,6 +1,6 @@
 /** The doctor on Postgres servers that are set up wrongly. */
 import { assert, it } from "@effect/vitest"
-import * as Migrate from "@rookery/cluster/internal/programs/Migrate"
+import * as Migrate from "@rookery/cluster/programs/Migrate"
 import { Context, Effect, Layer } from "effect"
 import * as PgBouncer from "../postgres/PgBouncer.ts"
 import * as PostgresGroup from "../postgres/PostgresGroup.ts"

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import * as MediaChecks from "@rookery/cluster/internal/doctor/MediaChecks"
+import * as MediaChecks from "@rookery/cluster/doctor/MediaChecks"
 import { Effect } from "effect"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,5 +1,5 @@
 /** Inserts a row into any table, with values from the columns' types. So a new table or column needs no fixture. */
-import { allTables, quoted } from "@rookery/store/internal/backup/Layout"
+import { allTables, quoted } from "@rookery/store/backup/Layout"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -1,8 +1,8 @@
 /** Searches a server's stores for markers, and lets time pass for it. Both read the catalog, so they know every table. */
-import * as Archive from "@rookery/store/internal/archive/Archive"
-import { allTables, quoted } from "@rookery/store/internal/backup/Layout"
-import { sweep, type SweepOptions } from "@rookery/store/internal/db/Sweep"
-import { MediaStore } from "@rookery/store/internal/media/MediaStore"
+import * as Archive from "@rookery/store/archive/Archive"
+import { allTables, quoted } from "@rookery/store/backup/Layout"
+import { sweep, type SweepOptions } from "@rookery/store/db/Sweep"
+import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { buffer } from "node:stream/consumers"

@@ -2,7 +2,7 @@
  * Writes markers through every route that takes a text. `zqpost` is in posts that are deleted, `zqself` in what goes
  * with an account, `zqname` in usernames, `zqid` in an app's id for a post, and `zqreport` in a report.
  */
-import { formOf } from "@rookery/testkit/internal/files/Documents"
+import { formOf } from "@rookery/testkit/files/Documents"
 import { createECDH } from "node:crypto"
 import type { Json } from "../datacenters/everyRoute/Answers.ts"
 import type { Actor } from "../datacenters/everyRoute/Stage.ts"

@@ -1,8 +1,8 @@
 /** HAProxy in front of some fronts, as in docs/operations/network.md, but with faster health checks and shorter timeouts. */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
-import { answers, awaitReady } from "@rookery/cluster/internal/servers/Readiness"
-import { spawn } from "@rookery/cluster/internal/servers/ServerProcess"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import { requireServer } from "@rookery/cluster/servers/Debian"
+import { answers, awaitReady } from "@rookery/cluster/servers/Readiness"
+import { spawn } from "@rookery/cluster/servers/ServerProcess"
 import { Effect } from "effect"
 import { writeFile } from "node:fs/promises"
 import { join } from "node:path"

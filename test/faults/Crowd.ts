@@ -1,10 +1,10 @@
 /** One author with many followers, whose timelines are all in memory, and reading these timelines. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as PageBatch from "@rookery/protocol/internal/PageBatch"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
-import { TimelineShard } from "@rookery/protocol/internal/TimelineShard"
-import { importAccounts, type ImportedAccount, importEdges } from "@rookery/store/internal/graph/BulkImport"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as PageBatch from "@rookery/protocol/PageBatch"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { TimelineShard } from "@rookery/protocol/TimelineShard"
+import { importAccounts, type ImportedAccount, importEdges } from "@rookery/store/graph/BulkImport"
+import { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect, Schedule } from "effect"
 
 export interface Crowd {

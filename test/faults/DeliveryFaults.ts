@@ -1,8 +1,8 @@
 /** Faults between a commit and a client. The stored state survives them, so only a history shows what they break. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { operatorLayer } from "@rookery/store/internal/db/Client"
-import * as Client from "@rookery/testkit/internal/Client"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { operatorLayer } from "@rookery/store/db/Client"
+import * as Client from "@rookery/testkit/Client"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { violated } from "../oracle/Scenario.ts"

@@ -1,5 +1,5 @@
 /** A wrong clock for a program and all that it starts, with libfaketime. The machine's clock stays as it is. */
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
+import { requireServer } from "@rookery/cluster/servers/Debian"
 import { Effect } from "effect"
 import { chmodSync, copyFileSync, globSync, renameSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"

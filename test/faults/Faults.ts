@@ -1,6 +1,6 @@
 /** Faults of a cluster. */
-import type { Member } from "@rookery/cluster/internal/local/LocalCluster"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { Member } from "@rookery/cluster/local/LocalCluster"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import type { Fixture } from "./Fixture.ts"
 

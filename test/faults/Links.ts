@@ -1,6 +1,6 @@
 /** Network links that a test can delay or cut. */
-import * as LinkFlow from "@rookery/cluster/internal/servers/LinkFlow"
-import * as LinkProxy from "@rookery/cluster/internal/servers/LinkProxy"
+import * as LinkFlow from "@rookery/cluster/servers/LinkFlow"
+import * as LinkProxy from "@rookery/cluster/servers/LinkProxy"
 import { Effect } from "effect"
 
 /**

@@ -1,8 +1,8 @@
 /** The load during one fault: the oracle's people call the actors, and the people of a history call the fronts. */
-import { defaultThreshold } from "@rookery/domain/internal/timelines/FanoutMode"
-import * as Client from "@rookery/testkit/internal/Client"
-import * as Replay from "@rookery/testkit/internal/Replay"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { defaultThreshold } from "@rookery/domain/timelines/FanoutMode"
+import * as Client from "@rookery/testkit/Client"
+import * as Replay from "@rookery/testkit/Replay"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { drive } from "../oracle/Drive.ts"
 import * as Scenario from "../oracle/Scenario.ts"

@@ -1,7 +1,7 @@
 /** Two fronts and a runner behind HAProxy, with people who use them. The network to each of their servers can fail. */
 import { assert } from "@effect/vitest"
-import * as Client from "@rookery/testkit/internal/Client"
-import * as TestObjectServer from "@rookery/testkit/internal/TestObjectServer"
+import * as Client from "@rookery/testkit/Client"
+import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect } from "effect"
 import { upload } from "../cluster/Pictures.ts"
 import * as Scenario from "../oracle/Scenario.ts"

@@ -1,7 +1,7 @@
 /** A client that sends all messages to one runner, as if it had an old list of shard owners. */
 import * as NodeClusterSocket from "@effect/platform-node/NodeClusterSocket"
-import type { Member } from "@rookery/cluster/internal/local/LocalCluster"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import type { Member } from "@rookery/cluster/local/LocalCluster"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer } from "effect"
 import { MessageStorage, Runner, RunnerAddress, RunnerStorage, ShardingConfig, SocketRunner } from "effect/cluster"
 import { RpcSerialization } from "effect/rpc"

@@ -2,8 +2,8 @@
  * Steady traffic of many people, and a record of what they notice. They read home, post with a mention, and keep
  * streams open. Requests start on time even if earlier ones hang, and are never repeated.
  */
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Schedule } from "effect"
 import { Agent, request } from "node:http"
 import { text } from "node:stream/consumers"

@@ -1,8 +1,8 @@
 /** People who use a front like client apps: they send HTTP requests, retry when asked to, and read a stream. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Data, Effect, Schedule, type Scope } from "effect"
 import { createHash, randomBytes } from "node:crypto"
 import { once } from "node:events"

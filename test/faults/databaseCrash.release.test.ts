@@ -1,7 +1,7 @@
 /** Tests a crash of the embedded Postgres: the program restarts it, or ends and says why. */
 import { assert, describe, it } from "@effect/vitest"
-import { startTime } from "@rookery/cluster/internal/servers/ProcessIdentity"
-import * as Logs from "@rookery/observe/internal/Logs"
+import { startTime } from "@rookery/cluster/servers/ProcessIdentity"
+import * as Logs from "@rookery/observe/Logs"
 import { Effect, Fiber, Schedule } from "effect"
 import { readFile, rename, rm, writeFile } from "node:fs/promises"
 import { join } from "node:path"

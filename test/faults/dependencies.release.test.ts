@@ -3,7 +3,7 @@
  * back.
  */
 import { assert, describe, it } from "@effect/vitest"
-import type { Member } from "@rookery/cluster/internal/local/LocalCluster"
+import type { Member } from "@rookery/cluster/local/LocalCluster"
 import { Effect } from "effect"
 import * as Fixture from "./Fixture.ts"
 import * as RequestLoops from "./RequestLoops.ts"

@@ -2,10 +2,10 @@
  * Tests what client apps see through a front during faults. They may be asked to retry, but must get no other errors.
  */
 import { assert, describe, it } from "@effect/vitest"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Client from "@rookery/testkit/internal/Client"
-import { draft } from "@rookery/testkit/internal/Drafts"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Logs from "@rookery/observe/Logs"
+import * as Client from "@rookery/testkit/Client"
+import { draft } from "@rookery/testkit/Drafts"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Fiber, Schedule } from "effect"
 import { inject } from "vitest"
 import * as Scenario from "../oracle/Scenario.ts"

@@ -1,8 +1,8 @@
 /** A member fills a small disk with uploads. They stop at the reserve, all else goes on, and the owner is told. */
 import { assert, it } from "@effect/vitest"
-import * as Disk from "@rookery/observe/internal/Disk"
-import * as MediaStoreFolder from "@rookery/store/internal/media/MediaStoreFolder"
-import { smtpSink } from "@rookery/testkit/internal/servers/SmtpSink"
+import * as Disk from "@rookery/observe/Disk"
+import * as MediaStoreFolder from "@rookery/store/media/MediaStoreFolder"
+import { smtpSink } from "@rookery/testkit/servers/SmtpSink"
 import { Effect } from "effect"
 import { readFileSync, statfsSync } from "node:fs"
 import { mkdir, rm, writeFile } from "node:fs/promises"

@@ -3,7 +3,7 @@
  * meanwhile, and compares the state afterwards with the oracle.
  */
 import { assert, describe, it } from "@effect/vitest"
-import * as Replay from "@rookery/testkit/internal/Replay"
+import * as Replay from "@rookery/testkit/Replay"
 import { Effect } from "effect"
 import { inject } from "vitest"
 import { deliveryFaults } from "./DeliveryFaults.ts"

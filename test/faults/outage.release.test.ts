@@ -1,8 +1,8 @@
 /** Tests the answers to clients and the log while Postgres is unavailable. */
 import { assert, describe, it } from "@effect/vitest"
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
-import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
-import * as Logs from "@rookery/observe/internal/Logs"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
+import * as Logs from "@rookery/observe/Logs"
 import { Effect, Fiber } from "effect"
 import { join } from "node:path"
 import * as Program from "../cluster/Program.ts"

@@ -1,7 +1,7 @@
 /** Tests that a runner which was paused while its shards moved away does not answer with old data (I11). */
 import { assert, describe, it } from "@effect/vitest"
-import * as Client from "@rookery/testkit/internal/Client"
-import { draft } from "@rookery/testkit/internal/Drafts"
+import * as Client from "@rookery/testkit/Client"
+import { draft } from "@rookery/testkit/Drafts"
 import { Effect, Fiber, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { newest } from "../oracle/Perform.ts"

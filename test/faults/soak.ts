@@ -18,11 +18,11 @@
  * Ends with exit code 1 at the first violated promise. It prints a command that repeats the round, and the output of
  * the members.
  */
-import { ensureServers } from "@rookery/cluster/internal/servers/Debian"
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
-import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
-import * as Replay from "@rookery/testkit/internal/Replay"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { ensureServers } from "@rookery/cluster/servers/Debian"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
+import * as Replay from "@rookery/testkit/Replay"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Cause, Effect, References } from "effect"
 import { join } from "node:path"
 import { parseArgs } from "node:util"

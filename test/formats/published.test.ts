@@ -1,7 +1,7 @@
 /** Checks feeds, pages and link previews of a running server with real parsers. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import { longestEmoji } from "@rookery/testkit/internal/AwkwardText"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { longestEmoji } from "@rookery/testkit/AwkwardText"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { startOne } from "../cluster/One.ts"
 import { upload } from "../cluster/Pictures.ts"

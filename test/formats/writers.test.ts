@@ -1,10 +1,10 @@
 /** Checks the writers of CSV, terminal lines and e-mail addresses with real parsers (I16). */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
-import * as CsvWriter from "@rookery/domain/internal/tables/CsvWriter"
-import * as TerminalText from "@rookery/domain/internal/text/TerminalText"
-import { awkwardText } from "@rookery/testkit/internal/AwkwardText"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
+import * as CsvWriter from "@rookery/domain/tables/CsvWriter"
+import * as TerminalText from "@rookery/domain/text/TerminalText"
+import { awkwardText } from "@rookery/testkit/AwkwardText"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { parse } from "csv-parse/sync"
 import { addressParser } from "postal-mime"
 

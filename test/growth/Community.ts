@@ -1,6 +1,6 @@
 /** Members who log in once, with `masto` and in a browser, and expect all that they have written to stay. */
 import { assert } from "@effect/vitest"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { createOAuthAPIClient, createRestAPIClient, createStreamingAPIClient } from "masto"
 import { png, typeAt } from "../cluster/Pictures.ts"

@@ -1,7 +1,7 @@
 /** An operator in an empty folder, who types the commands of the manual. */
 import { assert } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import { requireServer } from "@rookery/cluster/servers/Debian"
 import { Effect } from "effect"
 import { globSync, readFileSync } from "node:fs"
 import { join } from "node:path"

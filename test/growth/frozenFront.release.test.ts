@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import { startTime } from "@rookery/cluster/internal/servers/ProcessIdentity"
+import { startTime } from "@rookery/cluster/servers/ProcessIdentity"
 import { Effect } from "effect"
 import { readFileSync } from "node:fs"
 import { get } from "node:http"

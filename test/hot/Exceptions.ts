@@ -1,5 +1,5 @@
 /** Scans that may read more than `Judge.ts` allows. */
-import { readMax } from "@rookery/domain/internal/posts/Replies"
+import { readMax } from "@rookery/domain/posts/Replies"
 
 interface Exception {
   readonly why: string

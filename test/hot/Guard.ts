@@ -1,8 +1,8 @@
 /** Plays the story on the hot data set, and fails for each statement that reads a crowd. */
 import { assert, inject } from "@effect/vitest"
-import * as HotData from "@rookery/testkit/internal/hot/HotData"
-import { equalSizes, type Names } from "@rookery/testkit/internal/hot/Names"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as HotData from "@rookery/testkit/hot/HotData"
+import { equalSizes, type Names } from "@rookery/testkit/hot/Names"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { connect } from "../bench/clients/Query.ts"
 import * as Cast from "./Cast.ts"

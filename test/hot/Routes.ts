@@ -1,6 +1,6 @@
 /** Each route is either called by the story, or listed here. */
-import type { FrontSettings } from "@rookery/front/internal/Settings"
-import * as FrontRoutes from "@rookery/testkit/internal/FrontRoutes"
+import type { FrontSettings } from "@rookery/front/Settings"
+import * as FrontRoutes from "@rookery/testkit/FrontRoutes"
 import { makeFinder } from "../datacenters/everyRoute/Routes.ts"
 
 /** Paths without `/api/`, for any method, by the reason. One that ends with `*` stands for all that begin like it. */

@@ -1,6 +1,6 @@
 /** The star is pulled here, and some plans differ from those for small tables. */
 import { it } from "@effect/vitest"
-import { statistics } from "@rookery/testkit/internal/hot/HotData"
+import { statistics } from "@rookery/testkit/hot/HotData"
 import * as Guard from "./Guard.ts"
 
 for (const known of statistics) {

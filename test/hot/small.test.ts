@@ -1,5 +1,5 @@
 import { it } from "@effect/vitest"
-import { statistics } from "@rookery/testkit/internal/hot/HotData"
+import { statistics } from "@rookery/testkit/hot/HotData"
 import * as Guard from "./Guard.ts"
 
 for (const known of statistics) {

@@ -1,5 +1,5 @@
 /** Runs single rounds of a process' jobs, without waiting for their timers. */
-import type * as JobStates from "@rookery/observe/internal/JobStates"
+import type * as JobStates from "@rookery/observe/JobStates"
 import { setTimeout } from "node:timers/promises"
 
 /** How a round ended. */

@@ -1,6 +1,6 @@
 /** Starts programs whose jobs throw, and checks every job that they register. */
 import { assert } from "@effect/vitest"
-import * as JobCatalog from "@rookery/observe/internal/JobCatalog"
+import * as JobCatalog from "@rookery/observe/JobCatalog"
 import { Effect, Schedule } from "effect"
 import { join } from "node:path"
 import * as Program from "../cluster/Program.ts"

@@ -31,5 +31,5 @@ it("no source repeats work by itself, unless it has a reason here", () => {
       const text = readFileSync(join(root, path), "utf8")
       return loops.some((loop) => text.includes(loop))
     })
-  assert.sameMembers(found, Object.keys(allowed), "use @rookery/observe/internal/Jobs")
+  assert.sameMembers(found, Object.keys(allowed), "use @rookery/observe/Jobs")
 })

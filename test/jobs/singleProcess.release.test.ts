@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import { embeddedFolder } from "@rookery/cluster/internal/admin/Database"
+import { embeddedFolder } from "@rookery/cluster/admin/Database"
 import { Effect } from "effect"
 import * as Program from "../cluster/Program.ts"
 import { preparePostgres } from "../cluster/Templates.ts"

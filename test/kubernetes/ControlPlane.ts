@@ -2,9 +2,9 @@
  * A real API server on loopback, with etcd and the controllers that make a StatefulSet's pods and claims, and delete
  * what has lost its owner. It has no node, so no pod ever runs.
  */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as CondaForge from "@rookery/cluster/internal/servers/CondaForge"
-import { spawn } from "@rookery/cluster/internal/servers/ServerProcess"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as CondaForge from "@rookery/cluster/servers/CondaForge"
+import { spawn } from "@rookery/cluster/servers/ServerProcess"
 import { Effect } from "effect"
 import { generateKeyPairSync, randomBytes } from "node:crypto"
 import { writeFileSync } from "node:fs"

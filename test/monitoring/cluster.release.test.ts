@@ -1,7 +1,7 @@
 /** Tests what operators see of a real cluster: traces, logs, and the metrics of its processes. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Scrape from "@rookery/cluster/internal/admin/Scrape"
-import * as Logs from "@rookery/observe/internal/Logs"
+import * as Scrape from "@rookery/cluster/admin/Scrape"
+import * as Logs from "@rookery/observe/Logs"
 import { Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import { soon } from "../cluster/Actors.ts"

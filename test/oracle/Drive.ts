@@ -1,6 +1,6 @@
 /** Runs a plan on the real actors for a while, with faults, and checks everything from time to time. */
-import * as Replay from "@rookery/testkit/internal/Replay"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Replay from "@rookery/testkit/Replay"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Fiber } from "effect"
 import { perform } from "./Perform.ts"
 import * as Plan from "./Plan.ts"

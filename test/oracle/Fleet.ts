@@ -2,18 +2,18 @@
  * Runs several runners in this process, with real sockets and shard locks. Runners join and leave while a client
  * without shards uses their actors.
  */
-import type { Bus } from "@rookery/bus/internal/Bus"
-import * as BusMemory from "@rookery/bus/internal/memory/BusMemory"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as ClusterSockets from "@rookery/cluster/internal/sharding/ClusterSockets"
-import { defaultKnobs, type Knobs } from "@rookery/cluster/internal/sharding/ShardingSettings"
-import * as Entities from "@rookery/entities/internal/Entities"
-import * as Replication from "@rookery/entities/internal/Replication"
-import type { Settings } from "@rookery/entities/internal/Settings"
-import * as LocalIds from "@rookery/store/internal/ids/LocalIds"
-import type { SnapshotStore } from "@rookery/store/internal/timelines/SnapshotStore"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import type { Bus } from "@rookery/bus/Bus"
+import * as BusMemory from "@rookery/bus/memory/BusMemory"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as ClusterSockets from "@rookery/cluster/sharding/ClusterSockets"
+import { defaultKnobs, type Knobs } from "@rookery/cluster/sharding/ShardingSettings"
+import * as Entities from "@rookery/entities/Entities"
+import * as Replication from "@rookery/entities/Replication"
+import type { Settings } from "@rookery/entities/Settings"
+import * as LocalIds from "@rookery/store/ids/LocalIds"
+import type { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
+import type { Seeded } from "@rookery/testkit/Seeded"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { type Context, Effect, Exit, Latch, Layer, Scope } from "effect"
 
 export interface Options {

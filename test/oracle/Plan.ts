@@ -2,10 +2,10 @@
  * Plans a random run from its seed. People and posts are numbers in the order of the plan. No choice depends on an
  * answer, so a seed always gives the same run, whatever the timing.
  */
-import type { Visibility } from "@rookery/domain/internal/posts/Post"
-import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
-import type { Override } from "@rookery/domain/internal/timelines/FanoutMode"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import type { Visibility } from "@rookery/domain/posts/Post"
+import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
+import type { Override } from "@rookery/domain/timelines/FanoutMode"
+import * as Seeded from "@rookery/testkit/Seeded"
 
 /**
  * `by`, `followee` and `other` are numbers of people, or of groups, which follow after the people.

@@ -2,8 +2,8 @@
  * Chooses random limits. Small ones make rare events frequent. Large ones prevent reloads, so that errors in deliveries
  * stay visible.
  */
-import type { Settings } from "@rookery/entities/internal/Settings"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { Settings } from "@rookery/entities/Settings"
+import type { Seeded } from "@rookery/testkit/Seeded"
 
 const never = 600_000
 

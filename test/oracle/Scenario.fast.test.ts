@@ -1,8 +1,8 @@
 /** Tests the check of I6 itself. Reads of one person can overlap, since a block reads the homes of both people. */
 import { assert, it } from "@effect/vitest"
-import * as SnapshotStoreMemory from "@rookery/store/internal/timelines/SnapshotStoreMemory"
-import * as Client from "@rookery/testkit/internal/Client"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
+import * as Client from "@rookery/testkit/Client"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { inject } from "vitest"
 import { newest, perform } from "./Perform.ts"

@@ -1,6 +1,6 @@
 /** Follows the guide of the example with an installed package. Only the ports differ from its text. */
 import { assert } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
 import { Effect } from "effect"
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,6 +1,6 @@
 /** Uses an installed package. */
 import { afterAll, assert, beforeAll } from "@effect/vitest"
-import { fontFiles, fontFolder } from "@rookery/front/internal/features/pages/PageStyle"
+import { fontFiles, fontFolder } from "@rookery/front/features/pages/PageStyle"
 import { Effect } from "effect"
 import { chmodSync, mkdirSync, mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"

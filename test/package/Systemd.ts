@@ -3,8 +3,8 @@
  * `systemd-nspawn`, and a host with hybrid cgroups.
  */
 import { assert } from "@effect/vitest"
-import { findBinary } from "@rookery/cluster/internal/servers/Binaries"
-import { DOWNLOADS } from "@rookery/cluster/internal/servers/Downloads"
+import { findBinary } from "@rookery/cluster/servers/Binaries"
+import { DOWNLOADS } from "@rookery/cluster/servers/Downloads"
 import { Effect, Schedule } from "effect"
 import { execFileSync } from "node:child_process"
 import * as fs from "node:fs"

@@ -3,9 +3,9 @@
  * with their settings, so their sandbox is not in force.
  */
 import { assert, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
-import { NOBODY } from "@rookery/cluster/internal/servers/PostgresFolder"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import { requireServer } from "@rookery/cluster/servers/Debian"
+import { NOBODY } from "@rookery/cluster/servers/PostgresFolder"
 import { Effect } from "effect"
 import * as fs from "node:fs"
 import { dirname, join } from "node:path"

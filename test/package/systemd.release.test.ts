@@ -1,8 +1,8 @@
 /** An operator's years under a real systemd: install 0.6, upgrade, reboot, rehearse, and recover on another machine. */
 import { assert, it } from "@effect/vitest"
-import { DOWNLOADS } from "@rookery/cluster/internal/servers/Downloads"
-import { skipWhenPassed } from "@rookery/testkit/internal/runner/Skipping"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { DOWNLOADS } from "@rookery/cluster/servers/Downloads"
+import { skipWhenPassed } from "@rookery/testkit/runner/Skipping"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as fs from "node:fs"

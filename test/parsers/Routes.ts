@@ -1,8 +1,8 @@
 /** Tests how routes parse single fields. There are no stores, so each request ends at its first query. */
-import type { Identity } from "@rookery/front/internal/features/auth/Identity"
-import { all as scopes } from "@rookery/front/internal/features/auth/Scopes"
-import { defaultLimits, type FrontSettings } from "@rookery/front/internal/Settings"
-import * as FrontRoutes from "@rookery/testkit/internal/FrontRoutes"
+import type { Identity } from "@rookery/front/features/auth/Identity"
+import { all as scopes } from "@rookery/front/features/auth/Scopes"
+import { defaultLimits, type FrontSettings } from "@rookery/front/Settings"
+import * as FrontRoutes from "@rookery/testkit/FrontRoutes"
 import { Effect } from "effect"
 import type { Parser } from "./Parsers.ts"
 

@@ -1,6 +1,6 @@
 /** An address in front of a Postgres server, such as a name in DNS or a floating IP address. */
-import * as LinkFlow from "@rookery/cluster/internal/servers/LinkFlow"
-import * as LinkProxy from "@rookery/cluster/internal/servers/LinkProxy"
+import * as LinkFlow from "@rookery/cluster/servers/LinkFlow"
+import * as LinkProxy from "@rookery/cluster/servers/LinkProxy"
 import { Effect } from "effect"
 
 /** Until the scope closes, `port` leads to a server. Connections stay with the server that they reached. */

@@ -1,7 +1,7 @@
 /** A real PgBouncer in front of a Postgres server. */
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
-import { awaitReady, onPort } from "@rookery/cluster/internal/servers/Readiness"
-import { spawn } from "@rookery/cluster/internal/servers/ServerProcess"
+import { requireServer } from "@rookery/cluster/servers/Debian"
+import { awaitReady, onPort } from "@rookery/cluster/servers/Readiness"
+import { spawn } from "@rookery/cluster/servers/ServerProcess"
 import { Effect } from "effect"
 import { chmod, writeFile } from "node:fs/promises"
 import { join } from "node:path"

@@ -1,8 +1,8 @@
 /** A real Postgres primary with streaming standbys, for tests of replication and failover. */
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
-import { findPostgres } from "@rookery/cluster/internal/servers/PostgresBinaries"
-import { initialise, serverUid } from "@rookery/cluster/internal/servers/PostgresFolder"
-import * as Client from "@rookery/store/internal/db/Client"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import { findPostgres } from "@rookery/cluster/servers/PostgresBinaries"
+import { initialise, serverUid } from "@rookery/cluster/servers/PostgresFolder"
+import * as Client from "@rookery/store/db/Client"
 import { Effect, Exit, Redacted, Scope } from "effect"
 import { SqlClient } from "effect/sql"
 import { execFile } from "node:child_process"

@@ -1,7 +1,7 @@
 /** A failover empties the change log, which is unlogged, before the server has read it. */
 import { assert, it } from "@effect/vitest"
-import { eventually } from "@rookery/testkit/internal/runner/Waiting"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { eventually } from "@rookery/testkit/runner/Waiting"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { ask, startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"

@@ -1,8 +1,8 @@
 /** Interrupted statements, directly and behind PgBouncer. */
 import { assert, inject, it } from "@effect/vitest"
-import * as Client from "@rookery/store/internal/db/Client"
-import { eventually } from "@rookery/testkit/internal/runner/Waiting"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as Client from "@rookery/store/db/Client"
+import { eventually } from "@rookery/testkit/runner/Waiting"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Fiber, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import * as PgBouncer from "./PgBouncer.ts"

@@ -1,8 +1,8 @@
 /** Stops the synchronous standby under a pool, and checks that no write succeeds that a failover would lose. */
 import { assert, layer } from "@effect/vitest"
-import { awaitPostgres } from "@rookery/cluster/internal/dependencies/AwaitPostgres"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
-import * as Client from "@rookery/store/internal/db/Client"
+import { awaitPostgres } from "@rookery/cluster/dependencies/AwaitPostgres"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import * as Client from "@rookery/store/db/Client"
 import { Context, Effect, Fiber, Layer, Redacted, References } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Group from "./PostgresGroup.ts"

@@ -1,9 +1,9 @@
 /** Changes the server behind one address, under the pool and the lock of a server process. */
 import { assert, it } from "@effect/vitest"
-import * as DatabaseLock from "@rookery/cluster/internal/dependencies/DatabaseLock"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
-import * as Client from "@rookery/store/internal/db/Client"
-import { checkShardCount, migrate } from "@rookery/store/internal/db/Migrate"
+import * as DatabaseLock from "@rookery/cluster/dependencies/DatabaseLock"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import * as Client from "@rookery/store/db/Client"
+import { checkShardCount, migrate } from "@rookery/store/db/Migrate"
 import { Context, Deferred, Effect, Layer, Queue, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Address from "./Address.ts"

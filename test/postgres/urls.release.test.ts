@@ -1,9 +1,9 @@
 /** Connects to real servers with the URLs that operators have. */
 import { assert, layer } from "@effect/vitest"
-import { awaitPostgres } from "@rookery/cluster/internal/dependencies/AwaitPostgres"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
-import * as Client from "@rookery/store/internal/db/Client"
-import * as Certificates from "@rookery/testkit/internal/Certificates"
+import { awaitPostgres } from "@rookery/cluster/dependencies/AwaitPostgres"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import * as Client from "@rookery/store/db/Client"
+import * as Certificates from "@rookery/testkit/Certificates"
 import { Context, Effect, Layer, Redacted, References } from "effect"
 import { SqlClient } from "effect/sql"
 import { createPrivateKey } from "node:crypto"

@@ -1,14 +1,14 @@
 /** Random values for the messages between processes. `north` sends them, and `south` receives them. */
 import { inject } from "@effect/vitest"
-import type { ReplicatedAccount, ReplicatedChange } from "@rookery/datacenters/internal/messages/ReplicatedChange"
-import type { PostContent } from "@rookery/datacenters/internal/posts/PostContent"
-import type { AccountId, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Media from "@rookery/domain/internal/media/Media"
-import { usualSettings } from "@rookery/store/internal/accounts/AccountStore"
-import type { PostEdit } from "@rookery/store/internal/posts/PostStore"
-import { longestEmoji } from "@rookery/testkit/internal/AwkwardText"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import type { ReplicatedAccount, ReplicatedChange } from "@rookery/datacenters/messages/ReplicatedChange"
+import type { PostContent } from "@rookery/datacenters/posts/PostContent"
+import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Media from "@rookery/domain/media/Media"
+import { usualSettings } from "@rookery/store/accounts/AccountStore"
+import type { PostEdit } from "@rookery/store/posts/PostStore"
+import { longestEmoji } from "@rookery/testkit/AwkwardText"
+import * as Seeded from "@rookery/testkit/Seeded"
 
 export const blocks = [
   { name: "north", machines: { first: 10, last: 19 } },

@@ -1,9 +1,9 @@
 /** Runs a datacenter of each release beside one of the current code, as during an upgrade. */
 import { assert, describe, it } from "@effect/vitest"
-import * as LocalDatacenters from "@rookery/cluster/internal/local/LocalDatacenters"
-import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
-import { longestEmoji } from "@rookery/testkit/internal/AwkwardText"
+import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
+import { longestEmoji } from "@rookery/testkit/AwkwardText"
 import { Effect } from "effect"
 import { join } from "node:path"
 import * as PreviousVersion from "../cluster/PreviousVersion.ts"

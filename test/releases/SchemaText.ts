@@ -2,9 +2,9 @@
  * Describes the schema of a database as SQL, from its catalog, since the embedded Postgres has no `pg_dump`. Tables go
  * into `schema.sql`, and each function into the `functions.sql` that names it.
  */
-import { allTables, isOurs } from "@rookery/store/internal/backup/Layout"
-import * as Client from "@rookery/store/internal/db/Client"
-import * as Catalog from "@rookery/testkit/internal/tables/Catalog"
+import { allTables, isOurs } from "@rookery/store/backup/Layout"
+import * as Client from "@rookery/store/db/Client"
+import * as Catalog from "@rookery/testkit/tables/Catalog"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { globSync, readFileSync } from "node:fs"

@@ -2,8 +2,8 @@
  * Released migrations never change: restoring a backup runs them again, and must get the schema that the backup had.
  */
 import { assert, describe, expect, inject, it, vi } from "@effect/vitest"
-import { migrate } from "@rookery/store/internal/db/Migrate"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
+import { migrate } from "@rookery/store/db/Migrate"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect } from "effect"
 import { SqlClient, Statement } from "effect/sql"
 import { createHash } from "node:crypto"

@@ -1,6 +1,6 @@
 /** The numbers of the releases and of this version are the same wherever they are written. */
 import { assert, it } from "@effect/vitest"
-import { version } from "@rookery/cluster/internal/programs/Version"
+import { version } from "@rookery/cluster/programs/Version"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { releases } from "./Releases.ts"

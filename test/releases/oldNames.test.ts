@@ -1,9 +1,9 @@
 /** Names of the first release still work, each with one warning. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as Derive from "@rookery/cluster/internal/programs/Derive"
-import { load } from "@rookery/config/internal/Load"
-import { oldNames } from "@rookery/observe/internal/OldNames"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as Derive from "@rookery/cluster/programs/Derive"
+import { load } from "@rookery/config/Load"
+import { oldNames } from "@rookery/observe/OldNames"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { ConfigProvider, Effect } from "effect"
 import { readFileSync } from "node:fs"
 import { startOne } from "../cluster/One.ts"

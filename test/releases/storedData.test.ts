@@ -1,9 +1,9 @@
 /** Runs each released commit, fills it through its API, and opens its data folder and its backup with today's code. */
 import { assert, describe, expect, inject, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as SingleProcessFile from "@rookery/cluster/internal/local/SingleProcessFile"
-import * as PostErasure from "@rookery/store/internal/erasure/PostErasure"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as SingleProcessFile from "@rookery/cluster/local/SingleProcessFile"
+import * as PostErasure from "@rookery/store/erasure/PostErasure"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { mkdirSync, readdirSync, readFileSync } from "node:fs"

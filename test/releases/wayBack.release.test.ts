@@ -1,6 +1,6 @@
 /** Upgrades the data folder of each release, and goes back with the command that the upgrade prints. */
 import { assert, describe, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
 import { Effect } from "effect"
 import { existsSync, readdirSync, utimesSync } from "node:fs"
 import { dirname, join } from "node:path"

@@ -1,8 +1,8 @@
 /** Pools with replicas, and ways to find out where reads ran. */
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as Client from "@rookery/store/internal/db/Client"
-import * as Replicas from "@rookery/store/internal/replicas/Replicas"
-import { heavyRead } from "@rookery/store/internal/replicas/Routing"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as Client from "@rookery/store/db/Client"
+import * as Replicas from "@rookery/store/replicas/Replicas"
+import { heavyRead } from "@rookery/store/replicas/Routing"
 import { Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Server, until } from "../postgres/PostgresGroup.ts"

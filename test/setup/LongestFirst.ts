@@ -1,5 +1,5 @@
 /** Orders the test files so that no worker is left alone with a long one at the end of a run. */
-import * as Durations from "@rookery/scripts/internal/testing/Durations"
+import * as Durations from "@rookery/scripts/testing/Durations"
 import { relative } from "node:path"
 import { BaseSequencer, type TestSpecification } from "vitest/node"
 

@@ -4,7 +4,7 @@
  * loopback.
  */
 export interface TestServers {
-  /** URL of a superuser. Tests create their own databases with `@rookery/testkit/internal/TestDatabase`. */
+  /** URL of a superuser. Tests create their own databases with `@rookery/testkit/TestDatabase`. */
   readonly postgresUrl: string
   /** All tests of the run share it, so use your own key prefixes. */
   readonly redisUrl: string

@@ -1,8 +1,8 @@
 /** Provides servers for the tests. `npm test` has already started them. If vitest runs directly, this starts them. */
-import { findTests, makeFinder, SHARED_SERVERS } from "@rookery/scripts/internal/testing/Needs"
-import * as Seeds from "@rookery/scripts/internal/testing/Seeds"
-import * as Servers from "@rookery/scripts/internal/testing/Servers"
-import * as OutsideData from "@rookery/testkit/internal/OutsideData"
+import { findTests, makeFinder, SHARED_SERVERS } from "@rookery/scripts/testing/Needs"
+import * as Seeds from "@rookery/scripts/testing/Seeds"
+import * as Servers from "@rookery/scripts/testing/Servers"
+import * as OutsideData from "@rookery/testkit/OutsideData"
 import { Effect, Exit, Scope } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"

@@ -1,5 +1,5 @@
 /** Runs before each test file, and records its times for the table at the end of `npm test`. */
-import * as CpuTimes from "@rookery/scripts/internal/testing/CpuTimes"
+import * as CpuTimes from "@rookery/scripts/testing/CpuTimes"
 import { relative } from "node:path"
 import { afterAll, expect } from "vitest"
 

@@ -1,10 +1,10 @@
 /** The runner recognizes the errors that the fixtures really throw, also inside of other errors. */
 import { assert, it } from "@effect/vitest"
-import { findTests, makeFinder } from "@rookery/scripts/internal/testing/Needs"
-import { kindOf, mayRunAgain } from "@rookery/scripts/internal/testing/Reruns"
-import * as Replay from "@rookery/testkit/internal/Replay"
-import { Leak } from "@rookery/testkit/internal/runner/Leak"
-import { eventually, soon } from "@rookery/testkit/internal/runner/Waiting"
+import { findTests, makeFinder } from "@rookery/scripts/testing/Needs"
+import { kindOf, mayRunAgain } from "@rookery/scripts/testing/Reruns"
+import * as Replay from "@rookery/testkit/Replay"
+import { Leak } from "@rookery/testkit/runner/Leak"
+import { eventually, soon } from "@rookery/testkit/runner/Waiting"
 import { Effect } from "effect"
 import { violated } from "../oracle/Scenario.ts"
 

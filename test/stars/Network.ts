@@ -1,7 +1,7 @@
 /** Accounts, follows and old posts, written without the actors. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
-import { importAccounts, importEdges, importPosts } from "@rookery/store/internal/graph/BulkImport"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { importAccounts, importEdges, importPosts } from "@rookery/store/graph/BulkImport"
 import { Array as Arrays, Effect } from "effect"
 
 let made = 0n

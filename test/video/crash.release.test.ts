@@ -1,8 +1,8 @@
 /** Kills the real program in the middle of a conversion, and carries the job and its result through backups. */
 import { assert, describe, inject, it, vi } from "@effect/vitest"
-import * as Client from "@rookery/store/internal/db/Client"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
-import * as TestObjectServer from "@rookery/testkit/internal/TestObjectServer"
+import * as Client from "@rookery/store/db/Client"
+import * as TestCluster from "@rookery/testkit/TestCluster"
+import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"

@@ -1,5 +1,5 @@
 /** The real browser of tests, screenshots and the bench. */
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
+import { requireServer } from "@rookery/cluster/servers/Debian"
 import { Effect } from "effect"
 import { chromium, type Page } from "playwright-core"
 import { password } from "./Seed.ts"

@@ -1,6 +1,6 @@
 /** A response of `GET /api/x/admin/cluster` for a cluster larger than one machine can run. */
-import * as Advice from "@rookery/domain/internal/cluster/Advice"
-import * as ClusterView from "@rookery/domain/internal/cluster/ClusterView"
+import * as Advice from "@rookery/domain/cluster/Advice"
+import * as ClusterView from "@rookery/domain/cluster/ClusterView"
 import { Schema } from "effect"
 
 const shardCount = 127

@@ -1,6 +1,6 @@
 /** Tests the composer with real clipboards, small screens, odd browsers and a changing server, on another file's site. */
 import { assert, describe, it } from "@effect/vitest"
-import { accountsKey } from "@rookery/web/internal/StorageKeys"
+import { accountsKey } from "@rookery/web/StorageKeys"
 import type { Locator, Page } from "playwright-core"
 import { logIn } from "./Browser.ts"
 import { openTools } from "./PageSteps.ts"

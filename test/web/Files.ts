@@ -1,6 +1,6 @@
 /** Tests attached files in the web app, on the site of another test file. Afterwards it takes no files. */
 import { assert, describe, it } from "@effect/vitest"
-import { awkwardName, openDocument, pdf } from "@rookery/testkit/internal/files/Documents"
+import { awkwardName, openDocument, pdf } from "@rookery/testkit/files/Documents"
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"

@@ -1,2 +1,2 @@
 /** The people of `People.ts` use the drawings of the demo. */
-export { landscape, portrait } from "@rookery/cluster/internal/demo/Pictures"
+export { landscape, portrait } from "@rookery/cluster/demo/Pictures"

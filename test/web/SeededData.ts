@@ -1,6 +1,6 @@
 /** The data of `People.ts`. A run of tests makes it once, and each server gets a copy. */
 import { inject } from "@effect/vitest"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect } from "effect"
 import { hash } from "node:crypto"
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"

@@ -1,9 +1,9 @@
 /** A server with the people of `People.ts`, and a real browser, for all tests of one file. */
 import { PgClient } from "@effect/sql-pg"
 import { afterAll, assert, beforeAll, inject, onTestFailed, TestRunner } from "@effect/vitest"
-import { soon } from "@rookery/testkit/internal/runner/Waiting"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
-import { accountsKey } from "@rookery/web/internal/StorageKeys"
+import { soon } from "@rookery/testkit/runner/Waiting"
+import * as TestCluster from "@rookery/testkit/TestCluster"
+import { accountsKey } from "@rookery/web/StorageKeys"
 import { Effect, Exit, Redacted, Scope } from "effect"
 import { setTimeout } from "node:timers/promises"
 import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from "playwright-core"

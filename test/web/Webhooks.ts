@@ -1,6 +1,6 @@
 /** The owner's steps on the page of webhooks. */
 import { assert } from "@effect/vitest"
-import type { Receiver } from "@rookery/testkit/internal/servers/WebhookReceiver"
+import type { Receiver } from "@rookery/testkit/servers/WebhookReceiver"
 import type { Page } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"
 

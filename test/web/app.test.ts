@@ -1,8 +1,8 @@
 /** Tests the web app in a real browser, as people use it. No page may log an error or lose a request. */
 import { assert, describe, it } from "@effect/vitest"
-import { languages } from "@rookery/domain/internal/words/Languages"
-import { wordsIn } from "@rookery/domain/internal/words/Words"
-import { ensureBuilt } from "@rookery/web/internal/Build"
+import { languages } from "@rookery/domain/words/Languages"
+import { wordsIn } from "@rookery/domain/words/Words"
+import { ensureBuilt } from "@rookery/web/Build"
 import { readdirSync, readFileSync } from "node:fs"
 import type { Locator, Response } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"

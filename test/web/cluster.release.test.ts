@@ -1,9 +1,9 @@
 /** An admin watches the page for the cluster, while real runners come and go and a cell is cut off. */
 import { assert, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
-import * as LocalDatacenters from "@rookery/cluster/internal/local/LocalDatacenters"
-import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
+import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import { Effect } from "effect"
 import { join } from "node:path"
 import { ask, makeToken } from "../cluster/One.ts"

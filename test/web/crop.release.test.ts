@@ -1,6 +1,6 @@
 /** Crops avatars and headers by mouse and keyboard. With ROOKERY_SCREENSHOT_FOLDER, it saves the editor to look at. */
 import { assert, it } from "@effect/vitest"
-import { preferences as arabic } from "@rookery/web/internal/words/ar/preferences"
+import { preferences as arabic } from "@rookery/web/words/ar/preferences"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
 import { seriousProblems } from "./Accessibility.ts"

@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
-import * as WebApp from "@rookery/cluster/internal/dependencies/WebApp"
-import { accountsKey } from "@rookery/web/internal/StorageKeys"
+import * as WebApp from "@rookery/cluster/dependencies/WebApp"
+import { accountsKey } from "@rookery/web/StorageKeys"
 import { Effect } from "effect"
 import * as CutCells from "../datacenters/CutCells.ts"
 import { startTestBrowser } from "./Browser.ts"

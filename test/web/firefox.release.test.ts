@@ -2,7 +2,7 @@
  * The journey of two new people in Debian's Firefox, over WebDriver BiDi. It has an earlier Playwright of its own: 1.66
  * opens no profile without `emulation.setMediaFeaturesOverride`, which Firefox ESR 153 lacks.
  */
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
+import { requireServer } from "@rookery/cluster/servers/Debian"
 import { Effect } from "effect"
 import type { Browser } from "playwright-core"
 import { firefox } from "playwright-for-firefox"

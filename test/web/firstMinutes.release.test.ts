@@ -3,7 +3,7 @@
  * use only the keyboard, the other member a phone.
  */
 import { assert, inject, it } from "@effect/vitest"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import type { Locator, Page } from "playwright-core"
 import { startOne } from "../cluster/One.ts"

@@ -1,6 +1,6 @@
 /** The journey of two new people, and the care of an account, in Chromium. */
 import { assert, describe, it } from "@effect/vitest"
-import { codeOf } from "@rookery/testkit/internal/Totp"
+import { codeOf } from "@rookery/testkit/Totp"
 import { readFile } from "node:fs/promises"
 import { seriousProblems } from "./Accessibility.ts"
 import { logIn } from "./Browser.ts"

@@ -2,7 +2,7 @@
  * `front` and `web` do not import each other, so the log-in pages repeat some of the app's look. The two must not drift
  * apart.
  */
-import { colours, logo, style } from "@rookery/front/internal/features/pages/PageStyle"
+import { colours, logo, style } from "@rookery/front/features/pages/PageStyle"
 import { readFile } from "node:fs/promises"
 import { expect, test } from "vitest"
 

@@ -3,9 +3,9 @@
  * with their own forms, mails and tokens, and begin with an empty cache.
  */
 import { assert, inject, it } from "@effect/vitest"
-import { makeBrowser, type Page as Answer } from "@rookery/testkit/internal/Browser"
-import { type ReceivedMail, smtpSink } from "@rookery/testkit/internal/servers/SmtpSink"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { makeBrowser, type Page as Answer } from "@rookery/testkit/Browser"
+import { type ReceivedMail, smtpSink } from "@rookery/testkit/servers/SmtpSink"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import type { Page } from "playwright-core"
 import { makeToken, startOne } from "../cluster/One.ts"

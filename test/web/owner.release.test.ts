@@ -1,6 +1,6 @@
 /** The first day of a closed community on an empty server, for its owner, a moderator and a member. */
 import { assert, inject, it } from "@effect/vitest"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { importPKCS8, SignJWT } from "jose"
 import { once } from "node:events"

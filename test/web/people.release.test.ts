@@ -2,7 +2,7 @@
  * Tests how people find out about each other, keep each other away, and get help from moderators, in a real browser.
  */
 import { assert, beforeAll, describe, it } from "@effect/vitest"
-import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
+import * as WebhookReceiver from "@rookery/testkit/servers/WebhookReceiver"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import type { Page, Request } from "playwright-core"

@@ -1,9 +1,9 @@
 /** Real refusals in the German app. With ROOKERY_SCREENSHOT_FOLDER, it saves each to look at. */
 import { afterAll, assert, beforeAll, it, onTestFinished } from "@effect/vitest"
-import { healthPath } from "@rookery/web/internal/offline/Health"
-import { accountsKey } from "@rookery/web/internal/StorageKeys"
-import { de } from "@rookery/web/internal/words/de"
-import { groups } from "@rookery/web/internal/words/de/community/groups"
+import { healthPath } from "@rookery/web/offline/Health"
+import { accountsKey } from "@rookery/web/StorageKeys"
+import { de } from "@rookery/web/words/de"
+import { groups } from "@rookery/web/words/de/community/groups"
 import { Effect } from "effect"
 import type { Page } from "playwright-core"
 import { choose, confirm, press, textBox } from "./PageSteps.ts"

@@ -1,8 +1,8 @@
 /** A closed school on phones: from the setup to a class whose pupils come with its QR code, or ask to join. */
 import { assert, inject, it } from "@effect/vitest"
-import { type ReceivedMail, smtpSink } from "@rookery/testkit/internal/servers/SmtpSink"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
-import { codeOf } from "@rookery/testkit/internal/Totp"
+import { type ReceivedMail, smtpSink } from "@rookery/testkit/servers/SmtpSink"
+import * as TestCluster from "@rookery/testkit/TestCluster"
+import { codeOf } from "@rookery/testkit/Totp"
 import { Effect } from "effect"
 import type { Locator, Page } from "playwright-core"
 import { startOne } from "../cluster/One.ts"

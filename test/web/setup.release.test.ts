@@ -1,6 +1,6 @@
 /** Somebody starts an empty server, becomes its owner, renames it, and lets people in. */
 import { assert, inject, it } from "@effect/vitest"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import type { Browser, Page } from "playwright-core"
 import sharp from "sharp"

@@ -1,6 +1,6 @@
 /** Follows somebody who comes through a provider, in a real browser: from their first recording to their deletion. */
 import { assert, it } from "@effect/vitest"
-import { models, startModel } from "@rookery/testkit/internal/servers/ProviderModels"
+import { models, startModel } from "@rookery/testkit/servers/ProviderModels"
 import { Effect } from "effect"
 import type { Page } from "playwright-core"
 import * as Program from "../cluster/Program.ts"

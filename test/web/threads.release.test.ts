@@ -1,7 +1,7 @@
 /** Tests conversations in the web app: threads, replies, emoji, private posts, the order of pictures, video and files. */
 import { assert, describe, it } from "@effect/vitest"
-import type { Clips } from "@rookery/testkit/internal/Clips"
-import * as ManyReplies from "@rookery/testkit/internal/ManyReplies"
+import type { Clips } from "@rookery/testkit/Clips"
+import * as ManyReplies from "@rookery/testkit/ManyReplies"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"

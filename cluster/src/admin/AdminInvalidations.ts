@@ -3,10 +3,10 @@
  * in memory. If a message cannot be sent, the members of a cluster drop their caches.
  */
 import { PgClient } from "@effect/sql-pg"
-import { Bus } from "@rookery/bus/internal/Bus"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { Invalidation, invalidationSubject } from "@rookery/protocol/internal/BusMessages"
-import * as LostInvalidations from "@rookery/store/internal/cache/LostInvalidations"
+import { Bus } from "@rookery/bus/Bus"
+import * as Jobs from "@rookery/observe/Jobs"
+import { Invalidation, invalidationSubject } from "@rookery/protocol/BusMessages"
+import * as LostInvalidations from "@rookery/store/cache/LostInvalidations"
 import { Effect, Layer, Queue, Schema } from "effect"
 import { PREFIX } from "../dependencies/Prefix.ts"
 
@@ -27,7 +27,7 @@ export const announce = (message: Invalidation, natsUrl: string | undefined) => 
       Effect.provide(
         Layer.unwrap(
           Effect.promise(async () =>
-            (await import("@rookery/bus/internal/nats/BusNats")).layer({ url, name: "rookery cli", prefix: PREFIX })
+            (await import("@rookery/bus/nats/BusNats")).layer({ url, name: "rookery cli", prefix: PREFIX })
           )
         )
       )

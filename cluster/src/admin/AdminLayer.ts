@@ -1,9 +1,9 @@
 /** Provides the stores and the id source for an operator's command. */
-import { type Configuration, load } from "@rookery/config/internal/Load"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Client from "@rookery/store/internal/db/Client"
-import { checkShardCount, migrate, requireSchema } from "@rookery/store/internal/db/Migrate"
-import * as LeasedIds from "@rookery/store/internal/ids/LeasedIds"
+import { type Configuration, load } from "@rookery/config/Load"
+import * as Logs from "@rookery/observe/Logs"
+import * as Client from "@rookery/store/db/Client"
+import { checkShardCount, migrate, requireSchema } from "@rookery/store/db/Migrate"
+import * as LeasedIds from "@rookery/store/ids/LeasedIds"
 import { Effect, Latch, Layer, Redacted } from "effect"
 import type { SqlClient } from "effect/sql"
 import { isatty } from "node:tty"
@@ -53,7 +53,7 @@ const layerDatabase = (options: { readonly mustExist: boolean }) =>
 
 // These two load about 200 modules, which not every command needs.
 export const layerPostgres = Layer.unwrap(
-  Effect.promise(async () => (await import("@rookery/store/internal/db/AllStores")).layer)
+  Effect.promise(async () => (await import("@rookery/store/db/AllStores")).layer)
 )
 
 const layerSharding = (configuration: Configuration) =>

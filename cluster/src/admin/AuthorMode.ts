@@ -1,7 +1,7 @@
 /** Sets by hand how an author's posts reach their followers. */
-import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
-import { Author } from "@rookery/protocol/internal/Author"
-import { type AuthorRow, AuthorStore } from "@rookery/store/internal/author/AuthorStore"
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
+import { Author } from "@rookery/protocol/Author"
+import { type AuthorRow, AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect, Schedule } from "effect"
 import { Sharding } from "effect/cluster"
 import { SqlClient } from "effect/sql"

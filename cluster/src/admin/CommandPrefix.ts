@@ -1,7 +1,7 @@
 /** What people must type before a command, so that it finds the data of this server. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import { withoutPassword } from "@rookery/config/internal/Setting"
-import { settings } from "@rookery/config/internal/Settings"
+import type { Configuration } from "@rookery/config/Load"
+import { withoutPassword } from "@rookery/config/Setting"
+import { settings } from "@rookery/config/Settings"
 import { resolve } from "node:path"
 import * as CellFolder from "../local/CellFolder.ts"
 import * as CommandLine from "../programs/CommandLine.ts"

@@ -3,7 +3,7 @@
  * that runs on the data folder, and then for a single process. If neither runs, it starts the embedded database until
  * the scope closes.
  */
-import type { Configuration } from "@rookery/config/internal/Load"
+import type { Configuration } from "@rookery/config/Load"
 import { Effect, type Scope } from "effect"
 import { existsSync } from "node:fs"
 import { join } from "node:path"

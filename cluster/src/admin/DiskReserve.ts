@@ -1,6 +1,6 @@
 /** Commands and the disk of the embedded database. That of another Postgres cannot be seen from here. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Disk from "@rookery/observe/internal/Disk"
+import type { Configuration } from "@rookery/config/Load"
+import * as Disk from "@rookery/observe/Disk"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as DefaultReserve from "../health/DefaultReserve.ts"

@@ -1,5 +1,5 @@
 /** Describes the background jobs of all processes, from their metrics. */
-import * as JobCatalog from "@rookery/observe/internal/JobCatalog"
+import * as JobCatalog from "@rookery/observe/JobCatalog"
 
 /** The metrics of one process, by series: `name` or `name{labels}`. */
 export interface Source {

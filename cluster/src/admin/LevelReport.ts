@@ -1,6 +1,6 @@
 /** Tells an operator how far an upgrade has come, by the feature levels. */
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
-import { FeatureLevelStore, type Levels } from "@rookery/store/internal/releases/FeatureLevelStore"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
+import { FeatureLevelStore, type Levels } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 
 export const read = Effect.flatMap(FeatureLevelStore.make, (store) => store.read)

@@ -1,5 +1,5 @@
 /** The path of a file or folder, as an argument or a flag of a command. */
-import * as Paths from "@rookery/config/internal/Paths"
+import * as Paths from "@rookery/config/Paths"
 import { Argument, Flag } from "effect/cli"
 
 /** A script passes an empty value if its variable is not set. */

@@ -1,6 +1,6 @@
 /** Read replicas for an operator's command. Both parts need the database. */
-import { load } from "@rookery/config/internal/Load"
-import * as Replicas from "@rookery/store/internal/replicas/Replicas"
+import { load } from "@rookery/config/Load"
+import * as Replicas from "@rookery/store/replicas/Replicas"
 import { Effect, Layer, Redacted } from "effect"
 import { addressOf } from "../dependencies/AwaitDependency.ts"
 

@@ -1,5 +1,5 @@
 /** Flags that stand for a setting, such as `--port` for `PORT`. A flag wins over the environment. */
-import { settings } from "@rookery/config/internal/Settings"
+import { settings } from "@rookery/config/Settings"
 import { Effect, Option } from "effect"
 import { Flag } from "effect/cli"
 import * as CellFolder from "../local/CellFolder.ts"

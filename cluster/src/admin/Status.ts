@@ -1,7 +1,7 @@
 /** Reads the state of a cluster: its members, their shards, and the outbox backlog. */
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import * as Members from "@rookery/store/internal/cluster/Members"
-import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import * as Members from "@rookery/store/cluster/Members"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { get, type IncomingMessage } from "node:http"

@@ -1,11 +1,11 @@
 /** Manages webhooks for an operator. Fronts read the hooks at each delivery, so nobody needs to be told. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as TerminalText from "@rookery/domain/internal/text/TerminalText"
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
-import * as Signature from "@rookery/front/internal/features/webhooks/Signature"
-import * as WebhookInput from "@rookery/front/internal/features/webhooks/WebhookInput"
-import { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
-import { type Backlog, type Choices, type Hook, WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as TerminalText from "@rookery/domain/text/TerminalText"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
+import * as Signature from "@rookery/front/features/webhooks/Signature"
+import * as WebhookInput from "@rookery/front/features/webhooks/WebhookInput"
+import { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import { type Backlog, type Choices, type Hook, WebhookStore } from "@rookery/store/webhooks/WebhookStore"
 import { Effect } from "effect"
 import { AdminError } from "./AdminError.ts"
 

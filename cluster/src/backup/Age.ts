@@ -1,7 +1,7 @@
 /** Encrypts backups in the format of age (age-encryption.org/v1), which the program `age` reads too. */
-import * as Paths from "@rookery/config/internal/Paths"
-import { unicodeText } from "@rookery/domain/internal/tables/Encoding"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import * as Paths from "@rookery/config/Paths"
+import { unicodeText } from "@rookery/domain/tables/Encoding"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Decrypter, Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption"
 import { Effect, Stream } from "effect"
 import { createReadStream } from "node:fs"

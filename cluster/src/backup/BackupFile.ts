@@ -14,10 +14,10 @@
  * versions ignore that field.
  */
 import * as NodeStream from "@effect/platform-node/NodeStream"
-import * as Paths from "@rookery/config/internal/Paths"
-import * as Media from "@rookery/domain/internal/media/Media"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
-import { Layout, type Rows } from "@rookery/store/internal/backup/Layout"
+import * as Paths from "@rookery/config/Paths"
+import * as Media from "@rookery/domain/media/Media"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import { Layout, type Rows } from "@rookery/store/backup/Layout"
 import { Effect, Fiber, Schema, Stream } from "effect"
 import { createHash } from "node:crypto"
 import { PassThrough, Readable } from "node:stream"

@@ -1,8 +1,8 @@
 /** `rookery accounts …` */
-import { load } from "@rookery/config/internal/Load"
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import * as TerminalText from "@rookery/domain/internal/text/TerminalText"
-import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
+import { load } from "@rookery/config/Load"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import * as TerminalText from "@rookery/domain/text/TerminalText"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { Console, Effect, Option, Redacted, Stream } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import * as Accounts from "../admin/Accounts.ts"

@@ -1,7 +1,7 @@
 /** `rookery archive …`: shows how much space compressed months save, and compresses more of them. */
-import { load } from "@rookery/config/internal/Load"
-import { step } from "@rookery/store/internal/archive/Archive"
-import { type PartStatus, status } from "@rookery/store/internal/archive/Status"
+import { load } from "@rookery/config/Load"
+import { step } from "@rookery/store/archive/Archive"
+import { type PartStatus, status } from "@rookery/store/archive/Status"
 import { Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"

@@ -1,6 +1,6 @@
 /** `rookery author NAME --fanout push|pull|auto` */
-import { load } from "@rookery/config/internal/Load"
-import { overrides } from "@rookery/domain/internal/timelines/FanoutMode"
+import { load } from "@rookery/config/Load"
+import { overrides } from "@rookery/domain/timelines/FanoutMode"
 import { Console, Effect } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import * as AdminLayer from "../admin/AdminLayer.ts"

@@ -1,6 +1,6 @@
 /** `rookery clock status|confirm` */
-import * as ClockWatch from "@rookery/store/internal/clock/ClockWatch"
-import { pauseMillisMax } from "@rookery/store/internal/clock/DeletionPause"
+import * as ClockWatch from "@rookery/store/clock/ClockWatch"
+import { pauseMillisMax } from "@rookery/store/clock/DeletionPause"
 import { Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import { SqlClient } from "effect/sql"

@@ -1,5 +1,5 @@
 /** `rookery cluster …`: sends commands to the local cluster that runs on this data folder. */
-import { load } from "@rookery/config/internal/Load"
+import { load } from "@rookery/config/Load"
 import { Console, Effect, Option } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"

@@ -1,5 +1,5 @@
 /** `rookery config` */
-import { load, settingsTable, valuesTable } from "@rookery/config/internal/Load"
+import { load, settingsTable, valuesTable } from "@rookery/config/Load"
 import { Console, Effect } from "effect"
 import { Command } from "effect/cli"
 

@@ -1,5 +1,5 @@
 /** `rookery counters …` */
-import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
+import { checkCounters } from "@rookery/store/db/CounterRepair"
 import { Console, Effect, Stream } from "effect"
 import { Command } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"

@@ -1,6 +1,6 @@
 /** `rookery datacenters …` */
-import { load } from "@rookery/config/internal/Load"
-import type { Topology } from "@rookery/config/internal/Topology"
+import { load } from "@rookery/config/Load"
+import type { Topology } from "@rookery/config/Topology"
 import { Console, Effect, Option, Schema } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"

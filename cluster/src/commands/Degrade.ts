@@ -1,5 +1,5 @@
 /** `rookery degrade LEVEL|auto` */
-import { levels, meanings } from "@rookery/front/internal/admission/Levels"
+import { levels, meanings } from "@rookery/front/admission/Levels"
 import { Console, Effect } from "effect"
 import { Argument, Command } from "effect/cli"
 import * as AdminLayer from "../admin/AdminLayer.ts"

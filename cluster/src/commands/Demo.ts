@@ -1,5 +1,5 @@
 /** `rookery demo`. The program is loaded only when it runs. */
-import * as Processor from "@rookery/front/internal/features/media/pictures/Processor"
+import * as Processor from "@rookery/front/features/media/pictures/Processor"
 import { Effect, Option, Schema } from "effect"
 import { Command, Flag } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"

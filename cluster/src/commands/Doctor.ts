@@ -1,5 +1,5 @@
 /** `rookery doctor` */
-import * as Logs from "@rookery/observe/internal/Logs"
+import * as Logs from "@rookery/observe/Logs"
 import { Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import { isatty } from "node:tty"

@@ -1,11 +1,11 @@
 /** `rookery graph …`: influence and communities of all accounts, and the follow graph for other programs. */
-import { load } from "@rookery/config/internal/Load"
+import { load } from "@rookery/config/Load"
 import {
   type GraphRunStatus,
   GraphRunStore,
   type OpenGraphRun,
   type PublishedGraphRun
-} from "@rookery/store/internal/graph/GraphRunStore"
+} from "@rookery/store/graph/GraphRunStore"
 import { Console, Effect, Option } from "effect"
 import { Command, Flag } from "effect/cli"
 import { resolve } from "node:path"

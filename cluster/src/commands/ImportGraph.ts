@@ -1,5 +1,5 @@
 /** `rookery import-graph FILE` */
-import { load } from "@rookery/config/internal/Load"
+import { load } from "@rookery/config/Load"
 import { Console, Effect, Option, Schema } from "effect"
 import { Command, Flag } from "effect/cli"
 import * as AdminLayer from "../admin/AdminLayer.ts"

@@ -1,6 +1,6 @@
 /** `rookery install` */
-import { hasScheme } from "@rookery/config/internal/BackupSettings"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { hasScheme } from "@rookery/config/BackupSettings"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Effect, Option, Schema } from "effect"
 import { Command, Flag } from "effect/cli"
 import { join, resolve } from "node:path"

@@ -1,7 +1,7 @@
 /** `rookery media …` */
-import { MediaStore } from "@rookery/store/internal/media/MediaStore"
-import { sweepMedia } from "@rookery/store/internal/media/MediaSweep"
-import { type Use, type UsedObject, usedObjects } from "@rookery/store/internal/media/MediaUsage"
+import { MediaStore } from "@rookery/store/media/MediaStore"
+import { sweepMedia } from "@rookery/store/media/MediaSweep"
+import { type Use, type UsedObject, usedObjects } from "@rookery/store/media/MediaUsage"
 import { Console, Effect, Stream } from "effect"
 import { Command, Flag } from "effect/cli"
 import { SqlClient } from "effect/sql"

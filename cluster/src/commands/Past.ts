@@ -1,5 +1,5 @@
 /** `rookery past …`, the old name of `rookery archive …`. */
-import { warnOnce } from "@rookery/observe/internal/OldNames"
+import { warnOnce } from "@rookery/observe/OldNames"
 import { Effect } from "effect"
 import { Command } from "effect/cli"
 import * as Archive from "./Archive.ts"

@@ -1,6 +1,6 @@
 /** `rookery secrets …` */
-import { load } from "@rookery/config/internal/Load"
-import * as Rotation from "@rookery/store/internal/secrets/Rotation"
+import { load } from "@rookery/config/Load"
+import * as Rotation from "@rookery/store/secrets/Rotation"
 import { Console, Effect } from "effect"
 import { Argument, Command } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"

@@ -1,8 +1,8 @@
 /** `rookery shards COUNT` */
-import { load } from "@rookery/config/internal/Load"
-import { settings } from "@rookery/config/internal/Settings"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
-import { changeShardCount } from "@rookery/store/internal/db/ShardCount"
+import { load } from "@rookery/config/Load"
+import { settings } from "@rookery/config/Settings"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { changeShardCount } from "@rookery/store/db/ShardCount"
 import { Console, Effect } from "effect"
 import { Argument, Command } from "effect/cli"
 import { AdminError } from "../admin/AdminError.ts"

@@ -1,6 +1,6 @@
 /** `rookery status` */
-import { load } from "@rookery/config/internal/Load"
-import * as OnlineChanges from "@rookery/store/internal/db/online/OnlineChanges"
+import { load } from "@rookery/config/Load"
+import * as OnlineChanges from "@rookery/store/db/online/OnlineChanges"
 import { Clock, Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import { SqlClient } from "effect/sql"

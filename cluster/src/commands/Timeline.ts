@@ -1,6 +1,6 @@
 /** `rookery timeline …` */
-import { load } from "@rookery/config/internal/Load"
-import { reloadAllWindows, reloadWindow } from "@rookery/store/internal/timelines/WindowReload"
+import { load } from "@rookery/config/Load"
+import { reloadAllWindows, reloadWindow } from "@rookery/store/timelines/WindowReload"
 import { Console, Effect, Option } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import { SqlClient } from "effect/sql"

@@ -2,8 +2,8 @@
  * Gives the demo a history. The time of a post or an account is in its id. So while the sample data is written through
  * the API, the server takes its ids from here.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { IdSource } from "@rookery/store/internal/ids/IdSource"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

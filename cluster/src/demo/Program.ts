@@ -1,7 +1,7 @@
 /** Runs a single process with sample data in a temporary folder, which is deleted when it stops. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import { SearchStore } from "@rookery/store/internal/search/SearchStore"
-import { TrendStore } from "@rookery/store/internal/trends/TrendStore"
+import type { Configuration } from "@rookery/config/Load"
+import { SearchStore } from "@rookery/store/search/SearchStore"
+import { TrendStore } from "@rookery/store/trends/TrendStore"
 import { Clock, Console, Effect, Schedule } from "effect"
 import * as CommandLine from "../programs/CommandLine.ts"
 import type { OnReady, Variant } from "../programs/SingleProcess.ts"

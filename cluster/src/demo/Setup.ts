@@ -1,5 +1,5 @@
 /** What the demo in one process and the demo with cells share. */
-import { load } from "@rookery/config/internal/Load"
+import { load } from "@rookery/config/Load"
 import { Config, ConfigProvider, Effect, Option } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"

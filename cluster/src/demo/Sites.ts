@@ -1,5 +1,5 @@
 /** The websites that sample posts link to. Their names are reserved for examples, and the demo answers for them. */
-import type { OutgoingSettings } from "@rookery/front/internal/outgoing/GuardedClient"
+import type { OutgoingSettings } from "@rookery/front/outgoing/GuardedClient"
 import type { Drawings } from "./Drawings.ts"
 
 export const links = {

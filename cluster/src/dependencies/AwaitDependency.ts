@@ -1,12 +1,12 @@
 /** Waits for a server that may still be starting. It logs each attempt and gives up after the last. */
-import * as NatsUrl from "@rookery/domain/internal/servers/NatsUrl"
-import * as PostgresUrl from "@rookery/domain/internal/servers/PostgresUrl"
-import * as SentinelUrl from "@rookery/domain/internal/servers/SentinelUrl"
-import * as UrlParts from "@rookery/domain/internal/servers/UrlParts"
-import * as Disk from "@rookery/observe/internal/Disk"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
-import { ServerUnsuitable } from "@rookery/store/internal/db/ServerChecks"
+import * as NatsUrl from "@rookery/domain/servers/NatsUrl"
+import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
+import * as SentinelUrl from "@rookery/domain/servers/SentinelUrl"
+import * as UrlParts from "@rookery/domain/servers/UrlParts"
+import * as Disk from "@rookery/observe/Disk"
+import * as Logs from "@rookery/observe/Logs"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import { ServerUnsuitable } from "@rookery/store/db/ServerChecks"
 import { Data, Effect, Result, Schedule } from "effect"
 
 /** A server did not answer in time, or answered with an error. The reason says which. */

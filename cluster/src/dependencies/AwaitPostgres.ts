@@ -1,7 +1,7 @@
 /** Waits for Postgres when a program starts. Fails if Rookery cannot work with the server. */
-import * as Client from "@rookery/store/internal/db/Client"
-import * as ServerChecks from "@rookery/store/internal/db/ServerChecks"
-import { requireVersion } from "@rookery/store/internal/db/ServerVersion"
+import * as Client from "@rookery/store/db/Client"
+import * as ServerChecks from "@rookery/store/db/ServerChecks"
+import { requireVersion } from "@rookery/store/db/ServerVersion"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { awaitDependency, type RetryPolicy } from "./AwaitDependency.ts"

@@ -1,6 +1,6 @@
 /** Waits for Redis at the start. It loads the client, so import it only if there is a Redis. */
-import { acquire } from "@rookery/store/internal/redis/Connection"
-import { whyUnusable } from "@rookery/store/internal/redis/Probes"
+import { acquire } from "@rookery/store/redis/Connection"
+import { whyUnusable } from "@rookery/store/redis/Probes"
 import { Data, Effect, Redacted } from "effect"
 import { addressOf, awaitDependency, type DependencyError, type RetryPolicy } from "./AwaitDependency.ts"
 

@@ -6,12 +6,12 @@
  *
  * A write is stale for less than 3 s: up to 1.5 s until the report, and 1 s until the check.
  */
-import * as Barrier from "@rookery/bus/internal/Barrier"
-import { Bus } from "@rookery/bus/internal/Bus"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as WorkCheck from "@rookery/observe/internal/WorkCheck"
-import { invalidationSubject } from "@rookery/protocol/internal/BusMessages"
-import * as LostInvalidations from "@rookery/store/internal/cache/LostInvalidations"
+import * as Barrier from "@rookery/bus/Barrier"
+import { Bus } from "@rookery/bus/Bus"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as WorkCheck from "@rookery/observe/WorkCheck"
+import { invalidationSubject } from "@rookery/protocol/BusMessages"
+import * as LostInvalidations from "@rookery/store/cache/LostInvalidations"
 import { Effect, Latch, Layer, type Scope } from "effect"
 import { SqlClient } from "effect/sql"
 

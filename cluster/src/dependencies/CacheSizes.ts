@@ -1,7 +1,7 @@
 /** Divides `CACHE_MEGABYTES_MAX` among the caches of a front. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import { defaultLimits, type FrontLimits, type FrontSettings } from "@rookery/front/internal/Settings"
-import { beganBefore09 } from "@rookery/store/internal/db/ServerAge"
+import type { Configuration } from "@rookery/config/Load"
+import { defaultLimits, type FrontLimits, type FrontSettings } from "@rookery/front/Settings"
+import { beganBefore09 } from "@rookery/store/db/ServerAge"
 import { Effect, Record } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { totalmem } from "node:os"

@@ -2,11 +2,11 @@
  * Makes sure that a database serves either a single process or a cluster, never both. Otherwise each would act as the
  * owner of every timeline. A single process holds an exclusive lock. Members of a cluster share it.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { sessionOf } from "@rookery/store/internal/db/connections/PooledClient"
-import { schemaOf, shardCountSetting } from "@rookery/store/internal/db/Migrate"
-import { sharedHolder } from "@rookery/store/internal/ids/LeaseStore"
-import * as Secrets from "@rookery/store/internal/secrets/Secrets"
+import * as Jobs from "@rookery/observe/Jobs"
+import { sessionOf } from "@rookery/store/db/connections/PooledClient"
+import { schemaOf, shardCountSetting } from "@rookery/store/db/Migrate"
+import { sharedHolder } from "@rookery/store/ids/LeaseStore"
+import * as Secrets from "@rookery/store/secrets/Secrets"
 import { Data, Deferred, Effect, Layer, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -2,13 +2,13 @@
  * Watches a server that this process needs. An outage gives one log line when it begins, one after 10, 20, 40 …
  * seconds, and one when it ends. Errors that it causes meanwhile are counted, not logged.
  */
-import type { Breaker } from "@rookery/observe/internal/Breaker"
-import { hardTimeout } from "@rookery/observe/internal/HardTimeout"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { dependencyUp } from "@rookery/observe/internal/Metrics"
-import * as Outages from "@rookery/observe/internal/Outages"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import type { Breaker } from "@rookery/observe/Breaker"
+import { hardTimeout } from "@rookery/observe/HardTimeout"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import { dependencyUp } from "@rookery/observe/Metrics"
+import * as Outages from "@rookery/observe/Outages"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Cause, Clock, Effect, Layer } from "effect"
 import { addressOf } from "./AwaitDependency.ts"
 

@@ -2,20 +2,20 @@
  * Connects a program to the other datacenters, if the topology has any. Runners and fronts only see the ports, with or
  * without them. The large parts load when they are needed, so that commands and single datacenters start faster.
  */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Datacenters from "@rookery/datacenters/internal/Datacenters"
-import * as GossipContext from "@rookery/datacenters/internal/gossip/GossipContext"
-import * as GossipStore from "@rookery/datacenters/internal/gossip/GossipStore"
-import * as SecretOwner from "@rookery/datacenters/internal/http/SecretOwner"
-import * as RemotePostCacheMemory from "@rookery/datacenters/internal/memory/RemotePostCacheMemory"
-import * as MachineNumbers from "@rookery/datacenters/internal/postgres/MachineNumbers"
-import * as Copies from "@rookery/datacenters/internal/posts/RemotePostCache"
-import * as Restored from "@rookery/datacenters/internal/rejoin/Restored"
-import type { Linked } from "@rookery/datacenters/internal/Topology"
-import * as Replication from "@rookery/entities/internal/Replication"
-import * as FrontPorts from "@rookery/front/internal/OtherDatacenters"
-import type { FrontSettings } from "@rookery/front/internal/Settings"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
+import type { Configuration } from "@rookery/config/Load"
+import * as Datacenters from "@rookery/datacenters/Datacenters"
+import * as GossipContext from "@rookery/datacenters/gossip/GossipContext"
+import * as GossipStore from "@rookery/datacenters/gossip/GossipStore"
+import * as SecretOwner from "@rookery/datacenters/http/SecretOwner"
+import * as RemotePostCacheMemory from "@rookery/datacenters/memory/RemotePostCacheMemory"
+import * as MachineNumbers from "@rookery/datacenters/postgres/MachineNumbers"
+import * as Copies from "@rookery/datacenters/posts/RemotePostCache"
+import * as Restored from "@rookery/datacenters/rejoin/Restored"
+import type { Linked } from "@rookery/datacenters/Topology"
+import * as Replication from "@rookery/entities/Replication"
+import * as FrontPorts from "@rookery/front/OtherDatacenters"
+import type { FrontSettings } from "@rookery/front/Settings"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { Context, Effect, Layer, Redacted, Scope, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
@@ -40,7 +40,7 @@ export const link = (configuration: Configuration, processName: string, retryPol
     if (links === undefined) return undefined
     const datacenters = datacentersOf(configuration)
     const { names, own } = datacenters
-    const LinksNats = yield* Effect.promise(() => import("@rookery/datacenters/internal/nats/LinksNats"))
+    const LinksNats = yield* Effect.promise(() => import("@rookery/datacenters/nats/LinksNats"))
     const connect = LinksNats.make({
       url: links.natsUrl,
       name: processName,
@@ -68,7 +68,7 @@ export const remotePostCache = ({ redisUrl, remoteContentCacheMax }: Configurati
     ? RemotePostCacheMemory.layer(settings)
     : Layer.unwrap(
       Effect.promise(async () =>
-        (await import("@rookery/datacenters/internal/redis/RemotePostCacheRedis")).layer({
+        (await import("@rookery/datacenters/redis/RemotePostCacheRedis")).layer({
           ...settings,
           url: Redacted.make(redisUrl),
           keyPrefix: PREFIX
@@ -109,12 +109,12 @@ export const gossipContext = (
 
 export const connected = (configuration: Configuration, growing: TopologyWatch.Growing) =>
   Effect.gen(function*() {
-    const Probes = yield* Effect.promise(() => import("@rookery/datacenters/internal/links/Probes"))
+    const Probes = yield* Effect.promise(() => import("@rookery/datacenters/links/Probes"))
     const linked = yield* Probes.watch(growing)
     const addresses = yield* TopologyWatch.start(configuration, linked)
-    const Gossip = yield* Effect.promise(() => import("@rookery/datacenters/internal/gossip/Gossip"))
-    const forFronts = yield* Effect.promise(() => import("@rookery/datacenters/internal/ForFronts"))
-    const Trends = yield* Effect.promise(() => import("@rookery/datacenters/internal/discovery/TrendsElsewhere"))
+    const Gossip = yield* Effect.promise(() => import("@rookery/datacenters/gossip/Gossip"))
+    const forFronts = yield* Effect.promise(() => import("@rookery/datacenters/ForFronts"))
+    const Trends = yield* Effect.promise(() => import("@rookery/datacenters/discovery/TrendsElsewhere"))
     const { cellAccountsMax } = configuration
     const { copyAgeMillis } = gossipSettings(configuration)
     // A single process is runner and front, which then share the cache.

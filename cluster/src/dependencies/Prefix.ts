@@ -1,4 +1,4 @@
-import * as Members from "@rookery/store/internal/cluster/Members"
+import * as Members from "@rookery/store/cluster/Members"
 
 /** Prefix of every key and subject, so that Rookery can share its servers with other programs. */
 export const PREFIX = "rookery"

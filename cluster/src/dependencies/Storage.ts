@@ -1,20 +1,20 @@
 /** Connects a process to everything outside it: Postgres, snapshots, the bus, media files, and the source of ids. */
 import { PgClient } from "@effect/sql-pg"
-import { Bus } from "@rookery/bus/internal/Bus"
-import * as BusMemory from "@rookery/bus/internal/memory/BusMemory"
-import * as Outages from "@rookery/observe/internal/Outages"
-import * as RateLimitsMemory from "@rookery/store/internal/admission/RateLimitsMemory"
-import * as Moved from "@rookery/store/internal/backup/Moved"
-import * as SharedResultsAlone from "@rookery/store/internal/cache/SharedResultsAlone"
-import * as postgres from "@rookery/store/internal/db/AllStores"
-import * as client from "@rookery/store/internal/db/Client"
-import { checkShardCount, requireSchema } from "@rookery/store/internal/db/Migrate"
-import * as LeasedIds from "@rookery/store/internal/ids/LeasedIds"
-import * as Replicas from "@rookery/store/internal/replicas/Replicas"
-import * as Keyring from "@rookery/store/internal/secrets/Keyring"
-import * as Secrets from "@rookery/store/internal/secrets/Secrets"
-import { SnapshotStore } from "@rookery/store/internal/timelines/SnapshotStore"
-import * as SnapshotStoreMemory from "@rookery/store/internal/timelines/SnapshotStoreMemory"
+import { Bus } from "@rookery/bus/Bus"
+import * as BusMemory from "@rookery/bus/memory/BusMemory"
+import * as Outages from "@rookery/observe/Outages"
+import * as RateLimitsMemory from "@rookery/store/admission/RateLimitsMemory"
+import * as Moved from "@rookery/store/backup/Moved"
+import * as SharedResultsAlone from "@rookery/store/cache/SharedResultsAlone"
+import * as postgres from "@rookery/store/db/AllStores"
+import * as client from "@rookery/store/db/Client"
+import { checkShardCount, requireSchema } from "@rookery/store/db/Migrate"
+import * as LeasedIds from "@rookery/store/ids/LeasedIds"
+import * as Replicas from "@rookery/store/replicas/Replicas"
+import * as Keyring from "@rookery/store/secrets/Keyring"
+import * as Secrets from "@rookery/store/secrets/Secrets"
+import { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
+import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
 import { Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { awaitDependency, type RetryPolicy } from "./AwaitDependency.ts"
@@ -109,7 +109,7 @@ export const layerSnapshots = (options: Pick<Options, "redisUrl" | "retryPolicy"
     })
   }
   const redis = lazily(async () => {
-    const { layer } = await import("@rookery/store/internal/timelines/SnapshotStoreRedis")
+    const { layer } = await import("@rookery/store/timelines/SnapshotStoreRedis")
     return layer({ url: Redacted.make(redisUrl), keyPrefix: PREFIX, ttlSeconds: SNAPSHOT_TTL_S })
   })
   const check = Effect.flatMap(
@@ -131,7 +131,7 @@ export const layerSnapshots = (options: Pick<Options, "redisUrl" | "retryPolicy"
 
 const layerRateLimits = ({ redisUrl }: Options) =>
   redisUrl === undefined ? RateLimitsMemory.layer : lazily(async () => {
-    const { layer } = await import("@rookery/store/internal/admission/RateLimitsRedis")
+    const { layer } = await import("@rookery/store/admission/RateLimitsRedis")
     return layer({ url: Redacted.make(redisUrl), keyPrefix: PREFIX })
   })
 
@@ -140,7 +140,7 @@ const layerSharedResults = ({ redisUrl }: Options) =>
   redisUrl === undefined ? SharedResultsAlone.layer : Layer.unwrap(Effect.gen(function*() {
     const sql = yield* SqlClient.SqlClient
     const [database] = yield* sql<{ readonly name: string }>`SELECT current_database()::text AS name`
-    const SharedResultsRedis = yield* Effect.promise(() => import("@rookery/store/internal/cache/SharedResultsRedis"))
+    const SharedResultsRedis = yield* Effect.promise(() => import("@rookery/store/cache/SharedResultsRedis"))
     return SharedResultsRedis.layer({ url: Redacted.make(redisUrl), keyPrefix: `${PREFIX}:${database!.name}:` })
   }))
 
@@ -148,7 +148,7 @@ const layerBus = (options: Options) => {
   const { natsUrl: url, retryPolicy } = options
   if (url === undefined) return BusMemory.layer
   const nats = lazily(async () => {
-    const { layer } = await import("@rookery/bus/internal/nats/BusNats")
+    const { layer } = await import("@rookery/bus/nats/BusNats")
     return layer({ url, name: options.processName, prefix: PREFIX })
   })
   const probe = Effect.scoped(Layer.build(Layer.fresh(nats)))

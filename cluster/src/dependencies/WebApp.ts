@@ -1,9 +1,9 @@
 /** Loads the web app for a front. In a checkout, builds it first if its sources have changed. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import type { WebApp } from "@rookery/front/internal/features/pages/WebApp"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { ensureBuilt } from "@rookery/web/internal/Build"
-import * as Web from "@rookery/web/internal/Web"
+import type { Configuration } from "@rookery/config/Load"
+import type { WebApp } from "@rookery/front/features/pages/WebApp"
+import * as Logs from "@rookery/observe/Logs"
+import { ensureBuilt } from "@rookery/web/Build"
+import * as Web from "@rookery/web/Web"
 import { Context, Effect } from "effect"
 import { packaged } from "../programs/Packaged.ts"
 

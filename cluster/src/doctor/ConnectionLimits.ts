@@ -1,6 +1,6 @@
 /** Checks that Postgres, and a pooler before it, allow as many connections as the processes need. */
-import * as Client from "@rookery/store/internal/db/Client"
-import { sessionOf } from "@rookery/store/internal/db/connections/PooledClient"
+import * as Client from "@rookery/store/db/Client"
+import { sessionOf } from "@rookery/store/db/connections/PooledClient"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { clientName, failure, ok, warning } from "./Check.ts"

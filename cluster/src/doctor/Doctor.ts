@@ -1,6 +1,6 @@
 /** Chooses the checks that a configuration needs, and runs them. */
-import { type Configuration, load, type Problem } from "@rookery/config/internal/Load"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { type Configuration, load, type Problem } from "@rookery/config/Load"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Effect } from "effect"
 import * as Database from "../admin/Database.ts"
 import * as Derive from "../programs/Derive.ts"

@@ -1,5 +1,5 @@
 /** Judges whether the connections to a server are private. */
-import { isLocal } from "@rookery/config/internal/CertificateChecks"
+import { isLocal } from "@rookery/config/CertificateChecks"
 import { type Finding, ok, warning } from "./Check.ts"
 
 export { isLocal }

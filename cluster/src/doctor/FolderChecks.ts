@@ -1,6 +1,6 @@
 /** Checks folders, and the embedded database while it does not run. It creates neither. */
-import { type Configuration, loadOne } from "@rookery/config/internal/Load"
-import * as Disk from "@rookery/observe/internal/Disk"
+import { type Configuration, loadOne } from "@rookery/config/Load"
+import * as Disk from "@rookery/observe/Disk"
 import { Effect } from "effect"
 import { randomUUID } from "node:crypto"
 import { existsSync } from "node:fs"

@@ -1,8 +1,8 @@
 /** Checks that a weight of 0 for `similar_likes` does what its operator expects. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as RelatedPosts from "@rookery/domain/internal/forYou/RelatedPosts"
-import { schemaOf } from "@rookery/store/internal/db/Migrate"
-import * as TuningSql from "@rookery/store/internal/forYou/TuningSql"
+import type { Configuration } from "@rookery/config/Load"
+import * as RelatedPosts from "@rookery/domain/forYou/RelatedPosts"
+import { schemaOf } from "@rookery/store/db/Migrate"
+import * as TuningSql from "@rookery/store/forYou/TuningSql"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Derive from "../programs/Derive.ts"

@@ -1,8 +1,8 @@
 /** Shows the checks that a server runs on itself. What they find is a warning: the settings are not at fault. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Problems from "@rookery/domain/internal/health/Problems"
-import { english } from "@rookery/domain/internal/words/Words"
-import { ProblemStore } from "@rookery/store/internal/health/ProblemStore"
+import type { Configuration } from "@rookery/config/Load"
+import * as Problems from "@rookery/domain/health/Problems"
+import { english } from "@rookery/domain/words/Words"
+import { ProblemStore } from "@rookery/store/health/ProblemStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as CommandPrefix from "../admin/CommandPrefix.ts"

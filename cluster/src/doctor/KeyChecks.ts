@@ -1,5 +1,5 @@
 /** Checks the key that encrypts secrets. */
-import type { Configuration } from "@rookery/config/internal/Load"
+import type { Configuration } from "@rookery/config/Load"
 import { Effect } from "effect"
 import * as Keys from "../secrets/Keys.ts"
 import * as Report from "../secrets/Report.ts"

@@ -1,8 +1,8 @@
 /** Checks that the ids of this database belong to its datacenter. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Datacenters from "@rookery/datacenters/internal/Datacenters"
-import * as MachineNumbers from "@rookery/datacenters/internal/postgres/MachineNumbers"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { Configuration } from "@rookery/config/Load"
+import * as Datacenters from "@rookery/datacenters/Datacenters"
+import * as MachineNumbers from "@rookery/datacenters/postgres/MachineNumbers"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { failure, ok, skipped } from "./Check.ts"

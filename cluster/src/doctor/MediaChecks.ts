@@ -1,7 +1,7 @@
 /** Checks that pictures and videos can be processed and stored. */
-import * as Processor from "@rookery/front/internal/features/media/pictures/Processor"
-import * as Ffmpeg from "@rookery/front/internal/features/video/Ffmpeg"
-import * as MediaStoreS3 from "@rookery/store/internal/media/MediaStoreS3"
+import * as Processor from "@rookery/front/features/media/pictures/Processor"
+import * as Ffmpeg from "@rookery/front/features/video/Ffmpeg"
+import * as MediaStoreS3 from "@rookery/store/media/MediaStoreS3"
 import { Effect } from "effect"
 import { whatToDo } from "../dependencies/AwaitDependency.ts"
 import type { MediaPlace } from "../dependencies/MediaStorage.ts"

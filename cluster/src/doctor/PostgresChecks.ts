@@ -1,20 +1,20 @@
 /** Checks Postgres and its replicas. Each check has connections of its own, and writes nothing. */
-import * as CertificateChecks from "@rookery/config/internal/CertificateChecks"
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as PostgresUrl from "@rookery/domain/internal/servers/PostgresUrl"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
-import * as Client from "@rookery/store/internal/db/Client"
-import * as Hosts from "@rookery/store/internal/db/connections/Hosts"
+import * as CertificateChecks from "@rookery/config/CertificateChecks"
+import type { Configuration } from "@rookery/config/Load"
+import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import * as Client from "@rookery/store/db/Client"
+import * as Hosts from "@rookery/store/db/connections/Hosts"
 import {
   refuseNewerSchema,
   requireSchema,
   SchemaMismatch,
   schemaOf,
   shardCountSetting
-} from "@rookery/store/internal/db/Migrate"
-import * as ServerChecks from "@rookery/store/internal/db/ServerChecks"
-import { requireVersion } from "@rookery/store/internal/db/ServerVersion"
-import * as Replicas from "@rookery/store/internal/replicas/Replicas"
+} from "@rookery/store/db/Migrate"
+import * as ServerChecks from "@rookery/store/db/ServerChecks"
+import { requireVersion } from "@rookery/store/db/ServerVersion"
+import * as Replicas from "@rookery/store/replicas/Replicas"
 import { Effect, Redacted, Result, type Scope } from "effect"
 import { SqlClient } from "effect/sql"
 import { addressOf, whatToDo } from "../dependencies/AwaitDependency.ts"

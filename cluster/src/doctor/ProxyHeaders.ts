@@ -1,5 +1,5 @@
 /** Judges what a front says about the doctor's request. */
-import type { Seen } from "@rookery/domain/internal/instance/RoundTrip"
+import type { Seen } from "@rookery/domain/instance/RoundTrip"
 import { isIP } from "node:net"
 import { failure, type Finding, ok, warning } from "./Check.ts"
 

@@ -1,6 +1,6 @@
 /** Sends requests to `PUBLIC_URL`, as a client does, and asks the front how they arrived. */
-import * as RoundTrip from "@rookery/domain/internal/instance/RoundTrip"
-import * as DoctorKey from "@rookery/store/internal/instance/DoctorKey"
+import * as RoundTrip from "@rookery/domain/instance/RoundTrip"
+import * as DoctorKey from "@rookery/store/instance/DoctorKey"
 import { Effect, Option, Result, Schema } from "effect"
 import { randomBytes } from "node:crypto"
 import { type Check, failure, type Finding, type Group, ok, sizeOf, skipped, warning } from "./Check.ts"

@@ -1,5 +1,5 @@
 /** Runs checks with time limits. A server that hangs delays only its own checks. */
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Cause, Deferred, Effect, Exit, Fiber, Option, type Scope } from "effect"
 import { type Check, failure, type Finding, type Group, skipped } from "./Check.ts"
 

@@ -1,9 +1,9 @@
 /** Removes the configuration's passwords and keys from a text. A server may repeat them in its error. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as NatsUrl from "@rookery/domain/internal/servers/NatsUrl"
-import * as PostgresUrl from "@rookery/domain/internal/servers/PostgresUrl"
-import * as SentinelUrl from "@rookery/domain/internal/servers/SentinelUrl"
-import * as UrlParts from "@rookery/domain/internal/servers/UrlParts"
+import type { Configuration } from "@rookery/config/Load"
+import * as NatsUrl from "@rookery/domain/servers/NatsUrl"
+import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
+import * as SentinelUrl from "@rookery/domain/servers/SentinelUrl"
+import * as UrlParts from "@rookery/domain/servers/UrlParts"
 import { Redacted, Result } from "effect"
 
 /** Shorter texts occur in ordinary words, where their replacement would reveal them. */

@@ -1,5 +1,5 @@
 /** Checks whether an upgrade is complete. */
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as LevelReport from "../admin/LevelReport.ts"

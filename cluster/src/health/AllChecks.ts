@@ -2,7 +2,7 @@
  * The checks behind the administration area, the owner's mail, `rookery doctor` and `rookery_problems`. To add one, give
  * its problems texts in `domain/src/words/problems/`, return them with `Problems.make`, and list it here.
  */
-import type { Configuration } from "@rookery/config/internal/Load"
+import type { Configuration } from "@rookery/config/Load"
 import * as Derive from "../programs/Derive.ts"
 import * as BackupCheck from "./BackupCheck.ts"
 import * as CellChecks from "./CellChecks.ts"

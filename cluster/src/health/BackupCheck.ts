@@ -1,7 +1,7 @@
 /** Finds that the last backup has failed, or is old. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Problems from "@rookery/domain/internal/health/Problems"
-import * as LastBackup from "@rookery/store/internal/backup/LastBackup"
+import type { Configuration } from "@rookery/config/Load"
+import * as Problems from "@rookery/domain/health/Problems"
+import * as LastBackup from "@rookery/store/backup/LastBackup"
 import { Effect } from "effect"
 import { DAY_MS } from "../backup/scheduled/Due.ts"
 import * as Derive from "../programs/Derive.ts"

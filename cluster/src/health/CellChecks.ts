@@ -2,9 +2,9 @@
  * Finds cells and datacenters that are unavailable. It also copies the problems of the others, since only the owner's
  * own cell has the owner's address.
  */
-import * as Problems from "@rookery/domain/internal/health/Problems"
-import type { OtherDatacenters } from "@rookery/front/internal/OtherDatacenters"
-import { ProblemStore } from "@rookery/store/internal/health/ProblemStore"
+import * as Problems from "@rookery/domain/health/Problems"
+import type { OtherDatacenters } from "@rookery/front/OtherDatacenters"
+import { ProblemStore } from "@rookery/store/health/ProblemStore"
 import { Effect, Schema, type Scope } from "effect"
 import type { Check } from "./Check.ts"
 

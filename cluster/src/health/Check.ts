@@ -1,5 +1,5 @@
 /** What a check of a running server is. `AllChecks.ts` lists them. */
-import type { Problem } from "@rookery/domain/internal/health/Problems"
+import type { Problem } from "@rookery/domain/health/Problems"
 import type { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 

@@ -1,8 +1,8 @@
 /** Finds a clock that has jumped or was set back, and one that differs from the database's. */
-import * as Problems from "@rookery/domain/internal/health/Problems"
-import * as Limits from "@rookery/domain/internal/Limits"
-import * as ClockWatch from "@rookery/store/internal/clock/ClockWatch"
-import { dayMillis, pauseMillisMax } from "@rookery/store/internal/clock/DeletionPause"
+import * as Problems from "@rookery/domain/health/Problems"
+import * as Limits from "@rookery/domain/Limits"
+import * as ClockWatch from "@rookery/store/clock/ClockWatch"
+import { dayMillis, pauseMillisMax } from "@rookery/store/clock/DeletionPause"
 import { Clock, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { hostname } from "node:os"

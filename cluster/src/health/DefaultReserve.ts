@@ -1,6 +1,6 @@
 /** Whether the disks have a reserve without a setting. */
-import * as Disk from "@rookery/observe/internal/Disk"
-import { beganBefore06 } from "@rookery/store/internal/db/ServerAge"
+import * as Disk from "@rookery/observe/Disk"
+import { beganBefore06 } from "@rookery/store/db/ServerAge"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 

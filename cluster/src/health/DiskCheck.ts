@@ -1,8 +1,8 @@
 /** Measures the disks that this process writes to. It also sets the level that `/ready` and errors show. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Problems from "@rookery/domain/internal/health/Problems"
-import * as Disk from "@rookery/observe/internal/Disk"
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import type { Configuration } from "@rookery/config/Load"
+import * as Problems from "@rookery/domain/health/Problems"
+import * as Disk from "@rookery/observe/Disk"
+import * as Metrics from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 import * as Derive from "../programs/Derive.ts"
 import type { Check } from "./Check.ts"

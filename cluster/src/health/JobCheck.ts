@@ -1,6 +1,6 @@
 /** Finds the background jobs of this process that keep failing, or hang. */
-import * as Problems from "@rookery/domain/internal/health/Problems"
-import * as JobStates from "@rookery/observe/internal/JobStates"
+import * as Problems from "@rookery/domain/health/Problems"
+import * as JobStates from "@rookery/observe/JobStates"
 import { Effect } from "effect"
 import type { Check } from "./Check.ts"
 

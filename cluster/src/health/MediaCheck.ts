@@ -1,6 +1,6 @@
 /** Finds that the media folder has lost its files, as when a container without a volume was replaced. */
-import * as Problems from "@rookery/domain/internal/health/Problems"
-import * as NewestUploads from "@rookery/store/internal/media/NewestUploads"
+import * as Problems from "@rookery/domain/health/Problems"
+import * as NewestUploads from "@rookery/store/media/NewestUploads"
 import { Effect } from "effect"
 import { access } from "node:fs/promises"
 import { join } from "node:path"

@@ -1,6 +1,6 @@
 /** Finds folders that are lost when their container is replaced. An anonymous volume looks like any other disk. */
-import { hasScheme } from "@rookery/config/internal/BackupSettings"
-import type { Configuration } from "@rookery/config/internal/Load"
+import { hasScheme } from "@rookery/config/BackupSettings"
+import type { Configuration } from "@rookery/config/Load"
 import { existsSync, readFileSync, realpathSync } from "node:fs"
 import { dirname, join, resolve } from "node:path"
 import * as Derive from "../programs/Derive.ts"

@@ -1,6 +1,6 @@
 /** Finds forgotten transactions and replication slots in Postgres. */
-import * as Problems from "@rookery/domain/internal/health/Problems"
-import * as Holdbacks from "@rookery/store/internal/health/Holdbacks"
+import * as Problems from "@rookery/domain/health/Problems"
+import * as Holdbacks from "@rookery/store/health/Holdbacks"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Check } from "./Check.ts"

@@ -2,8 +2,8 @@
  * `rookery --as-service …`, which /usr/local/bin/rookery runs: replaces this process with the command, as the user and with
  * the settings of the services. It does without `systemd-run`, which needs dbus.
  */
-import * as Paths from "@rookery/config/internal/Paths"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import * as Paths from "@rookery/config/Paths"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Effect } from "effect"
 import { execFileSync } from "node:child_process"
 import { chownSync, existsSync, mkdirSync, readFileSync, statSync } from "node:fs"

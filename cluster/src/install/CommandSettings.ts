@@ -2,7 +2,7 @@
  * Chooses the settings of a command under systemd. They are the server's, and not those of root's shell, which may be
  * meant for other programs. None is left out without a word.
  */
-import { settings } from "@rookery/config/internal/Settings"
+import { settings } from "@rookery/config/Settings"
 import { resolve } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import type { Settings } from "./EnvironmentFile.ts"

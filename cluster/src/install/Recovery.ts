@@ -1,5 +1,5 @@
 /** `rookery install --restore`: the server gets the data of a backup before its first start. */
-import { load } from "@rookery/config/internal/Load"
+import { load } from "@rookery/config/Load"
 import { Effect } from "effect"
 import { readdir } from "node:fs/promises"
 import { isAbsolute } from "node:path"

@@ -1,7 +1,7 @@
 /** Finds settings that would stop the server, or that would have no effect. */
-import { similarKey } from "@rookery/config/internal/JsonFile"
-import { checkEach } from "@rookery/config/internal/Load"
-import { settings as known } from "@rookery/config/internal/Settings"
+import { similarKey } from "@rookery/config/JsonFile"
+import { checkEach } from "@rookery/config/Load"
+import { settings as known } from "@rookery/config/Settings"
 import { readdir } from "node:fs/promises"
 import { differing } from "./CommandSettings.ts"
 import * as Machine from "./Machine.ts"

@@ -2,14 +2,14 @@
  * Compresses old posts in small steps with pauses between them.
  * Every runner tries, but only one works at a time. If it dies, the next one continues.
  */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import { step } from "@rookery/store/internal/archive/Archive"
-import { status } from "@rookery/store/internal/archive/Status"
-import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
-import { operation } from "@rookery/store/internal/db/Statement"
+import type { Configuration } from "@rookery/config/Load"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Metrics from "@rookery/observe/Metrics"
+import { step } from "@rookery/store/archive/Archive"
+import { status } from "@rookery/store/archive/Status"
+import * as DeletionPause from "@rookery/store/clock/DeletionPause"
+import { operation } from "@rookery/store/db/Statement"
 import { Clock, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -2,9 +2,9 @@
  * Makes the scheduled backups. Each is the work of a child process with a low priority: encoding and encrypting would
  * keep this one from its requests.
  */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
+import type { Configuration } from "@rookery/config/Load"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as ScheduledBackups from "@rookery/store/backup/ScheduledBackups"
 import { Clock, Effect, Layer } from "effect"
 import { dirname, join } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"

@@ -1,8 +1,8 @@
 /** Looks at the clock, and repairs what a step back has left. Every runner does it; it is safe to repeat. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { repair } from "@rookery/store/internal/clock/ClockRepair"
-import { observe } from "@rookery/store/internal/clock/ClockWatch"
-import { operation } from "@rookery/store/internal/db/Statement"
+import * as Jobs from "@rookery/observe/Jobs"
+import { repair } from "@rookery/store/clock/ClockRepair"
+import { observe } from "@rookery/store/clock/ClockWatch"
+import { operation } from "@rookery/store/db/Statement"
 import { Deferred, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 

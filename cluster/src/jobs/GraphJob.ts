@@ -1,7 +1,7 @@
 /** Computes influence and communities of all accounts, on one runner at a time. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as GraphJob from "@rookery/graph/internal/jobs/GraphJob"
-import type { GraphRunStore } from "@rookery/store/internal/graph/GraphRunStore"
+import type { Configuration } from "@rookery/config/Load"
+import * as GraphJob from "@rookery/graph/jobs/GraphJob"
+import type { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
 import { Layer } from "effect"
 import type { Sharding } from "effect/cluster"
 import * as Derive from "../programs/Derive.ts"

@@ -1,8 +1,8 @@
 /** Deletes pictures that nothing refers to any more, and measures new ones. Every runner does it; it is safe to repeat. */
-import { graceMinutes } from "@rookery/domain/internal/moderation/Reports"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as MediaSizes from "@rookery/store/internal/media/MediaSizes"
-import { sweepMediaAfter } from "@rookery/store/internal/media/MediaSweep"
+import { graceMinutes } from "@rookery/domain/moderation/Reports"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as MediaSizes from "@rookery/store/media/MediaSizes"
+import { sweepMediaAfter } from "@rookery/store/media/MediaSweep"
 import { Effect, Layer, Option } from "effect"
 import { SqlClient } from "effect/sql"
 

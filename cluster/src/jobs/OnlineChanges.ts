@@ -1,7 +1,7 @@
 /** Builds the indexes and fills the tables that an upgrade has left. Every runner tries, but only one works at a time. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as OnlineChanges from "@rookery/store/internal/db/online/OnlineChanges"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as OnlineChanges from "@rookery/store/db/online/OnlineChanges"
 import { Effect, Layer, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -2,9 +2,9 @@
  * The level of overload that an operator sets for all processes. It is a row in Postgres, so processes that start later
  * know it too.
  */
-import { isLevel, type Level } from "@rookery/front/internal/admission/Levels"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import { isLevel, type Level } from "@rookery/front/admission/Levels"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect, Queue, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 

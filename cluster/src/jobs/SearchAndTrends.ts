@@ -2,13 +2,13 @@
  * Keeps the search index and the trends up to date. Every runner tries, but only one does the work. The others return
  * at once. If that runner dies, the next one that tries replaces it.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import { leadMillis } from "@rookery/store/internal/ids/IdSource"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
-import { SearchStore } from "@rookery/store/internal/search/SearchStore"
-import { type Refresh, skipWhileIdle } from "@rookery/store/internal/trends/IdleTrends"
-import { TrendStore } from "@rookery/store/internal/trends/TrendStore"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Metrics from "@rookery/observe/Metrics"
+import { leadMillis } from "@rookery/store/ids/IdSource"
+import * as PendingWork from "@rookery/store/PendingWork"
+import { SearchStore } from "@rookery/store/search/SearchStore"
+import { type Refresh, skipWhileIdle } from "@rookery/store/trends/IdleTrends"
+import { TrendStore } from "@rookery/store/trends/TrendStore"
 import { Clock, Effect, Layer } from "effect"
 
 /** Times in milliseconds. */

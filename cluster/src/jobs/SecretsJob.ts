@@ -1,7 +1,7 @@
 /** Gives the stored secrets the operator's current key. Every runner that has a key does it; it is safe to repeat. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Rotation from "@rookery/store/internal/secrets/Rotation"
-import * as Secrets from "@rookery/store/internal/secrets/Secrets"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Rotation from "@rookery/store/secrets/Rotation"
+import * as Secrets from "@rookery/store/secrets/Secrets"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Keys from "../secrets/Keys.ts"

@@ -2,8 +2,8 @@
  * The data folder of a cell has the file `cell.env`, with the settings that make it one. `datacenters grow` writes it,
  * and all programs and commands read it. So `DATA_DIR` alone says which cell is meant.
  */
-import { loadOne } from "@rookery/config/internal/Load"
-import * as Paths from "@rookery/config/internal/Paths"
+import { loadOne } from "@rookery/config/Load"
+import * as Paths from "@rookery/config/Paths"
 import { ConfigProvider, Effect } from "effect"
 import { existsSync } from "node:fs"
 import { readFile } from "node:fs/promises"

@@ -1,6 +1,6 @@
 /** Runs the NATS server for a cell's links, if `LINK_NATS_CONFIG` asks for that. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Paths from "@rookery/config/internal/Paths"
+import type { Configuration } from "@rookery/config/Load"
+import * as Paths from "@rookery/config/Paths"
 import { Deferred, Effect, Schedule } from "effect"
 import { readFile } from "node:fs/promises"
 import { resolve } from "node:path"

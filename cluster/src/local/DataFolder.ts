@@ -2,7 +2,7 @@
  * Makes sure that only one program uses DATA_DIR at a time. The CLI finds the database through this folder, and two
  * programs would give two answers.
  */
-import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Effect, type Scope } from "effect"
 import { AdminError } from "../admin/AdminError.ts"
 import { chownAdvice } from "../servers/Ownership.ts"

@@ -2,9 +2,9 @@
  * Runs the NATS servers of several datacenters on this machine. They are linked through proxies, and each has its own
  * users and passwords.
  */
-import type { LinkCredentials } from "@rookery/config/internal/LinkCredentials"
-import * as LinkNames from "@rookery/datacenters/internal/nats/LinkNames"
-import * as ServerConfiguration from "@rookery/datacenters/internal/nats/ServerConfiguration"
+import type { LinkCredentials } from "@rookery/config/LinkCredentials"
+import * as LinkNames from "@rookery/datacenters/nats/LinkNames"
+import * as ServerConfiguration from "@rookery/datacenters/nats/ServerConfiguration"
 import { Effect, type Scope } from "effect"
 import { randomBytes } from "node:crypto"
 import { rm } from "node:fs/promises"

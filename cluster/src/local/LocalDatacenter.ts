@@ -2,7 +2,7 @@
  * Runs one of several datacenters on this machine. It can be stopped and started again with the same addresses and
  * data.
  */
-import type { Datacenter, Topology } from "@rookery/config/internal/Topology"
+import type { Datacenter, Topology } from "@rookery/config/Topology"
 import { Effect, Exit, Scope } from "effect"
 import { writeFile } from "node:fs/promises"
 import { join, resolve } from "node:path"

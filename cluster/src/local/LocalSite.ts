@@ -1,8 +1,8 @@
 /** Makes local datacenters the cells of a site: one address for all, and a way to add one (docs/operations/cells.md). */
-import * as Topology from "@rookery/config/internal/Topology"
-import * as CellStore from "@rookery/datacenters/internal/site/CellStore"
-import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
-import * as Client from "@rookery/store/internal/db/Client"
+import * as Topology from "@rookery/config/Topology"
+import * as CellStore from "@rookery/datacenters/site/CellStore"
+import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
+import * as Client from "@rookery/store/db/Client"
 import { Effect, Redacted, Schedule } from "effect"
 import { existsSync } from "node:fs"
 import * as LinkFlow from "../servers/LinkFlow.ts"

@@ -3,10 +3,10 @@
  * the settings name some. All fronts listen on the same port, and the kernel shares the connections among them. So no
  * proxy is in between, and they see the addresses of their clients.
  */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Listeners from "@rookery/front/internal/http/Listeners"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { refuseNewerSchema } from "@rookery/store/internal/db/Migrate"
+import type { Configuration } from "@rookery/config/Load"
+import * as Listeners from "@rookery/front/http/Listeners"
+import * as Logs from "@rookery/observe/Logs"
+import { refuseNewerSchema } from "@rookery/store/db/Migrate"
 import { Effect, Schedule, Schema, Scope } from "effect"
 import { join } from "node:path"
 import { isatty } from "node:tty"

@@ -9,8 +9,8 @@
  * A cell on another machine runs on a copy of its folder. Commands reach it from here once the operator has added its
  * `DATABASE_URL` and the settings of its media to the `cell.env` here.
  */
-import type { Configuration } from "@rookery/config/internal/Load"
-import { type Settings, settings } from "@rookery/config/internal/Settings"
+import type { Configuration } from "@rookery/config/Load"
+import { type Settings, settings } from "@rookery/config/Settings"
 import { Effect } from "effect"
 import { existsSync, globSync } from "node:fs"
 import { dirname, isAbsolute, join, resolve } from "node:path"

@@ -2,7 +2,7 @@
  * Files in which a running program publishes its addresses. They contain secrets, so their mode is 0600. Writes are
  * atomic.
  */
-import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Option, Schema } from "effect"
 import { readFile, rename, rm, writeFile } from "node:fs/promises"
 import { dirname } from "node:path"

@@ -1,8 +1,8 @@
 /** Derives the bucket and its credentials from the configuration. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import { roleKindOf } from "@rookery/config/internal/MediaSettings"
-import type { Source } from "@rookery/store/internal/s3/Credentials"
-import type { Settings } from "@rookery/store/internal/s3/Requests"
+import type { Configuration } from "@rookery/config/Load"
+import { roleKindOf } from "@rookery/config/MediaSettings"
+import type { Source } from "@rookery/store/s3/Credentials"
+import type { Settings } from "@rookery/store/s3/Requests"
 
 /** The addresses under which Amazon's platforms answer, the same on every machine. */
 const containerAgent = "http://169.254.170.2"

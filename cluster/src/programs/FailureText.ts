@@ -1,6 +1,6 @@
 /** The error text that a failed program shows its operator. */
-import * as Disk from "@rookery/observe/internal/Disk"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import * as Disk from "@rookery/observe/Disk"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Cause } from "effect"
 import { localize } from "./CommandLine.ts"
 

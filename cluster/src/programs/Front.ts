@@ -1,7 +1,7 @@
 /** A front: serves clients. It holds no shards and no data that must not be lost. */
-import { load } from "@rookery/config/internal/Load"
-import { IsPortShared } from "@rookery/front/internal/http/Listeners"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { load } from "@rookery/config/Load"
+import { IsPortShared } from "@rookery/front/http/Listeners"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import * as DemoFronts from "../demo/cells/DemoFronts.ts"

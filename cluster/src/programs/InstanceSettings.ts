@@ -1,10 +1,10 @@
 /**
  * Derives what a front says about the server until its owner saves something else, and what the owner cannot change.
  */
-import type { Configuration } from "@rookery/config/internal/Load"
-import { settings } from "@rookery/config/internal/Settings"
-import * as InstanceSettings from "@rookery/domain/internal/instance/InstanceSettings"
-import type { FrontSettings } from "@rookery/front/internal/Settings"
+import type { Configuration } from "@rookery/config/Load"
+import { settings } from "@rookery/config/Settings"
+import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import type { FrontSettings } from "@rookery/front/Settings"
 
 const keys = {
   title: "instanceTitle",

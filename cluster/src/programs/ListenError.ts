@@ -1,5 +1,5 @@
 /** Explains why a server cannot listen on its address, and which setting to change. */
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Data } from "effect"
 
 export class CannotListen extends Data.TaggedError("CannotListen")<{

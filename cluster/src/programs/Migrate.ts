@@ -1,17 +1,11 @@
 /** Updates a database to the schema of this version. */
-import { type Configuration, load } from "@rookery/config/internal/Load"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
-import * as Blockers from "@rookery/store/internal/db/Blockers"
-import * as Client from "@rookery/store/internal/db/Client"
-import {
-  checkShardCount,
-  migrate,
-  replaceSharedSettings,
-  requireSchema,
-  schemaOf
-} from "@rookery/store/internal/db/Migrate"
-import * as OnlineChanges from "@rookery/store/internal/db/online/OnlineChanges"
-import { requireRights } from "@rookery/store/internal/db/ServerChecks"
+import { type Configuration, load } from "@rookery/config/Load"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import * as Blockers from "@rookery/store/db/Blockers"
+import * as Client from "@rookery/store/db/Client"
+import { checkShardCount, migrate, replaceSharedSettings, requireSchema, schemaOf } from "@rookery/store/db/Migrate"
+import * as OnlineChanges from "@rookery/store/db/online/OnlineChanges"
+import { requireRights } from "@rookery/store/db/ServerChecks"
 import { Console, Effect, Redacted } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"

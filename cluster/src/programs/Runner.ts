@@ -1,7 +1,7 @@
 /** A runner: holds shards of the cluster and the actors on them. */
-import { load } from "@rookery/config/internal/Load"
-import * as Entities from "@rookery/entities/internal/Entities"
-import * as Dependencies from "@rookery/observe/internal/Dependencies"
+import { load } from "@rookery/config/Load"
+import * as Entities from "@rookery/entities/Entities"
+import * as Dependencies from "@rookery/observe/Dependencies"
 import { Effect, Layer } from "effect"
 import * as AdminInvalidations from "../admin/AdminInvalidations.ts"
 import { inCluster, type OtherDatacenters } from "../dependencies/OtherDatacenters.ts"

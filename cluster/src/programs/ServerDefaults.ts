@@ -1,6 +1,6 @@
 /** How the fronts of `rookery start` differ from those of a cluster, in one process and with `--fronts`. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import type { FrontSettings } from "@rookery/front/internal/Settings"
+import type { Configuration } from "@rookery/config/Load"
+import type { FrontSettings } from "@rookery/front/Settings"
 import * as Derive from "./Derive.ts"
 import * as PushTokenSecret from "./PushTokenSecret.ts"
 

@@ -2,7 +2,7 @@
  * `rookery start`: starts an embedded PostgreSQL in DATA_DIR unless there is a DATABASE_URL, and then the single process
  * or several fronts. The rest of it loads while the database starts.
  */
-import { type Configuration, load } from "@rookery/config/internal/Load"
+import { type Configuration, load } from "@rookery/config/Load"
 import { Deferred, Effect, type Scope } from "effect"
 import { existsSync } from "node:fs"
 import { resolve } from "node:path"

@@ -1,6 +1,6 @@
 /** Logs the risks of a deployment that do not stop a start. `rookery doctor` shows those of the storage too. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import { requirePrivateTables } from "@rookery/store/internal/db/ServerChecks"
+import type { Configuration } from "@rookery/config/Load"
+import { requirePrivateTables } from "@rookery/store/db/ServerChecks"
 import { Effect } from "effect"
 import * as CacheSizes from "../dependencies/CacheSizes.ts"
 import * as TemporaryStorage from "../health/TemporaryStorage.ts"

@@ -1,6 +1,6 @@
 /** The text that `rookery start` prints when it is ready: its address, the set-up link, and commands to copy. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import { withoutPassword } from "@rookery/config/internal/Setting"
+import type { Configuration } from "@rookery/config/Load"
+import { withoutPassword } from "@rookery/config/Setting"
 import { isatty } from "node:tty"
 import { prefixOf, type Where } from "../admin/CommandPrefix.ts"
 import * as CommandLine from "./CommandLine.ts"

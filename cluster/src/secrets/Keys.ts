@@ -2,10 +2,10 @@
  * Decides which key the database uses. It changes only when all running processes want the same one, so a rolling
  * restart can add, rotate or remove a key, and processes of release 0.3 never meet a value that they cannot read.
  */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Keyring from "@rookery/store/internal/secrets/Keyring"
-import * as Rotation from "@rookery/store/internal/secrets/Rotation"
-import * as Secrets from "@rookery/store/internal/secrets/Secrets"
+import type { Configuration } from "@rookery/config/Load"
+import * as Keyring from "@rookery/store/secrets/Keyring"
+import * as Rotation from "@rookery/store/secrets/Rotation"
+import * as Secrets from "@rookery/store/secrets/Secrets"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"

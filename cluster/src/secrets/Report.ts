@@ -1,6 +1,6 @@
 /** Judges the encryption of a database, for `rookery secrets status` and `rookery doctor`. */
-import * as Keyring from "@rookery/store/internal/secrets/Keyring"
-import * as Rotation from "@rookery/store/internal/secrets/Rotation"
+import * as Keyring from "@rookery/store/secrets/Keyring"
+import * as Rotation from "@rookery/store/secrets/Rotation"
 import { Effect } from "effect"
 import { failure, type Finding, ok, warning } from "../doctor/Check.ts"
 import * as Keys from "./Keys.ts"

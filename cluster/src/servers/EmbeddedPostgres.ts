@@ -2,9 +2,9 @@
  * Runs a real PostgreSQL as a child process on a private loopback port. If this process is root, the server
  * runs as an unprivileged user. So a laptop, the tests and a datacenter all use the same database engine.
  */
-import { loadOne } from "@rookery/config/internal/Load"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
+import { loadOne } from "@rookery/config/Load"
+import * as Logs from "@rookery/observe/Logs"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Effect, Schedule, type Scope } from "effect"
 import { existsSync } from "node:fs"
 import { readFile, realpath } from "node:fs/promises"

@@ -1,5 +1,5 @@
 /** A private NATS server on loopback. JetStream stores its data in a folder. */
-import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Effect, type Scope } from "effect"
 import { writeFile } from "node:fs/promises"
 import { join } from "node:path"

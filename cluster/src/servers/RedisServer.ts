@@ -1,5 +1,5 @@
 /** A private Redis server on loopback. Rookery can rebuild everything in it, so it writes nothing to disk. */
-import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Effect, type Scope } from "effect"
 import { type Program, requireServer } from "./Debian.ts"
 import { answers, awaitReady, onPort } from "./Readiness.ts"

@@ -2,7 +2,7 @@
  * Restarts a child server after a crash, for example when it was killed or its disk is full. The server keeps its port,
  * so clients reconnect by themselves. A server that was stopped on purpose is not restarted.
  */
-import * as Logs from "@rookery/observe/internal/Logs"
+import * as Logs from "@rookery/observe/Logs"
 import { Cause, Deferred, Effect, type Scope } from "effect"
 import { ServerError } from "./ServerProcess.ts"
 

@@ -3,10 +3,10 @@
  * The request may still be in a frozen runner's socket or batch. It is repeated only when that copy cannot commit.
  * If that copy has committed already, the actor must learn that the next one is a repeat.
  */
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import { NotFound, Refused, Unavailable } from "@rookery/protocol/internal/Errors"
-import { needsTicket, withTicket } from "@rookery/protocol/internal/WriteTickets"
-import * as WriteFence from "@rookery/store/internal/cluster/WriteFence"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
+import { needsTicket, withTicket } from "@rookery/protocol/WriteTickets"
+import * as WriteFence from "@rookery/store/cluster/WriteFence"
 import { Cause, Effect, Exit, Layer, Predicate } from "effect"
 import { Message, Reply, type RunnerAddress, Runners } from "effect/cluster"
 import type { Rpc } from "effect/rpc"

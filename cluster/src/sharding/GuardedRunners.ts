@@ -2,7 +2,7 @@
  * Sends the requests of a front through one `RunnerBreaker` for each runner. Only here is it known which runner gets a
  * request.
  */
-import { Read, ReadMemory } from "@rookery/protocol/internal/TimelineShard"
+import { Read, ReadMemory } from "@rookery/protocol/TimelineShard"
 import { Effect, Exit, FiberSet, Layer } from "effect"
 import { Reply, type RunnerAddress, Runners } from "effect/cluster"
 import { type Rpc, RpcSchema } from "effect/rpc"

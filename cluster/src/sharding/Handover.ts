@@ -5,7 +5,7 @@
  * steps, and gives them away in steps before it stops. Each change is announced on the bus, so that all members act on
  * it together. Without the bus, they notice it at their next regular read.
  */
-import { Bus } from "@rookery/bus/internal/Bus"
+import { Bus } from "@rookery/bus/Bus"
 import { Clock, Context, Duration, Effect, Equal, FiberHandle, Latch, Layer, Option, Schedule, Stream } from "effect"
 import { type ClusterError, RunnerStorage, type ShardId, ShardingConfig } from "effect/cluster"
 import * as PatientClock from "./PatientClock.ts"

@@ -3,7 +3,7 @@
  * As with RPC, the payload is checked, the process must hold the shard, and the handler has a fiber of its own.
  * Everything else takes the usual way: the message that starts an actor, and those of traced requests.
  */
-import * as Tracing from "@rookery/observe/internal/Tracing"
+import * as Tracing from "@rookery/observe/Tracing"
 import { Effect, FiberSet, Layer } from "effect"
 import { ClusterError, Entity, type EntityAddress, Sharding, ShardingConfig } from "effect/cluster"
 import * as Headers from "effect/http/Headers"

@@ -2,7 +2,7 @@
  * Detects that members of the cluster ended, by a clean stop or a crash. The cluster's list of runners would not do: it
  * omits fronts and quick restarts.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Effect, Queue, Stream } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"

@@ -5,7 +5,7 @@
  * Effect's cluster drops all shards as soon as it cannot refresh their locks. This layer reports their loss only when
  * Postgres is back.
  */
-import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
+import * as ClusterHealth from "@rookery/observe/ClusterHealth"
 import { Effect, Layer, Schedule } from "effect"
 import { RunnerStorage } from "effect/cluster"
 import type { Knobs } from "./ShardingSettings.ts"

@@ -5,12 +5,12 @@
  * a ping waits only for the runner's event loop. Time is counted in ticks, so even a long pause of this front is a
  * single tick.
  */
-import * as ClientThrottle from "@rookery/domain/internal/admission/ClientThrottle"
-import * as Breaker from "@rookery/observe/internal/Breaker"
-import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import { NotSent, RunnerSilent } from "@rookery/protocol/internal/Errors"
+import * as ClientThrottle from "@rookery/domain/admission/ClientThrottle"
+import * as Breaker from "@rookery/observe/Breaker"
+import * as ClusterHealth from "@rookery/observe/ClusterHealth"
+import * as Logs from "@rookery/observe/Logs"
+import * as Metrics from "@rookery/observe/Metrics"
+import { NotSent, RunnerSilent } from "@rookery/protocol/Errors"
 import { Cause, Effect, Exit, Latch } from "effect"
 import { ClusterError, type EntityAddress, type RunnerAddress, type Runners } from "effect/cluster"
 

@@ -4,8 +4,8 @@
  * If the process is gone, its port refuses TCP connections at once. A paused or hanging process still accepts them. It
  * keeps its shards until the lease expires, so a long pause is never mistaken for a death.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
 import { Effect, Latch, Layer, Option, Schedule } from "effect"
 import { type RunnerAddress, RunnerHealth, RunnerStorage } from "effect/cluster"
 import { connect } from "node:net"

@@ -4,9 +4,9 @@
  *
  * The pings also keep a connection open, whose end tells `RunnerProbe` of a crash.
  */
-import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
+import * as ClusterHealth from "@rookery/observe/ClusterHealth"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
 import { Effect, FiberMap } from "effect"
 import { type RunnerAddress, Runners, ShardingConfig } from "effect/cluster"
 import * as RunnerProbe from "./RunnerProbe.ts"

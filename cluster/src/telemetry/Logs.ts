@@ -1,6 +1,6 @@
 /** The logger of a program, with the format and level from its settings. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Logs from "@rookery/observe/internal/Logs"
+import type { Configuration } from "@rookery/config/Load"
+import * as Logs from "@rookery/observe/Logs"
 import type { Layer } from "effect"
 import { isatty } from "node:tty"
 

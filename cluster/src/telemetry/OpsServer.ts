@@ -1,6 +1,6 @@
 /** HTTP server for operators on its own port: `/metrics`, `/health` and `/ready`. Every program has one. */
-import * as Dependencies from "@rookery/observe/internal/Dependencies"
-import * as Prometheus from "@rookery/observe/internal/Prometheus"
+import * as Dependencies from "@rookery/observe/Dependencies"
+import * as Prometheus from "@rookery/observe/Prometheus"
 import { Effect, Layer } from "effect"
 import { createServer, type Server, type ServerResponse } from "node:http"
 import { CannotListen } from "../programs/ListenError.ts"

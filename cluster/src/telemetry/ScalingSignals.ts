@@ -1,9 +1,9 @@
 /** Starts the metrics of the process itself, and the signals for scaling. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import { defaultLimits } from "@rookery/front/internal/Settings"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as ProcessMetrics from "@rookery/observe/internal/ProcessMetrics"
-import * as Scaling from "@rookery/observe/internal/Scaling"
+import type { Configuration } from "@rookery/config/Load"
+import { defaultLimits } from "@rookery/front/Settings"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as ProcessMetrics from "@rookery/observe/ProcessMetrics"
+import * as Scaling from "@rookery/observe/Scaling"
 import { Effect } from "effect"
 
 /** Measures until the scope closes. Call it when the process is ready, so that its start does not count as load. */

@@ -1,6 +1,6 @@
 /** In a terminal, `rookery start` hides the log lines that every start has, so that its message stands out. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Logs from "@rookery/observe/internal/Logs"
+import type { Configuration } from "@rookery/config/Load"
+import * as Logs from "@rookery/observe/Logs"
 import { isatty } from "node:tty"
 
 export const withoutFfmpeg = "video and audio are accepted only if they need no conversion"

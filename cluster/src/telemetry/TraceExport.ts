@@ -2,10 +2,10 @@
  * Sends traces to a collector, as OTLP over HTTP. If it fails four times, the exporter drops spans for a minute.
  * Requests never wait for it.
  */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as Tracing from "@rookery/observe/internal/Tracing"
+import type { Configuration } from "@rookery/config/Load"
+import * as Logs from "@rookery/observe/Logs"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as Tracing from "@rookery/observe/Tracing"
 import { Effect, Layer, Redacted, type Scope, Tracer } from "effect"
 import { FetchHttpClient, HttpClient, HttpClientError } from "effect/http"
 import { OtlpExporter, OtlpSerialization, OtlpTracer } from "effect/observability"

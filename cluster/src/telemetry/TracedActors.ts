@@ -2,7 +2,7 @@
  * Makes every actor continue the trace of a message's sender. The trace travels in a header, which older processes
  * ignore.
  */
-import * as Tracing from "@rookery/observe/internal/Tracing"
+import * as Tracing from "@rookery/observe/Tracing"
 import { Effect, Layer, Record } from "effect"
 import { type Envelope, Sharding } from "effect/cluster"
 import type { Rpc } from "effect/rpc"

@@ -2,9 +2,9 @@
  * Saves the rows of the embedded database before it is migrated, since the earlier version refuses the new schema. The file
  * is a backup without media, which that version restores. It does not count as one of the server's backups.
  */
-import type { Configuration } from "@rookery/config/internal/Load"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
-import { outdatedSchema } from "@rookery/store/internal/db/Migrate"
+import type { Configuration } from "@rookery/config/Load"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import { outdatedSchema } from "@rookery/store/db/Migrate"
 import { Console, Effect } from "effect"
 import { resolve } from "node:path"
 import { bytes } from "../admin/Figures.ts"

@@ -1,7 +1,7 @@
 /** Writes a backup without media that earlier releases can read: not encrypted, and in the first format. */
-import * as Disk from "@rookery/observe/internal/Disk"
-import * as Dump from "@rookery/store/internal/backup/Dump"
-import { isOurs } from "@rookery/store/internal/backup/Layout"
+import * as Disk from "@rookery/observe/Disk"
+import * as Dump from "@rookery/store/backup/Dump"
+import { isOurs } from "@rookery/store/backup/Layout"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { appendFile, mkdir, rename, rm, stat, writeFile } from "node:fs/promises"

@@ -2,8 +2,8 @@
  * The files with the rows of the database from before a migration or a restore. They have content that people delete
  * later, so they are short-lived (docs/community/deletion.md).
  */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
+import type { Configuration } from "@rookery/config/Load"
+import * as DeletionPause from "@rookery/store/clock/DeletionPause"
 import { Clock, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { existsSync } from "node:fs"

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import { load } from "@rookery/config/internal/Load"
+import { load } from "@rookery/config/Load"
 import { Effect } from "effect"
 import { inAdvice, inNewTerminal } from "../../src/admin/CommandPrefix.ts"
 import { withEnvironment } from "../../src/local/CellFolder.ts"

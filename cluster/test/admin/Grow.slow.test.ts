@@ -1,7 +1,7 @@
 /** The files of `datacenters grow`. Nothing is started with them: test/growth does that. */
 import { assert, inject, it } from "@effect/vitest"
-import { load } from "@rookery/config/internal/Load"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { load } from "@rookery/config/Load"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { appendFileSync, globSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs"

@@ -1,6 +1,6 @@
 /** Whatever is wrong with a media file, a backup stores the rest, names the post, and keeps the good copy. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Media from "@rookery/domain/internal/media/Media"
+import * as Media from "@rookery/domain/media/Media"
 import { Effect } from "effect"
 import { mkdirSync, readFileSync, rmSync, symlinkSync, truncateSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,6 +1,6 @@
 /** A full destination, a wrong media folder and a rollback to a snapshot lose no data, and block no later backup. */
 import { assert, describe, it } from "@effect/vitest"
-import * as MediaStoreFolder from "@rookery/store/internal/media/MediaStoreFolder"
+import * as MediaStoreFolder from "@rookery/store/media/MediaStoreFolder"
 import { Console, Effect } from "effect"
 import { readdirSync, rmSync, truncateSync, writeFileSync } from "node:fs"
 import { basename, join } from "node:path"

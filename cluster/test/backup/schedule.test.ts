@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { load } from "@rookery/config/internal/Load"
+import { load } from "@rookery/config/Load"
 import { Effect } from "effect"
 import * as Due from "../../src/backup/scheduled/Due.ts"
 import * as Names from "../../src/backup/scheduled/Names.ts"

@@ -1,7 +1,7 @@
 /** Helpers for tests of buckets, which begin with the environment as a program does. */
-import { load } from "@rookery/config/internal/Load"
-import * as Media from "@rookery/domain/internal/media/Media"
-import * as MediaStoreS3 from "@rookery/store/internal/media/MediaStoreS3"
+import { load } from "@rookery/config/Load"
+import * as Media from "@rookery/domain/media/Media"
+import * as MediaStoreS3 from "@rookery/store/media/MediaStoreS3"
 import { ConfigProvider, Effect } from "effect"
 import { bucket } from "../../src/programs/DeriveBucket.ts"
 

@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
-import * as Client from "@rookery/store/internal/db/Client"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as Client from "@rookery/store/db/Client"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Fiber, Layer, Redacted, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"

@@ -1,9 +1,9 @@
 /** Checks what the log says when a server goes away and comes back. */
 import { assert, describe, it } from "@effect/vitest"
-import * as DependencyWatch from "@rookery/cluster/internal/dependencies/DependencyWatch"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Outages from "@rookery/observe/internal/Outages"
-import { StoreError } from "@rookery/store/internal/StoreError"
+import * as DependencyWatch from "@rookery/cluster/dependencies/DependencyWatch"
+import * as Logs from "@rookery/observe/Logs"
+import * as Outages from "@rookery/observe/Outages"
+import { StoreError } from "@rookery/store/StoreError"
 import { Effect, Layer } from "effect"
 import { SqlError } from "effect/sql"
 import { TestClock, TestConsole } from "effect/testing"

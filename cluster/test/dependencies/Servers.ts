@@ -1,6 +1,6 @@
 /** Helpers for tests that start servers of their own. */
-import * as Dependencies from "@rookery/observe/internal/Dependencies"
-import { dependencyUp } from "@rookery/observe/internal/Metrics"
+import * as Dependencies from "@rookery/observe/Dependencies"
+import { dependencyUp } from "@rookery/observe/Metrics"
 import { Effect, Logger, References, Schedule } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"

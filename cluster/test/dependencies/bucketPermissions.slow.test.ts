@@ -1,7 +1,7 @@
 /** A bucket that answers as Amazon does to a key with few permissions. */
 import { assert, describe, it } from "@effect/vitest"
-import { MediaStore } from "@rookery/store/internal/media/MediaStore"
-import * as TestObjectServer from "@rookery/testkit/internal/TestObjectServer"
+import { MediaStore } from "@rookery/store/media/MediaStore"
+import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Context, Effect, Layer } from "effect"
 import * as MediaStorage from "../../src/dependencies/MediaStorage.ts"
 import { keyOf, open, settingsOf } from "./Buckets.ts"

@@ -1,8 +1,8 @@
 /** Credentials for S3. The platforms that give them out are mocks on loopback. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Credentials from "@rookery/store/internal/s3/Credentials"
-import { urlOf } from "@rookery/store/internal/s3/Requests"
-import * as TestObjectServer from "@rookery/testkit/internal/TestObjectServer"
+import * as Credentials from "@rookery/store/s3/Credentials"
+import { urlOf } from "@rookery/store/s3/Requests"
+import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect } from "effect"
 import { writeFile } from "node:fs/promises"
 import { createServer, type IncomingMessage } from "node:http"

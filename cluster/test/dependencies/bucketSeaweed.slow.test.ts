@@ -1,9 +1,9 @@
 /** Pictures in a real S3 server. */
 import { assert, describe, it } from "@effect/vitest"
-import { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
-import { MediaStore } from "@rookery/store/internal/media/MediaStore"
-import { sweepMedia } from "@rookery/store/internal/media/MediaSweep"
-import * as Requests from "@rookery/store/internal/s3/Requests"
+import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import { MediaStore } from "@rookery/store/media/MediaStore"
+import { sweepMedia } from "@rookery/store/media/MediaSweep"
+import * as Requests from "@rookery/store/s3/Requests"
 import { Effect, Exit, Layer, Scope, Stream } from "effect"
 import dns from "node:dns"
 import { text } from "node:stream/consumers"

@@ -1,8 +1,8 @@
 /** Rookery with real Redis servers that are replicas, full, behind TLS, in a cluster or managed by a Sentinel. */
 import { assert, describe, it } from "@effect/vitest"
-import { acquire } from "@rookery/store/internal/redis/Connection"
-import { takesWrites } from "@rookery/store/internal/redis/Probes"
-import * as Certificates from "@rookery/testkit/internal/Certificates"
+import { acquire } from "@rookery/store/redis/Connection"
+import { takesWrites } from "@rookery/store/redis/Probes"
+import * as Certificates from "@rookery/testkit/Certificates"
 import { Effect, Layer, Redacted } from "effect"
 import { writeFile } from "node:fs/promises"
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net"

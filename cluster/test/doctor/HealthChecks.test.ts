@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
-import { load } from "@rookery/config/internal/Load"
-import * as Problems from "@rookery/domain/internal/health/Problems"
+import { load } from "@rookery/config/Load"
+import * as Problems from "@rookery/domain/health/Problems"
 import { Effect } from "effect"
 import { findingOf } from "../../src/doctor/HealthChecks.ts"
 import * as CellChecks from "../../src/health/CellChecks.ts"

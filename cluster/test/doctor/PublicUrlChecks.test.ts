@@ -1,7 +1,7 @@
 /** The round trip through a load balancer that also has the fronts of other cells. */
 import { assert, layer } from "@effect/vitest"
-import type * as RoundTrip from "@rookery/domain/internal/instance/RoundTrip"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import type * as RoundTrip from "@rookery/domain/instance/RoundTrip"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Context, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import { createServer } from "node:http"

@@ -1,6 +1,6 @@
 /** Installs small packages into a folder, and records the programs instead of running them. test/package runs the real ones. */
 import { assert, describe, expect, it } from "@effect/vitest"
-import { install } from "@rookery/cluster/internal/install/Install"
+import { install } from "@rookery/cluster/install/Install"
 import { hash } from "node:crypto"
 import * as fs from "node:fs"
 import { tmpdir } from "node:os"

@@ -1,6 +1,6 @@
 /** Runs the single process, a runner or a front, in which the first round of every job throws. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as JobStates from "@rookery/observe/internal/JobStates"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as JobStates from "@rookery/observe/JobStates"
 import { Effect } from "effect"
 import * as Front from "../../src/programs/Front.ts"
 import * as Main from "../../src/programs/Main.ts"

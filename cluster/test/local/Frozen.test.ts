@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as Frozen from "@rookery/cluster/internal/local/Frozen"
-import * as MemberProcess from "@rookery/cluster/internal/local/MemberProcess"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as Frozen from "@rookery/cluster/local/Frozen"
+import * as MemberProcess from "@rookery/cluster/local/MemberProcess"
 import { Effect, Option } from "effect"
 import { fileURLToPath } from "node:url"
 

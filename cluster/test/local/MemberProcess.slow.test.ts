@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as MemberProcess from "@rookery/cluster/internal/local/MemberProcess"
+import * as MemberProcess from "@rookery/cluster/local/MemberProcess"
 import { Effect } from "effect"
 import { execFileSync } from "node:child_process"
 import { fileURLToPath } from "node:url"

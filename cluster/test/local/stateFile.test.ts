@@ -1,6 +1,6 @@
 /** Tests the file that a running program leaves for the CLI. */
 import { assert, describe, it } from "@effect/vitest"
-import * as SingleProcessFile from "@rookery/cluster/internal/local/SingleProcessFile"
+import * as SingleProcessFile from "@rookery/cluster/local/SingleProcessFile"
 import { mkdtemp, rm, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"

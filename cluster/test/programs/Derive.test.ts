@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import * as Load from "@rookery/config/internal/Load"
+import * as Load from "@rookery/config/Load"
 import { ConfigProvider, Effect } from "effect"
 import * as Derive from "../../src/programs/Derive.ts"
 

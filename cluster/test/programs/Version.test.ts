@@ -1,6 +1,6 @@
 import { afterAll, assert, beforeAll, it } from "@effect/vitest"
-import { describeVersion } from "@rookery/cluster/internal/programs/Version"
-import { SchemaMismatch } from "@rookery/store/internal/db/Migrate"
+import { describeVersion } from "@rookery/cluster/programs/Version"
+import { SchemaMismatch } from "@rookery/store/db/Migrate"
 import { execSync } from "node:child_process"
 import { cpSync, mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"

@@ -1,8 +1,8 @@
 /** Tests the rolling restarts that add, rotate and remove a key. Each pool with its lock stands for a process. */
 import { assert, inject, it } from "@effect/vitest"
-import * as Client from "@rookery/store/internal/db/Client"
-import * as Keyring from "@rookery/store/internal/secrets/Keyring"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as Client from "@rookery/store/db/Client"
+import * as Keyring from "@rookery/store/secrets/Keyring"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Exit, Layer, Redacted, Scope } from "effect"
 import * as DatabaseLock from "../../src/dependencies/DatabaseLock.ts"
 import * as Keys from "../../src/secrets/Keys.ts"

@@ -1,9 +1,9 @@
 import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
-import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
-import { recover } from "@rookery/cluster/internal/servers/PostgresFolder"
-import { startTime } from "@rookery/cluster/internal/servers/ProcessIdentity"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
+import { recover } from "@rookery/cluster/servers/PostgresFolder"
+import { startTime } from "@rookery/cluster/servers/ProcessIdentity"
 import { Effect, Exit, Redacted, Scope } from "effect"
 import { Reactivity } from "effect/reactivity"
 import { spawn } from "node:child_process"
@@ -42,7 +42,7 @@ const startAndKillParent = (folder: string) =>
 
 const parentProgram = (folder: string): string => `
   import { Effect } from "effect"
-  import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
+  import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
   const started = EmbeddedPostgres.start({ folder: ${JSON.stringify(folder)}, settings: { fsync: "off" } })
   await Effect.runPromise(Effect.scoped(Effect.andThen(
     Effect.flatMap(started, ({ pid }) => Effect.sync(() => console.log(pid))),

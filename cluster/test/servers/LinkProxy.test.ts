@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as LinkNetwork from "@rookery/cluster/internal/local/LinkNetwork"
-import * as LinkFlow from "@rookery/cluster/internal/servers/LinkFlow"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as LinkNetwork from "@rookery/cluster/local/LinkNetwork"
+import * as LinkFlow from "@rookery/cluster/servers/LinkFlow"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Schedule } from "effect"
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net"
 

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import { findPostgres } from "@rookery/cluster/internal/servers/PostgresBinaries"
+import { findPostgres } from "@rookery/cluster/servers/PostgresBinaries"
 import { chmod, mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"

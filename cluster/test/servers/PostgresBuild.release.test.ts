@@ -1,10 +1,10 @@
 /** Which build of PostgreSQL runs a data folder. */
 import { PgClient } from "@effect/sql-pg"
 import { assert, it } from "@effect/vitest"
-import * as CondaForge from "@rookery/cluster/internal/servers/CondaForge"
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
-import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
-import { findPostgres } from "@rookery/cluster/internal/servers/PostgresBinaries"
+import * as CondaForge from "@rookery/cluster/servers/CondaForge"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
+import { findPostgres } from "@rookery/cluster/servers/PostgresBinaries"
 import { ConfigProvider, Effect, Redacted } from "effect"
 import { Reactivity } from "effect/reactivity"
 import {

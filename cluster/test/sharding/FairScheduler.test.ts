@@ -1,6 +1,6 @@
 /** Checks that many fibers that start at once do not block others. */
 import { assert, describe, it } from "@effect/vitest"
-import * as FairScheduler from "@rookery/cluster/internal/sharding/FairScheduler"
+import * as FairScheduler from "@rookery/cluster/sharding/FairScheduler"
 import { Effect, Fiber, Scheduler } from "effect"
 
 const tasksOfOneTurn = 64

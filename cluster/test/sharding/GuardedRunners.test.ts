@@ -1,11 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as GuardedRunners from "@rookery/cluster/internal/sharding/GuardedRunners"
-import { clusterConfig, defaultKnobs } from "@rookery/cluster/internal/sharding/ShardingSettings"
-import * as ActorCalls from "@rookery/front/internal/ActorCalls"
-import * as HomeTimeline from "@rookery/front/internal/features/timelines/HomeTimeline"
-import * as Skeleton from "@rookery/front/internal/read/Skeleton"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
-import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import * as GuardedRunners from "@rookery/cluster/sharding/GuardedRunners"
+import { clusterConfig, defaultKnobs } from "@rookery/cluster/sharding/ShardingSettings"
+import * as ActorCalls from "@rookery/front/ActorCalls"
+import * as HomeTimeline from "@rookery/front/features/timelines/HomeTimeline"
+import * as Skeleton from "@rookery/front/read/Skeleton"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Effect, Fiber, Latch, Layer } from "effect"
 import {
   ClusterError,

@@ -1,6 +1,6 @@
 /** Tests how shards move between runners, with Effect's real sharding, a simulated clock, and locks in memory. */
 import { assert, describe, it } from "@effect/vitest"
-import * as BusMemory from "@rookery/bus/internal/memory/BusMemory"
+import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import { Context, Effect, Layer } from "effect"
 import {
   MessageStorage,

@@ -1,7 +1,7 @@
 /** Checks that closing idle actors does not block the event loop. */
 import { assert, describe, it } from "@effect/vitest"
-import * as LocalSharding from "@rookery/cluster/internal/sharding/LocalSharding"
-import { defaultKnobs } from "@rookery/cluster/internal/sharding/ShardingSettings"
+import * as LocalSharding from "@rookery/cluster/sharding/LocalSharding"
+import { defaultKnobs } from "@rookery/cluster/sharding/ShardingSettings"
 import { Effect, Latch, Layer } from "effect"
 import { Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

@@ -1,9 +1,9 @@
 /** Checks that the end of a cluster member is detected through the database session that holds its lock. */
 import { assert, describe, it } from "@effect/vitest"
-import * as DatabaseLock from "@rookery/cluster/internal/dependencies/DatabaseLock"
-import * as MemberExits from "@rookery/cluster/internal/sharding/MemberExits"
-import * as Client from "@rookery/store/internal/db/Client"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
+import * as DatabaseLock from "@rookery/cluster/dependencies/DatabaseLock"
+import * as MemberExits from "@rookery/cluster/sharding/MemberExits"
+import * as Client from "@rookery/store/db/Client"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Exit, Layer, Redacted, Scope } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"

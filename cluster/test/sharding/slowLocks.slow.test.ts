@@ -3,12 +3,12 @@
  * sees a machine that lacks CPU: each round trip waits for the scheduler.
  */
 import { assert, inject, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as LinkFlow from "@rookery/cluster/internal/servers/LinkFlow"
-import * as LinkProxy from "@rookery/cluster/internal/servers/LinkProxy"
-import { state } from "@rookery/observe/internal/ClusterHealth"
-import * as Client from "@rookery/store/internal/db/Client"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as LinkFlow from "@rookery/cluster/servers/LinkFlow"
+import * as LinkProxy from "@rookery/cluster/servers/LinkProxy"
+import { state } from "@rookery/observe/ClusterHealth"
+import * as Client from "@rookery/store/db/Client"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Context, Effect, Latch, Layer, Redacted, Schedule } from "effect"
 import { ShardId, Sharding } from "effect/cluster"
 import { SqlClient } from "effect/sql"

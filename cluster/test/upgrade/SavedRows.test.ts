@@ -1,6 +1,6 @@
 import { assert, inject, it } from "@effect/vitest"
-import * as ClockWatch from "@rookery/store/internal/clock/ClockWatch"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as ClockWatch from "@rookery/store/clock/ClockWatch"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { existsSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs"

@@ -2,7 +2,7 @@
  * The bounded queue of messages that one subscriber has not read. It reports when it drops messages. Only one stream
  * may read it.
  */
-import { busMaybeLost, busMessages } from "@rookery/observe/internal/Metrics"
+import { busMaybeLost, busMessages } from "@rookery/observe/Metrics"
 import { type Cause, Effect, Queue, type Scope, Stream } from "effect"
 import type { Delivery } from "./Bus.ts"
 

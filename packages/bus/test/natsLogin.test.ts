@@ -1,8 +1,8 @@
 /** What the URL of NATS means, with real servers. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Connection from "@rookery/bus/internal/nats/Connection"
-import * as NatsServer from "@rookery/cluster/internal/servers/NatsServer"
-import * as Certificates from "@rookery/testkit/internal/Certificates"
+import * as Connection from "@rookery/bus/nats/Connection"
+import * as NatsServer from "@rookery/cluster/servers/NatsServer"
+import * as Certificates from "@rookery/testkit/Certificates"
 import { Effect } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"

@@ -2,8 +2,8 @@
  * Tells which datacenter owns an id, and which one decides who gets a username. The owner follows from the id's machine
  * number, and the decider from the slot that the name hashes to.
  */
-import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { isDeepStrictEqual } from "node:util"
 

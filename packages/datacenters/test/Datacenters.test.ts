@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Datacenters from "../src/Datacenters.ts"
 
 const blocks = [

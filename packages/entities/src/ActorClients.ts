@@ -1,8 +1,8 @@
 /** Clients that send messages to actors, and the directory that says on which shard an account is. */
-import { Author } from "@rookery/protocol/internal/Author"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
-import { TimelineShard } from "@rookery/protocol/internal/TimelineShard"
-import { UserTimeline } from "@rookery/protocol/internal/UserTimeline"
+import { Author } from "@rookery/protocol/Author"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { TimelineShard } from "@rookery/protocol/TimelineShard"
+import { UserTimeline } from "@rookery/protocol/UserTimeline"
 import { Effect } from "effect"
 
 const makeActors = Effect.all({

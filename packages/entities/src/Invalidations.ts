@@ -1,11 +1,11 @@
 /** Sends cache invalidations to the fronts. A failed send is only logged, since all caches then expire early. */
-import * as Barrier from "@rookery/bus/internal/Barrier"
-import type { Bus } from "@rookery/bus/internal/Bus"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import { isVisibleToAnyone, parentsOf, type Post } from "@rookery/domain/internal/posts/Post"
-import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
-import * as BusMessages from "@rookery/protocol/internal/BusMessages"
+import * as Barrier from "@rookery/bus/Barrier"
+import type { Bus } from "@rookery/bus/Bus"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Audience from "@rookery/domain/posts/Audience"
+import { isVisibleToAnyone, parentsOf, type Post } from "@rookery/domain/posts/Post"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import * as BusMessages from "@rookery/protocol/BusMessages"
 import { Effect } from "effect"
 
 /**

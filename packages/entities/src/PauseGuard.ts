@@ -5,7 +5,7 @@
  * refused until a refresh has confirmed the locks, or the cluster has had time to take lost shards away. While Postgres
  * is unavailable the locks are lost too, but then the runner may still read.
  */
-import { type ShardAccess, state } from "@rookery/observe/internal/ClusterHealth"
+import { type ShardAccess, state } from "@rookery/observe/ClusterHealth"
 import { Effect, type Scope } from "effect"
 
 export interface PauseGuard {

@@ -2,8 +2,8 @@
  * The state that the actors of one process share. Each feature describes and makes its own part. Other modules name the
  * parts that they need, and never the whole.
  */
-import { Bus } from "@rookery/bus/internal/Bus"
-import type { Elsewhere } from "@rookery/graph/internal/RemoteLists"
+import { Bus } from "@rookery/bus/Bus"
+import type { Elsewhere } from "@rookery/graph/RemoteLists"
 import { Effect } from "effect"
 import * as ActorClients from "./ActorClients.ts"
 import * as PostDelivery from "./author/PostDelivery.ts"

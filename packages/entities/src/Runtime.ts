@@ -1,5 +1,5 @@
 /** What every part of a runner needs: its settings, a clock, and a way to run work in the background. */
-import * as Tracing from "@rookery/observe/internal/Tracing"
+import * as Tracing from "@rookery/observe/Tracing"
 import { Effect, FiberSet, type Scope } from "effect"
 import { randomInt } from "node:crypto"
 import type { Settings } from "./Settings.ts"

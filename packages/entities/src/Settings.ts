@@ -1,8 +1,8 @@
 /** Settings of the actors. Times are in milliseconds. */
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Limits from "@rookery/domain/internal/Limits"
-import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
-import type * as RecentEngagement from "@rookery/graph/internal/forYou/RecentEngagement"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Limits from "@rookery/domain/Limits"
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
+import type * as RecentEngagement from "@rookery/graph/forYou/RecentEngagement"
 import * as PulledAuthors from "./timelines/PulledAuthors.ts"
 import * as RecentIdIndex from "./timelines/RecentIdIndex.ts"
 

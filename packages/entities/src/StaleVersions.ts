@@ -1,5 +1,5 @@
 /** Every commit of an actor names the row version that it knew. While a shard moves, another owner may come first. */
-import { Unavailable } from "@rookery/protocol/internal/Errors"
+import { Unavailable } from "@rookery/protocol/Errors"
 import { Effect } from "effect"
 
 /** How stores say that the version was outdated, and that nothing was written. */

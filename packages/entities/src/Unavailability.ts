@@ -1,6 +1,6 @@
 /** How an actor tells its caller that it cannot answer now. */
-import { Unavailable } from "@rookery/protocol/internal/Errors"
-import type { ShardDirectory } from "@rookery/protocol/internal/ShardDirectory"
+import { Unavailable } from "@rookery/protocol/Errors"
+import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
 import { Data, Effect } from "effect"
 
 /** Other work is in the way: a limit is reached. A later attempt may succeed. */

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import * as Invalidations from "../src/Invalidations.ts"
 

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { type ShardAccess, state } from "@rookery/observe/internal/ClusterHealth"
+import { type ShardAccess, state } from "@rookery/observe/ClusterHealth"
 import { Effect } from "effect"
 import * as PauseGuard from "../src/PauseGuard.ts"
 

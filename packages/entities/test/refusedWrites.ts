@@ -1,7 +1,7 @@
 /** Writes to actors' state that the compiler must refuse outside their folders. `npm run check` compiles it; nothing runs it. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
-import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
 import type { ReadonlyFollowerCache } from "../src/author/FollowerCache.ts"
 import type { ReadonlyTimelineMemory } from "../src/userTimeline/TimelineMemory.ts"
 

@@ -3,7 +3,7 @@
  * queues. At the end of the event loop's turn, the queues of the shards on one runner leave in one message. Posts that
  * arrive while it is in flight share the next one, so a slow runner gets fewer and larger messages.
  */
-import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
+import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
 import { Effect } from "effect"
 import * as MessageBudget from "./MessageBudget.ts"
 import * as RunnerMessages from "./RunnerMessages.ts"

@@ -2,9 +2,9 @@
  * Delivers a post to every timeline shard with followers of the author, and records which shards have accepted the
  * post. After a failure the outbox row stays, and a later run continues. Delivery is idempotent.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { Mode } from "@rookery/domain/internal/timelines/FanoutMode"
-import { type Kind, kinds, type RecordHeader } from "@rookery/protocol/internal/DeliveryBatch"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { Mode } from "@rookery/domain/timelines/FanoutMode"
+import { type Kind, kinds, type RecordHeader } from "@rookery/protocol/DeliveryBatch"
 import { Effect } from "effect"
 import type { DeliveryQueues, Parts } from "./DeliveryQueues.ts"
 import * as ShardBitmap from "./ShardBitmap.ts"

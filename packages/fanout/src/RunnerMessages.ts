@@ -3,10 +3,10 @@
  * message to each runner is in flight. A shard whose runner is not known gets a message of its own, and the answer
  * names the runner.
  */
-import { batchRecords, deliveryBatches, deliveryFailures } from "@rookery/observe/internal/Metrics"
-import * as RunnerBatch from "@rookery/protocol/internal/RunnerBatch"
-import * as RunnerRoutes from "@rookery/protocol/internal/RunnerRoutes"
-import * as WordCodec from "@rookery/protocol/internal/WordCodec"
+import { batchRecords, deliveryBatches, deliveryFailures } from "@rookery/observe/Metrics"
+import * as RunnerBatch from "@rookery/protocol/RunnerBatch"
+import * as RunnerRoutes from "@rookery/protocol/RunnerRoutes"
+import * as WordCodec from "@rookery/protocol/WordCodec"
 import { Effect } from "effect"
 import * as ShardQueue from "./ShardQueue.ts"
 

@@ -1,6 +1,6 @@
 /** The records that wait for one timeline shard, in batches. At most one batch is in flight, so they arrive in order. */
-import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
-import * as WordCodec from "@rookery/protocol/internal/WordCodec"
+import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
+import * as WordCodec from "@rookery/protocol/WordCodec"
 
 /**
  * Called once for each record of a shard: with true if the shard has it, or with false if the caller must try again

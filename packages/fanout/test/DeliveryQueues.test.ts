@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
+import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
 import { Deferred, Effect } from "effect"
 import { setImmediate } from "node:timers/promises"
 import * as DeliveryQueues from "../src/DeliveryQueues.ts"

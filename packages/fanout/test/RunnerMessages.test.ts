@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
-import * as RunnerBatch from "@rookery/protocol/internal/RunnerBatch"
+import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
+import * as RunnerBatch from "@rookery/protocol/RunnerBatch"
 import { Clock, Effect, Latch } from "effect"
 import { TestClock } from "effect/testing"
 import { setImmediate } from "node:timers/promises"

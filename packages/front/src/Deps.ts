@@ -2,10 +2,10 @@
  * The parts of a front that many features share. Front.ts makes them. A module names those that it uses, as in
  * `Pick<Deps, "accounts" | "settings">`. Other stores and caches belong to their features: see features/Feature.ts.
  */
-import type { Bus } from "@rookery/bus/internal/Bus"
-import type { ShardDirectory } from "@rookery/protocol/internal/ShardDirectory"
-import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import type { FollowStore } from "@rookery/store/internal/relations/FollowStore"
+import type { Bus } from "@rookery/bus/Bus"
+import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
+import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { FollowStore } from "@rookery/store/relations/FollowStore"
 import type { ActorCalls } from "./ActorCalls.ts"
 import type { Overload } from "./admission/Overload.ts"
 import type { WatchedTables } from "./cache/WatchedTables.ts"

@@ -1,6 +1,6 @@
 /** The ports through which a front uses other datacenters. The package `datacenters` implements them. */
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Context, Effect } from "effect"
 import { Availability } from "./datacenters/Availability.ts"
 import { Cells } from "./datacenters/Cells.ts"

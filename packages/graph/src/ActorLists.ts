@@ -2,9 +2,9 @@
  * Reads follows that the actors of this runner hold anyway, so that the graph needs no copy of them (decision 140). A
  * list counts only if it has the version that the graph read from Postgres with the account's facts.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { factWords } from "@rookery/store/internal/graph/GraphStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { factWords } from "@rookery/store/graph/GraphStore"
 
 export interface VersionedList {
   readonly version: number

@@ -1,7 +1,7 @@
 /** Whom two people both follow, and which people that somebody follows also follow another account. */
-import { facts, isFollowVisible } from "@rookery/domain/internal/graph/FollowVisibility"
-import { graphListMax } from "@rookery/store/internal/graph/GraphStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { facts, isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
+import { graphListMax } from "@rookery/store/graph/GraphStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { FollowLists } from "./FollowLists.ts"
 import { includes, intersection, intersectionWithUnsorted, union } from "./SortedNumbers.ts"

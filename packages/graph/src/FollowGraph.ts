@@ -1,7 +1,7 @@
 /** Answers questions about the follow graph from a runner's memory. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { GraphStore } from "@rookery/store/internal/graph/GraphStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { GraphStore } from "@rookery/store/graph/GraphStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Exit, Fiber } from "effect"
 import * as ActorLists from "./ActorLists.ts"
 import * as CommonFollows from "./CommonFollows.ts"

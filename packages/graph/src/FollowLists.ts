@@ -6,11 +6,11 @@
  * A changed list is dropped, and loaded again by its next reader. Changes by this runner's people call `drop` at once.
  * All others come over the bus.
  */
-import { facts } from "@rookery/domain/internal/graph/FollowVisibility"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { graphLists, graphListsLoaded, graphMemory } from "@rookery/observe/internal/Metrics"
-import { type GraphList, type GraphListKind, GraphStore } from "@rookery/store/internal/graph/GraphStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { facts } from "@rookery/domain/graph/FollowVisibility"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { graphLists, graphListsLoaded, graphMemory } from "@rookery/observe/Metrics"
+import { type GraphList, type GraphListKind, GraphStore } from "@rookery/store/graph/GraphStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Deferred, Effect, FiberSet, Semaphore } from "effect"
 import * as ActorLists from "./ActorLists.ts"
 import * as ListMemory from "./ListMemory.ts"

@@ -3,11 +3,11 @@
  * from another datacenter. Fronts get the same messages. If messages may have been lost, all lists are dropped. While
  * the bus is unavailable, this happens again and again.
  */
-import { Bus } from "@rookery/bus/internal/Bus"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { Invalidation, invalidationSubject } from "@rookery/protocol/internal/BusMessages"
+import { Bus } from "@rookery/bus/Bus"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import { Invalidation, invalidationSubject } from "@rookery/protocol/BusMessages"
 import { Effect, Schema, Stream } from "effect"
 import type { FollowGraph } from "./FollowGraph.ts"
 

@@ -7,7 +7,7 @@
  * algorithm, and it leaves no gaps. A segment is never written again once it was replaced, so lists that callers still
  * hold stay valid.
  */
-import * as IdIndex from "@rookery/domain/internal/structures/IdIndex"
+import * as IdIndex from "@rookery/domain/structures/IdIndex"
 
 export interface ListMemory {
   /** Returns a list and marks it as read. Callers must not change it. */

@@ -1,11 +1,11 @@
 /**
  * Implements the `Relationships` actor. It only passes questions on to the runner's graph, and shortens the answers.
  */
-import { LocalNo } from "@rookery/domain/internal/ids/Ids"
-import { Unavailable } from "@rookery/protocol/internal/Errors"
-import { type People, Relationships } from "@rookery/protocol/internal/Relationships"
-import * as WordCodec from "@rookery/protocol/internal/WordCodec"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { LocalNo } from "@rookery/domain/ids/Ids"
+import { Unavailable } from "@rookery/protocol/Errors"
+import { type People, Relationships } from "@rookery/protocol/Relationships"
+import * as WordCodec from "@rookery/protocol/WordCodec"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Asker, FollowGraph } from "./FollowGraph.ts"
 

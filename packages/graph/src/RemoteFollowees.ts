@@ -2,9 +2,9 @@
  * Whom accounts of other datacenters follow. This datacenter stores only follows in which one of its own accounts takes
  * part. For the rest, it asks the owners, who send the latest follows.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { GraphStore, LatestFollowees } from "@rookery/store/internal/graph/GraphStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { GraphStore, LatestFollowees } from "@rookery/store/graph/GraphStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 
 /**

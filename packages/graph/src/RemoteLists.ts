@@ -2,8 +2,8 @@
  * Completes the follow graph with what only other datacenters store: the follows between their accounts. Nobody
  * announces changes of those, so their lists expire.
  */
-import { facts } from "@rookery/domain/internal/graph/FollowVisibility"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { facts } from "@rookery/domain/graph/FollowVisibility"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import {
   factWords,
   graphListMax,
@@ -11,7 +11,7 @@ import {
   type MostFollowed,
   type PeopleOf,
   type PopularAccount
-} from "@rookery/store/internal/graph/GraphStore"
+} from "@rookery/store/graph/GraphStore"
 import { Effect, Semaphore } from "effect"
 import { followersAmong } from "./CommonFollows.ts"
 import type { FollowLists } from "./FollowLists.ts"

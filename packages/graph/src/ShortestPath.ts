@@ -1,6 +1,6 @@
 /** Finds the shortest chain of follows between two people, searched from both ends. */
-import { isFollowVisible } from "@rookery/domain/internal/graph/FollowVisibility"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { followersAmong } from "./CommonFollows.ts"
 import type { FollowLists } from "./FollowLists.ts"

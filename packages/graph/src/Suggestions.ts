@@ -13,9 +13,9 @@
  * evenly, which bounds the work. In the bench `relations`, points for following the viewer or for influence found no
  * more hidden follows. A penalty for popularity helped in a graph of friends, and did much harm in Twitter's.
  */
-import { facts, isFollowVisible } from "@rookery/domain/internal/graph/FollowVisibility"
-import type { PopularAccount } from "@rookery/store/internal/graph/GraphStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { facts, isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
+import type { PopularAccount } from "@rookery/store/graph/GraphStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { familiarFollowers } from "./CommonFollows.ts"
 import type { FollowLists } from "./FollowLists.ts"

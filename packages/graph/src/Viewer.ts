@@ -1,6 +1,6 @@
 /** What the person who asks may learn. */
-import { facts, isFollowVisible } from "@rookery/domain/internal/graph/FollowVisibility"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { facts, isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { FollowLists } from "./FollowLists.ts"
 import { includes } from "./SortedNumbers.ts"

@@ -1,8 +1,8 @@
 /** Compares the answers of the graph with a model that tries everything. */
 import { assert, describe, it } from "@effect/vitest"
-import { facts } from "@rookery/domain/internal/graph/FollowVisibility"
-import { GraphStore } from "@rookery/store/internal/graph/GraphStore"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { facts } from "@rookery/domain/graph/FollowVisibility"
+import { GraphStore } from "@rookery/store/graph/GraphStore"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Fiber, Latch } from "effect"
 import { inject } from "vitest"
 import * as FollowGraph from "../src/FollowGraph.ts"

@@ -2,9 +2,9 @@
  * A simple model of the follow graph. It answers by trying everything, and uses the same rule for who may learn about a
  * follow.
  */
-import { facts, isFollowVisible } from "@rookery/domain/internal/graph/FollowVisibility"
-import { type GraphListKind, GraphStore } from "@rookery/store/internal/graph/GraphStore"
-import type * as Seeded from "@rookery/testkit/internal/Seeded"
+import { facts, isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
+import { type GraphListKind, GraphStore } from "@rookery/store/graph/GraphStore"
+import type * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Layer } from "effect"
 import type { ActorLists } from "../src/ActorLists.ts"
 import type { Edges } from "./SampleGraphs.ts"

@@ -1,6 +1,6 @@
 /** Graphs of some thousand accounts, as pairs of follower and followee. Numbers start at 0 and have few gaps. */
-import * as OutsideData from "@rookery/testkit/internal/OutsideData"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as OutsideData from "@rookery/testkit/OutsideData"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { gunzipSync } from "node:zlib"
 
 export type Edges = ReadonlyArray<readonly [follower: number, followee: number]>

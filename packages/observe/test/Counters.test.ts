@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Counters from "@rookery/observe/internal/Counters"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as Prometheus from "@rookery/observe/internal/Prometheus"
+import * as Counters from "@rookery/observe/Counters"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as Prometheus from "@rookery/observe/Prometheus"
 import { Effect, Metric } from "effect"
 
 const linesOf = (name: string): Array<string> =>

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Logs from "@rookery/observe/internal/Logs"
+import * as Logs from "@rookery/observe/Logs"
 import { Cause, Data, Effect } from "effect"
 import { TestConsole } from "effect/testing"
 

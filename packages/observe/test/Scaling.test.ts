@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { frontsFor, runnersFor, type Work } from "@rookery/observe/internal/Scaling"
+import { frontsFor, runnersFor, type Work } from "@rookery/observe/Scaling"
 
 const busy = (share: number, more: Partial<Work> = {}): Work => ({
   millis: 30_000,

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Tracing from "@rookery/observe/internal/Tracing"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
+import * as Tracing from "@rookery/observe/Tracing"
+import * as Batcher from "@rookery/protocol/Batcher"
 import { Effect, Tracer } from "effect"
 import { TestClock } from "effect/testing"
 

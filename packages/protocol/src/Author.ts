@@ -2,8 +2,8 @@
  * Messages of the Author actor. It publishes one account's posts, holds its followers in this datacenter, and runs the
  * fan-out. Its entity id is the account's id in decimal.
  */
-import { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
-import { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
+import { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import { Post, PostDraft } from "@rookery/domain/posts/Post"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

@@ -8,7 +8,7 @@
  * If a caller is interrupted before its item is sent, the item is dropped. So memory grows only with the number of
  * callers that still wait.
  */
-import * as Tracing from "@rookery/observe/internal/Tracing"
+import * as Tracing from "@rookery/observe/Tracing"
 import { Effect, Exit, FiberSet, Function, type Scope } from "effect"
 
 export interface KeyedOptions<K, A, B, E> {

@@ -1,5 +1,5 @@
 /** Errors that actors return. */
-import * as ErrorCodes from "@rookery/domain/internal/errors/ErrorCodes"
+import * as ErrorCodes from "@rookery/domain/errors/ErrorCodes"
 import { Cause, Effect, Schema } from "effect"
 import { ClusterError } from "effect/cluster"
 

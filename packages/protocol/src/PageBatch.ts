@@ -6,7 +6,7 @@
  * A later version adds fields to requests in another key of the actor's message, as `ReadMemory.shards` does. It adds
  * fields to an answer in a record after it, which has the same form and a status from `firstExtension` on.
  */
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as WordCodec from "./WordCodec.ts"
 
 export interface PageRequest extends PageQuery {

@@ -3,7 +3,7 @@
  * alone, with the same request key: posts for shards whose runner is not known yet, for runners of earlier versions,
  * and for shards that have moved. Either way, a post ends in the same mailbox.
  */
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { Post } from "@rookery/domain/posts/Post"
 import { type Cause, Effect, type Scope } from "effect"
 import type { Sharding } from "effect/cluster"
 import { Author } from "./Author.ts"

@@ -3,11 +3,11 @@
  * likes and votes. A like and the new count are committed in one transaction. Its entity id is the post's id in
  * decimal.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { MediaEdit } from "@rookery/domain/internal/media/Media"
-import { PollDraft } from "@rookery/domain/internal/polls/Poll"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
-import { Post } from "@rookery/domain/internal/posts/Post"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { MediaEdit } from "@rookery/domain/media/Media"
+import { PollDraft } from "@rookery/domain/polls/Poll"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import { Post } from "@rookery/domain/posts/Post"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

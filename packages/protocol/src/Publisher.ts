@@ -3,8 +3,8 @@
  * `Session` (docs/decisions/0192). Each shard has one, with the entity id of its TimelineShard, and any of them serves
  * all shards of its runner.
  */
-import { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
+import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import { Post, PostDraft } from "@rookery/domain/posts/Post"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

@@ -2,8 +2,8 @@
  * Questions about recent engagement, for the "For you" timeline. The entity id is that of a timeline shard
  * (ShardDirectory.ts). People are local numbers. Lists of people are 32-bit words, and lists of posts 64-bit ids.
  */
-import type { Engaged } from "@rookery/domain/internal/forYou/Score"
-import { LocalNo } from "@rookery/domain/internal/ids/Ids"
+import type { Engaged } from "@rookery/domain/forYou/Score"
+import { LocalNo } from "@rookery/domain/ids/Ids"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

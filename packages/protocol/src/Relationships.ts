@@ -5,7 +5,7 @@
  * People are local numbers. `hidden` has the people whom the viewer blocks or mutes, or who block the viewer, as 32-bit
  * words.
  */
-import { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

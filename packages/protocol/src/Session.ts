@@ -6,7 +6,7 @@
  * front has one stream to each shard (`TimelineShard.Events`). So a connected person costs only a table row, and no
  * actor in memory. Fronts send most connects and disconnects in an envelope (`Publisher.ConnectAll`).
  */
-import { LocalNo } from "@rookery/domain/internal/ids/Ids"
+import { LocalNo } from "@rookery/domain/ids/Ids"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

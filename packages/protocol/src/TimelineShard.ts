@@ -4,7 +4,7 @@
  *
  * Frequent messages are binary: `DeliveryBatch`, `RunnerBatch`, `PageBatch` and `EventBatch`.
  */
-import { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

@@ -5,7 +5,7 @@
  * Its state is the account's home timeline. Deliveries and reads for many people reach it through `TimelineShard`, so
  * that they start no entity.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

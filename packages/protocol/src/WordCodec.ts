@@ -1,7 +1,7 @@
 /**
  * Reads and writes messages of little-endian 32-bit words. Frequent messages use them, since they are fast to decode.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 
 /** A growable array of words. */
 export interface WordWriter {

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
-import * as PageBatch from "@rookery/protocol/internal/PageBatch"
+import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import * as PageBatch from "@rookery/protocol/PageBatch"
 import { Schema } from "effect"
 import * as WordCodec from "../src/WordCodec.ts"
 

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as WordCodec from "@rookery/protocol/internal/WordCodec"
+import * as WordCodec from "@rookery/protocol/WordCodec"
 
 describe("WordCodec", () => {
   it("reads words from a Node Buffer at an odd offset, as sockets return them", () => {

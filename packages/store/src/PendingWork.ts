@@ -2,8 +2,8 @@
  * The conditions that say whether a job has pending work (`WorkCheck.ts`), and the job that checks them all in one
  * statement. A condition may be true without work. If it is false with work, that waits for minutes.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as WorkCheck from "@rookery/observe/internal/WorkCheck"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as WorkCheck from "@rookery/observe/WorkCheck"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import { hasRow } from "./db/Lookups.ts"

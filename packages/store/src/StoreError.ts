@@ -1,4 +1,4 @@
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Schema } from "effect"
 
 /**

@@ -1,7 +1,7 @@
 /** A migrated database with all stores, and helpers to write test data. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { PostDraft } from "@rookery/domain/internal/posts/Post"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { PostDraft } from "@rookery/domain/posts/Post"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"

@@ -1,5 +1,5 @@
 /** Makes small video and audio files with the real ffmpeg, and inspects files with ffprobe. */
-import * as Ffmpeg from "@rookery/front/internal/features/video/Ffmpeg"
+import * as Ffmpeg from "@rookery/front/features/video/Ffmpeg"
 import { Effect } from "effect"
 import { execFile } from "node:child_process"
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises"

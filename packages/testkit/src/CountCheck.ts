@@ -1,5 +1,5 @@
 /** Checks in the database that each counter equals the size of the set that it counts. */
-import { groupOf, isInGroup, isOpen } from "@rookery/store/internal/posts/AudienceSql"
+import { groupOf, isInGroup, isOpen } from "@rookery/store/posts/AudienceSql"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

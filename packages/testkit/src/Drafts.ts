@@ -1,4 +1,4 @@
-import type { PostDraft } from "@rookery/domain/internal/posts/Post"
+import type { PostDraft } from "@rookery/domain/posts/Post"
 
 /** Makes the draft of a public post. `more` replaces single fields. */
 export const draft = (text: string, more: Partial<PostDraft> = {}): PostDraft => ({

@@ -2,9 +2,9 @@
  * A snapshot store with random faults. Some calls fail, some snapshots are lost, and some loads return an older
  * snapshot. Readers must see correct timelines all the same.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { StoreError } from "@rookery/store/internal/StoreError"
-import { SnapshotStore, type WindowSnapshot } from "@rookery/store/internal/timelines/SnapshotStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { StoreError } from "@rookery/store/StoreError"
+import { SnapshotStore, type WindowSnapshot } from "@rookery/store/timelines/SnapshotStore"
 import { Effect, Layer } from "effect"
 import type { Seeded } from "./Seeded.ts"
 

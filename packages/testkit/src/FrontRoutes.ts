@@ -1,9 +1,9 @@
 /** Makes the routes of all features without any server, for tests that list routes or call only their parsers. */
-import * as AllFeatures from "@rookery/front/internal/features/AllFeatures"
-import type { WebApp } from "@rookery/front/internal/features/pages/WebApp"
-import { ApiError } from "@rookery/front/internal/http/Errors"
-import type { Route } from "@rookery/front/internal/http/Route"
-import type { FrontSettings } from "@rookery/front/internal/Settings"
+import * as AllFeatures from "@rookery/front/features/AllFeatures"
+import type { WebApp } from "@rookery/front/features/pages/WebApp"
+import { ApiError } from "@rookery/front/http/Errors"
+import type { Route } from "@rookery/front/http/Route"
+import type { FrontSettings } from "@rookery/front/Settings"
 import { Cause, Context, Effect, Exit } from "effect"
 
 const noAnswer = Effect.fail(new ApiError({ status: 503, error: "No store is here" }))

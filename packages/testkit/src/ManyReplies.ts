@@ -1,5 +1,5 @@
 /** Writes long threads straight into the database, since the API would take minutes. Counters stay as they are. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -3,9 +3,9 @@
  * relations as sets, filters all posts for each timeline, and counts the sets for each counter. It is slow but
  * obviously right. Tests compare the real system with it.
  */
-import { isVisibleToAnyone, reachesFollowers } from "@rookery/domain/internal/posts/Post"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import { isVisibleToAnyone, reachesFollowers } from "@rookery/domain/posts/Post"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import type { Oracle, OracleList, OraclePost } from "./oracle/State.ts"
 
 export * from "./oracle/State.ts"

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Oracle from "@rookery/testkit/Oracle"
+import * as Seeded from "@rookery/testkit/Seeded"
 
 const [ann, bob] = [1n, 2n]
 

@@ -1,5 +1,5 @@
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as Client from "@rookery/store/internal/db/Client"
+import * as Client from "@rookery/store/db/Client"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import * as ReusedDatabases from "../src/databases/ReusedDatabases.ts"

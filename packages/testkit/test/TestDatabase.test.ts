@@ -1,6 +1,6 @@
 import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Redacted } from "effect"
 import { Reactivity } from "effect/reactivity"
 import { inject } from "vitest"

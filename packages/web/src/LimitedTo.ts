@@ -2,7 +2,7 @@
  * Limits a text field to some characters as people and the API count them. `maxLength` counts UTF-16 code units, of
  * which one emoji has up to 15. Use it as `<input {...limitedTo(50)} />`.
  */
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import type { SyntheticEvent } from "react"
 
 type FieldEvent = SyntheticEvent<HTMLInputElement | HTMLTextAreaElement>

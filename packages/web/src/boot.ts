@@ -2,7 +2,7 @@
  * Runs before the first paint: applies what `Appearance.ts` has stored, and hides the page for visitors if somebody is
  * logged in. Outdated browsers must be able to run it, so it has no syntax after ES2015.
  */
-import { markerPrefix } from "@rookery/domain/internal/accounts/LoginMarkers"
+import { markerPrefix } from "@rookery/domain/accounts/LoginMarkers"
 import { accountsKey, motionKey, textSizeKey, themeKey } from "./StorageKeys.ts"
 
 const page = document.documentElement

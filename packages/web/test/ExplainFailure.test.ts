@@ -1,4 +1,4 @@
-import { codes } from "@rookery/domain/internal/errors/ErrorCodes"
+import { codes } from "@rookery/domain/errors/ErrorCodes"
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { explainFailure } from "../src/parts/ExplainFailure.ts"

@@ -1,5 +1,5 @@
 import { assert, describe, expect, it } from "@effect/vitest"
-import { soon } from "@rookery/testkit/internal/runner/Waiting"
+import { soon } from "@rookery/testkit/runner/Waiting"
 import * as RenderThread from "../src/server/RenderThread.ts"
 
 const assets = { boot: "", script: "", styles: [], preloads: [], fonts: [] }

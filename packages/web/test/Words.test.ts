@@ -1,4 +1,4 @@
-import { wordsIn } from "@rookery/domain/internal/words/Words"
+import { wordsIn } from "@rookery/domain/words/Words"
 import { readdirSync, readFileSync } from "node:fs"
 import { basename } from "node:path"
 import { expect, test } from "vitest"

@@ -1,6 +1,6 @@
 /** Checks the owner's accent colour against the colours that the styles really have. */
 import { assert, it } from "@effect/vitest"
-import { contrastOf, shadesOf } from "@rookery/domain/internal/community/Accent"
+import { contrastOf, shadesOf } from "@rookery/domain/community/Accent"
 import { readFileSync } from "node:fs"
 
 const styles = readFileSync(new URL("../src/styles/tokens.css", import.meta.url), "utf8")

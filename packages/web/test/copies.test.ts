@@ -1,7 +1,7 @@
 /**
  * Tests that the app shows the same, whatever the order of answers, and that no copy of a post or an account stays old.
  */
-import { soon } from "@rookery/testkit/internal/runner/Waiting"
+import { soon } from "@rookery/testkit/runner/Waiting"
 import { InfiniteQueryObserver, QueryClient } from "@tanstack/react-query"
 import { expect, test, vi } from "vitest"
 import type { Post } from "../src/api/Api.ts"

@@ -1,6 +1,6 @@
 /** Tests custom emoji in HTML, and the completion of shortcodes. */
 import { assert, it } from "@effect/vitest"
-import { shownMax, usedIn } from "@rookery/domain/internal/community/CustomEmoji"
+import { shownMax, usedIn } from "@rookery/domain/community/CustomEmoji"
 import { withEmoji } from "../src/community/EmojiHtml.ts"
 import { nameOf } from "../src/posts/Addresses.ts"
 import { complete, typedAt } from "../src/write/suggestions/Completion.ts"

@@ -1,4 +1,4 @@
-import * as PostParts from "@rookery/domain/internal/text/TextTokens"
+import * as PostParts from "@rookery/domain/text/TextTokens"
 import { expect, test } from "vitest"
 import type { Conversation } from "../src/api/Api.ts"
 import { addressed, chatsOf, pathOfChat, withoutAddress } from "../src/conversations/Chats.ts"

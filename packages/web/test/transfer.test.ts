@@ -1,4 +1,4 @@
-import { lineOf } from "@rookery/domain/internal/tables/CsvWriter"
+import { lineOf } from "@rookery/domain/tables/CsvWriter"
 import { MastoHttpError } from "masto"
 import { afterEach, describe, expect, it, vi } from "vitest"
 import type { Api } from "../src/api/Api.ts"

@@ -1,6 +1,6 @@
 /** Tests what the composer decides without a server: lengths, drafts, names to complete, and what it sends. */
 import { assert, describe, it } from "@effect/vitest"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import { MastoHttpError } from "masto"
 import { onTestFinished, vi } from "vitest"
 import { en } from "../src/words/en.ts"

@@ -1,5 +1,5 @@
 /** Runs a program, and starts it again whenever a file in some folders changes. */
-import * as MemberProcess from "@rookery/cluster/internal/local/MemberProcess"
+import * as MemberProcess from "@rookery/cluster/local/MemberProcess"
 import { Effect, Latch } from "effect"
 import { watch } from "node:fs"
 

@@ -21,11 +21,11 @@ export const folderProblems = (paths: ReadonlyArray<string>): Array<string> => {
     .map(([folder, files]) => `${folder}: ${files.length} files; split it into folders of about 20`)
 }
 
-/** Returns the file that a specifier names. Undefined for a library, and for a released name that only `exports` knows. */
+/** Returns the file that a specifier names. Undefined for a library. */
 export const fileOf = (from: string, specifier: string): string | undefined => {
   if (specifier.startsWith(".")) return posix.join(posix.dirname(from), specifier)
-  const [scope, name = "", entry, ...path] = specifier.split("/")
-  if (scope !== "@rookery" || entry !== "internal") return undefined
+  const [scope, name = "", ...path] = specifier.split("/")
+  if (scope !== "@rookery") return undefined
   return `${["cluster", "config", "scripts"].includes(name) ? "" : "packages/"}${name}/src/${path.join("/")}.ts`
 }
 

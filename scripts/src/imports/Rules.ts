@@ -71,7 +71,7 @@ const OTHER_PORTS = new Set([
  * implementations have folders of their own.
  */
 const isImplementation = (specifier: string): boolean => {
-  const [, packageName, , ...path] = specifier.split("/")
+  const [, packageName, ...path] = specifier.split("/")
   const name = path.at(-1)
   if (name === undefined) return false
   if (packageName === "store") return !name.endsWith("Store") && !OTHER_PORTS.has(name)

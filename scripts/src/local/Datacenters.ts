@@ -2,12 +2,12 @@
  * `npm run cluster` with `--cells` or `--datacenters`: runs several complete datacenters on this machine, optionally
  * with a slow or lossy network between them.
  */
-import { cellsFolder, datacentersFolder } from "@rookery/cluster/internal/admin/Database"
-import * as DatacentersConsole from "@rookery/cluster/internal/local/DatacentersConsole"
-import * as DatacentersOperator from "@rookery/cluster/internal/local/DatacentersOperator"
-import * as LocalDatacenters from "@rookery/cluster/internal/local/LocalDatacenters"
-import { say } from "@rookery/cluster/internal/local/OperatorConsole"
-import type { Supervision } from "@rookery/cluster/internal/servers/Supervise"
+import { cellsFolder, datacentersFolder } from "@rookery/cluster/admin/Database"
+import * as DatacentersConsole from "@rookery/cluster/local/DatacentersConsole"
+import * as DatacentersOperator from "@rookery/cluster/local/DatacentersOperator"
+import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
+import { say } from "@rookery/cluster/local/OperatorConsole"
+import type { Supervision } from "@rookery/cluster/servers/Supervise"
 import { Effect } from "effect"
 import { join } from "node:path"
 

@@ -5,7 +5,7 @@
  * - `main.js` runs that file with a cache of its compiled code.
  * - Each thread has a file of its own.
  */
-import type { Packaged } from "@rookery/cluster/internal/programs/Packaged"
+import type { Packaged } from "@rookery/cluster/programs/Packaged"
 import { hash } from "node:crypto"
 import { readFileSync } from "node:fs"
 import { isBuiltin } from "node:module"

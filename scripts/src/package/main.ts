@@ -5,7 +5,7 @@
  * Node's own compile cache is made before a module runs, so it lacks all functions that V8 compiles at their first
  * call. This one is made afterwards.
  */
-import "@rookery/cluster/internal/programs/Threads"
+import "@rookery/cluster/programs/Threads"
 import { readFileSync } from "node:fs"
 import { createRequire } from "node:module"
 import { join } from "node:path"

@@ -26,10 +26,6 @@ interface Module {
 /** Placeholder for a value that is known only at run time. It has no special meaning in patterns. */
 const SOME_TEXT = "0"
 
-/** Code of 0.4 and earlier names a package's modules without `internal/`. */
-const pathOf = (specifier: string, from: string): string =>
-  fileOf(from, specifier) ?? specifier.replace(/^@rookery\/([^/]+)\/(.+)/, "packages/$1/src/$2.ts")
-
 const moduleOf = (path: string, text: string, read: ReadFile): Module => {
   const { errors, program } = parseSync(path, text)
   if (errors[0] !== undefined) throw new Error(`${path}: ${errors[0].message}`)
@@ -42,8 +38,9 @@ const moduleOf = (path: string, text: string, read: ReadFile): Module => {
       }
     },
     ImportDeclaration: ({ source, specifiers }) => {
+      const file = fileOf(path, source.value)
       for (const { local, type } of specifiers) {
-        if (type === "ImportNamespaceSpecifier") paths.set(local.name, pathOf(source.value, path))
+        if (type === "ImportNamespaceSpecifier" && file !== undefined) paths.set(local.name, file)
       }
     }
   }).visit(program)

@@ -2,7 +2,7 @@
  * Finds out which servers and programs a test file needs, from its code and from all code that it imports. So no test
  * has to declare them. The answer can be too large, if a test uses only a part of a fixture.
  */
-import { type ServerName, serverNames } from "@rookery/cluster/internal/servers/Debian"
+import { type ServerName, serverNames } from "@rookery/cluster/servers/Debian"
 import { existsSync, globSync, readFileSync } from "node:fs"
 import { join, posix, sep } from "node:path"
 import { fileOf } from "../imports/Layout.ts"

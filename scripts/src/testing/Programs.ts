@@ -2,8 +2,8 @@
  * Bundles the programs as for the npm package. Tests start hundreds of processes, and the bundle starts with a third of
  * the CPU time of the sources.
  */
-import { describeVersion, version } from "@rookery/cluster/internal/programs/Version"
-import { ensureBuilt } from "@rookery/web/internal/Build"
+import { describeVersion, version } from "@rookery/cluster/programs/Version"
+import { ensureBuilt } from "@rookery/web/Build"
 import { cp, symlink } from "node:fs/promises"
 import { join } from "node:path"
 import { bundle } from "../package/Bundle.ts"

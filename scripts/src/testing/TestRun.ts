@@ -1,6 +1,6 @@
 /** What surrounds a run of tests: its folder, its servers and the bundle, and the search for leftover processes. */
 import * as NodeRuntime from "@effect/platform-node/NodeRuntime"
-import type { ServerError } from "@rookery/cluster/internal/servers/ServerProcess"
+import type { ServerError } from "@rookery/cluster/servers/ServerProcess"
 import { Effect, type Scope } from "effect"
 import { chmod, mkdir, mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"

@@ -2,7 +2,7 @@
  * Makes posts of about 140 bytes that look like real ones. Words follow their real frequency, in sentences, with some
  * hashtags, names and links.
  */
-import type * as Seeded from "@rookery/testkit/internal/Seeded"
+import type * as Seeded from "@rookery/testkit/Seeded"
 
 const common =
   `the be to of and a in that have I it for not on with he as you do at this but his by from they we say her she or an will my one all

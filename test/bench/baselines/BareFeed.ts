@@ -4,9 +4,9 @@
  * are answered after the commit. It has no rules, viewer state, search or delivery. It runs in a separate process.
  */
 import { PgClient } from "@effect/sql-pg"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
-import * as Client from "@rookery/store/internal/db/Client"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Notification from "@rookery/domain/notifications/Notification"
+import * as Client from "@rookery/store/db/Client"
 import { Context, Effect, Layer, Queue, Redacted } from "effect"
 import { Reactivity } from "effect/reactivity"
 import { createServer, type ServerResponse } from "node:http"

@@ -1,5 +1,5 @@
 /** Fills timelines in Redis up to their limit, before a measurement. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type * as RespClient from "./RespClient.ts"
 import type { Way } from "./TimelinesInRedis.ts"
 

@@ -4,7 +4,7 @@
  * server busy.
  */
 import { PgClient } from "@effect/sql-pg"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Redacted } from "effect"
 import { Reactivity } from "effect/reactivity"
 import * as Histogram from "../harness/Histogram.ts"

@@ -1,5 +1,5 @@
 /** Starts an empty Redis for one baseline. */
-import * as RedisServer from "@rookery/cluster/internal/servers/RedisServer"
+import * as RedisServer from "@rookery/cluster/servers/RedisServer"
 import { Effect } from "effect"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import * as RespClient from "./RespClient.ts"

@@ -1,7 +1,7 @@
 /** Measures how many deliveries per second Redis reaches alone. Fan-out must be as fast. */
-import { windowEntriesMax } from "@rookery/domain/internal/Limits"
-import { higgsFollowerCounts } from "@rookery/testkit/internal/GraphShape"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { windowEntriesMax } from "@rookery/domain/Limits"
+import { higgsFollowerCounts } from "@rookery/testkit/GraphShape"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { type Bench, type BenchOptions, whole } from "../harness/Bench.ts"
 import { fillTimelines, idAt, timelineOf } from "./FillTimelines.ts"

@@ -1,5 +1,5 @@
 /** Compares the CPU time of warm home pages that have only local posts with those that have only remote ones. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { cpus } from "node:os"
 import * as Words from "../archive/Words.ts"

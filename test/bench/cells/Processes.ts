@@ -1,6 +1,6 @@
 /** Cells as real clusters: each has a runner and a front as processes, and its own Postgres, Redis and NATS. */
-import * as LocalDatacenters from "@rookery/cluster/internal/local/LocalDatacenters"
-import * as Client from "@rookery/store/internal/db/Client"
+import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
+import * as Client from "@rookery/store/db/Client"
 import { Context, Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"

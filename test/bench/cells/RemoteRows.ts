@@ -3,8 +3,8 @@
  * after a checkpoint. In a full cell nearly every row is the first to touch its pages in the indexes by author. What
  * decides is the number of rows between two checkpoints beside those in the table, so this part keeps that proportion.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Client from "@rookery/store/internal/db/Client"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Client from "@rookery/store/db/Client"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Embedded from "../Embedded.ts"

@@ -1,5 +1,5 @@
 /** One run of a workload on some cells. */
-import * as Expiry from "@rookery/datacenters/internal/rows/Expiry"
+import * as Expiry from "@rookery/datacenters/rows/Expiry"
 import { Effect } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
 import type { Cell } from "./Cell.ts"

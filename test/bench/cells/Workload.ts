@@ -1,5 +1,5 @@
 /** What people do in `cells`. It is planned once, so that every number of cells gets the same load. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import * as Words from "../archive/Words.ts"
 
 export interface Post {

@@ -1,5 +1,5 @@
 /** The database of `clients`. It is loaded once, and each run gets its own copy. */
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
 import { loadGraph } from "../cluster/LoadGraph.ts"

@@ -1,5 +1,5 @@
 /** Measures how long a post takes on an idle server: until it is acknowledged, and until a follower can read it. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as Histogram from "../harness/Histogram.ts"
 import * as HttpConnection from "../load/HttpConnection.ts"

@@ -2,7 +2,7 @@
  * Posts and likes as a small server gets them: one at a time, each from somebody who has been silent for a while. Their
  * cost includes all that the server and Postgres do meanwhile.
  */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import type { Goal } from "../harness/Bench.ts"
 import * as Histogram from "../harness/Histogram.ts"

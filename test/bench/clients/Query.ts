@@ -1,4 +1,4 @@
-import * as Client from "@rookery/store/internal/db/Client"
+import * as Client from "@rookery/store/db/Client"
 import { Context, Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -1,6 +1,6 @@
 /** One run of `clients`: a new one-process server answers first reads, warm reads and writes, and then rests. */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as BareFeed from "../baselines/BareFeed.ts"
 import type { BenchOptions } from "../harness/Bench.ts"

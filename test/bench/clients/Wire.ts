@@ -2,7 +2,7 @@
  * Two parts of `clients` that count bytes: a page of Home on the wire, and the WAL of a first page of "For you". They
  * have a server of their own, since their newest posts need texts that compress no better than real ones.
  */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { brotliDecompressSync, gunzipSync, zstdDecompressSync } from "node:zlib"
 import * as Words from "../archive/Words.ts"

@@ -1,5 +1,5 @@
 /** The writes of `clients`: posts, and likes and quotes of those posts. */
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import * as HttpConnection from "../load/HttpConnection.ts"
 import type { Person } from "../load/Plan.ts"
 import { firstIdIn, newPost, type Request } from "../load/Requests.ts"

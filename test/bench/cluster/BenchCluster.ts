@@ -2,7 +2,7 @@
  * Runs a cluster for one bench in its own folder. Data is durable as in a real cluster, and every process contains the
  * probe.
  */
-import * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
+import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
 import { Effect } from "effect"
 import { appendFileSync } from "node:fs"
 import { mkdir } from "node:fs/promises"

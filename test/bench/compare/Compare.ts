@@ -1,5 +1,5 @@
 /** Compares the CPU time of a request or delivery between this checkout and another one, in alternating runs. */
-import { run } from "@rookery/scripts/internal/testing/ChildProgram"
+import { run } from "@rookery/scripts/testing/ChildProgram"
 import { Effect } from "effect"
 import { readdir, readFile } from "node:fs/promises"
 import { join, resolve } from "node:path"

@@ -2,8 +2,8 @@
  * Measures the messages between datacenters for each post, and the time until a post is visible in the other
  * datacenter.
  */
-import { toOne } from "@rookery/datacenters/internal/links/DatacenterLinks"
-import * as GossipMessage from "@rookery/datacenters/internal/messages/GossipMessage"
+import { toOne } from "@rookery/datacenters/links/DatacenterLinks"
+import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
 import { Effect, Fiber } from "effect"
 import { SqlClient } from "effect/sql"
 import { newest } from "../../oracle/Perform.ts"

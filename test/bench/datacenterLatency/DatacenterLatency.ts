@@ -1,5 +1,5 @@
 /** Measures several datacenters: messages per post, delay of posts, and recovery after an outage. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, References } from "effect"
 import { type Bench, type BenchOptions, type Goal, partsOf, whole } from "../harness/Bench.ts"
 import type { Chart } from "../harness/Svg.ts"

@@ -1,7 +1,7 @@
 /** Two datacenters for this bench, with durable databases. Proxies with latency connect their NATS servers. */
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { join } from "node:path"

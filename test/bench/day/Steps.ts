@@ -1,5 +1,5 @@
 /** The steps of a daily user's visit. Eight visits make 60 reads, four likes and two posts. */
-import type * as Seeded from "@rookery/testkit/internal/Seeded"
+import type * as Seeded from "@rookery/testkit/Seeded"
 import * as Words from "../archive/Words.ts"
 import { homePath } from "../load/Scripts.ts"
 

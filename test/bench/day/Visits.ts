@@ -1,5 +1,5 @@
 /** People who come every three hours, for 60 reads, four likes and two posts a day. Requests go one at a time. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as Histogram from "../harness/Histogram.ts"
 import * as HttpConnection from "../load/HttpConnection.ts"

@@ -2,10 +2,10 @@
  * Measures what clients behind HAProxy notice while runners and fronts are added, drained, frozen and killed. Locks
  * have their default times.
  */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
-import { ensureServers } from "@rookery/cluster/internal/servers/Debian"
-import * as Logs from "@rookery/observe/internal/Logs"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
+import { ensureServers } from "@rookery/cluster/servers/Debian"
+import * as Logs from "@rookery/observe/Logs"
 import { Effect } from "effect"
 import { join } from "node:path"
 import * as Balancer from "../../faults/Balancer.ts"

@@ -1,5 +1,5 @@
 /** The table, the plots and the goals of the bench `failover`. */
-import type { Kind } from "@rookery/cluster/internal/local/LocalCluster"
+import type { Kind } from "@rookery/cluster/local/LocalCluster"
 import type { Plan, Sample, Traffic } from "../../faults/Traffic.ts"
 import type { Goal, Report } from "../harness/Bench.ts"
 import type { Chart } from "../harness/Svg.ts"

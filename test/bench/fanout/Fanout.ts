@@ -1,5 +1,5 @@
 /** Measures deliveries per second, from publishing through Author to the last timeline with the post. */
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import { measureRedis, redisTable } from "../baselines/Redis.ts"
 import * as BenchCluster from "../cluster/BenchCluster.ts"

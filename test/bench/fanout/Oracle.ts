@@ -1,6 +1,6 @@
 /** Compares a sample of timelines with a plain SQL join. */
 import { PgClient } from "@effect/sql-pg"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Redacted } from "effect"
 import { Reactivity } from "effect/reactivity"
 import type { Member, Reader } from "../cluster/Member.ts"

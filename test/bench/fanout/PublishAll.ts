@@ -1,5 +1,5 @@
 /** Publishes as fast as the cluster accepts posts, and waits until the last timeline has the last post. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import type { Member } from "../cluster/Member.ts"
 import * as Metrics from "../cluster/Metrics.ts"

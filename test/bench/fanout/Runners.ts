@@ -1,6 +1,6 @@
 /** Measures the CPU time of a delivery and of a message while a cluster grows from 2 to 16 runner processes. */
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
-import { higgsFollowerCounts } from "@rookery/testkit/internal/GraphShape"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
+import { higgsFollowerCounts } from "@rookery/testkit/GraphShape"
 import { Effect } from "effect"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
 import { loadGraph } from "../cluster/LoadGraph.ts"

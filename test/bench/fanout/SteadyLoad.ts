@@ -1,7 +1,7 @@
 /** Measures the CPU time of a cluster while it publishes at a fixed rate, and while it gets only small messages. */
-import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
-import * as RunnerBatch from "@rookery/protocol/internal/RunnerBatch"
-import * as WordCodec from "@rookery/protocol/internal/WordCodec"
+import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
+import * as RunnerBatch from "@rookery/protocol/RunnerBatch"
+import * as WordCodec from "@rookery/protocol/WordCodec"
 import { Effect, FiberSet } from "effect"
 import * as Metrics from "../cluster/Metrics.ts"
 import { processCpu } from "../harness/ProcessCpu.ts"

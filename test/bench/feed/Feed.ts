@@ -1,5 +1,5 @@
 /** Measures a whole server over HTTP with a typical workload, at increasing arrival rates until it cannot keep up. */
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import { type LateralFigure, measureLateral } from "../baselines/LateralSql.ts"
 import * as BenchCluster from "../cluster/BenchCluster.ts"

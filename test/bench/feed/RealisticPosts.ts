@@ -2,10 +2,10 @@
  * Old posts as a server in use has them: most have likes from followers, and some are reposts, replies, pictures and
  * polls. The pictures have no files, since no bench fetches them.
  */
-import { bools, int4s, int8s, texts } from "@rookery/store/internal/db/Statement"
-import type { ImportPost } from "@rookery/store/internal/graph/BulkImport"
-import { followerCounts, type FollowGraph } from "@rookery/testkit/internal/GraphGenerator"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { bools, int4s, int8s, texts } from "@rookery/store/db/Statement"
+import type { ImportPost } from "@rookery/store/graph/BulkImport"
+import { followerCounts, type FollowGraph } from "@rookery/testkit/GraphGenerator"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { OldPosts } from "../cluster/LoadGraph.ts"

@@ -1,5 +1,5 @@
 /** Measures all published figures on this version and this machine, and writes them into the manual. */
-import { ensureBuilt } from "@rookery/web/internal/Build"
+import { ensureBuilt } from "@rookery/web/Build"
 import { Effect, Record } from "effect"
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join, resolve } from "node:path"

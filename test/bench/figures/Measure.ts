@@ -1,5 +1,5 @@
 /** Runs benches one after the other, each in a process of its own, and keeps each result at once. */
-import * as ChildProgram from "@rookery/scripts/internal/testing/ChildProgram"
+import * as ChildProgram from "@rookery/scripts/testing/ChildProgram"
 import { Array as Arr, Effect } from "effect"
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,8 +1,8 @@
 /** Fills a database with accounts, posts and two days of likes. Only the readers follow anybody. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { int8s } from "@rookery/store/internal/db/Statement"
-import type { FollowGraph } from "@rookery/testkit/internal/GraphGenerator"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { int8s } from "@rookery/store/db/Statement"
+import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { say } from "../cluster/BenchCluster.ts"

@@ -1,7 +1,7 @@
 /**
  * Measures the "For you" timeline: its hit rate in a replay of real events, and its speed and cost on a large server.
  */
-import * as OutsideData from "@rookery/testkit/internal/OutsideData"
+import * as OutsideData from "@rookery/testkit/OutsideData"
 import { Effect } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
 import { type Bench, type BenchOptions, whole } from "../harness/Bench.ts"

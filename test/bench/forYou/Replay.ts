@@ -2,8 +2,8 @@
  * Replays a log of engagements with a simulated clock. Before a sample of them, it asks each ranker whether the item is
  * among the person's first 20. The log has no follows and no authors, so only sources without these are tested.
  */
-import { postAgeMillisMax } from "@rookery/domain/internal/forYou/Score"
-import type { Tuning } from "@rookery/domain/internal/forYou/Tuning"
+import { postAgeMillisMax } from "@rookery/domain/forYou/Score"
+import type { Tuning } from "@rookery/domain/forYou/Tuning"
 import { Effect } from "effect"
 import type { Event } from "./Events.ts"
 import * as Production from "./Production.ts"

@@ -1,5 +1,5 @@
 /** The tables and goals of the bench `for-you`. */
-import { learned } from "@rookery/domain/internal/forYou/Tuning"
+import { learned } from "@rookery/domain/forYou/Tuning"
 import type { Goal, Report } from "../harness/Bench.ts"
 import { format } from "../harness/Table.ts"
 import type { Estimate, Replayed } from "./Replay.ts"

@@ -1,6 +1,6 @@
 /** Measures "For you" over HTTP on a large server, and what it costs home timelines and likes. */
-import * as Client from "@rookery/store/internal/db/Client"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Client from "@rookery/store/db/Client"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import * as BenchCluster from "../cluster/BenchCluster.ts"

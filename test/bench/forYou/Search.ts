@@ -2,11 +2,11 @@
  * Times the search of the recent engagement: in memory, and the same search with the same bounds in SQL. Both return
  * the best posts by their score. Loading, filtering and sending posts would cost the same after either.
  */
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Candidates from "@rookery/graph/internal/forYou/Candidates"
-import * as EngagementLog from "@rookery/graph/internal/forYou/EngagementLog"
-import * as RecentEngagement from "@rookery/graph/internal/forYou/RecentEngagement"
-import { EngagementStore } from "@rookery/store/internal/forYou/EngagementStore"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Candidates from "@rookery/graph/forYou/Candidates"
+import * as EngagementLog from "@rookery/graph/forYou/EngagementLog"
+import * as RecentEngagement from "@rookery/graph/forYou/RecentEngagement"
+import { EngagementStore } from "@rookery/store/forYou/EngagementStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { say } from "../cluster/BenchCluster.ts"

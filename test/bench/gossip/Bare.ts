@@ -2,8 +2,8 @@
  * Inserts the same posts into a plain table, as a baseline. There are no announcements, counters, hashtags or fan-out,
  * and no check for existing posts.
  */
-import type { ReplicatedPost } from "@rookery/datacenters/internal/messages/ReplicatedChange"
-import { bools, int2s, int4s, int8s } from "@rookery/store/internal/db/Statement"
+import type { ReplicatedPost } from "@rookery/datacenters/messages/ReplicatedChange"
+import { bools, int2s, int4s, int8s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Table } from "../harness/Table.ts"

@@ -1,9 +1,9 @@
 /**
  * Measures digests of a day with millions of posts: of the whole day, of a limited number of rows, and part by part.
  */
-import { type GossipKind, type GossipRange, GossipStore } from "@rookery/datacenters/internal/gossip/GossipStore"
-import * as ReplicationRequests from "@rookery/datacenters/internal/messages/requests/ReplicationRequests"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import { type GossipKind, type GossipRange, GossipStore } from "@rookery/datacenters/gossip/GossipStore"
+import * as ReplicationRequests from "@rookery/datacenters/messages/requests/ReplicationRequests"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -1,8 +1,8 @@
 /** Measures how many announcements per second a datacenter applies, from received bytes to the commit. */
-import * as Datacenters from "@rookery/datacenters/internal/Datacenters"
-import * as GossipStore from "@rookery/datacenters/internal/gossip/GossipStore"
-import * as GossipMessage from "@rookery/datacenters/internal/messages/GossipMessage"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Datacenters from "@rookery/datacenters/Datacenters"
+import * as GossipStore from "@rookery/datacenters/gossip/GossipStore"
+import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Embedded from "../Embedded.ts"

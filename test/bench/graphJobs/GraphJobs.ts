@@ -2,14 +2,14 @@
  * Measures how long influence and communities of a whole follow graph take, how much memory they need, and how long an
  * export takes.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { work } from "@rookery/graph/internal/jobs/GraphJob"
-import * as AllStores from "@rookery/store/internal/db/AllStores"
-import * as Client from "@rookery/store/internal/db/Client"
-import { int4s } from "@rookery/store/internal/db/Statement"
-import { exportFollows } from "@rookery/store/internal/graph/FollowExport"
-import { GraphRunStore } from "@rookery/store/internal/graph/GraphRunStore"
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { work } from "@rookery/graph/jobs/GraphJob"
+import * as AllStores from "@rookery/store/db/AllStores"
+import * as Client from "@rookery/store/db/Client"
+import { int4s } from "@rookery/store/db/Statement"
+import { exportFollows } from "@rookery/store/graph/FollowExport"
+import { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect, Layer, Redacted, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { say } from "../cluster/BenchCluster.ts"

@@ -1,5 +1,5 @@
 /** Measures the home timelines of the other cells while the last cell is frozen. */
-import type * as Seeded from "@rookery/testkit/internal/Seeded"
+import type * as Seeded from "@rookery/testkit/Seeded"
 import { Array as Arrays, Effect } from "effect"
 import type { Person } from "../cells/Population.ts"
 import type { Layout } from "./Layouts.ts"

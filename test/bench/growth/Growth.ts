@@ -1,5 +1,5 @@
 /** Measures the work of the databases when the same people make the same visits on more fronts or more cells. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, type Scope } from "effect"
 import type { Person } from "../cells/Population.ts"
 import { say } from "../cluster/BenchCluster.ts"

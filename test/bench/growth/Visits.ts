@@ -1,5 +1,5 @@
 /** Plays visits at a fixed rate. Each person uses the fronts of their own cell, round robin. */
-import type * as Seeded from "@rookery/testkit/internal/Seeded"
+import type * as Seeded from "@rookery/testkit/Seeded"
 import { Array as Arrays, Effect } from "effect"
 import * as Words from "../archive/Words.ts"
 import type { Person } from "../cells/Population.ts"

@@ -1,5 +1,5 @@
 /** Many people do the same at once. */
-import type { Person } from "@rookery/testkit/internal/hot/Names"
+import type { Person } from "@rookery/testkit/hot/Names"
 import { Array as Arrays, Effect, Number as Numbers } from "effect"
 import { microsOf } from "../harness/ProcessCpu.ts"
 import type { Site } from "./Site.ts"

@@ -1,5 +1,5 @@
 /** Measures a star's hot day: whether anything costs more because a crowd has gathered around one account or post. */
-import { followersMax } from "@rookery/testkit/internal/hot/Names"
+import { followersMax } from "@rookery/testkit/hot/Names"
 import { Effect } from "effect"
 import { type Bench, whole } from "../harness/Bench.ts"
 import { UsageError } from "../harness/Options.ts"

@@ -1,5 +1,5 @@
 /** Buffers of requests that come one at a time. Medians leave out planning, and the jobs that run meanwhile. */
-import { emoji, type Person } from "@rookery/testkit/internal/hot/Names"
+import { emoji, type Person } from "@rookery/testkit/hot/Names"
 import { Array as Arrays, Effect } from "effect"
 import type { Site } from "./Site.ts"
 

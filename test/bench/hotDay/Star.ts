@@ -1,6 +1,6 @@
 /** The star posts, edits, deletes and leaves, while bystanders go on with their day. */
-import { notificationKind } from "@rookery/store/internal/notifications/NotificationWrites"
-import { bystanders, ordinaryPosts, password, pollOptions } from "@rookery/testkit/internal/hot/Names"
+import { notificationKind } from "@rookery/store/notifications/NotificationWrites"
+import { bystanders, ordinaryPosts, password, pollOptions } from "@rookery/testkit/hot/Names"
 import { Effect } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
 import type { Site } from "./Site.ts"

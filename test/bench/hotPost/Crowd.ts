@@ -2,8 +2,8 @@
  * Simulates many people who like one post, each once. Some of them take the like back. At the end it compares the
  * results.
  */
-import * as Client from "@rookery/store/internal/db/Client"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Client from "@rookery/store/db/Client"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -1,5 +1,5 @@
 /** Measures `rookery import` with a file of the usual size, and with one that is ten times as large. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { createWriteStream } from "node:fs"
 import { join } from "node:path"

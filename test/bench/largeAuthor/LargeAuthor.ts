@@ -1,7 +1,7 @@
 /** Measures one post by authors with a thousand to a million followers, with push and pull, compared with Redis. */
-import { windowEntriesMax } from "@rookery/domain/internal/Limits"
-import type { Mode } from "@rookery/domain/internal/timelines/FanoutMode"
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
+import { windowEntriesMax } from "@rookery/domain/Limits"
+import type { Mode } from "@rookery/domain/timelines/FanoutMode"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
 import { loadGraph } from "../cluster/LoadGraph.ts"

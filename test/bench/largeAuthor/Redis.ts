@@ -1,5 +1,5 @@
 /** Delivers the same post in Redis to as many timelines. Each is a full sorted set in the encoding for large sets. */
-import { windowEntriesMax } from "@rookery/domain/internal/Limits"
+import { windowEntriesMax } from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { fillTimelines, idAt, timelineOf } from "../baselines/FillTimelines.ts"
 import * as OwnRedis from "../baselines/OwnRedis.ts"

@@ -3,7 +3,7 @@
  * time counts. A generator that waits for answers would send fewer requests and report good latencies (coordinated
  * omission).
  */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import * as Histogram from "../harness/Histogram.ts"
 import * as HttpConnection from "./HttpConnection.ts"
 import { type Kind, type KindResult, kinds, type LoadPlan, type LoadResult } from "./Plan.ts"

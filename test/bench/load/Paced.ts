@@ -4,7 +4,7 @@
  * `OpenLoop.ts` does the same for HTTP requests in a separate process. Here the caller runs in the same process, since
  * it also receives the results.
  */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 
 export interface Pace {

@@ -1,5 +1,5 @@
 /** Makes the requests of a typical workload, and checks their answers. */
-import { make as makeSeeded, type Seeded } from "@rookery/testkit/internal/Seeded"
+import { make as makeSeeded, type Seeded } from "@rookery/testkit/Seeded"
 import * as Words from "../archive/Words.ts"
 import * as HttpConnection from "./HttpConnection.ts"
 import type { Kind, LoadPlan } from "./Plan.ts"

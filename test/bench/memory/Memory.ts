@@ -2,8 +2,8 @@
  * Measures the bytes of a resident timeline, a connection and a follower, from the memory of real processes before and
  * after. Compares them with other software.
  */
-import { windowEntriesMax } from "@rookery/domain/internal/Limits"
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
+import { windowEntriesMax } from "@rookery/domain/Limits"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
 import { loadGraph } from "../cluster/LoadGraph.ts"

@@ -1,5 +1,5 @@
 /** Sends the same reads to two checkouts with the same data, and compares the answers. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"

@@ -2,9 +2,9 @@
  * The databases of `million`. The loaded one is never served. Each checkout has a copy, which it migrates and keeps,
  * since copying gigabytes takes longer than a run, and a run adds only a thousandth to them.
  */
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
-import * as Client from "@rookery/store/internal/db/Client"
-import * as OnlineChanges from "@rookery/store/internal/db/online/OnlineChanges"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import * as Client from "@rookery/store/db/Client"
+import * as OnlineChanges from "@rookery/store/db/online/OnlineChanges"
 import { Effect, Redacted } from "effect"
 import { execFile } from "node:child_process"
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"

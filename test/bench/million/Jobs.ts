@@ -1,5 +1,5 @@
 /** What the background jobs of an idle server cost: statements and buffers of a round, and of a minute. */
-import { smtpSink } from "@rookery/testkit/internal/servers/SmtpSink"
+import { smtpSink } from "@rookery/testkit/servers/SmtpSink"
 import { Effect } from "effect"
 import { writeFileSync } from "node:fs"
 import { get } from "node:http"

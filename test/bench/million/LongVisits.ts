@@ -1,5 +1,5 @@
 /** The CPU time of a visit with ten reads: three pages of Home, two threads, the notifications, and four polls. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { microsOf } from "../harness/ProcessCpu.ts"
 import type { Table } from "../harness/Table.ts"

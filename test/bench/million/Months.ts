@@ -1,5 +1,5 @@
 /** Gives a new database the partitions of an old one. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 

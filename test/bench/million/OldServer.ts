@@ -1,6 +1,6 @@
 /** What the second data set has beyond the first: two years, profiles, blocks, groups, private posts, and a fresh day. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Autovacuum from "@rookery/testkit/internal/databases/Autovacuum"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Autovacuum from "@rookery/testkit/databases/Autovacuum"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as Months from "./Months.ts"

@@ -1,6 +1,6 @@
 /** Who follows whom, and who is active. A person's rank decides both: the most followed also post and visit most. */
-import type { FollowGraph } from "@rookery/testkit/internal/GraphGenerator"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
+import * as Seeded from "@rookery/testkit/Seeded"
 
 const followsPerPerson = 20
 

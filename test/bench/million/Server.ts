@@ -1,7 +1,7 @@
 /** Starts the one-process program on a data folder, so that it runs its own Postgres with the product's settings. */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
-import { readPassword, USER } from "@rookery/cluster/internal/servers/PostgresFolder"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import { readPassword, USER } from "@rookery/cluster/servers/PostgresFolder"
 import { Effect } from "effect"
 import { readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,6 +1,6 @@
 /** Migrates the database and makes the online changes, while the server of an earlier checkout answers visits. */
-import { migrate } from "@rookery/store/internal/db/Migrate"
-import * as OnlineChanges from "@rookery/store/internal/db/online/OnlineChanges"
+import { migrate } from "@rookery/store/db/Migrate"
+import * as OnlineChanges from "@rookery/store/db/online/OnlineChanges"
 import { Duration, Effect, Fiber } from "effect"
 import { SqlClient } from "effect/sql"
 import { connect } from "../clients/Query.ts"

@@ -2,7 +2,7 @@
  * Visits begin at random times, whether or not the server keeps up. In each, somebody reads Home and the notifications,
  * opens the thread of a post in Home, likes another one, and sometimes posts.
  */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Record } from "effect"
 import * as Words from "../archive/Words.ts"
 import * as Histogram from "../harness/Histogram.ts"

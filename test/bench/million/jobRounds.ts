@@ -2,7 +2,7 @@
  * Loaded into a server with `--import`, so that the bench need not wait minutes for a job. On a Unix socket, `/` lists
  * the jobs, and `/NAME` runs one round and says how it ended.
  */
-import type * as JobStates from "@rookery/observe/internal/JobStates"
+import type * as JobStates from "@rookery/observe/JobStates"
 import { createServer } from "node:http"
 import { dirname, join } from "node:path"
 import { pathToFileURL } from "node:url"

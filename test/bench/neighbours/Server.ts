@@ -1,6 +1,6 @@
 /** Runs the one-process program as `npm start` does, but with a separate Postgres that outlives it. */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as MemberProcess from "@rookery/cluster/internal/local/MemberProcess"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as MemberProcess from "@rookery/cluster/local/MemberProcess"
 import { Effect } from "effect"
 import { execFileSync } from "node:child_process"
 import { appendFileSync } from "node:fs"

@@ -1,6 +1,6 @@
 /** The database at the start of the bench: a reader, an abuser, and other people. */
-import * as Client from "@rookery/store/internal/db/Client"
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
+import * as Client from "@rookery/store/db/Client"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { loadGraph, usernameOf } from "../cluster/LoadGraph.ts"

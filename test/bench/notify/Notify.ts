@@ -1,6 +1,6 @@
 /** Measures likes over HTTP until the notification arrives at the recipient's socket: events per second and latency. */
-import * as Client from "@rookery/store/internal/db/Client"
-import type { FollowGraph } from "@rookery/testkit/internal/GraphGenerator"
+import * as Client from "@rookery/store/db/Client"
+import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import * as BenchCluster from "../cluster/BenchCluster.ts"

@@ -1,5 +1,5 @@
 /** The visits of `day` on the real clock. They begin at random times, whether or not the server keeps up. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Fiber } from "effect"
 import type { Socket } from "node:net"
 import { setTimeout as sleep } from "node:timers/promises"

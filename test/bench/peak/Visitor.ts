@@ -1,5 +1,5 @@
 /** Sends the requests of one visit. */
-import type * as Seeded from "@rookery/testkit/internal/Seeded"
+import type * as Seeded from "@rookery/testkit/Seeded"
 import { zstdDecompressSync } from "node:zlib"
 import type { Visit } from "../day/Steps.ts"
 import * as HttpConnection from "../load/HttpConnection.ts"

@@ -1,6 +1,6 @@
 /** Brings a server into the state of one that has run for days, with visits that have no pauses. */
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Notification from "@rookery/domain/notifications/Notification"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { setTimeout as sleep } from "node:timers/promises"
 import { query } from "../clients/Query.ts"

@@ -1,6 +1,6 @@
 /** Measures the CPU time and memory of converting one uploaded picture, each in a new process. */
-import * as Picture from "@rookery/front/internal/features/media/pictures/Picture"
-import { defaultLimits } from "@rookery/front/internal/Settings"
+import * as Picture from "@rookery/front/features/media/pictures/Picture"
+import { defaultLimits } from "@rookery/front/Settings"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import { say } from "../cluster/BenchCluster.ts"

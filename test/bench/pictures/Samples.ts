@@ -1,5 +1,5 @@
 /** Generates large pictures that are about as hard to compress as real ones. */
-import { findBinary } from "@rookery/cluster/internal/servers/Binaries"
+import { findBinary } from "@rookery/cluster/servers/Binaries"
 import { execFile } from "node:child_process"
 import { join } from "node:path"
 import { promisify } from "node:util"

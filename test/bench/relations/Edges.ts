@@ -1,7 +1,7 @@
 /** Reads a follow graph from a file, and hides some of its follows, so that suggestions can be tested with them. */
-import * as GraphSource from "@rookery/cluster/internal/admin/graph/GraphSource"
-import type { FollowGraph } from "@rookery/testkit/internal/GraphGenerator"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import * as GraphSource from "@rookery/cluster/admin/graph/GraphSource"
+import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
+import type { Seeded } from "@rookery/testkit/Seeded"
 
 export interface Hidden {
   /** The graph without the hidden follows. */

@@ -2,8 +2,8 @@
  * Counts how many hidden follows are among the first suggestions, and does the same for two simple ways to suggest
  * people.
  */
-import type * as RunnerGraph from "@rookery/graph/internal/FollowGraph"
-import { followerCounts, type FollowGraph } from "@rookery/testkit/internal/GraphGenerator"
+import type * as RunnerGraph from "@rookery/graph/FollowGraph"
+import { followerCounts, type FollowGraph } from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import type { LoadedGraph } from "../cluster/LoadGraph.ts"
 import { followeesOf, type Hidden } from "./Edges.ts"

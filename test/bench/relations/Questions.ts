@@ -1,8 +1,8 @@
 /** The same questions, answered by the memory of a runner and by SQL. */
-import type * as RunnerGraph from "@rookery/graph/internal/FollowGraph"
-import { bounds } from "@rookery/graph/internal/Suggestions"
-import type { FollowGraph } from "@rookery/testkit/internal/GraphGenerator"
-import type * as Seeded from "@rookery/testkit/internal/Seeded"
+import type * as RunnerGraph from "@rookery/graph/FollowGraph"
+import { bounds } from "@rookery/graph/Suggestions"
+import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
+import type * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { LoadedGraph } from "../cluster/LoadGraph.ts"

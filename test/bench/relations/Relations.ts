@@ -2,12 +2,12 @@
  * Measures questions about the follow graph in a runner's memory, beside SQL on the same Postgres, and how good the
  * suggestions are.
  */
-import type { ActorLists, VersionedList } from "@rookery/graph/internal/ActorLists"
-import * as FollowGraph from "@rookery/graph/internal/FollowGraph"
-import * as Client from "@rookery/store/internal/db/Client"
-import { factWords, GraphStore } from "@rookery/store/internal/graph/GraphStore"
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import type { ActorLists, VersionedList } from "@rookery/graph/ActorLists"
+import * as FollowGraph from "@rookery/graph/FollowGraph"
+import * as Client from "@rookery/store/db/Client"
+import { factWords, GraphStore } from "@rookery/store/graph/GraphStore"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Layer, Redacted } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
 import { type LoadedGraph, loadGraph } from "../cluster/LoadGraph.ts"

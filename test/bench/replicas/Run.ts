@@ -1,7 +1,7 @@
 /** One run: a new server, whose caches are empty, answers a fixed list of requests of each kind. */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as Words from "../archive/Words.ts"
 import * as Metrics from "../cluster/Metrics.ts"

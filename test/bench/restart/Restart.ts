@@ -1,9 +1,9 @@
 /**
  * Measures how fast a server with empty memory answers home timelines, and how long people notice a restart under load.
  */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as Client from "@rookery/store/internal/db/Client"
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as Client from "@rookery/store/db/Client"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect, Fiber, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { mkdir } from "node:fs/promises"

@@ -1,6 +1,6 @@
 /** Places shards on runners as the cluster does, and people on shards. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { ShardDirectory } from "@rookery/protocol/internal/ShardDirectory"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
 import { HashRing } from "effect"
 import { RunnerAddress } from "effect/cluster"
 

@@ -2,11 +2,11 @@
  * Simulates clusters of up to 1,000 runners: how evenly people are spread, and how many messages fan-out sends. The
  * placement and the fan-out are the real code. Each runner is the same, so only one runs.
  */
-import * as LocalSharding from "@rookery/cluster/internal/sharding/LocalSharding"
-import { defaultKnobs } from "@rookery/cluster/internal/sharding/ShardingSettings"
-import { defaults } from "@rookery/entities/internal/Settings"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as LocalSharding from "@rookery/cluster/sharding/LocalSharding"
+import { defaultKnobs } from "@rookery/cluster/sharding/ShardingSettings"
+import { defaults } from "@rookery/entities/Settings"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { type Bench, type BenchOptions, rates, type Report, whole } from "../harness/Bench.ts"
 import { place, shardsOfPeople } from "./Placement.ts"

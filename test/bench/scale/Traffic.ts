@@ -1,13 +1,13 @@
 /** Runs the fan-out of one of many runners, with the real queues. Only the network and the timelines are missing. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as DeliveryQueues from "@rookery/fanout/internal/DeliveryQueues"
-import * as Fanout from "@rookery/fanout/internal/Fanout"
-import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
-import { burstMillis } from "@rookery/fanout/internal/MessageBudget"
-import * as ShardBitmap from "@rookery/fanout/internal/ShardBitmap"
-import * as RunnerBatch from "@rookery/protocol/internal/RunnerBatch"
-import { higgsFollowerCounts } from "@rookery/testkit/internal/GraphShape"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as DeliveryQueues from "@rookery/fanout/DeliveryQueues"
+import * as Fanout from "@rookery/fanout/Fanout"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import { burstMillis } from "@rookery/fanout/MessageBudget"
+import * as ShardBitmap from "@rookery/fanout/ShardBitmap"
+import * as RunnerBatch from "@rookery/protocol/RunnerBatch"
+import { higgsFollowerCounts } from "@rookery/testkit/GraphShape"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect, Fiber } from "effect"
 
 export interface Traffic {

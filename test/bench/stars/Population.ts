@@ -1,5 +1,5 @@
 /** The accounts of `stars`, as indexes. Which stars are pulled is decided later, for each server. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { type DataSet, dataSets } from "../million/DataSets.ts"
 import type { People } from "../million/People.ts"
 

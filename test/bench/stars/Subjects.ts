@@ -1,8 +1,8 @@
 /** The servers that `stars` compares. They run side by side, each with its own Postgres on a fresh copy of the data. */
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
-import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
-import { int4s } from "@rookery/store/internal/db/Statement"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
+import { int4s } from "@rookery/store/db/Statement"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { join } from "node:path"
 import { connect } from "../clients/Query.ts"

@@ -1,5 +1,5 @@
 /** Measures the time from a command to its result: the package and a checkout in turns, each with and without npm. */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
 import { Effect } from "effect"
 import { execFile, spawn } from "node:child_process"
 import { once } from "node:events"

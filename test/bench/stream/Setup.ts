@@ -1,5 +1,5 @@
 /** Prepares the cluster for `stream`: authors that the active people follow, a runner and a front. */
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
 import { loadGraph } from "../cluster/LoadGraph.ts"

@@ -1,7 +1,7 @@
 /** Home beside thousands of changes from push to pull in the outbox, as an import leaves them. */
-import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
-import { taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
-import * as GraphGenerator from "@rookery/testkit/internal/GraphGenerator"
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
+import { taskKinds } from "@rookery/store/outbox/OutboxTask"
+import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
 import { Effect } from "effect"
 import { connect } from "../clients/Query.ts"
 import { say } from "../cluster/BenchCluster.ts"

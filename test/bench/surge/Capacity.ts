@@ -2,8 +2,8 @@
  * Measures what people notice when three times as many requests come as the server can answer. Also measures the CPU
  * time of a refusal, which decides how large a surge one front withstands.
  */
-import * as OverloadLevel from "@rookery/cluster/internal/jobs/OverloadLevel"
-import * as Client from "@rookery/store/internal/db/Client"
+import * as OverloadLevel from "@rookery/cluster/jobs/OverloadLevel"
+import * as Client from "@rookery/store/db/Client"
 import { Effect, Redacted } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
 import { type BenchOptions, whole } from "../harness/Bench.ts"

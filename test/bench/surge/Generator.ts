@@ -2,7 +2,7 @@
  * Sends requests of all priorities at planned times. If no connection is free, a request waits here, and its waiting
  * time counts.
  */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as ChildTask from "../harness/ChildTask.ts"
 import * as Histogram from "../harness/Histogram.ts"

@@ -1,5 +1,5 @@
 /** Ten times the usual load, on an ordinary day and when the whole crowd is in one thread. */
-import { ordinaryPosts } from "@rookery/testkit/internal/hot/Names"
+import { ordinaryPosts } from "@rookery/testkit/hot/Names"
 import { Array as Arrays, Effect } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
 import * as Metrics from "../cluster/Metrics.ts"

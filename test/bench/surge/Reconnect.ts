@@ -17,7 +17,7 @@ const requestMillisMax = 20_000
 type Listen = (token: string, loadMissed: (isRepeated: boolean) => Promise<void>, onEvent: () => void) => () => void
 
 /** The name is no literal, since the module needs the types of a browser, which benches lack. */
-const streamModule: string = "@rookery/web/internal/streaming/Stream"
+const streamModule: string = "@rookery/web/streaming/Stream"
 
 const makeCounts = () => ({ connections: 0, refusals: 0, failures: 0, back: new Set<string>() })
 

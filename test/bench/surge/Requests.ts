@@ -1,5 +1,5 @@
 /** The mixes of requests. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import * as HttpConnection from "../load/HttpConnection.ts"
 import type { Kind, SurgePlan } from "./Plan.ts"
 

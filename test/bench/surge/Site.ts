@@ -1,6 +1,6 @@
 /** The one-process program with load shedding, on a database that outlives its restarts. */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
 import { Array as Arrays, Effect } from "effect"
 import { join } from "node:path"
 import { say } from "../cluster/BenchCluster.ts"

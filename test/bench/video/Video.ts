@@ -1,6 +1,6 @@
 /** Measures home reads and the server's memory while large videos are uploaded and converted. */
-import { ensureServers } from "@rookery/cluster/internal/servers/Debian"
-import type { Clips } from "@rookery/testkit/internal/Clips"
+import { ensureServers } from "@rookery/cluster/servers/Debian"
+import type { Clips } from "@rookery/testkit/Clips"
 import { Effect } from "effect"
 import { mkdir, stat } from "node:fs/promises"
 import { Agent } from "node:http"

@@ -2,7 +2,7 @@
  * Measures the CPU time that the access log, traces and the check of home timelines add. Fronts with different settings
  * alternate on one runner.
  */
-import { defaultLimits } from "@rookery/front/internal/Settings"
+import { defaultLimits } from "@rookery/front/Settings"
 import { Effect, Number as Num, Record } from "effect"
 import { startCollector } from "../../monitoring/Collector.ts"
 import * as BenchCluster from "../cluster/BenchCluster.ts"

@@ -1,5 +1,5 @@
 /** Measures how soon a phone with an empty cache shows the first post, on the pages where visits begin. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { basename, join } from "node:path"
 import { fileURLToPath } from "node:url"

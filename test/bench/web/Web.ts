@@ -2,7 +2,7 @@
  * Measures the web app in a real browser: the first post on a slow network, Lighthouse's scores of a public post, and
  * the memory of a tab after a long scroll.
  */
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
+import { requireServer } from "@rookery/cluster/servers/Debian"
 import { Effect } from "effect"
 import type { Browser, CDPSession } from "playwright-core"
 import * as Program from "../../cluster/Program.ts"

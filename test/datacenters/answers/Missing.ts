@@ -1,6 +1,6 @@
 /** What a cell answers when another one lacks a question, or is down. */
 import { assert } from "@effect/vitest"
-import { LinkDown } from "@rookery/datacenters/internal/links/DatacenterLinks"
+import { LinkDown } from "@rookery/datacenters/links/DatacenterLinks"
 import { Effect } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import * as People from "../People.ts"

@@ -1,9 +1,9 @@
 /** The owner's cell learns what is wrong in the others. */
 import { assert } from "@effect/vitest"
-import * as CellChecks from "@rookery/cluster/internal/health/CellChecks"
-import * as CheckJob from "@rookery/cluster/internal/health/CheckJob"
-import * as ForFronts from "@rookery/datacenters/internal/ForFronts"
-import * as Problems from "@rookery/domain/internal/health/Problems"
+import * as CellChecks from "@rookery/cluster/health/CellChecks"
+import * as CheckJob from "@rookery/cluster/health/CheckJob"
+import * as ForFronts from "@rookery/datacenters/ForFronts"
+import * as Problems from "@rookery/domain/health/Problems"
 import { Effect } from "effect"
 import * as Fronts from "../inProcess/Fronts.ts"
 import * as People from "../People.ts"

@@ -1,5 +1,5 @@
 /** Three cells with a front each, and their people. */
-import * as Accounts from "@rookery/cluster/internal/admin/Accounts"
+import * as Accounts from "@rookery/cluster/admin/Accounts"
 import { Effect, Exit, Scope } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"

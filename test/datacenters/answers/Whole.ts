@@ -1,6 +1,6 @@
 /** Reads that need another cell. None is repeated unless it waits for somebody else's write. */
 import { assert } from "@effect/vitest"
-import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
+import * as WebhookReceiver from "@rookery/testkit/servers/WebhookReceiver"
 import { Effect } from "effect"
 import * as EventStream from "../EventStream.ts"
 import * as People from "../People.ts"

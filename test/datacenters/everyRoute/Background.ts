@@ -3,10 +3,10 @@
  * write meets the worst case in every run, and not only on a busy machine.
  */
 import { vi } from "@effect/vitest"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as JobStates from "@rookery/observe/internal/JobStates"
-import type { Condition } from "@rookery/observe/internal/WorkCheck"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as JobStates from "@rookery/observe/JobStates"
+import type { Condition } from "@rookery/observe/WorkCheck"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect } from "effect"
 import { setTimeout } from "node:timers/promises"
 

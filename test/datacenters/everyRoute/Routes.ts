@@ -1,5 +1,5 @@
 /** The routes of the OpenAPI document, and whether the story has shown each at work. */
-import { kinds } from "@rookery/domain/internal/notifications/Notification"
+import { kinds } from "@rookery/domain/notifications/Notification"
 import { isTrivial, type Json } from "./Answers.ts"
 import type { Step } from "./Stage.ts"
 

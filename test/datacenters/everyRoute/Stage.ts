@@ -5,7 +5,7 @@
  * waits until those writes have settled.
  */
 import { vi } from "@effect/vitest"
-import { filledIn, type Page } from "@rookery/testkit/internal/Browser"
+import { filledIn, type Page } from "@rookery/testkit/Browser"
 import { inspect } from "node:util"
 import * as EventStream from "../EventStream.ts"
 import { type Answer, type Json, makeMapping } from "./Answers.ts"

@@ -1,7 +1,7 @@
 /** What the servers talk to, all on loopback. Both plays share it, so that its addresses are equal in their answers. */
-import { models, startModel } from "@rookery/testkit/internal/servers/ProviderModels"
-import { smtpSink } from "@rookery/testkit/internal/servers/SmtpSink"
-import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
+import { models, startModel } from "@rookery/testkit/servers/ProviderModels"
+import { smtpSink } from "@rookery/testkit/servers/SmtpSink"
+import * as WebhookReceiver from "@rookery/testkit/servers/WebhookReceiver"
 import { Effect } from "effect"
 import * as QuotesAndLinks from "../../releases/QuotesAndLinks.ts"
 

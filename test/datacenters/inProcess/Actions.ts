@@ -1,5 +1,5 @@
 /** Helpers for tests with two datacenters: actions of people, and waiting for a condition. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect, Schedule } from "effect"
 import { newest } from "../../oracle/Perform.ts"
 import { violated } from "../../oracle/Scenario.ts"

@@ -1,5 +1,5 @@
 /** Links in memory, on which a test can stop or delay each channel between two datacenters while the others go on. */
-import { LinkDown, Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
+import { LinkDown, Links } from "@rookery/datacenters/links/DatacenterLinks"
 import { Effect, Latch, Layer, Stream } from "effect"
 import * as Network from "./Network.ts"
 

@@ -2,8 +2,8 @@
  * Runs a plan on datacenters with faults. Sometimes it repairs everything and checks that all datacenters agree with
  * the oracle.
  */
-import * as Replay from "@rookery/testkit/internal/Replay"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Replay from "@rookery/testkit/Replay"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as Plan from "../../oracle/Plan.ts"
 import type { Deployment } from "./Deployment.ts"

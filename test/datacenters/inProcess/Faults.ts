@@ -1,5 +1,5 @@
 /** Random faults of datacenters and links, drawn from the seed, and their repair. */
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import type { Datacenter, Deployment } from "./Deployment.ts"
 

@@ -2,8 +2,8 @@
  * Makes links unreliable: messages arrive twice and out of order, and the datacenter's own NATS server is sometimes
  * away.
  */
-import { type IncomingMessage, LinkError, type Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import { type IncomingMessage, LinkError, type Links } from "@rookery/datacenters/links/DatacenterLinks"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect, Stream } from "effect"
 
 export interface LinkFaults {

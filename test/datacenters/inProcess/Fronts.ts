@@ -1,11 +1,11 @@
 /** Adds real fronts to datacenters that run in this process. */
-import * as Derive from "@rookery/cluster/internal/programs/Derive"
-import * as Load from "@rookery/config/internal/Load"
-import * as ForFronts from "@rookery/datacenters/internal/ForFronts"
-import type { Topology } from "@rookery/datacenters/internal/Topology"
-import type { WebApp } from "@rookery/front/internal/features/pages/WebApp"
-import * as Front from "@rookery/front/internal/Front"
-import type { FrontLimits } from "@rookery/front/internal/Settings"
+import * as Derive from "@rookery/cluster/programs/Derive"
+import * as Load from "@rookery/config/Load"
+import * as ForFronts from "@rookery/datacenters/ForFronts"
+import type { Topology } from "@rookery/datacenters/Topology"
+import type { WebApp } from "@rookery/front/features/pages/WebApp"
+import * as Front from "@rookery/front/Front"
+import type { FrontLimits } from "@rookery/front/Settings"
 import { ConfigProvider, Effect } from "effect"
 import type { Datacenter } from "./Deployment.ts"
 

@@ -1,9 +1,9 @@
 /** The network between datacenters: links in memory, or real NATS servers connected through proxies. */
-import * as LinkedNats from "@rookery/cluster/internal/local/LinkedNats"
-import * as LinkNetwork from "@rookery/cluster/internal/local/LinkNetwork"
-import type { Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
-import * as LinksMemory from "@rookery/datacenters/internal/memory/LinksMemory"
-import * as LinksNats from "@rookery/datacenters/internal/nats/LinksNats"
+import * as LinkedNats from "@rookery/cluster/local/LinkedNats"
+import * as LinkNetwork from "@rookery/cluster/local/LinkNetwork"
+import type { Links } from "@rookery/datacenters/links/DatacenterLinks"
+import * as LinksMemory from "@rookery/datacenters/memory/LinksMemory"
+import * as LinksNats from "@rookery/datacenters/nats/LinksNats"
 import { Effect, Exit, type Layer, Scope } from "effect"
 import { join } from "node:path"
 

@@ -4,13 +4,13 @@
  * the order of arrival. The test then reads the final record from the datacenter that writes it, and checks that
  * against the rules.
  */
-import { AccountId, type PostId } from "@rookery/domain/internal/ids/Ids"
-import { UserTimeline } from "@rookery/protocol/internal/UserTimeline"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
-import { PostStore } from "@rookery/store/internal/posts/PostStore"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
+import { UserTimeline } from "@rookery/protocol/UserTimeline"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import * as Oracle from "@rookery/testkit/Oracle"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { newest, withQuote } from "../../oracle/Perform.ts"

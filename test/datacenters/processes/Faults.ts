@@ -1,5 +1,5 @@
 /** Random faults of whole datacenters, drawn from the seed, and their repair. */
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { addCell } from "./AddCell.ts"
 import { disrupting, type Fixture, membersOf, replace } from "./Fixture.ts"

@@ -2,11 +2,11 @@
  * Runs complete datacenters as processes for fault tests. It records the time of each fault, since a front may leave
  * requests unanswered then.
  */
-import type { Kind, Member } from "@rookery/cluster/internal/local/LocalCluster"
-import type { LocalDatacenter, Members } from "@rookery/cluster/internal/local/LocalDatacenter"
-import * as LocalDatacenters from "@rookery/cluster/internal/local/LocalDatacenters"
-import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { Kind, Member } from "@rookery/cluster/local/LocalCluster"
+import type { LocalDatacenter, Members } from "@rookery/cluster/local/LocalDatacenter"
+import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { join } from "node:path"
 import { preparePostgres } from "../../cluster/Templates.ts"

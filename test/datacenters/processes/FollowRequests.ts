@@ -1,7 +1,7 @@
 /**
  * Locks accounts, answers follow requests and removes followers. The test reads the results from the datacenters later.
  */
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { type Answer, type Outcome, outcomeOf, type Request } from "./Http.ts"
 import { whenIdle } from "./Perform.ts"

@@ -1,9 +1,9 @@
 /** Reads `/api/x/stream` continuously, at changing fronts. Each connection resumes after the last event. */
 import { PgClient } from "@effect/sql-pg"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Oracle from "@rookery/testkit/Oracle"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect, Redacted, Schedule } from "effect"
 import { violated } from "../../oracle/Scenario.ts"
 import * as EventStream from "../EventStream.ts"

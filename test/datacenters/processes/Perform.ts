@@ -1,7 +1,7 @@
 /** Performs planned operations over HTTP at any front, and records what the answers prove. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Oracle from "@rookery/testkit/Oracle"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { textOf as plannedText } from "../../oracle/Perform.ts"
 import type { Operation } from "../../oracle/Plan.ts"

@@ -2,8 +2,8 @@
  * One round of the test: people act in all datacenters during faults, then everything is repaired, and all datacenters
  * must agree with the oracle.
  */
-import * as Replay from "@rookery/testkit/internal/Replay"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Replay from "@rookery/testkit/Replay"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, FiberSet, type Scope } from "effect"
 import * as HistoryCheck from "../../faults/history/HistoryCheck.ts"
 import * as Plan from "../../oracle/Plan.ts"

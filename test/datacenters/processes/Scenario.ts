@@ -2,9 +2,9 @@
  * People who signed up over HTTP, the oracle, and all unknown outcomes. A request without an answer or with status 503
  * may have taken effect or not. The test finds out at the owning datacenter after the repair.
  */
-import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Oracle from "@rookery/testkit/Oracle"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { violated } from "../../oracle/Scenario.ts"
 import * as People from "../People.ts"

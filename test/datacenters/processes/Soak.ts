@@ -1,5 +1,5 @@
 /** Runs rounds on the same datacenters until the time is over. Each round has new people. The first adds a cell. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, type Scope } from "effect"
 import * as Faults from "./Faults.ts"
 import * as Fixture from "./Fixture.ts"

@@ -2,9 +2,9 @@
  * Resolves unknown outcomes after the repair. Some clients repeat the request, as after any missing answer. For the
  * others, the test reads the result from the owning datacenter.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Oracle from "@rookery/testkit/Oracle"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { violated } from "../../oracle/Scenario.ts"
 import { outcomeOf } from "./Http.ts"

@@ -2,7 +2,7 @@
  * Several people ask for the same username in different datacenters at the same time. Only one may get it, even if
  * links are cut.
  */
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { violated } from "../../oracle/Scenario.ts"
 import * as People from "../People.ts"

@@ -1,6 +1,6 @@
 /** Checks over HTTP that every timeline, counter, relation and notification equals the oracle's after the repair. */
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import * as Oracle from "@rookery/testkit/Oracle"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { violated } from "../../oracle/Scenario.ts"
 import { ask } from "./Http.ts"

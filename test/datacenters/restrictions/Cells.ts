@@ -1,7 +1,7 @@
 /** Three cells in this process, with a front each, whose channels a test can stop. */
 import { assert, inject } from "@effect/vitest"
-import * as Accounts from "@rookery/cluster/internal/admin/Accounts"
-import * as Positions from "@rookery/datacenters/internal/messages/Positions"
+import * as Accounts from "@rookery/cluster/admin/Accounts"
+import * as Positions from "@rookery/datacenters/messages/Positions"
 import { Effect, References, Scope } from "effect"
 import { clientOf, rows } from "../answers/Site.ts"
 import * as EventStream from "../EventStream.ts"

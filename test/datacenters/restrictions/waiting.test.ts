@@ -1,6 +1,6 @@
 /** What waits for another cell's restrictions, what passes it, and what the rule costs (I23). */
 import { assert, it } from "@effect/vitest"
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as Metrics from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 import { clientOf, rows } from "../answers/Site.ts"
 import * as People from "../People.ts"

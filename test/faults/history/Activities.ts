@@ -2,7 +2,7 @@
  * What people do while a history is recorded. Each activity has its own client and registers, so a request that hangs
  * does not stop the others.
  */
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { absent, type History, type Write } from "./History.ts"
 import * as Recording from "./Recording.ts"

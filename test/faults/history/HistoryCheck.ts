@@ -1,5 +1,5 @@
 /** Lets people act during a fault, and then checks what they saw. */
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as People from "../../datacenters/People.ts"
 import { violated } from "../../oracle/Scenario.ts"

@@ -1,5 +1,5 @@
 /** Clients that use only HTTP and WebSockets, and add what they see to a history. */
-import { answers } from "@rookery/cluster/internal/servers/Readiness"
+import { answers } from "@rookery/cluster/servers/Readiness"
 import { Effect, Latch } from "effect"
 import { WebSocket } from "ws"
 import { violated } from "../../oracle/Scenario.ts"

@@ -1,6 +1,6 @@
 /** What must be true after a failover, once the clients have finished. */
-import * as Client from "@rookery/store/internal/db/Client"
-import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
+import * as Client from "@rookery/store/db/Client"
+import { checkCounters } from "@rookery/store/db/CounterRepair"
 import { Effect, Redacted, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import assert from "node:assert/strict"

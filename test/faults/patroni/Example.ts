@@ -1,5 +1,5 @@
 /** Fills in the files of `cluster/deploy/patroni/` for three machines that are addresses on the loopback interface. */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
 import { Effect } from "effect"
 import assert from "node:assert/strict"
 import { randomBytes } from "node:crypto"

@@ -1,6 +1,6 @@
 /** One database machine: a member of etcd, Patroni, and the PostgreSQL that Patroni starts. */
-import { isPostgresOf, startTime } from "@rookery/cluster/internal/servers/ProcessIdentity"
-import { type ServerProcess, spawn } from "@rookery/cluster/internal/servers/ServerProcess"
+import { isPostgresOf, startTime } from "@rookery/cluster/servers/ProcessIdentity"
+import { type ServerProcess, spawn } from "@rookery/cluster/servers/ServerProcess"
 import { Effect, Scope } from "effect"
 import { chownSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

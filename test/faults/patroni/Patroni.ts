@@ -1,6 +1,6 @@
 /** Three database machines and HAProxy, as in `cluster/deploy/patroni/`. */
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
-import { spawn } from "@rookery/cluster/internal/servers/ServerProcess"
+import { requireServer } from "@rookery/cluster/servers/Debian"
+import { spawn } from "@rookery/cluster/servers/ServerProcess"
 import { Effect } from "effect"
 import assert from "node:assert/strict"
 import { chmodSync, statSync, writeFileSync } from "node:fs"

@@ -1,8 +1,8 @@
 /** A cluster of two runners and a front on a database of the Patroni group, and what its clients were promised. */
-import * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
-import * as NatsServer from "@rookery/cluster/internal/servers/NatsServer"
-import * as RedisServer from "@rookery/cluster/internal/servers/RedisServer"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
+import * as NatsServer from "@rookery/cluster/servers/NatsServer"
+import * as RedisServer from "@rookery/cluster/servers/RedisServer"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { join } from "node:path"
 import * as Program from "../../cluster/Program.ts"

@@ -1,8 +1,8 @@
 /** The jobs do their work, and then the hot objects end. */
 import { assert } from "@effect/vitest"
-import { GraphRunStore } from "@rookery/store/internal/graph/GraphRunStore"
-import { sweepGroups } from "@rookery/store/internal/groups/GroupSweep"
-import { password } from "@rookery/testkit/internal/hot/Names"
+import { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
+import { sweepGroups } from "@rookery/store/groups/GroupSweep"
+import { password } from "@rookery/testkit/hot/Names"
 import { SqlClient } from "effect/sql"
 import type { Cast } from "../Cast.ts"
 import { notifications } from "./Reading.ts"

@@ -1,5 +1,5 @@
 /** Members and moderators of the two large groups. */
-import { hashtag } from "@rookery/testkit/internal/hot/Names"
+import { hashtag } from "@rookery/testkit/hot/Names"
 import type { Cast } from "../Cast.ts"
 import { below } from "./Reading.ts"
 

@@ -1,9 +1,9 @@
 /** Reads of the hot objects, and of the lists in which they appear. */
 import { assert } from "@effect/vitest"
-import { likedMax } from "@rookery/domain/internal/replies/TopOrder"
-import { PostStore } from "@rookery/store/internal/posts/PostStore"
-import { emoji, hashtag } from "@rookery/testkit/internal/hot/Names"
-import { soon } from "@rookery/testkit/internal/runner/Waiting"
+import { likedMax } from "@rookery/domain/replies/TopOrder"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import { emoji, hashtag } from "@rookery/testkit/hot/Names"
+import { soon } from "@rookery/testkit/runner/Waiting"
 import type { Cast } from "../Cast.ts"
 
 export const below = (path: string, ...parts: ReadonlyArray<string>): ReadonlyArray<string> =>

@@ -1,5 +1,5 @@
 /** The staff looks at the hot objects, and acts on them. */
-import { hashtag } from "@rookery/testkit/internal/hot/Names"
+import { hashtag } from "@rookery/testkit/hot/Names"
 import type { Cast } from "../Cast.ts"
 import { below } from "./Reading.ts"
 

@@ -1,5 +1,5 @@
 /** What single people do to the hot objects. */
-import { emoji, hashtag, pollOptions } from "@rookery/testkit/internal/hot/Names"
+import { emoji, hashtag, pollOptions } from "@rookery/testkit/hot/Names"
 import type { Cast } from "../Cast.ts"
 
 export const interactions = async ({ fan, middle, names: { posts, viral }, newcomer, star }: Cast) => {

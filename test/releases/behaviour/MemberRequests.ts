@@ -1,5 +1,5 @@
 /** The scenarios for what release 0.6 added to groups, texts and the care of members. */
-import { formOf } from "@rookery/testkit/internal/files/Documents"
+import { formOf } from "@rookery/testkit/files/Documents"
 import type { Scenario } from "./Replay.ts"
 
 export const scenarios: Readonly<Record<string, Scenario>> = {

@@ -1,5 +1,5 @@
 /** The scenarios for what release 0.5 added to posts, groups and apps. */
-import { formOf } from "@rookery/testkit/internal/files/Documents"
+import { formOf } from "@rookery/testkit/files/Documents"
 import type { Scenario } from "./Replay.ts"
 
 export const scenarios: Readonly<Record<string, Scenario>> = {

@@ -1,7 +1,7 @@
 /** Sends the scenarios to a server, and records its answers without what differs from run to run. */
 import { vi } from "@effect/vitest"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
-import { pathIn, type ReceivedMail } from "@rookery/testkit/internal/servers/SmtpSink"
+import { makeBrowser } from "@rookery/testkit/Browser"
+import { pathIn, type ReceivedMail } from "@rookery/testkit/servers/SmtpSink"
 import { Effect } from "effect"
 import { allScopes, makeOwner } from "../Credentials.ts"
 import type { Receiver } from "../Receiver.ts"

@@ -2,11 +2,11 @@
  * Drives Debian's WebKit over WebDriver, since Playwright works only with its own build. WebKit finds its helper programs
  * by absolute paths, so it must be installed: the test runner cannot unpack it into a folder.
  */
-import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
-import { findBinary } from "@rookery/cluster/internal/servers/Binaries"
-import * as ServerProcess from "@rookery/cluster/internal/servers/ServerProcess"
-import { soon } from "@rookery/testkit/internal/runner/Waiting"
-import { placeKey } from "@rookery/web/internal/StorageKeys"
+import { findFreePort } from "@rookery/cluster/local/FreePort"
+import { findBinary } from "@rookery/cluster/servers/Binaries"
+import * as ServerProcess from "@rookery/cluster/servers/ServerProcess"
+import { soon } from "@rookery/testkit/runner/Waiting"
+import { placeKey } from "@rookery/web/StorageKeys"
 import { Effect } from "effect"
 import assert from "node:assert"
 import { mkdirSync, writeFileSync } from "node:fs"

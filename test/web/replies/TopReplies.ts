@@ -1,6 +1,6 @@
 /** A fan opens a thread of several pages on a phone, and a visitor without scripts. */
 import { assert } from "@effect/vitest"
-import * as ManyReplies from "@rookery/testkit/internal/ManyReplies"
+import * as ManyReplies from "@rookery/testkit/ManyReplies"
 import { Effect } from "effect"
 import { follow, isAccessible, press } from "../PageSteps.ts"
 import { makeCall } from "../Seed.ts"

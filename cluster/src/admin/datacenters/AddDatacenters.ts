@@ -2,13 +2,13 @@
  * `rookery datacenters add`: adds datacenters to a folder with the files of the whole service. It has `topology.json`,
  * and for each datacenter a folder with its credentials and the configuration of its NATS server.
  */
-import * as LinkCredentials from "@rookery/config/internal/LinkCredentials"
-import * as Topology from "@rookery/config/internal/Topology"
-import * as LinkNames from "@rookery/datacenters/internal/nats/LinkNames"
-import * as ServerConfiguration from "@rookery/datacenters/internal/nats/ServerConfiguration"
-import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
-import { machineMax } from "@rookery/domain/internal/ids/Snowflake"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import * as LinkCredentials from "@rookery/config/LinkCredentials"
+import * as Topology from "@rookery/config/Topology"
+import * as LinkNames from "@rookery/datacenters/nats/LinkNames"
+import * as ServerConfiguration from "@rookery/datacenters/nats/ServerConfiguration"
+import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
+import { machineMax } from "@rookery/domain/ids/Snowflake"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import { existsSync, readFileSync } from "node:fs"

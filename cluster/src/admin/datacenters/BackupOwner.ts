@@ -1,6 +1,6 @@
 /** Keeps `restore` from putting the backup of one datacenter in the place of another. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import type { Layout, Rows } from "@rookery/store/internal/backup/Layout"
+import type { Configuration } from "@rookery/config/Load"
+import type { Layout, Rows } from "@rookery/store/backup/Layout"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../AdminError.ts"

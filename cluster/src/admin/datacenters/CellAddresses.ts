@@ -1,5 +1,5 @@
 /** Chooses the addresses of the cells that run on this machine, and says where a cell listens. */
-import type { Datacenter } from "@rookery/config/internal/Topology"
+import type { Datacenter } from "@rookery/config/Topology"
 import { Effect } from "effect"
 import { isIP } from "node:net"
 import { findFreePort, isFree } from "../../local/FreePort.ts"

@@ -2,9 +2,9 @@
  * `rookery datacenters grow`: adds a cell, and makes a server that is alone the first one. It only writes files, as
  * `local/SiteCells.ts` lays them out. A repetition writes those that are missing.
  */
-import { backups, hasScheme } from "@rookery/config/internal/BackupSettings"
-import { type Configuration, load } from "@rookery/config/internal/Load"
-import type { Datacenter } from "@rookery/config/internal/Topology"
+import { backups, hasScheme } from "@rookery/config/BackupSettings"
+import { type Configuration, load } from "@rookery/config/Load"
+import type { Datacenter } from "@rookery/config/Topology"
 import { Effect, Redacted } from "effect"
 import { existsSync } from "node:fs"
 import { isIP } from "node:net"

@@ -1,5 +1,5 @@
 /** Says what to start and restart after `datacenters grow`. */
-import { settings } from "@rookery/config/internal/Settings"
+import { settings } from "@rookery/config/Settings"
 import { Effect } from "effect"
 import { join } from "node:path"
 import * as SiteCells from "../../local/SiteCells.ts"

@@ -1,6 +1,6 @@
 /** Reads the state of the links to other datacenters: what waits on each side, and what went wrong. */
-import * as Status from "@rookery/datacenters/internal/postgres/Status"
-import * as Restored from "@rookery/datacenters/internal/rejoin/Restored"
+import * as Status from "@rookery/datacenters/postgres/Status"
+import * as Restored from "@rookery/datacenters/rejoin/Restored"
 import { Effect } from "effect"
 import * as Scrape from "../Scrape.ts"
 import * as status from "../Status.ts"

@@ -1,9 +1,9 @@
 /** Moves an account to another datacenter. */
 import { PgClient } from "@effect/sql-pg"
-import { load } from "@rookery/config/internal/Load"
-import * as Moves from "@rookery/datacenters/internal/moves/Moves"
-import type { MoveContext } from "@rookery/datacenters/internal/moves/Step"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
+import { load } from "@rookery/config/Load"
+import * as Moves from "@rookery/datacenters/moves/Moves"
+import type { MoveContext } from "@rookery/datacenters/moves/Step"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { Console, Effect } from "effect"
 import { usernameProblem } from "../Accounts.ts"
 import { AdminError } from "../AdminError.ts"

@@ -1,5 +1,5 @@
 /** Tells the operator what a rejoin has done, and whether the datacenters agree now. */
-import type { Summary } from "@rookery/datacenters/internal/rejoin/Rejoin"
+import type { Summary } from "@rookery/datacenters/rejoin/Rejoin"
 import { count } from "../Figures.ts"
 
 type Names = ReadonlyArray<string>

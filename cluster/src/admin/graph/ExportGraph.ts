@@ -1,8 +1,8 @@
 /** Writes accounts and follows as CSV for other programs. */
-import { lineOf } from "@rookery/domain/internal/tables/CsvWriter"
-import { exportFollows } from "@rookery/store/internal/graph/FollowExport"
-import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
-import { longRead } from "@rookery/store/internal/replicas/Routing"
+import { lineOf } from "@rookery/domain/tables/CsvWriter"
+import { exportFollows } from "@rookery/store/graph/FollowExport"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
+import { longRead } from "@rookery/store/replicas/Routing"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { join } from "node:path"

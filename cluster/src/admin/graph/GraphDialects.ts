@@ -1,5 +1,5 @@
 /** Collections of graphs have formats whose first line looks like a comment, but changes the meaning of the rest. */
-import type { Row } from "@rookery/domain/internal/tables/Records"
+import type { Row } from "@rookery/domain/tables/Records"
 
 export interface Dialect {
   readonly name: "Matrix Market" | "KONECT" | undefined

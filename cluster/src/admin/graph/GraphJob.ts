@@ -1,6 +1,6 @@
 /** Asks for a run of the whole-graph job and follows it to its end. */
-import { type Settings, work } from "@rookery/graph/internal/jobs/GraphJob"
-import { type GraphPhase, GraphRunStore, type OpenGraphRun } from "@rookery/store/internal/graph/GraphRunStore"
+import { type Settings, work } from "@rookery/graph/jobs/GraphJob"
+import { type GraphPhase, GraphRunStore, type OpenGraphRun } from "@rookery/store/graph/GraphRunStore"
 import { Console, Effect, Schedule } from "effect"
 import { AdminError } from "../AdminError.ts"
 import * as ProgressBar from "../ProgressBar.ts"

@@ -1,7 +1,7 @@
 /** Finds out from the start of a graph file where its follows are. It throws if there are two ways to read the file. */
-import type { Row } from "@rookery/domain/internal/tables/Records"
-import { columnName, columnsNamed, filledWidth, type Shape, type Table } from "@rookery/domain/internal/tables/Table"
-import { idIn } from "@rookery/domain/internal/tables/Values"
+import type { Row } from "@rookery/domain/tables/Records"
+import { columnName, columnsNamed, filledWidth, type Shape, type Table } from "@rookery/domain/tables/Table"
+import { idIn } from "@rookery/domain/tables/Values"
 import { shown } from "../tables/BrokenLines.ts"
 import { type Dialect, dialectOf } from "./GraphDialects.ts"
 

@@ -1,7 +1,7 @@
 /** Reads one row of a graph file. */
-import type { Row } from "@rookery/domain/internal/tables/Records"
-import { columnsNamed, filledWidth, overflows, repeats } from "@rookery/domain/internal/tables/Table"
-import { idIn, numberIn } from "@rookery/domain/internal/tables/Values"
+import type { Row } from "@rookery/domain/tables/Records"
+import { columnsNamed, filledWidth, overflows, repeats } from "@rookery/domain/tables/Table"
+import { idIn, numberIn } from "@rookery/domain/tables/Values"
 import { roundingOf, shown, TOO_MANY_CELLS, WRONG_QUOTES } from "../tables/BrokenLines.ts"
 import { type Layout, usernameIn } from "./GraphLayout.ts"
 

@@ -3,9 +3,9 @@
  * in `edges.csv`. A first pass checks everything and collects the accounts. The follows are then read again, since they
  * may not fit into memory.
  */
-import type { Row } from "@rookery/domain/internal/tables/Records"
-import { overflows, repeats } from "@rookery/domain/internal/tables/Table"
-import { EXACT_DIGITS, idIn } from "@rookery/domain/internal/tables/Values"
+import type { Row } from "@rookery/domain/tables/Records"
+import { overflows, repeats } from "@rookery/domain/tables/Table"
+import { EXACT_DIGITS, idIn } from "@rookery/domain/tables/Values"
 import { createHash } from "node:crypto"
 import { readdir, stat } from "node:fs/promises"
 import { join } from "node:path"

@@ -6,11 +6,11 @@
  * Existing rows stay as they are. Posts are written in rounds, one post for each account, as if all accounts wrote at
  * the same time. Running servers watch the same progress and reload what changed.
  */
-import { type AccountId, type LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Threshold } from "@rookery/domain/internal/timelines/FanoutMode"
-import * as BulkImport from "@rookery/store/internal/graph/BulkImport"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
-import { withoutWebhooks } from "@rookery/store/internal/webhooks/Silence"
+import { type AccountId, type LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import type { Threshold } from "@rookery/domain/timelines/FanoutMode"
+import * as BulkImport from "@rookery/store/graph/BulkImport"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { withoutWebhooks } from "@rookery/store/webhooks/Silence"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../AdminError.ts"

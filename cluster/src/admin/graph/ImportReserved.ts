@@ -2,10 +2,10 @@
  * Creates the accounts of an import if there are several datacenters. It reserves their usernames first, thousands at a
  * time. The import stops if a datacenter that decides about some of them cannot be reached.
  */
-import * as UsernameReservations from "@rookery/datacenters/internal/identity/UsernameReservations"
-import * as UsernameReservationStore from "@rookery/datacenters/internal/identity/UsernameReservationStore"
-import type { Linked } from "@rookery/datacenters/internal/Topology"
-import * as BulkImport from "@rookery/store/internal/graph/BulkImport"
+import * as UsernameReservations from "@rookery/datacenters/identity/UsernameReservations"
+import * as UsernameReservationStore from "@rookery/datacenters/identity/UsernameReservationStore"
+import type { Linked } from "@rookery/datacenters/Topology"
+import * as BulkImport from "@rookery/store/graph/BulkImport"
 import { Effect, identity } from "effect"
 import { AdminError } from "../AdminError.ts"
 import { type ImportAccounts, some, STAYS } from "./ImportPeople.ts"

@@ -1,10 +1,10 @@
 /**
  * Imports influence and communities that another program computed from an export (`ExportGraph.ts`). All or nothing.
  */
-import { rowsOfLines } from "@rookery/domain/internal/tables/Records"
-import type { DecimalMark } from "@rookery/domain/internal/tables/Values"
-import { GraphRunStore } from "@rookery/store/internal/graph/GraphRunStore"
-import { addScores, type ImportedScore, newRun, publishImported } from "@rookery/store/internal/graph/GraphScoresImport"
+import { rowsOfLines } from "@rookery/domain/tables/Records"
+import type { DecimalMark } from "@rookery/domain/tables/Values"
+import { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
+import { addScores, type ImportedScore, newRun, publishImported } from "@rookery/store/graph/GraphScoresImport"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../AdminError.ts"

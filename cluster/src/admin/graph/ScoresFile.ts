@@ -1,8 +1,8 @@
 /** Reads a table with the columns id, influence and community. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { isSpreadsheetError, type Row } from "@rookery/domain/internal/tables/Records"
-import { columnsNamed, overflows, repeats, type Table } from "@rookery/domain/internal/tables/Table"
-import { type DecimalMark, decimalMarkOf, idIn, numberIn } from "@rookery/domain/internal/tables/Values"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { isSpreadsheetError, type Row } from "@rookery/domain/tables/Records"
+import { columnsNamed, overflows, repeats, type Table } from "@rookery/domain/tables/Table"
+import { type DecimalMark, decimalMarkOf, idIn, numberIn } from "@rookery/domain/tables/Values"
 import * as BrokenLines from "../tables/BrokenLines.ts"
 import * as TableFile from "../tables/TableFile.ts"
 

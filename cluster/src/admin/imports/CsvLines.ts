@@ -2,10 +2,10 @@
  * Reads and writes the lines of an app's data as CSV. The columns are named like the fields. Without a column `type`,
  * they tell the kind of the rows, as in the dump of one table.
  */
-import { lineOf } from "@rookery/domain/internal/tables/CsvWriter"
-import type { Row } from "@rookery/domain/internal/tables/Records"
-import * as Table from "@rookery/domain/internal/tables/Table"
-import { type Kind, kinds } from "@rookery/store/internal/imports/Staging"
+import { lineOf } from "@rookery/domain/tables/CsvWriter"
+import type { Row } from "@rookery/domain/tables/Records"
+import * as Table from "@rookery/domain/tables/Table"
+import { type Kind, kinds } from "@rookery/store/imports/Staging"
 import { Result } from "effect"
 import * as BrokenLines from "../tables/BrokenLines.ts"
 import * as TableFile from "../tables/TableFile.ts"

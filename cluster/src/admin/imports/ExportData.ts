@@ -2,14 +2,14 @@
  * Exports an app's people, follows, posts and likes as the import reads them. The file depends only on what an import
  * keeps, so exporting what was imported gives it again.
  */
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
-import { atOneMoment } from "@rookery/store/internal/graph/FollowSnapshot"
-import * as ExportRows from "@rookery/store/internal/imports/ExportRows"
-import * as ExportStaging from "@rookery/store/internal/imports/ExportStaging"
-import { standInId } from "@rookery/store/internal/imports/ImportPosts"
-import type { ImportingApp } from "@rookery/store/internal/imports/ImportWrites"
-import { type Kind, kinds } from "@rookery/store/internal/imports/Staging"
+import * as Audience from "@rookery/domain/posts/Audience"
+import * as Parts from "@rookery/domain/posts/Parts"
+import { atOneMoment } from "@rookery/store/graph/FollowSnapshot"
+import * as ExportRows from "@rookery/store/imports/ExportRows"
+import * as ExportStaging from "@rookery/store/imports/ExportStaging"
+import { standInId } from "@rookery/store/imports/ImportPosts"
+import type { ImportingApp } from "@rookery/store/imports/ImportWrites"
+import { type Kind, kinds } from "@rookery/store/imports/Staging"
 import { Effect, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import type { AdminError } from "../AdminError.ts"

@@ -1,8 +1,8 @@
 /** What the lines of an import are checked against: the same settings and options as requests are. */
-import * as Options from "@rookery/domain/internal/instance/Options"
-import * as ArtworkStore from "@rookery/store/internal/community/ArtworkStore"
-import * as InstanceStore from "@rookery/store/internal/instance/InstanceStore"
-import * as FeatureLevelStore from "@rookery/store/internal/releases/FeatureLevelStore"
+import * as Options from "@rookery/domain/instance/Options"
+import * as ArtworkStore from "@rookery/store/community/ArtworkStore"
+import * as InstanceStore from "@rookery/store/instance/InstanceStore"
+import * as FeatureLevelStore from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { DateOrder } from "./Times.ts"
 

@@ -1,6 +1,6 @@
 /** The types of values in the lines of an import. */
-import { isSpreadsheetError } from "@rookery/domain/internal/tables/Records"
-import { booleanIn } from "@rookery/domain/internal/tables/Values"
+import { isSpreadsheetError } from "@rookery/domain/tables/Records"
+import { booleanIn } from "@rookery/domain/tables/Values"
 import { Result } from "effect"
 import * as BrokenLines from "../tables/BrokenLines.ts"
 import type { Rules } from "./Rules.ts"

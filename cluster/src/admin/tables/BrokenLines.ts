@@ -1,6 +1,6 @@
 /** Collects the lines of a table that cannot be imported, and describes them. */
-import type { Row } from "@rookery/domain/internal/tables/Records"
-import { isRoundedId } from "@rookery/domain/internal/tables/Values"
+import type { Row } from "@rookery/domain/tables/Records"
+import { isRoundedId } from "@rookery/domain/tables/Values"
 
 export interface BrokenLine {
   readonly line: number

@@ -1,5 +1,5 @@
 /** Writes the files of exports, plain or gzipped. */
-import * as Paths from "@rookery/config/internal/Paths"
+import * as Paths from "@rookery/config/Paths"
 import { Effect } from "effect"
 import { once } from "node:events"
 import { createWriteStream } from "node:fs"

@@ -1,8 +1,8 @@
 /** Reads tables from files of any size, plain or gzipped. The first bytes say which, not the file name. */
-import * as Paths from "@rookery/config/internal/Paths"
-import { unicodeFormOf } from "@rookery/domain/internal/tables/Encoding"
-import type { Row } from "@rookery/domain/internal/tables/Records"
-import * as Table from "@rookery/domain/internal/tables/Table"
+import * as Paths from "@rookery/config/Paths"
+import { unicodeFormOf } from "@rookery/domain/tables/Encoding"
+import type { Row } from "@rookery/domain/tables/Records"
+import * as Table from "@rookery/domain/tables/Table"
 import { Effect, Stream } from "effect"
 import { createHash } from "node:crypto"
 import { createReadStream, type Stats } from "node:fs"

@@ -1,5 +1,5 @@
 /** Finds the media files that `--accept-changed-media` applies to. */
-import type { Known } from "@rookery/store/internal/backup/MediaRecords"
+import type { Known } from "@rookery/store/backup/MediaRecords"
 import { Effect, Stream } from "effect"
 import * as MediaFile from "./MediaFile.ts"
 

@@ -1,5 +1,5 @@
 /** Computes the size and the SHA-256 of a stream of bytes. */
-import type { Checksum } from "@rookery/store/internal/backup/MediaRecords"
+import type { Checksum } from "@rookery/store/backup/MediaRecords"
 import { createHash } from "node:crypto"
 
 export interface Hasher {

@@ -1,5 +1,5 @@
 /** The entries of a backup that hold the content of a media file. */
-import * as Media from "@rookery/domain/internal/media/Media"
+import * as Media from "@rookery/domain/media/Media"
 import { Effect, Stream } from "effect"
 
 /** Files that are read or written at the same time. */

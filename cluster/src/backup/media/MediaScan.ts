@@ -1,7 +1,7 @@
 /** Lists the media files of a backup, records checksums, and counts the good, deleted and damaged files. */
-import * as Media from "@rookery/domain/internal/media/Media"
-import * as dump from "@rookery/store/internal/backup/Dump"
-import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
+import * as Media from "@rookery/domain/media/Media"
+import * as dump from "@rookery/store/backup/Dump"
+import * as MediaRecords from "@rookery/store/backup/MediaRecords"
 import { Effect, Stream } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { AdminError } from "../../admin/AdminError.ts"

@@ -2,7 +2,7 @@
  * Detects truncation of a media file that has no checksum yet, from the length fields and end markers of MP4, RIFF and
  * JPEG. Rookery's encoders write no trailing data. A file of another format passes, unless the header is all zeros.
  */
-import * as Media from "@rookery/domain/internal/media/Media"
+import * as Media from "@rookery/domain/media/Media"
 
 /** The longest header of a box of MP4. */
 const HEADER_BYTES = 16

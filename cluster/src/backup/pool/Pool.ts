@@ -1,5 +1,5 @@
 /** Adds the new media files of a backup to the pool, and verifies a share of the existing copies. */
-import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
+import * as MediaRecords from "@rookery/store/backup/MediaRecords"
 import { Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import type * as Age from "../Age.ts"

@@ -5,7 +5,7 @@
  * The lines are the pool's name, each file's name, and `end` with the hash of the earlier lines. The index of a running
  * backup has only the first line.
  */
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import { makeHasher } from "../media/Checksum.ts"

@@ -2,8 +2,8 @@
  * Deletes the pool files that no backup refers to. Pruning reads the indexes at the destination instead of the
  * database, and so also respects the backups of a clone of this server.
  */
-import * as MediaRecords from "@rookery/store/internal/backup/MediaRecords"
-import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
+import * as MediaRecords from "@rookery/store/backup/MediaRecords"
+import * as ScheduledBackups from "@rookery/store/backup/ScheduledBackups"
 import { Clock, Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import { FILES_AT_ONCE } from "../media/MediaEntries.ts"

@@ -1,6 +1,6 @@
 /** Reads the pool files that a backup refers to. */
-import * as Paths from "@rookery/config/internal/Paths"
-import type { Checksum } from "@rookery/store/internal/backup/MediaRecords"
+import * as Paths from "@rookery/config/Paths"
+import type { Checksum } from "@rookery/store/backup/MediaRecords"
 import { Console, Context, Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import { count } from "../../admin/Figures.ts"

@@ -1,6 +1,6 @@
 /** Names the deleted accounts and posts that a restore has brought back, and deletes them again if the operator agrees. */
-import * as Contents from "@rookery/store/internal/backup/Contents"
-import { mustRejoin } from "@rookery/store/internal/backup/Restored"
+import * as Contents from "@rookery/store/backup/Contents"
+import { mustRejoin } from "@rookery/store/backup/Restored"
 import { Console, Effect } from "effect"
 import { createInterface } from "node:readline/promises"
 import * as Accounts from "../../admin/Accounts.ts"

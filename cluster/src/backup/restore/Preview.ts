@@ -1,5 +1,5 @@
 /** Reads only the start of a backup, and so does not find damage. */
-import type { Layout } from "@rookery/store/internal/backup/Layout"
+import type { Layout } from "@rookery/store/backup/Layout"
 import { Effect, Stream } from "effect"
 import * as BackupFile from "../BackupFile.ts"
 import type { Source } from "../Source.ts"

@@ -2,11 +2,11 @@
  * Restores a backup into a scratch folder, and starts an isolated server there. That server reaches neither the live
  * server's database, media and backups, nor any mail server, push service, webhook or identity provider.
  */
-import { type Configuration, load } from "@rookery/config/internal/Load"
-import * as Disk from "@rookery/observe/internal/Disk"
-import * as Contents from "@rookery/store/internal/backup/Contents"
-import { storedShardCount } from "@rookery/store/internal/db/Migrate"
-import { MediaStore } from "@rookery/store/internal/media/MediaStore"
+import { type Configuration, load } from "@rookery/config/Load"
+import * as Disk from "@rookery/observe/Disk"
+import * as Contents from "@rookery/store/backup/Contents"
+import { storedShardCount } from "@rookery/store/db/Migrate"
+import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Console, Deferred, Effect, identity, Schedule, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import * as AdminLayer from "../../admin/AdminLayer.ts"

@@ -1,9 +1,9 @@
 /**
  * Before a restore replaces a database, reports what will be lost, and saves the rows so that the operator can undo.
  */
-import { load } from "@rookery/config/internal/Load"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
-import * as Contents from "@rookery/store/internal/backup/Contents"
+import { load } from "@rookery/config/Load"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import * as Contents from "@rookery/store/backup/Contents"
 import { Clock, Console, Effect } from "effect"
 import { SqlError } from "effect/sql"
 import { rm } from "node:fs/promises"

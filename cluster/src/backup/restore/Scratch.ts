@@ -1,6 +1,6 @@
 /** The temporary folder of a rehearsal. The folder has all data of a backup, and must not outlive the command (I22). */
-import * as Paths from "@rookery/config/internal/Paths"
-import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
+import * as Paths from "@rookery/config/Paths"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Clock, Effect, Schedule } from "effect"
 import { existsSync } from "node:fs"
 import { mkdir, rm, stat, utimes } from "node:fs/promises"

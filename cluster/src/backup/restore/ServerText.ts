@@ -1,8 +1,8 @@
 /** Describes the data of a server, so that an operator can tell which database a command has found. */
-import { load } from "@rookery/config/internal/Load"
-import { withoutPassword } from "@rookery/config/internal/Setting"
-import * as TerminalText from "@rookery/domain/internal/text/TerminalText"
-import * as Contents from "@rookery/store/internal/backup/Contents"
+import { load } from "@rookery/config/Load"
+import { withoutPassword } from "@rookery/config/Setting"
+import * as TerminalText from "@rookery/domain/text/TerminalText"
+import * as Contents from "@rookery/store/backup/Contents"
 import { Effect } from "effect"
 import { resolve } from "node:path"
 import { counted } from "../../admin/Figures.ts"

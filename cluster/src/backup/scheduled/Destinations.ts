@@ -1,11 +1,6 @@
 /** Opens the destination that an address names. */
-import { bucketAddressForm, bucketAddressOf, hasScheme } from "@rookery/config/internal/BackupSettings"
-import {
-  asBackupBucket,
-  backupKeyProblems,
-  type Configuration,
-  ConfigurationError
-} from "@rookery/config/internal/Load"
+import { bucketAddressForm, bucketAddressOf, hasScheme } from "@rookery/config/BackupSettings"
+import { asBackupBucket, backupKeyProblems, type Configuration, ConfigurationError } from "@rookery/config/Load"
 import { Effect } from "effect"
 import { resolve } from "node:path"
 import { AdminError } from "../../admin/AdminError.ts"

@@ -1,6 +1,6 @@
 /** Decides when a scheduled backup is due. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
+import type { Configuration } from "@rookery/config/Load"
+import * as ScheduledBackups from "@rookery/store/backup/ScheduledBackups"
 import { Clock, Effect } from "effect"
 import { hash } from "node:crypto"
 import * as KnownCells from "../site/KnownCells.ts"

@@ -1,7 +1,7 @@
 /** Resolves the argument of `restore`: a file, or the newest backup in a folder or a bucket. */
-import { bucketAddressOf, hasScheme } from "@rookery/config/internal/BackupSettings"
-import { load } from "@rookery/config/internal/Load"
-import type { BackupServer } from "@rookery/store/internal/backup/BackupServer"
+import { bucketAddressOf, hasScheme } from "@rookery/config/BackupSettings"
+import { load } from "@rookery/config/Load"
+import type { BackupServer } from "@rookery/store/backup/BackupServer"
 import { Console, Effect, identity } from "effect"
 import { existsSync, statSync } from "node:fs"
 import { AdminError } from "../../admin/AdminError.ts"

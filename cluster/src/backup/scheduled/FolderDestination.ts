@@ -1,7 +1,7 @@
 /** Keeps backups in a folder. */
-import * as Paths from "@rookery/config/internal/Paths"
-import * as Disk from "@rookery/observe/internal/Disk"
-import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
+import * as Paths from "@rookery/config/Paths"
+import * as Disk from "@rookery/observe/Disk"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Effect, Stream } from "effect"
 import { existsSync } from "node:fs"
 import { open, readdir, rename, rm, rmdir, stat } from "node:fs/promises"

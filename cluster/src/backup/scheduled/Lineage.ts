@@ -8,9 +8,9 @@
  * A server that finds unknown backups under its own id was rolled back to a snapshot, or has a clone. The two cases look
  * the same, and both count as a restore.
  */
-import * as BackupServer from "@rookery/store/internal/backup/BackupServer"
-import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
-import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
+import * as BackupServer from "@rookery/store/backup/BackupServer"
+import * as ScheduledBackups from "@rookery/store/backup/ScheduledBackups"
+import * as DeletionPause from "@rookery/store/clock/DeletionPause"
 import { Clock, Console, Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { hash, randomBytes } from "node:crypto"

@@ -1,6 +1,6 @@
 /** Tells a full disk or bucket from the other failures of a backup. */
-import * as Disk from "@rookery/observe/internal/Disk"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import * as Disk from "@rookery/observe/Disk"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 
 /** The text of `Paths.failureOf`, and those of object stores. S3 has no standard error code for a full bucket. */
 const saysFull = /the disk is full|status 507|quota ?exceeded|storage ?full|storage cap exceeded/i

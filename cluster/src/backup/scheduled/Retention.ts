@@ -1,5 +1,5 @@
 /** Chooses the backups to delete, and spares any backup with the last good copy of a media file. */
-import type { Configuration } from "@rookery/config/internal/Load"
+import type { Configuration } from "@rookery/config/Load"
 import * as Names from "./Names.ts"
 
 /** How long the last backup before the loss of a media file is held, unless the file is put back or deleted. */

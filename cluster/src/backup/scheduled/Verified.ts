@@ -1,5 +1,5 @@
 /** Writes a file to a destination, and verifies the stored bytes. */
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import { makeHasher } from "../media/Checksum.ts"

@@ -1,5 +1,5 @@
 /** Opens the cells of a site, for the commands of `rookery site`. */
-import { type Configuration, load } from "@rookery/config/internal/Load"
+import { type Configuration, load } from "@rookery/config/Load"
 import { Cause, Effect } from "effect"
 import { existsSync } from "node:fs"
 import { AdminError } from "../../admin/AdminError.ts"

@@ -1,6 +1,6 @@
 /** What the schedule of backups needs from the topology. */
-import type { Configuration } from "@rookery/config/internal/Load"
-import * as Topology from "@rookery/config/internal/Topology"
+import type { Configuration } from "@rookery/config/Load"
+import * as Topology from "@rookery/config/Topology"
 import { Effect } from "effect"
 
 export const namesOf = ({ datacenters }: Configuration): ReadonlyArray<string> => datacenters.map(({ name }) => name)

@@ -2,9 +2,9 @@
  * The backup of a site is a folder with an ordinary backup of each cell, and the manifest `site.json`, which lists the
  * backups. The manifest is written last and atomically, so the folder always holds a complete set.
  */
-import * as Paths from "@rookery/config/internal/Paths"
-import * as Topology from "@rookery/config/internal/Topology"
-import { unicodeText } from "@rookery/domain/internal/tables/Encoding"
+import * as Paths from "@rookery/config/Paths"
+import * as Topology from "@rookery/config/Topology"
+import { unicodeText } from "@rookery/domain/tables/Encoding"
 import { Effect, Option, Schema } from "effect"
 import { createHash } from "node:crypto"
 import { existsSync, statSync } from "node:fs"

@@ -1,6 +1,6 @@
 /** Assembles the backup of a site from the newest scheduled backup of each cell. */
-import { loadOne } from "@rookery/config/internal/Load"
-import { ageMarginMillis } from "@rookery/datacenters/internal/postgres/Settings"
+import { loadOne } from "@rookery/config/Load"
+import { ageMarginMillis } from "@rookery/datacenters/postgres/Settings"
 import { Effect } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import * as Restore from "../Restore.ts"

@@ -1,7 +1,7 @@
 /** Writes a backup of all cells of a site. The cells may keep running. */
-import { load } from "@rookery/config/internal/Load"
-import * as Paths from "@rookery/config/internal/Paths"
-import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
+import { load } from "@rookery/config/Load"
+import * as Paths from "@rookery/config/Paths"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { type Array as Arrays, Clock, Effect } from "effect"
 import { existsSync } from "node:fs"
 import { rm } from "node:fs/promises"

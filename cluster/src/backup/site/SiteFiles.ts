@@ -1,9 +1,9 @@
 /**
  * Backs up and restores the configuration files in a site's data folder, so that a restore needs only an empty folder.
  */
-import { type Configuration, loadOne } from "@rookery/config/internal/Load"
-import { settings } from "@rookery/config/internal/Settings"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { type Configuration, loadOne } from "@rookery/config/Load"
+import { settings } from "@rookery/config/Settings"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Effect } from "effect"
 import { existsSync } from "node:fs"
 import { readFile, rm } from "node:fs/promises"

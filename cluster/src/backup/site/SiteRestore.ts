@@ -2,12 +2,12 @@
  * Restores and reconciles all cells of a site. Each cell is restored in a single transaction, and cannot start until
  * all cells are done. After an interruption, the next run continues with the remaining cells.
  */
-import * as Datacenters from "@rookery/datacenters/internal/Datacenters"
-import { hasData } from "@rookery/store/internal/backup/Load"
-import * as Restored from "@rookery/store/internal/backup/Restored"
-import { migrate } from "@rookery/store/internal/db/Migrate"
-import { requireRights } from "@rookery/store/internal/db/ServerChecks"
-import * as Keyring from "@rookery/store/internal/secrets/Keyring"
+import * as Datacenters from "@rookery/datacenters/Datacenters"
+import { hasData } from "@rookery/store/backup/Load"
+import * as Restored from "@rookery/store/backup/Restored"
+import { migrate } from "@rookery/store/db/Migrate"
+import { requireRights } from "@rookery/store/db/ServerChecks"
+import * as Keyring from "@rookery/store/secrets/Keyring"
 import { Console, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { existsSync } from "node:fs"

@@ -1,8 +1,8 @@
 /** `rookery backup FILE`, `rookery restore FILE`, `rookery recovered` */
-import { load } from "@rookery/config/internal/Load"
-import * as Paths from "@rookery/config/internal/Paths"
-import { markRestored, mustRejoin } from "@rookery/store/internal/backup/Restored"
-import { checkShardCount } from "@rookery/store/internal/db/Migrate"
+import { load } from "@rookery/config/Load"
+import * as Paths from "@rookery/config/Paths"
+import { markRestored, mustRejoin } from "@rookery/store/backup/Restored"
+import { checkShardCount } from "@rookery/store/db/Migrate"
 import { Console, Effect, Option } from "effect"
 import { Command, Flag } from "effect/cli"
 import { resolve } from "node:path"

@@ -1,7 +1,7 @@
 /** `rookery backups …` */
-import { load } from "@rookery/config/internal/Load"
-import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
-import { requireSchema } from "@rookery/store/internal/db/Migrate"
+import { load } from "@rookery/config/Load"
+import * as ScheduledBackups from "@rookery/store/backup/ScheduledBackups"
+import { requireSchema } from "@rookery/store/db/Migrate"
 import { Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import { resolve } from "node:path"

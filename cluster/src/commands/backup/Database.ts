@@ -1,6 +1,6 @@
 /** `rookery database` */
-import { load } from "@rookery/config/internal/Load"
-import * as Contents from "@rookery/store/internal/backup/Contents"
+import { load } from "@rookery/config/Load"
+import * as Contents from "@rookery/store/backup/Contents"
 import { Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import { existsSync } from "node:fs"

@@ -1,6 +1,6 @@
 /** `rookery backups rehearse` */
-import { load } from "@rookery/config/internal/Load"
-import * as Keyring from "@rookery/store/internal/secrets/Keyring"
+import { load } from "@rookery/config/Load"
+import * as Keyring from "@rookery/store/secrets/Keyring"
 import { Clock, Console, Effect, Option, Schema } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import { AdminError } from "../../admin/AdminError.ts"

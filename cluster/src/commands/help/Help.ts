@@ -1,5 +1,5 @@
 /** `rookery help [COMMAND…]` */
-import { similarKey } from "@rookery/config/internal/JsonFile"
+import { similarKey } from "@rookery/config/JsonFile"
 import { Effect } from "effect"
 import { Argument, Command } from "effect/cli"
 import { AdminError } from "../../admin/AdminError.ts"

@@ -1,5 +1,5 @@
 /** `rookery export [FILE] --app NAME` */
-import { kinds } from "@rookery/store/internal/imports/Staging"
+import { kinds } from "@rookery/store/imports/Staging"
 import { Console, Effect, Option } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import * as AdminLayer from "../../admin/AdminLayer.ts"

@@ -1,8 +1,8 @@
 /** `rookery import FILE --app NAME` */
-import { load } from "@rookery/config/internal/Load"
-import { kindsMax } from "@rookery/domain/internal/reactions/Reactions"
-import { hostOf } from "@rookery/front/internal/http/Addresses"
-import { tooManyFeeds, tooManyFollows } from "@rookery/store/internal/imports/ImportWrites"
+import { load } from "@rookery/config/Load"
+import { kindsMax } from "@rookery/domain/reactions/Reactions"
+import { hostOf } from "@rookery/front/http/Addresses"
+import { tooManyFeeds, tooManyFollows } from "@rookery/store/imports/ImportWrites"
 import { Console, Effect, Option, Result } from "effect"
 import { Command, Flag } from "effect/cli"
 import * as AdminLayer from "../../admin/AdminLayer.ts"

@@ -1,7 +1,7 @@
 /** `rookery webhooks …` */
-import * as TerminalText from "@rookery/domain/internal/text/TerminalText"
-import { events, overlapHours, states } from "@rookery/domain/internal/webhooks/Webhooks"
-import type { Delivery } from "@rookery/store/internal/webhooks/WebhookStore"
+import * as TerminalText from "@rookery/domain/text/TerminalText"
+import { events, overlapHours, states } from "@rookery/domain/webhooks/Webhooks"
+import type { Delivery } from "@rookery/store/webhooks/WebhookStore"
 import { Console, Effect, Option } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import * as AdminLayer from "../../admin/AdminLayer.ts"

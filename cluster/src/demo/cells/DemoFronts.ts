@@ -1,5 +1,5 @@
 /** Makes the fronts of the cells those of a demo: they offer its logins, and contact no other site. */
-import type { FrontSettings } from "@rookery/front/internal/Settings"
+import type { FrontSettings } from "@rookery/front/Settings"
 import { readFile, writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { deserialize, serialize } from "node:v8"

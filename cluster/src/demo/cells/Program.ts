@@ -1,5 +1,5 @@
 /** Runs the sample community on cells of real processes, in a temporary folder, with the local cluster's console. */
-import { ensureBuilt } from "@rookery/web/internal/Build"
+import { ensureBuilt } from "@rookery/web/Build"
 import { Effect } from "effect"
 import { setTimeout } from "node:timers/promises"
 import * as ProgressBar from "../../admin/ProgressBar.ts"

@@ -1,8 +1,8 @@
 /** Starts the demo's cells: each has its own Postgres, Redis and NATS, a runner and a front. */
-import { settings as allSettings } from "@rookery/config/internal/Settings"
-import * as Topology from "@rookery/config/internal/Topology"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { oldNames } from "@rookery/observe/internal/OldNames"
+import { settings as allSettings } from "@rookery/config/Settings"
+import * as Topology from "@rookery/config/Topology"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { oldNames } from "@rookery/observe/OldNames"
 import { Deferred, Effect } from "effect"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"

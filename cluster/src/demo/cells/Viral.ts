@@ -1,5 +1,5 @@
 /** The console's command `viral`: for a minute, the crowd follows one account, and likes and answers its post. */
-import type { Way } from "@rookery/domain/internal/cluster/ClusterView"
+import type { Way } from "@rookery/domain/cluster/ClusterView"
 import { Effect, Schedule } from "effect"
 import type { Command } from "../../local/DatacentersConsole.ts"
 import { say } from "../../local/OperatorConsole.ts"

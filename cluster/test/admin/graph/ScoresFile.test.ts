@@ -1,4 +1,4 @@
-import type { DecimalMark } from "@rookery/domain/internal/tables/Values"
+import type { DecimalMark } from "@rookery/domain/tables/Values"
 import { describe, expect, it } from "vitest"
 import { parser } from "../../../src/admin/graph/ImportScores.ts"
 import * as ScoresFile from "../../../src/admin/graph/ScoresFile.ts"

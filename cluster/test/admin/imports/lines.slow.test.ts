@@ -1,8 +1,8 @@
 /** Tests how the files of an app's data are read, before the database sees them (I17). */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as PastIds from "@rookery/domain/internal/ids/PastIds"
-import { awkwardText } from "@rookery/testkit/internal/AwkwardText"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as PastIds from "@rookery/domain/ids/PastIds"
+import { awkwardText } from "@rookery/testkit/AwkwardText"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Result } from "effect"
 import * as Formats from "../../../src/admin/imports/Formats.ts"
 import * as Records from "../../../src/admin/imports/Records.ts"

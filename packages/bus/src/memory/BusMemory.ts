@@ -1,5 +1,5 @@
 /** A bus within one process. Messages are lost only if a subscriber is too slow. */
-import { busMessages } from "@rookery/observe/internal/Metrics"
+import { busMessages } from "@rookery/observe/Metrics"
 import { Effect, Layer } from "effect"
 import { Bus, type SubscribeOptions } from "../Bus.ts"
 import * as Inbox from "../Inbox.ts"

@@ -3,10 +3,10 @@
  * slow. Each message has a sequence number of its sender, so a reader notices gaps and gets `MaybeLost`.
  */
 import { headers, type Msg, type NatsConnection, type Status } from "@nats-io/transport-node"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { busMessages } from "@rookery/observe/internal/Metrics"
-import * as Outages from "@rookery/observe/internal/Outages"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import { busMessages } from "@rookery/observe/Metrics"
+import * as Outages from "@rookery/observe/Outages"
 import { Effect, Layer, Schedule, type Scope, Stream } from "effect"
 import { randomBytes } from "node:crypto"
 import { Bus, BusError, type SubscribeOptions } from "../Bus.ts"

@@ -1,8 +1,8 @@
 /** Opens connections to NATS. They reconnect forever, and late writes to a closed socket do not crash the process. */
 import { AuthorizationError, connect, type NatsConnection } from "@nats-io/transport-node"
-import * as NatsUrl from "@rookery/domain/internal/servers/NatsUrl"
-import * as UrlParts from "@rookery/domain/internal/servers/UrlParts"
-import * as Logs from "@rookery/observe/internal/Logs"
+import * as NatsUrl from "@rookery/domain/servers/NatsUrl"
+import * as UrlParts from "@rookery/domain/servers/UrlParts"
+import * as Logs from "@rookery/observe/Logs"
 import { Effect, type Scope } from "effect"
 import { isIP } from "node:net"
 import { checkServerIdentity, type PeerCertificate } from "node:tls"

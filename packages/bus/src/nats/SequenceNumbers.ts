@@ -1,5 +1,5 @@
 /** Detects gaps in the sequence numbers of received messages. */
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 
 /**
  * Maximum senders that are remembered. The one that was silent longest is forgotten, and its next message counts as a

@@ -1,7 +1,7 @@
 /** Maps an app's external ids of people to the cells that have their accounts. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { byAccount, byExternalId } from "@rookery/store/internal/apps/AppAccountSql"
-import { int2s, int8s, operations, texts } from "@rookery/store/internal/db/Statement"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { byAccount, byExternalId } from "@rookery/store/apps/AppAccountSql"
+import { int2s, int8s, operations, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

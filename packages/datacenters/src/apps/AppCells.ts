@@ -3,11 +3,11 @@
  * cell, permanently. That cell creates and deletes the id's account, so one primary key still decides between
  * concurrent first uses.
  */
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import type { AppCells, DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import { type App, AppStore } from "@rookery/store/internal/apps/AppStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import type { AppCells, DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { type App, AppStore } from "@rookery/store/apps/AppStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { answer, ask } from "../links/DatacenterCalls.ts"

@@ -1,8 +1,8 @@
 /** Gives rows to the posts of other cells that an import is about to like, as a front does before a like. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
-import { int8s } from "@rookery/store/internal/db/Statement"
-import type { EarlierLike } from "@rookery/store/internal/imports/ImportLikes"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { int8s } from "@rookery/store/db/Statement"
+import type { EarlierLike } from "@rookery/store/imports/ImportLikes"
 import { Array, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { ownerOf } from "../Datacenters.ts"

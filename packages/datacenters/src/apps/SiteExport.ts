@@ -1,6 +1,6 @@
 /** Reads the other cells' shares of an export. The command runs in the app's cell. */
-import type * as ExportRows from "@rookery/store/internal/imports/ExportRows"
-import type { ImportingApp } from "@rookery/store/internal/imports/ImportWrites"
+import type * as ExportRows from "@rookery/store/imports/ExportRows"
+import type { ImportingApp } from "@rookery/store/imports/ImportWrites"
 import { Effect } from "effect"
 import { askWithLongTimeout } from "../links/DatacenterCalls.ts"
 import { answerBytesMax } from "../links/LinkBounds.ts"

@@ -2,12 +2,12 @@
  * Implements the port `Site` of imports. The command runs in the app's cell, and sends each other cell its people, with
  * their follows, posts and likes. ImportAnswers.ts writes them there.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as ImportLikes from "@rookery/store/internal/imports/ImportLikes"
-import * as ImportPosts from "@rookery/store/internal/imports/ImportPosts"
-import type { Site, Write, Writer } from "@rookery/store/internal/imports/ImportWriter"
-import type { ImportingApp, Limited } from "@rookery/store/internal/imports/ImportWrites"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as ImportLikes from "@rookery/store/imports/ImportLikes"
+import * as ImportPosts from "@rookery/store/imports/ImportPosts"
+import type { Site, Write, Writer } from "@rookery/store/imports/ImportWriter"
+import type { ImportingApp, Limited } from "@rookery/store/imports/ImportWrites"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"

@@ -3,7 +3,7 @@
  * Nobody stores these messages. They travel as requests, since the NATS permissions of a link allow no other subject,
  * and the runner that receives one relays it to the fronts over the bus.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Schema } from "effect"
 import * as ByteCodec from "../messages/ByteCodec.ts"
 import { kind } from "../messages/JsonMessage.ts"

@@ -1,6 +1,6 @@
 /** Applies the change feeds of the other datacenters in a front. */
-import { Bus } from "@rookery/bus/internal/Bus"
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import { Bus } from "@rookery/bus/Bus"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Effect, Stream } from "effect"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import type { AccountTotals } from "../rows/AccountTotals.ts"

@@ -1,8 +1,8 @@
 /** Sends the change feed of this datacenter from one runner, and relays the feeds of the others on every runner. */
-import * as Barrier from "@rookery/bus/internal/Barrier"
-import { Bus } from "@rookery/bus/internal/Bus"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Barrier from "@rookery/bus/Barrier"
+import { Bus } from "@rookery/bus/Bus"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Array as Arrays, Effect } from "effect"
 import { randomUUID } from "node:crypto"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"

@@ -1,6 +1,6 @@
 /** Searches the posts of all datacenters. Each datacenter indexes its own posts. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { PostHit, PostHits, PostSearch, SearchStore } from "@rookery/store/internal/search/SearchStore"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { PostHit, PostHits, PostSearch, SearchStore } from "@rookery/store/search/SearchStore"
 import { Clock, Effect } from "effect"
 import * as DiscoveryRequests from "../messages/requests/DiscoveryRequests.ts"
 import * as OwnerGuard from "../rows/OwnerGuard.ts"

@@ -1,7 +1,7 @@
 /** Collects what the other datacenters contribute to the trends that a runner computes. */
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import { type Elsewhere, nowhere } from "@rookery/store/internal/trends/TrendCandidates"
-import { type TrendRules, TrendStore } from "@rookery/store/internal/trends/TrendStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { type Elsewhere, nowhere } from "@rookery/store/trends/TrendCandidates"
+import { type TrendRules, TrendStore } from "@rookery/store/trends/TrendStore"
 import { Effect } from "effect"
 import * as Requests from "../messages/requests/DiscoveryRequests.ts"
 import * as RetentionWatch from "../rows/RetentionWatch.ts"

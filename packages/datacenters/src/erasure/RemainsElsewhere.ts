@@ -1,6 +1,6 @@
 /** Asks every datacenter what it still has of a deleted post or account. Runners answer. */
-import * as Remains from "@rookery/store/internal/erasure/Remains"
-import { MediaStore } from "@rookery/store/internal/media/MediaStore"
+import * as Remains from "@rookery/store/erasure/Remains"
+import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Context, Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { askAll } from "../links/AskAll.ts"

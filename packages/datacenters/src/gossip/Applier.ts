@@ -3,11 +3,11 @@
  * after it. A message that cannot be decoded is saved for inspection and skipped. Changes of unknown kinds do not hold
  * up the others in their message. Their owner keeps them, and repair fetches them after the upgrade.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Metrics from "@rookery/observe/Metrics"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Queue, Semaphore, Stream } from "effect"
 import type { IncomingMessage } from "../links/DatacenterLinks.ts"
 import * as GossipMessage from "../messages/GossipMessage.ts"

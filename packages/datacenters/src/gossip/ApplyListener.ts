@@ -2,11 +2,11 @@
  * Reacts to applied changes: wakes the outbox, invalidates the fronts' caches, and asks for accounts that are only
  * known by id.
  */
-import type { Bus } from "@rookery/bus/internal/Bus"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Invalidations from "@rookery/entities/internal/Invalidations"
-import type { ReplicationRunner } from "@rookery/entities/internal/Replication"
+import type { Bus } from "@rookery/bus/Bus"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Invalidations from "@rookery/entities/Invalidations"
+import type { ReplicationRunner } from "@rookery/entities/Replication"
 import { Clock, Effect } from "effect"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import { type AppliedChanges, type RemotePostEvent, withoutWaiting } from "./GossipTypes.ts"

@@ -1,6 +1,6 @@
 /** Tells a database the topology. The first call adds triggers, while the earlier processes may still serve. */
-import * as MigrationLocks from "@rookery/store/internal/db/MigrationLocks"
-import { operation, type Stored, texts } from "@rookery/store/internal/db/Statement"
+import * as MigrationLocks from "@rookery/store/db/MigrationLocks"
+import { operation, type Stored, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { type SqlClient, SqlError } from "effect/sql"
 import type { Datacenters } from "../Datacenters.ts"

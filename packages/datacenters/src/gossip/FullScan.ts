@@ -6,8 +6,8 @@
  * - Normal: after a fast round, a difference or another sign of a loss, until all records were compared.
  * - Resting, from then on.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { leadMillis } from "@rookery/store/internal/ids/IdSource"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { leadMillis } from "@rookery/store/ids/IdSource"
 import { Clock, Duration, Effect } from "effect"
 import { others } from "../Topology.ts"
 import { gossipKinds, type GossipRange } from "./GossipStore.ts"

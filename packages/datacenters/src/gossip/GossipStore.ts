@@ -2,11 +2,11 @@
  * Replication between datacenters. Transactions write their changes (messages/ReplicatedChange.ts) into outgoing rows.
  * Changes from other datacenters can be applied in any order and any number of times, with the same result.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { removeVotes } from "@rookery/store/internal/accounts/AccountRemoval"
-import { int8s, operations, type Sql, storable } from "@rookery/store/internal/db/Statement"
-import type { Vote } from "@rookery/store/internal/polls/PollStore"
-import { removeReposts } from "@rookery/store/internal/posts/PostChanges"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { removeVotes } from "@rookery/store/accounts/AccountRemoval"
+import { int8s, operations, type Sql, storable } from "@rookery/store/db/Statement"
+import type { Vote } from "@rookery/store/polls/PollStore"
+import { removeReposts } from "@rookery/store/posts/PostChanges"
 import { Context, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Datacenters } from "../Datacenters.ts"

@@ -1,6 +1,6 @@
 /** What `GossipStore` takes and returns. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Announced } from "@rookery/store/internal/outbox/OutboxStore"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { Announced } from "@rookery/store/outbox/OutboxStore"
 import type { ReplicatedChange, ReplicatedPost } from "../messages/ReplicatedChange.ts"
 
 /** A batch of changes. The same id always stands for the same changes in the same order. */

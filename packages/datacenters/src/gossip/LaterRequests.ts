@@ -1,5 +1,5 @@
 /** Requests for accounts and old posts, which run one by one in the background. Repair makes up for lost ones. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Effect, Exit, Queue } from "effect"
 import type { RequestError } from "./OwnerRequests.ts"
 import type { ScanStore } from "./ScanStore.ts"

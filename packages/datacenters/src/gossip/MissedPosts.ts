@@ -3,9 +3,9 @@
  * (`LocalInterests.ts`). It asks the owner for their ids, and fetches those that have no row. A lost edit needs no
  * repair, since fronts ask the owner for newer versions, and digests cover all tombstones.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import { leadMillis } from "@rookery/store/internal/ids/IdSource"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Metrics from "@rookery/observe/Metrics"
+import { leadMillis } from "@rookery/store/ids/IdSource"
 import { Clock, Effect } from "effect"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"

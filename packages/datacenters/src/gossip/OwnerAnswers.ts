@@ -2,7 +2,7 @@
  * Answers requests from other datacenters for records that this datacenter owns. Every runner answers. The size of each
  * answer is limited.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect, Semaphore } from "effect"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"

@@ -2,8 +2,8 @@
  * Requests records from the datacenter that owns them, and applies them in the same way as changes that arrive by
  * gossip.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import type { AskError } from "../links/DatacenterLinks.ts"

@@ -2,7 +2,7 @@
  * Reads the records of a range page by page. Each answer is limited. The next request starts after the last record of
  * the previous page.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"

@@ -5,13 +5,13 @@
  * All of this is best effort, since the database has the posts. Cached timelines are reloaded when they are old, and
  * the next read of a timeline shows what a stream missed.
  */
-import type { Bus } from "@rookery/bus/internal/Bus"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import * as Invalidations from "@rookery/entities/internal/Invalidations"
-import type { PublicTimelineDelivery } from "@rookery/entities/internal/timelines/PublicTimelineDelivery"
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import type { Bus } from "@rookery/bus/Bus"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import * as Invalidations from "@rookery/entities/Invalidations"
+import type { PublicTimelineDelivery } from "@rookery/entities/timelines/PublicTimelineDelivery"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Clock, Effect, Queue } from "effect"
 import type { RemotePostEvent } from "./GossipStore.ts"
 

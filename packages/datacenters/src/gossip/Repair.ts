@@ -3,7 +3,7 @@
  * It splits different ranges until they are small, or until nearly all of their records are missing here. Then it
  * requests their records page by page.
  */
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, Semaphore } from "effect"
 import type { SqlError } from "effect/sql"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"

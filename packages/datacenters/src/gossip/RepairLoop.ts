@@ -2,10 +2,10 @@
  * Schedules the comparisons with each other datacenter. Records of the last day are compared often, the newest most
  * often. `FullScan.ts` goes through all records.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { leadMillis } from "@rookery/store/internal/ids/IdSource"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import * as Jobs from "@rookery/observe/Jobs"
+import { leadMillis } from "@rookery/store/ids/IdSource"
 import { Clock, Effect } from "effect"
 import { LinkDown } from "../links/DatacenterLinks.ts"
 import { forEachOther, nameOf } from "../Topology.ts"

@@ -1,5 +1,5 @@
 /** The ranges of records that the loops of repair compare. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { GossipContext } from "./GossipContext.ts"
 import { buckets, type GossipKind, type GossipRange } from "./GossipStore.ts"
 

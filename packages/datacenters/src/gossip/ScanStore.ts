@@ -1,7 +1,7 @@
 /** Keeps the progress of repair from one runner to the next, and reads the signs of lost changes. */
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
-import * as Moments from "@rookery/store/internal/db/Moments"
-import { operations } from "@rookery/store/internal/db/Statement"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
+import * as Moments from "@rookery/store/db/Moments"
+import { operations } from "@rookery/store/db/Statement"
 import { Effect, Option, Schema } from "effect"
 import { SqlClient } from "effect/sql"
 import { gossipKinds } from "./GossipTypes.ts"

@@ -3,10 +3,10 @@
  * message has the same id. Rows are deleted when the stream has them. While NATS is unavailable, they wait in the
  * database.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as PendingWork from "@rookery/store/PendingWork"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Latch } from "effect"
 import { type LinkError, type OutgoingMessage, toAll, toOne } from "../links/DatacenterLinks.ts"
 import * as GossipMessage from "../messages/GossipMessage.ts"

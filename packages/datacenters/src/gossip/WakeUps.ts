@@ -2,9 +2,9 @@
  * Wakes the sender and the backfill after a write in any process of this datacenter. Every release announces its writes
  * as cache invalidations. The shared check for work finds, within a second, the rows that nobody has announced.
  */
-import type { Bus, Delivery } from "@rookery/bus/internal/Bus"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as BusMessages from "@rookery/protocol/internal/BusMessages"
+import type { Bus, Delivery } from "@rookery/bus/Bus"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as BusMessages from "@rookery/protocol/BusMessages"
 import { Effect, type Latch, Result } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 

@@ -1,8 +1,8 @@
 /** Implements the port `RemoteGroups` of fronts: sends a command to the datacenter that owns the group. */
-import { Command, People } from "@rookery/domain/internal/groups/Commands"
-import type { Propagation } from "@rookery/front/internal/datacenters/Propagation"
-import type { RemoteGroups } from "@rookery/front/internal/features/groups/GroupLookup"
-import { ApiError, unavailable } from "@rookery/front/internal/http/Errors"
+import { Command, People } from "@rookery/domain/groups/Commands"
+import type { Propagation } from "@rookery/front/datacenters/Propagation"
+import type { RemoteGroups } from "@rookery/front/features/groups/GroupLookup"
+import { ApiError, unavailable } from "@rookery/front/http/Errors"
 import { Effect, Schema } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import * as JsonMessage from "../messages/JsonMessage.ts"

@@ -3,11 +3,11 @@
  * through a third datacenter, so it can arrive while the post's owner is cut off. Streams and push would then have nothing
  * to send.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { hasRow } from "@rookery/store/internal/db/Lookups"
-import { int8s, operations } from "@rookery/store/internal/db/Statement"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
+import { hasRow } from "@rookery/store/db/Lookups"
+import { int8s, operations } from "@rookery/store/db/Statement"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"

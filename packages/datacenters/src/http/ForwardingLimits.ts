@@ -1,4 +1,4 @@
-import type { FrontLimits } from "@rookery/front/internal/Settings"
+import type { FrontLimits } from "@rookery/front/Settings"
 
 /** Limits of forwarded requests and streams, for each front. */
 export interface ForwardingLimits

@@ -2,8 +2,8 @@
  * Finds the datacenter that stores a secret. Tokens, codes, client ids and log-ins of browsers begin with its number.
  * So do the ids of apps' keys. Secrets without a number are from the time when the first datacenter was alone.
  */
-import * as KeyFormat from "@rookery/front/internal/features/apps/KeyFormat"
-import * as Secrets from "@rookery/front/internal/features/auth/Secrets"
+import * as KeyFormat from "@rookery/front/features/apps/KeyFormat"
+import * as Secrets from "@rookery/front/features/auth/Secrets"
 import type { Datacenters } from "../Datacenters.ts"
 import type { Topology } from "../Topology.ts"
 

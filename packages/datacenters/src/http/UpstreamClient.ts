@@ -2,9 +2,9 @@
  * Sends a request to a front of another datacenter, and waits for the headers of the answer. Every phase has a time
  * limit.
  */
-import { Unreachable } from "@rookery/front/internal/datacenters/Unreachable"
-import { type ApiError, requestTooSlow } from "@rookery/front/internal/http/Errors"
-import { bytesPerMilli } from "@rookery/front/internal/http/input/Spool"
+import { Unreachable } from "@rookery/front/datacenters/Unreachable"
+import { type ApiError, requestTooSlow } from "@rookery/front/http/Errors"
+import { bytesPerMilli } from "@rookery/front/http/input/Spool"
 import { Data, Effect } from "effect"
 import {
   Agent as HttpAgent,

@@ -1,5 +1,5 @@
 /** Chooses a front of another datacenter for each request. A front that failed gets none for a while. */
-import * as Breaker from "@rookery/observe/internal/Breaker"
+import * as Breaker from "@rookery/observe/Breaker"
 
 export interface Upstream {
   /** Without a slash at the end. */

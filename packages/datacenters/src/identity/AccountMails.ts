@@ -1,8 +1,8 @@
 /** Gives mails to the datacenter that has their account. Only that one knows the e-mail address. */
-import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import type { MailStore, NewMail } from "@rookery/store/internal/mail/MailStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { MailStore, NewMail } from "@rookery/store/mail/MailStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { askAll, find } from "../links/AskAll.ts"
 import { answer } from "../links/DatacenterCalls.ts"

@@ -1,6 +1,6 @@
 /** Implements the port `OtherInstances` of fronts. */
-import type { OtherInstances } from "@rookery/front/internal/features/instance/OtherInstances"
-import { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
+import type { OtherInstances } from "@rookery/front/features/instance/OtherInstances"
+import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Effect } from "effect"
 import { askAll } from "../links/AskAll.ts"
 import { answer } from "../links/DatacenterCalls.ts"

@@ -3,10 +3,10 @@
  * unavailable, its first quorum peer counts the uses in its replicated copy. The copy may lack the last uses, but with
  * two counters an invitation admits at most twice its limit.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import type { Invitations, InvitationUse } from "@rookery/store/internal/signUp/SignUpStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import type { Invitations, InvitationUse } from "@rookery/store/signUp/SignUpStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import type { LinkError } from "../links/DatacenterLinks.ts"

@@ -2,12 +2,12 @@
  * Finds OAuth apps (client programs) that other datacenters registered, and stores a copy of each. Also answers other
  * datacenters' questions about programs and e-mail addresses.
  */
-import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
-import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import * as Secrets from "@rookery/front/internal/features/auth/Secrets"
-import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import type { OAuthApp, OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import * as Secrets from "@rookery/front/features/auth/Secrets"
+import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { ofSecret } from "../http/SecretOwner.ts"
 import { askAll } from "../links/AskAll.ts"

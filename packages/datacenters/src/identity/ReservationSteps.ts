@@ -2,9 +2,9 @@
  * The steps of username reservations. Each runs in the datacenter that decides about the names, and in its quorum
  * peers (site/QuorumPeers.ts). One message has many names.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { ask } from "../links/DatacenterCalls.ts"

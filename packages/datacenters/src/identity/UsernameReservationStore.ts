@@ -3,11 +3,11 @@
  * own datacenter, then confirm. Clocks never decide who gets a name. If a reservation has expired, ask the datacenter
  * of that account. It either has the account or abandons it for good.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { AccountRow, NewAccount, TakenField } from "@rookery/store/internal/accounts/AccountStore"
-import * as AccountStore from "@rookery/store/internal/accounts/AccountStore"
-import { int2s, int8s, operation, operations, type Sql, type Stored, texts } from "@rookery/store/internal/db/Statement"
-import { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountRow, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
+import * as AccountStore from "@rookery/store/accounts/AccountStore"
+import { int2s, int8s, operation, operations, type Sql, type Stored, texts } from "@rookery/store/db/Statement"
+import { StoreError } from "@rookery/store/StoreError"
 import { Data, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as PeerStore from "../site/PeerStore.ts"

@@ -10,10 +10,10 @@
  * of the attempt, so that it can never be created. Every step takes a batch of names. An import reserves a batch
  * completely or not at all.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import type { AccountRow, NewAccount, TakenField } from "@rookery/store/internal/accounts/AccountStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import type { AccountRow, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { answer } from "../links/DatacenterCalls.ts"

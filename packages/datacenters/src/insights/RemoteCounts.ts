@@ -1,8 +1,8 @@
 /** Implements the port `RemoteCounts` of fronts. */
-import * as Insights from "@rookery/domain/internal/insights/Insights"
-import type { RemoteCounts } from "@rookery/front/internal/features/insights/RemoteCounts"
-import { unavailable } from "@rookery/front/internal/http/Errors"
-import { InsightStore } from "@rookery/store/internal/insights/InsightStore"
+import * as Insights from "@rookery/domain/insights/Insights"
+import type { RemoteCounts } from "@rookery/front/features/insights/RemoteCounts"
+import { unavailable } from "@rookery/front/http/Errors"
+import { InsightStore } from "@rookery/store/insights/InsightStore"
 import { Effect, Schema, type Scope } from "effect"
 import { askAll, whole } from "../links/AskAll.ts"
 import { answer } from "../links/DatacenterCalls.ts"

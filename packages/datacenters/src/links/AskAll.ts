@@ -2,9 +2,9 @@
  * Asks many datacenters at once, with one deadline. The call never fails: the result lists the datacenters that did not
  * answer, and the caller decides whether a partial result is enough.
  */
-import * as PartialAnswers from "@rookery/front/internal/datacenters/PartialAnswers"
-import type { Gathered } from "@rookery/front/internal/datacenters/ScatterGather"
-import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
+import * as PartialAnswers from "@rookery/front/datacenters/PartialAnswers"
+import type { Gathered } from "@rookery/front/datacenters/ScatterGather"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import { Effect } from "effect"
 import type { RequestKind } from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"

@@ -1,5 +1,5 @@
 /** Reads from other datacenters through a cache, so that equal requests share an answer. */
-import * as LoadingCache from "@rookery/front/internal/cache/LoadingCache"
+import * as LoadingCache from "@rookery/front/cache/LoadingCache"
 import { Effect } from "effect"
 import { decodeText, encodeText, type RequestKind } from "../messages/JsonMessage.ts"
 import * as OwnerGuard from "../rows/OwnerGuard.ts"

@@ -1,6 +1,6 @@
 /** Typed requests to other datacenters, and the handlers for such requests. */
-import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Effect, Schema, type Scope } from "effect"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"

@@ -1,6 +1,6 @@
 /** Implements the ports `Cells` and `Availability` of fronts. */
-import type { Availability } from "@rookery/front/internal/datacenters/Availability"
-import type { Cells } from "@rookery/front/internal/datacenters/Cells"
+import type { Availability } from "@rookery/front/datacenters/Availability"
+import type { Cells } from "@rookery/front/datacenters/Cells"
 import { Effect } from "effect"
 import * as Topology from "../Topology.ts"
 

@@ -1,5 +1,5 @@
 /** Implements the port `ScatterGather` of fronts. */
-import type { ScatterGather } from "@rookery/front/internal/datacenters/ScatterGather"
+import type { ScatterGather } from "@rookery/front/datacenters/ScatterGather"
 import { Effect, Schema } from "effect"
 import { waitMillis } from "../rows/OwnerGuard.ts"
 import { answerCells } from "../site/CellCalls.ts"

@@ -2,8 +2,8 @@
  * What this process knows about the runners, and about the fronts, of each other datacenter (decision 153). Only probes
  * change that state (Probes.ts). Every read checks it (DatacenterCalls.ts), and writes do not.
  */
-import * as Breaker from "@rookery/observe/internal/Breaker"
-import { linkRequests } from "@rookery/observe/internal/Metrics"
+import * as Breaker from "@rookery/observe/Breaker"
+import { linkRequests } from "@rookery/observe/Metrics"
 import { Effect, Latch } from "effect"
 import type { Role } from "../messages/JsonMessage.ts"
 import { type AskError, LinkDown } from "./DatacenterLinks.ts"

@@ -2,7 +2,7 @@
  * Judges the health of other datacenters. A link can be up while nothing behind it works. So the probes are two empty
  * questions that every release knows: runners answer the first and fronts the second, both from their database.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Array as Arrays, Effect } from "effect"
 import type { Role } from "../messages/JsonMessage.ts"
 import { followees } from "../messages/requests/FollowRequests.ts"

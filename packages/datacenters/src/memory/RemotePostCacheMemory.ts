@@ -1,5 +1,5 @@
 /** Remote post cache in this process. It behaves like the one in Redis. Times come from Effect's clock. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Clock, Effect, Layer } from "effect"
 import type { PostContent } from "../posts/PostContent.ts"
 import { type CachedContent, RemotePostCache, type RemotePostCacheSettings } from "../posts/RemotePostCache.ts"

@@ -2,8 +2,8 @@
  * Sends the clips and files of attachments as extensions (Extensions.ts) of contents and histories. A datacenter that
  * does not get or know one has only the preview, and shows it as a picture.
  */
-import * as FileName from "@rookery/domain/internal/files/FileName"
-import * as Media from "@rookery/domain/internal/media/Media"
+import * as FileName from "@rookery/domain/files/FileName"
+import * as Media from "@rookery/domain/media/Media"
 import { Option, Schema } from "effect"
 import type * as ByteCodec from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"

@@ -1,5 +1,5 @@
 /** Reads and writes compact binary messages: ids of eight bytes, numbers of variable length, and texts. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 
 export interface ByteWriter {
   bytes: Uint8Array

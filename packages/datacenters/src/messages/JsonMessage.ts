@@ -1,5 +1,5 @@
 /** Requests and answers between datacenters that are JSON. */
-import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect, Schema } from "effect"
 
 /** An id as text, since it may be larger than 2^53. */

@@ -2,8 +2,8 @@
  * Encodes the pictures of posts. Contains the keys of their files but no URLs: each datacenter makes the URLs from the
  * keys.
  */
-import type { MediaId } from "@rookery/domain/internal/ids/Ids"
-import * as Media from "@rookery/domain/internal/media/Media"
+import type { MediaId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
 import * as ByteCodec from "./ByteCodec.ts"
 import { flagsOf, takeFlags } from "./FlagCodec.ts"
 

@@ -3,7 +3,7 @@
  * them, since releases 0.1 and 0.2 refuse an answer with extensions. Such a process also gets clips and files
  * (AttachmentCodec.ts).
  */
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import * as AttachmentCodec from "./AttachmentCodec.ts"
 import type * as ByteCodec from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"

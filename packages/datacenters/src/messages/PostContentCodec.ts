@@ -2,7 +2,7 @@
  * Encodes requests for the content of remote posts, and the owner's answers. An answer also has the replicated changes
  * that we lack. Both may end with extensions (Extensions.ts); their items are the wants and the contents.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Datacenters } from "../Datacenters.ts"
 import type { PostContent } from "../posts/PostContent.ts"
 import * as ByteCodec from "./ByteCodec.ts"

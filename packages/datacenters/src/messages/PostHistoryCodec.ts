@@ -2,8 +2,8 @@
  * Encodes requests for the edit history of a remote post, and the owner's answers. Each view fetches the history anew;
  * there is no cache. Both may end with extensions (Extensions.ts); the items of an answer are the versions.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { PostEdit } from "@rookery/store/internal/posts/PostStore"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { PostEdit } from "@rookery/store/posts/PostStore"
 import * as ByteCodec from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"
 import * as MediaCodec from "./MediaCodec.ts"

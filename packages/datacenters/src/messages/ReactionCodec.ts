@@ -1,5 +1,5 @@
 /** Encodes the emoji of a replicated like, and the reactions of a report, as the value of an extension. */
-import { shortcodeMax } from "@rookery/domain/internal/community/CustomEmoji"
+import { shortcodeMax } from "@rookery/domain/community/CustomEmoji"
 import * as ByteCodec from "./ByteCodec.ts"
 import type { ReplicatedChange } from "./ReplicatedChange.ts"
 

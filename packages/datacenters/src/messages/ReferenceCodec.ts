@@ -2,9 +2,9 @@
  * Encodes the quoted post, the link and the group of replicated posts, and whether they were imported, as extensions
  * after a message's last change. The reactions of likes and counters, and the custom fields of profiles, go there too.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
-import { mentionsMax } from "@rookery/domain/internal/text/TextTokens"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as CustomFields from "@rookery/domain/posts/CustomFields"
+import { mentionsMax } from "@rookery/domain/text/TextTokens"
 import { Result } from "effect"
 import * as ByteCodec from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"

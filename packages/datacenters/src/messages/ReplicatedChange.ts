@@ -3,9 +3,9 @@
  * raises its version. A change holds the whole record, and the newest version wins. So changes may arrive in any order,
  * and more than once.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import type { ProfileSettings } from "@rookery/store/internal/accounts/AccountStore"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Audience from "@rookery/domain/posts/Audience"
+import type { ProfileSettings } from "@rookery/store/accounts/AccountStore"
 import * as Datacenters from "../Datacenters.ts"
 import type { Positions } from "./Positions.ts"
 

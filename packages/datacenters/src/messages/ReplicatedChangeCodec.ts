@@ -1,6 +1,6 @@
 /** Encodes replicated changes: a byte for the kind, then the fields. A flag says whether an optional field follows. */
-import * as Media from "@rookery/domain/internal/media/Media"
-import type { ProfileSettings } from "@rookery/store/internal/accounts/AccountStore"
+import * as Media from "@rookery/domain/media/Media"
+import type { ProfileSettings } from "@rookery/store/accounts/AccountStore"
 import * as ByteCodec from "./ByteCodec.ts"
 import { fitted } from "./FittedProfile.ts"
 import { flagsOf, takeFlags } from "./FlagCodec.ts"

@@ -2,9 +2,9 @@
  * Encodes replicated posts, which have no content: ids, and a byte of flags that says which optional fields follow.
  * Posts with tags or pictures have a second part with these.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { visibilityNumber } from "@rookery/domain/internal/posts/Post"
-import { mentionsMax, tagBytesMax, tagsMax } from "@rookery/domain/internal/text/TextTokens"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { visibilityNumber } from "@rookery/domain/posts/Post"
+import { mentionsMax, tagBytesMax, tagsMax } from "@rookery/domain/text/TextTokens"
 import * as ByteCodec from "./ByteCodec.ts"
 import { flagsOf, takeFlags } from "./FlagCodec.ts"
 import type { ReplicatedPost } from "./ReplicatedChange.ts"

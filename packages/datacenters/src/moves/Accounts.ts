@@ -1,6 +1,6 @@
 /** The steps of a move that change the two accounts and their names. */
-import * as AccountStore from "@rookery/store/internal/accounts/AccountStore"
-import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
+import * as AccountStore from "@rookery/store/accounts/AccountStore"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"

@@ -2,12 +2,12 @@
  * Writes the follows of a move. Unlike people's own follows, they work for suspended accounts, and need no second
  * approval.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { int8s } from "@rookery/store/internal/db/Statement"
-import { notificationKind, withdrawNotifications } from "@rookery/store/internal/notifications/NotificationWrites"
-import { edgeChange, flagColumns } from "@rookery/store/internal/relations/EdgeChange"
-import type { FollowFlags } from "@rookery/store/internal/relations/FollowStore"
-import { blockedBetween } from "@rookery/store/internal/relations/RelationRules"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { int8s } from "@rookery/store/db/Statement"
+import { notificationKind, withdrawNotifications } from "@rookery/store/notifications/NotificationWrites"
+import { edgeChange, flagColumns } from "@rookery/store/relations/EdgeChange"
+import type { FollowFlags } from "@rookery/store/relations/FollowStore"
+import { blockedBetween } from "@rookery/store/relations/RelationRules"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { verdicts } from "../messages/ReplicatedChange.ts"

@@ -2,8 +2,8 @@
  * Moves follows and follow requests in both directions. The old datacenter knows all of them. An old follow ends only
  * when the new one exists, so a repeated move finds exactly those that are left.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { int8s } from "@rookery/store/internal/db/Statement"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { int8s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import * as MoveRequests from "../messages/requests/MoveRequests.ts"

@@ -3,14 +3,14 @@
  * the successor. It takes over name, password, settings and relations. The former account keeps the posts, under
  * another name.
  */
-import { Bus } from "@rookery/bus/internal/Bus"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Invalidations from "@rookery/entities/internal/Invalidations"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
-import { type AccountRow, AccountStore, usernameKey } from "@rookery/store/internal/accounts/AccountStore"
-import * as EmailSql from "@rookery/store/internal/accounts/EmailSql"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
-import { isMember } from "@rookery/store/internal/posts/AudienceSql"
+import { Bus } from "@rookery/bus/Bus"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Invalidations from "@rookery/entities/Invalidations"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { type AccountRow, AccountStore, usernameKey } from "@rookery/store/accounts/AccountStore"
+import * as EmailSql from "@rookery/store/accounts/EmailSql"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { isMember } from "@rookery/store/posts/AudienceSql"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"

@@ -2,10 +2,10 @@
  * Copies a person's profile, settings and private data to the successor. Rows travel as JSON that Postgres writes and
  * reads.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { markerTimelines } from "@rookery/domain/internal/notifications/Notification"
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
-import * as Secrets from "@rookery/store/internal/secrets/Secrets"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { markerTimelines } from "@rookery/domain/notifications/Notification"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
+import * as Secrets from "@rookery/store/secrets/Secrets"
 import { Effect } from "effect"
 import * as MoveRequests from "../messages/requests/MoveRequests.ts"
 import * as ApplyAccounts from "../postgres/ApplyAccounts.ts"

@@ -2,9 +2,9 @@
  * Applies what other people have set for the former account to its successor. Nobody escapes a block or a mute by
  * moving.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { int8s } from "@rookery/store/internal/db/Statement"
-import { reloadWindow } from "@rookery/store/internal/timelines/WindowReload"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { int8s } from "@rookery/store/db/Statement"
+import { reloadWindow } from "@rookery/store/timelines/WindowReload"
 import { Effect } from "effect"
 import type { SqlError } from "effect/sql"
 import * as MoveRequests from "../messages/requests/MoveRequests.ts"

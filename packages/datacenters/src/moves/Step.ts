@@ -1,7 +1,7 @@
 /** A step of a move. It runs in one transaction, in the datacenter that has the rows. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import type { Invalidation } from "@rookery/protocol/internal/BusMessages"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import type { Invalidation } from "@rookery/protocol/BusMessages"
 import { Effect } from "effect"
 import { type SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"

@@ -3,7 +3,7 @@
  * of the datacenter that answers.
  */
 import { type Msg, type NatsConnection, RequestError, TimeoutError } from "@nats-io/transport-node"
-import { linkRequests } from "@rookery/observe/internal/Metrics"
+import { linkRequests } from "@rookery/observe/Metrics"
 import { Effect, Option, type Scope, Semaphore } from "effect"
 import * as Answering from "../links/Answering.ts"
 import {

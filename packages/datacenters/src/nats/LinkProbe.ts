@@ -1,8 +1,8 @@
 /** Checks every second whether the server of another datacenter answers, and how many of its messages wait for us. */
 import type { NatsConnection } from "@nats-io/transport-node"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { linkPending, linkUp } from "@rookery/observe/internal/Metrics"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import { linkPending, linkUp } from "@rookery/observe/Metrics"
 import { Clock, Effect, type Scope } from "effect"
 import type { LinkState } from "../links/DatacenterLinks.ts"
 import * as LinkNames from "./LinkNames.ts"

@@ -2,7 +2,7 @@
  * The links between datacenters over NATS. There is one connection to the local server for each datacenter's account,
  * including our own. Leaf connections join the servers, so this code does not know the addresses of other datacenters.
  */
-import * as Connection from "@rookery/bus/internal/nats/Connection"
+import * as Connection from "@rookery/bus/nats/Connection"
 import { Effect, Layer, Queue, Scope, Stream } from "effect"
 import { type IncomingMessage, LinkError, Links } from "../links/DatacenterLinks.ts"
 import { ackMillisDefault, checkMessages, checkQuestion, noSuchOrigin } from "../links/LinkBounds.ts"

@@ -14,9 +14,9 @@ import {
   StorageType
 } from "@nats-io/jetstream"
 import { nanos, type NatsConnection, TimeoutError } from "@nats-io/transport-node"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { linkMessages } from "@rookery/observe/internal/Metrics"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import { linkMessages } from "@rookery/observe/Metrics"
 import { Effect, type Scope } from "effect"
 import { LinkError, type OutgoingMessage } from "../links/DatacenterLinks.ts"
 import { inFlightMax } from "../links/LinkBounds.ts"

@@ -6,9 +6,9 @@
  * The client's `consume` would take longer, since it waits for missed heartbeats.
  */
 import { createInbox, type Msg, type NatsConnection } from "@nats-io/transport-node"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { linkMessages, linkRefused } from "@rookery/observe/internal/Metrics"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import { linkMessages, linkRefused } from "@rookery/observe/Metrics"
 import { Effect, Queue, type Scope } from "effect"
 import type { IncomingMessage } from "../links/DatacenterLinks.ts"
 import * as LinkNames from "./LinkNames.ts"

@@ -3,8 +3,8 @@
  * the unread ones at once, and all others when a cell is added, which reads from the start.
  */
 import { JetStreamApiError, jetstreamManager } from "@nats-io/jetstream"
-import * as Connection from "@rookery/bus/internal/nats/Connection"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import * as Connection from "@rookery/bus/nats/Connection"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Effect, Schedule } from "effect"
 import { LinkError } from "../links/DatacenterLinks.ts"
 import * as LinkNames from "./LinkNames.ts"

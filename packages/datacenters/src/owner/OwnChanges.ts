@@ -1,8 +1,8 @@
 /** Tells a runner which posts and accounts of its datacenter have changed, from the invalidations that fronts follow. */
-import { Bus } from "@rookery/bus/internal/Bus"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
-import * as Invalidations from "@rookery/front/internal/cache/Invalidations"
+import { Bus } from "@rookery/bus/Bus"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import * as Invalidations from "@rookery/front/cache/Invalidations"
 import { Effect, Stream } from "effect"
 import { isOwn } from "../Datacenters.ts"
 import { EndedProcesses, type GossipContext } from "../gossip/GossipContext.ts"

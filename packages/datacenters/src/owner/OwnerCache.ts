@@ -2,13 +2,13 @@
  * The posts of this datacenter and the counters of their authors, in the memory of each runner. Without this cache,
  * nearly every page of every other datacenter would reach this datacenter's Postgres.
  */
-import * as Barrier from "@rookery/bus/internal/Barrier"
-import { Bus } from "@rookery/bus/internal/Bus"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as LoadingCache from "@rookery/front/internal/cache/LoadingCache"
-import { defaultLimits } from "@rookery/front/internal/Settings"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import type { Stored } from "@rookery/store/internal/db/Statement"
+import * as Barrier from "@rookery/bus/Barrier"
+import { Bus } from "@rookery/bus/Bus"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as LoadingCache from "@rookery/front/cache/LoadingCache"
+import { defaultLimits } from "@rookery/front/Settings"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { Stored } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { AccountTotals } from "../messages/requests/ReadRequests.ts"

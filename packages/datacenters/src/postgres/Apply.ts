@@ -2,8 +2,8 @@
  * Applies changes from one datacenter in one transaction. Locks rows in the usual order: readers, authors, posts,
  * counters.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import { int8s } from "@rookery/store/internal/db/Statement"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import { int8s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { AppliedChanges } from "../gossip/GossipTypes.ts"

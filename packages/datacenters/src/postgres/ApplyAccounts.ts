@@ -2,10 +2,10 @@
  * Copies of remote accounts. They start as nameless placeholders until the profile arrives from the datacenter that
  * owns them.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { usernameKey, usualSettings } from "@rookery/store/internal/accounts/AccountStore"
-import { hasRow } from "@rookery/store/internal/db/Lookups"
-import { bools, int2s, int4s, int8s, storable, texts } from "@rookery/store/internal/db/Statement"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { usernameKey, usualSettings } from "@rookery/store/accounts/AccountStore"
+import { hasRow } from "@rookery/store/db/Lookups"
+import { bools, int2s, int4s, int8s, storable, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { ReplicatedAccount, ReplicatedAccountCounts } from "../messages/ReplicatedChange.ts"

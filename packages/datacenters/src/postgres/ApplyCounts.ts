@@ -1,5 +1,5 @@
 /** Counters of posts as another datacenter reports them. */
-import { int4s, int8s, texts } from "@rookery/store/internal/db/Statement"
+import { int4s, int8s, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { ReplicatedPostCounts } from "../messages/ReplicatedChange.ts"

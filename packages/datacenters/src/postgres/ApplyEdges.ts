@@ -2,10 +2,10 @@
  * Applies follows, follow answers, blocks and likes from other datacenters. Stores the newest record of each kind, and
  * derives the relation of each pair from them.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { uniqueLookup } from "@rookery/store/internal/db/Lookups"
-import { bools, int2s, int8s, texts } from "@rookery/store/internal/db/Statement"
-import { notificationKind, withdrawNotifications } from "@rookery/store/internal/notifications/NotificationWrites"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { uniqueLookup } from "@rookery/store/db/Lookups"
+import { bools, int2s, int8s, texts } from "@rookery/store/db/Statement"
+import { notificationKind, withdrawNotifications } from "@rookery/store/notifications/NotificationWrites"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type {

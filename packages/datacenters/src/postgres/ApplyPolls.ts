@@ -1,8 +1,8 @@
 /** Polls of other datacenters, which count the votes. Votes of this datacenter's people are stored here too. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { notRevoked } from "@rookery/store/internal/cluster/WriteFence"
-import { int4s, int8s, storable } from "@rookery/store/internal/db/Statement"
-import type { Vote } from "@rookery/store/internal/polls/PollStore"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { notRevoked } from "@rookery/store/cluster/WriteFence"
+import { int4s, int8s, storable } from "@rookery/store/db/Statement"
+import type { Vote } from "@rookery/store/polls/PollStore"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { CountedVote } from "../gossip/GossipTypes.ts"

@@ -1,6 +1,6 @@
 /** Stores what posts quote and link to. The triggers of `quotes` keep the counts, and notify. */
-import { int4s, int8s, storable, texts } from "@rookery/store/internal/db/Statement"
-import { isOpen, isPublic } from "@rookery/store/internal/posts/AudienceSql"
+import { int4s, int8s, storable, texts } from "@rookery/store/db/Statement"
+import { isOpen, isPublic } from "@rookery/store/posts/AudienceSql"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"

@@ -1,6 +1,6 @@
 /** Gives usernames to accounts without a reservation, after a restore or in a move. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { int8s, texts } from "@rookery/store/internal/db/Statement"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { int8s, texts } from "@rookery/store/db/Statement"
 import type { SqlClient } from "effect/sql"
 
 /**

@@ -1,7 +1,7 @@
 /** Outbox rows for the fan-out of remote posts. The SQL reads the CTEs of `PostInput.ts` and `ApplyPosts.ts`. */
-import { int8s } from "@rookery/store/internal/db/Statement"
-import { followUpClaimMillis, taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
-import { groupOf } from "@rookery/store/internal/posts/AudienceSql"
+import { int8s } from "@rookery/store/db/Statement"
+import { followUpClaimMillis, taskKinds } from "@rookery/store/outbox/OutboxTask"
+import { groupOf } from "@rookery/store/posts/AudienceSql"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { ReplicatedPost } from "../messages/ReplicatedChange.ts"

@@ -2,9 +2,9 @@
  * Public posts and likes are applied at once, even ahead of their sender's restrictions. Their notifications then wait in
  * `gossip_waiting`, since a block or a sanction that is still on its way decides about them.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { uniqueLookup } from "@rookery/store/internal/db/Lookups"
-import { int8s, type Sql } from "@rookery/store/internal/db/Statement"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { uniqueLookup } from "@rookery/store/db/Lookups"
+import { int8s, type Sql } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Positions } from "../messages/Positions.ts"

@@ -3,20 +3,20 @@
  * local accounts. Unknown, suspended and blocked accounts cause no notifications. When that ends, their earlier actions
  * are checked again.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
-import { int8s } from "@rookery/store/internal/db/Statement"
-import { namedMembers, unlessSilenced } from "@rookery/store/internal/groups/GroupWrites"
-import { notifyReposters, notifySubscribers } from "@rookery/store/internal/notifications/Fanouts"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Notification from "@rookery/domain/notifications/Notification"
+import { int8s } from "@rookery/store/db/Statement"
+import { namedMembers, unlessSilenced } from "@rookery/store/groups/GroupWrites"
+import { notifyReposters, notifySubscribers } from "@rookery/store/notifications/Fanouts"
 import {
   announceTogether,
   createNotifications,
   insertNotifications,
   notificationKind
-} from "@rookery/store/internal/notifications/NotificationWrites"
-import { announcedOf, type ManyPayload } from "@rookery/store/internal/outbox/OutboxTask"
-import { insertConversations, storedAsAccepted } from "@rookery/store/internal/posts/PublishMentionsAndTags"
-import { notifyNamedPeople } from "@rookery/store/internal/posts/PublishSteps"
+} from "@rookery/store/notifications/NotificationWrites"
+import { announcedOf, type ManyPayload } from "@rookery/store/outbox/OutboxTask"
+import { insertConversations, storedAsAccepted } from "@rookery/store/posts/PublishMentionsAndTags"
+import { notifyNamedPeople } from "@rookery/store/posts/PublishSteps"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import type { ClaimedNotifications } from "../gossip/GossipTypes.ts"

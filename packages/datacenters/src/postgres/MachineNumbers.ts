@@ -1,5 +1,5 @@
 /** Compares a topology with the machine numbers that a database has used. */
-import { int2s } from "@rookery/store/internal/db/Statement"
+import { int2s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Datacenters } from "../Datacenters.ts"

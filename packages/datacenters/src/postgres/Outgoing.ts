@@ -1,9 +1,9 @@
 /**
  * Outgoing changes in numbered batches. Changed counters are collected and become outgoing changes from time to time.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import { int8s } from "@rookery/store/internal/db/Statement"
-import * as ReactionSql from "@rookery/store/internal/reactions/ReactionSql"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import { int8s } from "@rookery/store/db/Statement"
+import * as ReactionSql from "@rookery/store/reactions/ReactionSql"
 import { Array as Arrays, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { createHash } from "node:crypto"

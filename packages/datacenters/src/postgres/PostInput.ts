@@ -1,5 +1,5 @@
 /** Passes the posts of other datacenters to a statement. */
-import { bools, int2s, int4s, int8s, texts } from "@rookery/store/internal/db/Statement"
+import { bools, int2s, int4s, int8s, texts } from "@rookery/store/db/Statement"
 import type { SqlClient, Statement } from "effect/sql"
 import type { ReplicatedPost } from "../messages/ReplicatedChange.ts"
 

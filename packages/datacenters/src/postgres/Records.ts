@@ -1,6 +1,6 @@
 /** Records that can be compared with another datacenter. Each has a key and a number for its state. */
-import { partsOf } from "@rookery/store/internal/db/migrations/gossip/facts"
-import { groupOf, isMessageOrInPrivateGroup, isOpenToFollowers } from "@rookery/store/internal/posts/AudienceSql"
+import { partsOf } from "@rookery/store/db/migrations/gossip/facts"
+import { groupOf, isMessageOrInPrivateGroup, isOpenToFollowers } from "@rookery/store/posts/AudienceSql"
 import type { SqlClient, Statement } from "effect/sql"
 import type { GossipKind, GossipRange } from "../gossip/GossipTypes.ts"
 

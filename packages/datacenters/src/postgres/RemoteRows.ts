@@ -1,5 +1,5 @@
 /** SQL that makes rows of `posts` from the CTE of PostInput.ts. */
-import { isOpen } from "@rookery/store/internal/posts/AudienceSql"
+import { isOpen } from "@rookery/store/posts/AudienceSql"
 import * as ExpiredPosts from "../rows/ExpiredPosts.ts"
 
 /**

@@ -1,8 +1,8 @@
 /** Compares records with another datacenter, and returns those that it lacks. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { partsOf } from "@rookery/store/internal/db/migrations/gossip/facts"
-import { int8s } from "@rookery/store/internal/db/Statement"
-import { isOpenToFollowers } from "@rookery/store/internal/posts/AudienceSql"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { partsOf } from "@rookery/store/db/migrations/gossip/facts"
+import { int8s } from "@rookery/store/db/Statement"
+import { isOpenToFollowers } from "@rookery/store/posts/AudienceSql"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { GossipDigest, GossipKey, GossipRange } from "../gossip/GossipTypes.ts"

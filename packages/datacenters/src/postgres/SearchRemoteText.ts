@@ -2,12 +2,12 @@
  * Adds the texts of remote posts to the search index. SearchIndex.ts creates their rows without text, and the caller
  * fetches the texts. This holds the lock of the index, so that no other process changes the same rows.
  */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import { textLocations } from "@rookery/store/internal/archive/Reader"
-import { int8s, storable } from "@rookery/store/internal/db/Statement"
-import { replace, type Row, rowsOf } from "@rookery/store/internal/search/SearchIndex"
-import type { PostHit } from "@rookery/store/internal/search/SearchStore"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import { textLocations } from "@rookery/store/archive/Reader"
+import { int8s, storable } from "@rookery/store/db/Statement"
+import { replace, type Row, rowsOf } from "@rookery/store/search/SearchIndex"
+import type { PostHit } from "@rookery/store/search/SearchStore"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { PostContent } from "../posts/PostContent.ts"

@@ -1,6 +1,6 @@
 /** Deletes expired tombstones. Those with replies stay, since threads are found through them. */
-import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
-import { int8s, type Sql } from "@rookery/store/internal/db/Statement"
+import * as DeletionPause from "@rookery/store/clock/DeletionPause"
+import { int8s, type Sql } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 

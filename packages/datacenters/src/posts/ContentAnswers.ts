@@ -2,9 +2,9 @@
  * Answers requests from other datacenters for the contents and edit histories of posts that this datacenter owns. The
  * asker may not even have the announcement of the post.
  */
-import { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import type { PostStore } from "@rookery/store/internal/posts/PostStore"
+import { PostId } from "@rookery/domain/ids/Ids"
+import * as Audience from "@rookery/domain/posts/Audience"
+import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as OwnerAnswers from "../gossip/OwnerAnswers.ts"

@@ -2,11 +2,11 @@
  * Keeps the cached contents of remote posts up to date: drops the copies of changed posts, and prefetches new posts of
  * authors with many local readers. The reading datacenter decides, so the owner needs no list of subscribers.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import type { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Metrics from "@rookery/observe/Metrics"
+import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { type Cause, Effect, Queue } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import type { PostUpdate } from "../gossip/ApplyListener.ts"

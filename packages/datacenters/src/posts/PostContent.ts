@@ -1,8 +1,8 @@
 /** The content of a post, which other datacenters fetch from its owner. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Media } from "@rookery/domain/internal/media/Media"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { Media } from "@rookery/domain/media/Media"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import type { Post } from "@rookery/domain/posts/Post"
 
 /** What a replicated post (ReplicatedChange.ts) leaves out. The version is the post's. */
 export interface PostContent {

@@ -2,12 +2,12 @@
  * Loads contents of posts that another datacenter owns: from this datacenter's cache, or from a fetcher that asks the
  * owner once for all readers. Contents that do not arrive in time stay absent and are requested again soon.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import type { PostSource } from "@rookery/front/internal/read/RemotePosts"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import { PostStore } from "@rookery/store/internal/posts/PostStore"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import type { Post } from "@rookery/domain/posts/Post"
+import type { PostSource } from "@rookery/front/read/RemotePosts"
+import * as Metrics from "@rookery/observe/Metrics"
+import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import { defaults } from "../gossip/GossipContext.ts"
 import * as PostContentCodec from "../messages/PostContentCodec.ts"

@@ -3,8 +3,8 @@
  * datacenter. If many processes need a post at the same time, the owner gets only one request. The entity id is the
  * number of the owning datacenter, `-`, and a part number. Each part handles some of the posts.
  */
-import { PostId } from "@rookery/domain/internal/ids/Ids"
-import { Unavailable } from "@rookery/protocol/internal/Errors"
+import { PostId } from "@rookery/domain/ids/Ids"
+import { Unavailable } from "@rookery/protocol/Errors"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

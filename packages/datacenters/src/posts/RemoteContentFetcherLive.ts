@@ -1,5 +1,5 @@
 /** Implements the `RemoteContentFetcher` actor. All such actors of one runner share their requests to the owner. */
-import { Unavailable } from "@rookery/protocol/internal/Errors"
+import { Unavailable } from "@rookery/protocol/Errors"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
 import * as PostContentCodec from "../messages/PostContentCodec.ts"

@@ -4,10 +4,10 @@
  *
  * If the owner cannot answer now, the result is `later`. An owner that is known to be unreachable causes no wait.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as Batcher from "@rookery/protocol/Batcher"
+import type { StoreError } from "@rookery/store/StoreError"
 import { type Cause, Data, Deferred, Effect, type Scope } from "effect"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"

@@ -2,9 +2,9 @@
  * Cache of posts that other datacenters own, shared by this datacenter and limited in size. Each read moves the time
  * stamp of a copy forward. The copy with the earliest time stamp is evicted first, so rarely read copies go early.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Context, Effect } from "effect"
 import type { PostContent } from "./PostContent.ts"
 

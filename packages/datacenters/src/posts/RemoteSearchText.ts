@@ -2,10 +2,10 @@
  * Fetches the text of remote posts for the search index of this datacenter. One loop for each owner requests the newest
  * missing texts, one request at a time. The texts go only into the index. The post cache is for posts that people read.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Clock, Effect } from "effect"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"

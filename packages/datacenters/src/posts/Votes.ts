@@ -5,12 +5,12 @@
  * A frozen runner of either datacenter may pass a vote on after an edit has reset the poll (I11). The owner cannot check
  * the vote's ticket. So the vote names a ballot that was known while the ticket was valid, and counts in no later one.
  */
-import type { Bus } from "@rookery/bus/internal/Bus"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Invalidations from "@rookery/entities/internal/Invalidations"
-import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import type { PollStore, Vote, VoteResult } from "@rookery/store/internal/polls/PollStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { Bus } from "@rookery/bus/Bus"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Invalidations from "@rookery/entities/Invalidations"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import type { PollStore, Vote, VoteResult } from "@rookery/store/polls/PollStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Data, Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"

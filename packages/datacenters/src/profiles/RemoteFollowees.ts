@@ -1,7 +1,7 @@
 /** Fetches the followees of remote accounts, for suggestions and chains of follows, and serves the same request. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { FolloweesElsewhere } from "@rookery/graph/internal/RemoteFollowees"
-import type { GraphStore } from "@rookery/store/internal/graph/GraphStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import type { FolloweesElsewhere } from "@rookery/graph/RemoteFollowees"
+import type { GraphStore } from "@rookery/store/graph/GraphStore"
 import { Array as Arrays, Effect } from "effect"
 import { gather } from "../links/AskAll.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"

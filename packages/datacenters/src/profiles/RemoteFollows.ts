@@ -1,7 +1,7 @@
 /** Implements the port `FollowsElsewhere` of the follow graph, and answers its requests. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { type FollowsElsewhere, idsPerAnswer, popularLife } from "@rookery/graph/internal/RemoteLists"
-import type { GraphStore } from "@rookery/store/internal/graph/GraphStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { type FollowsElsewhere, idsPerAnswer, popularLife } from "@rookery/graph/RemoteLists"
+import type { GraphStore } from "@rookery/store/graph/GraphStore"
 import { Array as Arrays, Cache, Effect, Exit, Schema } from "effect"
 import { isOwn } from "../Datacenters.ts"
 import { askAll, gather } from "../links/AskAll.ts"

@@ -2,12 +2,12 @@
  * Implements the port `RemoteProfiles` of fronts: asks the owner of an account for the featured hashtags, accounts and
  * posts.
  */
-import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { RemoteProfiles } from "@rookery/front/internal/features/accounts/FeaturedProfiles"
-import { unavailable } from "@rookery/front/internal/http/Errors"
-import { FeaturedTagStore } from "@rookery/store/internal/hashtags/FeaturedTagStore"
-import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
-import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
+import { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { RemoteProfiles } from "@rookery/front/features/accounts/FeaturedProfiles"
+import { unavailable } from "@rookery/front/http/Errors"
+import { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
+import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
+import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { Effect } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"

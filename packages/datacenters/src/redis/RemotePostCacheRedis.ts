@@ -3,11 +3,11 @@
  * If Redis evicts a copy by itself, the cache treats it as missing. Its entry in the set is removed when its turn
  * comes.
  */
-import * as Placeholder from "@rookery/domain/internal/files/Placeholder"
-import type { AccountId, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Media } from "@rookery/domain/internal/media/Media"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
-import { acquire, attempt, attemptAlways, type Connection, settled } from "@rookery/store/internal/redis/Connection"
+import * as Placeholder from "@rookery/domain/files/Placeholder"
+import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
+import type { Media } from "@rookery/domain/media/Media"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import { acquire, attempt, attemptAlways, type Connection, settled } from "@rookery/store/redis/Connection"
 import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
 import type { PostContent } from "../posts/PostContent.ts"

@@ -1,8 +1,8 @@
 /** Brings this datacenter's accounts to the state that the others know. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { AccountStore, usernameKey, usualSettings } from "@rookery/store/internal/accounts/AccountStore"
-import { int2s, int8s, texts } from "@rookery/store/internal/db/Statement"
-import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { AccountStore, usernameKey, usualSettings } from "@rookery/store/accounts/AccountStore"
+import { int2s, int8s, texts } from "@rookery/store/db/Statement"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { ReplicatedAccount } from "../messages/ReplicatedChange.ts"

@@ -1,7 +1,7 @@
 /**
  * Adopts follows, blocks, likes, counters and polls with the versions that the others know. Replication must be off.
  */
-import { bools, int4s, int8s, texts } from "@rookery/store/internal/db/Statement"
+import { bools, int4s, int8s, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { reactionsOf } from "../postgres/ApplyCounts.ts"

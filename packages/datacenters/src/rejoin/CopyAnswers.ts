@@ -1,5 +1,5 @@
 /** Answers a datacenter that rejoins. It gets only its own records and those that concern it. No record changes here. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"

@@ -1,6 +1,6 @@
 /** Fetches from another datacenter what a restored one lacks. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import { buckets, type GossipKind, type GossipRange } from "../gossip/GossipStore.ts"

@@ -2,7 +2,7 @@
  * Collects the copies of all other datacenters in a table, and keeps the newest of each record. They may not fit into
  * memory.
  */
-import { byteas, int8s, texts } from "@rookery/store/internal/db/Statement"
+import { byteas, int8s, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as ByteCodec from "../messages/ByteCodec.ts"

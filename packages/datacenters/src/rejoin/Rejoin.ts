@@ -3,8 +3,8 @@
  * later changes, and it lacks their recent changes. Every step compares before it writes, so an interrupted rejoin can
  * run again.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { markRestored, mustRejoin } from "@rookery/store/internal/backup/Restored"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { markRestored, mustRejoin } from "@rookery/store/backup/Restored"
 import { Effect, Schedule } from "effect"
 import { constVoid } from "effect/Function"
 import { SqlClient } from "effect/sql"

@@ -1,7 +1,7 @@
 /** The state of a database between its restore and the end of its rejoin. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { mustRejoin, mustRejoinSetting } from "@rookery/store/internal/backup/Restored"
-import { int2s, int8s } from "@rookery/store/internal/db/Statement"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { mustRejoin, mustRejoinSetting } from "@rookery/store/backup/Restored"
+import { int2s, int8s } from "@rookery/store/db/Statement"
 import { Clock, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { Refused } from "../Refused.ts"

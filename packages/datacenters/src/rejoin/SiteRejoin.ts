@@ -3,7 +3,7 @@
  * know later changes of any other, and none has a runner that could answer. So one process holds all their databases,
  * and links them in memory. An interrupted run can be repeated.
  */
-import { markRestored } from "@rookery/store/internal/backup/Restored"
+import { markRestored } from "@rookery/store/backup/Restored"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { GossipContext } from "../gossip/GossipContext.ts"

@@ -5,10 +5,10 @@
  *
  * A trigger only queues the rows. Applying them while their table is locked could deadlock with a local block.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
-import { int8s, operations, type Sql } from "@rookery/store/internal/db/Statement"
-import { taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as DeletionPause from "@rookery/store/clock/DeletionPause"
+import { int8s, operations, type Sql } from "@rookery/store/db/Statement"
+import { taskKinds } from "@rookery/store/outbox/OutboxTask"
 import { Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { ownerOf } from "../Datacenters.ts"

@@ -1,6 +1,6 @@
 /** A front's part of the rule: a private post that it has fetched needs its owner's restrictions before it is shown. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Audience from "@rookery/domain/posts/Audience"
 import { Effect } from "effect"
 import { audienceOf, type ReplicatedPost } from "../messages/ReplicatedChange.ts"
 import type { Linked } from "../Topology.ts"

@@ -1,6 +1,6 @@
 /** The replicated tables that a new datacenter needs before it serves anybody, and the record that it has them. */
-import { operation } from "@rookery/store/internal/db/Statement"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { operation } from "@rookery/store/db/Statement"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 

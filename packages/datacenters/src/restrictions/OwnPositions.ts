@@ -1,5 +1,5 @@
 /** The sender's part of the rule: it names its positions with the changes that depend on them. */
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Positions } from "../messages/Positions.ts"
 import { dependsOnRestrictions, type ReplicatedChange } from "../messages/ReplicatedChange.ts"

@@ -1,7 +1,7 @@
 /** Implements the port `FetchOptions` of fronts: copies what the owner has decided about visitors and sign-ups. */
-import type { FetchOptions, OptionsState } from "@rookery/front/internal/datacenters/FirstOptions"
-import { operation } from "@rookery/store/internal/db/Statement"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { FetchOptions, OptionsState } from "@rookery/front/datacenters/FirstOptions"
+import { operation } from "@rookery/store/db/Statement"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { hasSlots } from "../Datacenters.ts"

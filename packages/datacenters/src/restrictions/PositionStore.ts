@@ -1,5 +1,5 @@
 /** Reads this datacenter's positions, and records how far it has the restrictions of the others. */
-import { operations, type Sql } from "@rookery/store/internal/db/Statement"
+import { operations, type Sql } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Positions from "../messages/Positions.ts"

@@ -2,7 +2,7 @@
  * The rule between datacenters: the sender's restrictions are applied before its private posts, follows and
  * notifications (I23). `RestrictionsLive.ts` implements this interface, which stands apart because `Topology` has it.
  */
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Data, type Effect } from "effect"
 import type { Positions } from "../messages/Positions.ts"
 

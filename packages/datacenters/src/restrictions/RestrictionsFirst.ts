@@ -2,7 +2,7 @@
  * Puts the rule before everything that a runner applies: gossip, repair and the answers to fetches. If the sender's
  * restrictions are not all here, its private posts and follows go into a queue, and the other changes pass them.
  */
-import * as Audience from "@rookery/domain/internal/posts/Audience"
+import * as Audience from "@rookery/domain/posts/Audience"
 import { Effect } from "effect"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as GossipMessage from "../messages/GossipMessage.ts"

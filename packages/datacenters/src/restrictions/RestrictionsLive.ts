@@ -2,13 +2,13 @@
  * Copies the tables of restrictions from another datacenter, and puts them in force: in Postgres and in the caches of
  * the fronts. Fronts do this as well as runners, so that a read needs no runner of its own datacenter.
  */
-import * as Barrier from "@rookery/bus/internal/Barrier"
-import { Bus } from "@rookery/bus/internal/Bus"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
-import * as Invalidations from "@rookery/entities/internal/Invalidations"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
+import * as Barrier from "@rookery/bus/Barrier"
+import { Bus } from "@rookery/bus/Bus"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
+import * as Invalidations from "@rookery/entities/Invalidations"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { Array as Arrays, Effect, Schedule, Semaphore } from "effect"
 import { ask, isLinkDown } from "../links/DatacenterCalls.ts"
 import * as Positions from "../messages/Positions.ts"

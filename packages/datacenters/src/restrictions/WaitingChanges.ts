@@ -1,7 +1,7 @@
 /** The job that catches up with the restrictions of one datacenter, and then applies what has waited for them. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect, type Latch, Result } from "effect"
 import * as Applier from "../gossip/Applier.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"

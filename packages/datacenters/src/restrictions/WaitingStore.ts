@@ -1,8 +1,8 @@
 /** The queue `gossip_waiting`: changes and notifications that have arrived ahead of their sender's restrictions. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { int8s, operations, type Sql, texts } from "@rookery/store/internal/db/Statement"
-import { isOpen } from "@rookery/store/internal/posts/AudienceSql"
-import { isAmong } from "@rookery/store/internal/posts/RecentPosts"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { int8s, operations, type Sql, texts } from "@rookery/store/db/Statement"
+import { isOpen } from "@rookery/store/posts/AudienceSql"
+import { isAmong } from "@rookery/store/posts/RecentPosts"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Positions } from "../messages/Positions.ts"

@@ -3,9 +3,9 @@
  * suggestions by these counters. Fronts show the owner's current totals (AccountTotals.ts), and use the copies only
  * while the owner is unavailable.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { int4s, int8s } from "@rookery/store/internal/db/Statement"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
+import { int4s, int8s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { ownerOf } from "../Datacenters.ts"

@@ -3,12 +3,12 @@
  * queue the work in `backfills`. The posts get rows without fan-out or notifications (RowSelection.ts); the followers'
  * home timelines load again instead.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { int8s } from "@rookery/store/internal/db/Statement"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
-import { groupOf } from "@rookery/store/internal/posts/AudienceSql"
-import { reloadWindow } from "@rookery/store/internal/timelines/WindowReload"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
+import { int8s } from "@rookery/store/db/Statement"
+import * as PendingWork from "@rookery/store/PendingWork"
+import { groupOf } from "@rookery/store/posts/AudienceSql"
+import { reloadWindow } from "@rookery/store/timelines/WindowReload"
 import { Effect, type Latch } from "effect"
 import { SqlClient } from "effect/sql"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"

@@ -3,10 +3,10 @@
  * announcement arrives late if a link failed before the acknowledgement, or if repair fetched the post first. Without
  * this record the post would look new, and streams would repeat the post (I9).
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { hasRow } from "@rookery/store/internal/db/Lookups"
-import { int8s, type Sql } from "@rookery/store/internal/db/Statement"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { hasRow } from "@rookery/store/db/Lookups"
+import { int8s, type Sql } from "@rookery/store/db/Statement"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 

@@ -2,12 +2,12 @@
  * Deletes the rows of old remote posts that nothing here refers to. The sweep checks each id only once, so a row that
  * survives the check stays permanently. Tombstones have their own sweep.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { textLocations } from "@rookery/store/internal/archive/Reader"
-import { int8s } from "@rookery/store/internal/db/Statement"
-import { notificationKind } from "@rookery/store/internal/notifications/NotificationWrites"
-import { groupOf, isMessageOrInPrivateGroup } from "@rookery/store/internal/posts/AudienceSql"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
+import { textLocations } from "@rookery/store/archive/Reader"
+import { int8s } from "@rookery/store/db/Statement"
+import { notificationKind } from "@rookery/store/notifications/NotificationWrites"
+import { groupOf, isMessageOrInPrivateGroup } from "@rookery/store/posts/AudienceSql"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { GossipContext } from "../gossip/GossipContext.ts"

@@ -2,8 +2,8 @@
  * The local interests that make remote posts need rows: followed hashtags, lists and group memberships. Other
  * datacenters do not know these interests.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { int8s, type Sql } from "@rookery/store/internal/db/Statement"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { int8s, type Sql } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { accountsMax, tagsMax } from "../messages/requests/ReadRequests.ts"

@@ -3,11 +3,11 @@
  * States come from the owner, the datacenter that owns the post, so a post can be shown without a local row. While the
  * owner is unavailable, the front uses the last cached state.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import * as SideLoads from "@rookery/front/internal/cache/SideLoads"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as Reactions from "@rookery/domain/reactions/Reactions"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import * as SideLoads from "@rookery/front/cache/SideLoads"
 import { Array as Arrays, Effect } from "effect"
 import type { FeedCoverage } from "../changeFeed/FeedCoverage.ts"
 import { ownerOf } from "../Datacenters.ts"

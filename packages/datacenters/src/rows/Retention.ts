@@ -3,9 +3,9 @@
  * need, and requests the rest from each owner that supports such reads. A datacenter stays sparse, since skipped rows
  * do not come back.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
-import { allHereSql } from "@rookery/store/internal/releases/FeatureLevelStore"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as DeletionPause from "@rookery/store/clock/DeletionPause"
+import { allHereSql } from "@rookery/store/releases/FeatureLevelStore"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"

@@ -1,5 +1,5 @@
 /** A front's copy of `Retention`. Reads renew it, so an idle front asks nothing. */
-import * as WithoutDatabase from "@rookery/front/internal/read/WithoutDatabase"
+import * as WithoutDatabase from "@rookery/front/read/WithoutDatabase"
 import { Effect, Latch } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Retention from "./Retention.ts"

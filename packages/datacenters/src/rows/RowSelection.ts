@@ -2,10 +2,10 @@
  * Decides which announced posts get a row in a sparse datacenter. The receiver decides, in the transaction that applies
  * the announcement. A follow that commits later queues a backfill, whose request then finds the post at its owner.
  */
-import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import { int8s, storable, texts } from "@rookery/store/internal/db/Statement"
+import * as Feeds from "@rookery/domain/feeds/Feeds"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Audience from "@rookery/domain/posts/Audience"
+import { int8s, storable, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { type Datacenters, isOwn } from "../Datacenters.ts"

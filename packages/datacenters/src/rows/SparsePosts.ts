@@ -2,12 +2,12 @@
  * Loads remote posts in a sparse datacenter, with or without a row. A tombstone here always wins, so neither a late
  * answer nor a remembered state brings a deleted post back.
  */
-import type { LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
-import { type Post, visibilities } from "@rookery/domain/internal/posts/Post"
-import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
-import { unavailable } from "@rookery/front/internal/http/Errors"
-import type { Owners } from "@rookery/front/internal/read/Owners"
-import { PostStore } from "@rookery/store/internal/posts/PostStore"
+import type { LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import { type Post, visibilities } from "@rookery/domain/posts/Post"
+import * as Reactions from "@rookery/domain/reactions/Reactions"
+import { unavailable } from "@rookery/front/http/Errors"
+import type { Owners } from "@rookery/front/read/Owners"
+import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { ownerOf } from "../Datacenters.ts"

@@ -3,10 +3,10 @@
  * cell that decides about it, asks the others whether they have the address, and then writes it. The deciding cell and
  * its quorum peers remember who has locked a hash before. Only those cells must answer.
  */
-import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
-import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import { emailKey } from "@rookery/store/internal/accounts/AccountStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
+import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import { emailKey } from "@rookery/store/accounts/AccountStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schedule } from "effect"
 import { createHash, randomUUID } from "node:crypto"
 import * as Datacenters from "../Datacenters.ts"

@@ -1,7 +1,7 @@
 /** What a cell stores about itself, and about the e-mail addresses that it decides. */
-import { operations } from "@rookery/store/internal/db/Statement"
-import { isPerson } from "@rookery/store/internal/groups/GroupSql"
-import { allHereSql } from "@rookery/store/internal/releases/FeatureLevelStore"
+import { operations } from "@rookery/store/db/Statement"
+import { isPerson } from "@rookery/store/groups/GroupSql"
+import { allHereSql } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

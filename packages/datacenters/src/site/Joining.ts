@@ -2,7 +2,7 @@
  * Opens a cell that was added to a running site (docs/decisions/0206). It gets its first account only when every
  * process of the service can find that account, and when it has the profiles, rules and sanctions of all others.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"

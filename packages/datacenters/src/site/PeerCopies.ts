@@ -2,10 +2,10 @@
  * Gives a quorum peer what it needs while its cell is unavailable (QuorumPeers.ts): once the usernames and the hashes
  * of the addresses, and from then on each app that is registered there.
  */
-import * as Secrets from "@rookery/front/internal/features/auth/Secrets"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as OAuthStore from "@rookery/store/internal/auth/OAuthStore"
-import * as FeatureLevelStore from "@rookery/store/internal/releases/FeatureLevelStore"
+import * as Secrets from "@rookery/front/features/auth/Secrets"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as OAuthStore from "@rookery/store/auth/OAuthStore"
+import * as FeatureLevelStore from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { ofSecret } from "../http/SecretOwner.ts"

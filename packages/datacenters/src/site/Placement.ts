@@ -2,8 +2,8 @@
  * Chooses the cell of a new account: the inviter's, or the open one with the fewest accounts. Full cells get one only if
  * no other is open.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { IdSource } from "@rookery/store/ids/IdSource"
 import { Cache, Clock, Effect, Exit, Random } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import * as SiteRequests from "../messages/requests/SiteRequests.ts"

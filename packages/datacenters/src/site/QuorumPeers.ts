@@ -4,8 +4,8 @@
  * or both peers. Any two decisions thus share a database, which refuses the later one. PeerCopies.ts gives the peers
  * what the cell has decided before it had them. Tables, messages and jobs call a peer a "deputy".
  */
-import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Datacenters } from "../Datacenters.ts"
 import { unanswered } from "../links/DatacenterCalls.ts"

@@ -1,7 +1,7 @@
 /** Implements the port `Site` of fronts, and answers its requests. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { DatacenterUnreachable, type Registry, type Site } from "@rookery/front/internal/features/auth/Registry"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { DatacenterUnreachable, type Registry, type Site } from "@rookery/front/features/auth/Registry"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { ask } from "../links/DatacenterCalls.ts"

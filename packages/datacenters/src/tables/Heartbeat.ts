@@ -1,6 +1,6 @@
 /** What a datacenter tells the others each second: the positions of its replicated tables, and what it can do. */
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
-import { operation, type Stored } from "@rookery/store/internal/db/Statement"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
+import { operation, type Stored } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type * as TableRequests from "../messages/requests/TableRequests.ts"

@@ -1,5 +1,5 @@
 /** How a datacenter reports its feature level. Releases without `featureLevel` send and read only the two flags. */
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 
 export interface Signals {
   readonly featureLevel?: number

@@ -1,11 +1,11 @@
 /**
  * Copies the replicated tables of the other datacenters, and answers theirs (docs/development/replicated-tables.md).
  */
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
-import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
+import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import * as Jobs from "@rookery/observe/Jobs"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { isDeepStrictEqual } from "node:util"

@@ -1,7 +1,7 @@
 /** A process can end after it has sent a commit. The commit then lands later, and no invalidation follows. */
 import { assert, it } from "@effect/vitest"
-import * as BusMemory from "@rookery/bus/internal/memory/BusMemory"
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as BusMemory from "@rookery/bus/memory/BusMemory"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect, Queue, Stream } from "effect"
 import { TestClock } from "effect/testing"
 import { EndedProcesses } from "../../src/gossip/GossipContext.ts"

@@ -1,6 +1,6 @@
 /** What an owner sends when a limit is reached, or when it may have missed a change. */
 import { assert, it } from "@effect/vitest"
-import * as BusMemory from "@rookery/bus/internal/memory/BusMemory"
+import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import { Effect, Queue, Stream } from "effect"
 import { Sharding } from "effect/cluster"
 import * as FeedMessage from "../../src/changeFeed/FeedMessage.ts"

@@ -1,7 +1,7 @@
 /** How answers of other datacenters are merged and cached, with links that answer from lists. */
 import { assert, describe, it } from "@effect/vitest"
-import { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { PostId } from "@rookery/domain/ids/Ids"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as Datacenters from "../../src/Datacenters.ts"
 import * as FoundPosts from "../../src/discovery/FoundPosts.ts"

@@ -2,8 +2,8 @@
  * Two datacenters for tests of the gossip loops. Links and copies are in memory, and each test defines what the stores
  * return.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Context, Effect, Layer } from "effect"
 import * as Datacenters from "../../src/Datacenters.ts"
 import type { ApplyListener } from "../../src/gossip/ApplyListener.ts"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect, Fiber } from "effect"
 import { Sharding } from "effect/cluster"
 import { TestClock } from "effect/testing"

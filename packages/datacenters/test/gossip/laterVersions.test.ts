@@ -1,6 +1,6 @@
 /** What the loops and the outboxes do with kinds that only a later version knows. */
 import { assert, describe, it } from "@effect/vitest"
-import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Applier from "../../src/gossip/Applier.ts"

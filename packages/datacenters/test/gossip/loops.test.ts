@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { StoreError } from "@rookery/store/internal/StoreError"
+import { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Applier from "../../src/gossip/Applier.ts"
 import type { GossipBatch, GossipRange } from "../../src/gossip/GossipStore.ts"

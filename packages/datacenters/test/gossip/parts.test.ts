@@ -1,9 +1,9 @@
 /** Tests that the parts of a post reach another datacenter, whatever their keys. */
 import { assert, describe, it } from "@effect/vitest"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import type { PostEdit, PostStore } from "@rookery/store/internal/posts/PostStore"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import type { Post } from "@rookery/domain/posts/Post"
+import type { PostEdit, PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import { answerBytesMax } from "../../src/links/LinkBounds.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"

@@ -1,7 +1,7 @@
 /** Holds how many digests repair computes at rest, and what ends the rest. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Metrics from "@rookery/observe/Metrics"
 import { Clock, Effect, Fiber } from "effect"
 import { Sharding } from "effect/cluster"
 import { TestClock } from "effect/testing"

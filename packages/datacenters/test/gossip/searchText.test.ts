@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"

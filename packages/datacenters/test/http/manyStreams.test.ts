@@ -1,9 +1,9 @@
 /** Forwarded streams close in slices, and each client learns that it should reconnect. */
 import { assert, it, onTestFinished, vi } from "@effect/vitest"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
-import { largestStep } from "@rookery/testkit/internal/runner/Steps"
-import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { RateLimits } from "@rookery/store/admission/RateLimits"
+import { largestStep } from "@rookery/testkit/runner/Steps"
+import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Clock, Effect } from "effect"
 import { once } from "node:events"
 import { createServer, get, IncomingMessage, ServerResponse } from "node:http"

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Media from "@rookery/domain/internal/media/Media"
-import { urlOf } from "@rookery/front/internal/features/media/MediaJson"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Media from "@rookery/domain/media/Media"
+import { urlOf } from "@rookery/front/features/media/MediaJson"
 import * as Datacenters from "../../src/Datacenters.ts"
 import { remoteMediaUrl } from "../../src/ForFronts.ts"
 

@@ -1,9 +1,9 @@
 /** Tests that a username has one owner in three datacenters, also after crashes and network failures. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { AccountStore, type NewAccount } from "@rookery/store/internal/accounts/AccountStore"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { AccountStore, type NewAccount } from "@rookery/store/accounts/AccountStore"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Context, Effect, Exit, Layer } from "effect"
 import * as Datacenters from "../../src/Datacenters.ts"
 import * as UsernameReservations from "../../src/identity/UsernameReservations.ts"

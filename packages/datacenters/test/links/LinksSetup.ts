@@ -1,7 +1,7 @@
 /** Three datacenters for tests of the links: in memory, and on real NATS servers that are linked through proxies. */
-import * as LinkedNats from "@rookery/cluster/internal/local/LinkedNats"
-import * as LinkNetwork from "@rookery/cluster/internal/local/LinkNetwork"
-import { WaitExpired } from "@rookery/testkit/internal/runner/Waiting"
+import * as LinkedNats from "@rookery/cluster/local/LinkedNats"
+import * as LinkNetwork from "@rookery/cluster/local/LinkNetwork"
+import { WaitExpired } from "@rookery/testkit/runner/Waiting"
 import { Context, Effect, Exit, Layer, Schedule, Scope } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"

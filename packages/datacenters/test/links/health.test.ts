@@ -1,7 +1,7 @@
 /** When another datacenter counts as unavailable, and which requests are then sent. */
 import { assert, it } from "@effect/vitest"
-import { ScatterGather } from "@rookery/front/internal/datacenters/ScatterGather"
-import * as AllCells from "@rookery/front/internal/features/cluster/AllCells"
+import { ScatterGather } from "@rookery/front/datacenters/ScatterGather"
+import * as AllCells from "@rookery/front/features/cluster/AllCells"
 import { Effect, Fiber, Logger, References, Schema } from "effect"
 import { TestClock } from "effect/testing"
 import * as Datacenters from "../../src/Datacenters.ts"

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import { MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Media from "@rookery/domain/internal/media/Media"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import { MediaId, PostId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"
 import * as PostHistoryCodec from "../../src/messages/PostHistoryCodec.ts"
 

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import type { AccountId, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Media from "@rookery/domain/internal/media/Media"
+import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
 import * as PostContentCodec from "../../src/messages/PostContentCodec.ts"
 import type { PostContent } from "../../src/posts/PostContent.ts"
 

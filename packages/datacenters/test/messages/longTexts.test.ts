@@ -1,9 +1,9 @@
 /** Tests that the longest texts that the API accepts fit into the messages between datacenters. */
 import { assert, describe, it } from "@effect/vitest"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { usualSettings } from "@rookery/store/internal/accounts/AccountStore"
-import { longestEmoji } from "@rookery/testkit/internal/AwkwardText"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { usualSettings } from "@rookery/store/accounts/AccountStore"
+import { longestEmoji } from "@rookery/testkit/AwkwardText"
 import * as Datacenters from "../../src/Datacenters.ts"
 import { answerBytesMax } from "../../src/links/LinkBounds.ts"
 import * as GossipMessage from "../../src/messages/GossipMessage.ts"

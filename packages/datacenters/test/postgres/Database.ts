@@ -1,11 +1,11 @@
 /** A migrated database with all stores, and helpers to write test data. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { PostDraft } from "@rookery/domain/internal/posts/Post"
-import { type AccountRow, AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import type { PublishRow } from "@rookery/store/internal/posts/PostStore"
-import { FollowStore } from "@rookery/store/internal/relations/FollowStore"
-import * as Drafts from "@rookery/testkit/internal/Drafts"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { PostDraft } from "@rookery/domain/posts/Post"
+import { type AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { PublishRow } from "@rookery/store/posts/PostStore"
+import { FollowStore } from "@rookery/store/relations/FollowStore"
+import * as Drafts from "@rookery/testkit/Drafts"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer } from "effect"
 import { inject } from "vitest"
 

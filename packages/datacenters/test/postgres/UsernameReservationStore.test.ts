@@ -1,7 +1,7 @@
 /** Each name belongs to only one account, even after crashes between the steps. Clocks never decide who gets it. */
 import { assert, layer } from "@effect/vitest"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { AccountStore, type NewAccount } from "@rookery/store/internal/accounts/AccountStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { AccountStore, type NewAccount } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
 import type { UsernameReservation } from "../../src/identity/UsernameReservationStore.ts"
 import * as UsernameReservationStore from "../../src/identity/UsernameReservationStore.ts"

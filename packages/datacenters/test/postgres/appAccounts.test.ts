@@ -1,8 +1,8 @@
 /** An import fills the tables of an app's people faster than Postgres analyzes them. */
 import { assert, it } from "@effect/vitest"
-import * as AppAccounts from "@rookery/store/internal/apps/AppAccounts"
-import * as ErasedImports from "@rookery/store/internal/erasure/ErasedImports"
-import * as ImportWrites from "@rookery/store/internal/imports/ImportWrites"
+import * as AppAccounts from "@rookery/store/apps/AppAccounts"
+import * as ErasedImports from "@rookery/store/erasure/ErasedImports"
+import * as ImportWrites from "@rookery/store/imports/ImportWrites"
 import { Effect } from "effect"
 import { SqlClient, Statement } from "effect/sql"
 import * as AppCellStore from "../../src/apps/AppCellStore.ts"

@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
-import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
-import { PostStore } from "@rookery/store/internal/posts/PostStore"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
 import { Array as Arrays, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { account, follow, makeDatacenters, post, replicateAll } from "./GossipFixture.ts"

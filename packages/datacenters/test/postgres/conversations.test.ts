@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { ConversationStore } from "@rookery/store/internal/conversations/ConversationStore"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { ConversationStore } from "@rookery/store/conversations/ConversationStore"
 import { Effect } from "effect"
 import type { ReplicatedBlock, ReplicatedPost, ReplicatedTombstone } from "../../src/messages/ReplicatedChange.ts"
 import * as GossipFixture from "./GossipFixture.ts"

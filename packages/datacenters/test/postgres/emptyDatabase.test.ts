@@ -1,6 +1,6 @@
 /** A datacenter has lost its database, and starts on an empty one before the restore. */
 import { assert, describe, it } from "@effect/vitest"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
 import * as GossipFixture from "./GossipFixture.ts"

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import { soon } from "@rookery/testkit/internal/runner/Waiting"
+import { soon } from "@rookery/testkit/runner/Waiting"
 import { Effect, Fiber, Logger } from "effect"
 import { SqlClient } from "effect/sql"
 import * as GossipStore from "../../src/gossip/GossipStore.ts"

@@ -1,7 +1,7 @@
 /** A remote post comes once on a resumable stream (I9), also if it arrives again after its row has expired. */
 import { assert, it } from "@effect/vitest"
-import { streamEventKinds, StreamEventStore } from "@rookery/store/internal/streaming/StreamEventStore"
-import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import { streamEventKinds, StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
+import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"

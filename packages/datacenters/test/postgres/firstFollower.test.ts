@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
-import { taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import { taskKinds } from "@rookery/store/outbox/OutboxTask"
 import { Effect, Fiber, Latch, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import {

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { PostStore } from "@rookery/store/internal/posts/PostStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type GossipKind, gossipKinds, type GossipRange, GossipStore } from "../../src/gossip/GossipStore.ts"

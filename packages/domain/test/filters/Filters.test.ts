@@ -1,6 +1,6 @@
 /** Tests which texts match which filters. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import * as Filters from "../../src/filters/Filters.ts"
 import * as WordFinder from "../../src/text/WordFinder.ts"
 

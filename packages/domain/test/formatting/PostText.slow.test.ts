@@ -1,5 +1,5 @@
 import { assert, inject, it } from "@effect/vitest"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { flattened } from "../../src/formatting/FlatHtml.ts"
 import * as FormattedAddressing from "../../src/formatting/FormattedAddressing.ts"
 import * as Masks from "../../src/formatting/Masks.ts"

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as IdGenerator from "@rookery/domain/internal/ids/IdGenerator"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as IdGenerator from "@rookery/domain/ids/IdGenerator"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Schema } from "effect"
 
 const start = Snowflake.epochMillis + 1_000_000

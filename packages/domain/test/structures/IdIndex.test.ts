@@ -1,7 +1,7 @@
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as IdIndex from "@rookery/domain/internal/structures/IdIndex"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as IdIndex from "@rookery/domain/structures/IdIndex"
+import * as Seeded from "@rookery/testkit/Seeded"
 
 const seed = inject("oracleSeed")
 

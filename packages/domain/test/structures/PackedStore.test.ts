@@ -1,6 +1,6 @@
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as PackedStore from "@rookery/domain/internal/structures/PackedStore"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as PackedStore from "@rookery/domain/structures/PackedStore"
+import * as Seeded from "@rookery/testkit/Seeded"
 
 const seed = inject("oracleSeed")
 

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import { largestStep } from "@rookery/testkit/internal/runner/Steps"
+import { largestStep } from "@rookery/testkit/runner/Steps"
 import { Effect } from "effect"
 import * as Slices from "../../src/structures/Slices.ts"
 

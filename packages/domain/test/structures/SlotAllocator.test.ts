@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
+import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
 
 describe.each([{ kind: "any", make: SlotAllocator.ofAny<bigint> }, { kind: "ids", make: SlotAllocator.ofIds }])(
   "SlotAllocator for $kind",

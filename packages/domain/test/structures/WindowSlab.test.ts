@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as WindowSlab from "@rookery/domain/internal/structures/WindowSlab"
+import * as WindowSlab from "@rookery/domain/structures/WindowSlab"
 
 const words = 2_400
 const cellsPerChunk = 16

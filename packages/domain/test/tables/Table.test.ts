@@ -1,4 +1,4 @@
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { describe, expect, it } from "vitest"
 import { lineOf } from "../../src/tables/CsvWriter.ts"
 import { NotText, unicodeText } from "../../src/tables/Encoding.ts"

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { Schema } from "effect"
 
 const between = (minimum: number, maximum: number) => Schema.Int.check(Schema.isBetween({ minimum, maximum }))

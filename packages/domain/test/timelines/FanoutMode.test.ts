@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
 import { Schema } from "effect"
 
 const threshold = { promoteAt: 100, demoteShare: 0.7 }

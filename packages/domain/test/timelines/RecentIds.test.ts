@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { inject } from "vitest"
 import * as EntryBytes from "../../src/timelines/EntryBytes.ts"
 import * as RecentIds from "../../src/timelines/RecentIds.ts"

@@ -1,5 +1,5 @@
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import type { AccountId } from "../../src/ids/Ids.ts"
 import * as TimelineRules from "../../src/timelines/TimelineRules.ts"
 

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as WindowSlab from "@rookery/domain/internal/structures/WindowSlab"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
+import * as WindowSlab from "@rookery/domain/structures/WindowSlab"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { Schema } from "effect"
 
 const between = (minimum: number, maximum: number) => Schema.Int.check(Schema.isBetween({ minimum, maximum }))

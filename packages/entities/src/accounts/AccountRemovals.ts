@@ -2,10 +2,10 @@
  * Deletes the accounts of people who asked for it. Others no longer see such an account, since it is suspended at once.
  * One runner at a time does this; after a crash, the next one continues.
  */
-import { Bus } from "@rookery/bus/internal/Bus"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import { Bus } from "@rookery/bus/Bus"
+import * as Jobs from "@rookery/observe/Jobs"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect } from "effect"
 import * as Invalidations from "../Invalidations.ts"
 import * as BacklogPace from "../outbox/BacklogPace.ts"

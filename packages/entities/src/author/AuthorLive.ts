@@ -2,11 +2,11 @@
  * The address of an `Author` actor in the cluster. It handles the messages for one author, with the state of the actor
  * that `Authors.ts` runs. New posts go into the actor's mailbox, as those from a `Publisher` do.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
-import { Author } from "@rookery/protocol/internal/Author"
-import { ticketOf } from "@rookery/protocol/internal/WriteTickets"
-import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import { Author } from "@rookery/protocol/Author"
+import { ticketOf } from "@rookery/protocol/WriteTickets"
+import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"

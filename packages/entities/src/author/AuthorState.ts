@@ -6,14 +6,14 @@
  * stops the actors of a runner, and schedules their commits. An actor's part in one batched commit is called a turn.
  * `AuthorLive.ts` handles all other messages.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
-import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
-import type * as Tracing from "@rookery/observe/internal/Tracing"
-import type { Edge, ModeRow } from "@rookery/protocol/internal/Author"
-import { NotFound, type Refused, type Unavailable } from "@rookery/protocol/internal/Errors"
-import type { AuthorRow } from "@rookery/store/internal/author/AuthorStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Post, PostDraft } from "@rookery/domain/posts/Post"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import type * as Tracing from "@rookery/observe/Tracing"
+import type { Edge, ModeRow } from "@rookery/protocol/Author"
+import { NotFound, type Refused, type Unavailable } from "@rookery/protocol/Errors"
+import type { AuthorRow } from "@rookery/store/author/AuthorStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Semaphore } from "effect"
 import * as StaleVersions from "../StaleVersions.ts"
 import type { CachedFollowers, FollowerCache } from "./FollowerCache.ts"

@@ -2,14 +2,14 @@
  * Commits the posts of many authors in one transaction. Post ids are created when it starts, so that an id is never
  * much older than its commit.
  */
-import { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Media from "@rookery/domain/internal/media/Media"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
-import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
-import { published, publishGroupSize } from "@rookery/observe/internal/Metrics"
-import { NotFound, type Refused, refused } from "@rookery/protocol/internal/Errors"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
-import type { PostStore, PublishResult } from "@rookery/store/internal/posts/PostStore"
+import { PostId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
+import * as Parts from "@rookery/domain/posts/Parts"
+import type { Post, PostDraft } from "@rookery/domain/posts/Post"
+import { published, publishGroupSize } from "@rookery/observe/Metrics"
+import { NotFound, type Refused, refused } from "@rookery/protocol/Errors"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import type { PostStore, PublishResult } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import * as AuthorState from "./AuthorState.ts"
 

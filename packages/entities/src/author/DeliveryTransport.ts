@@ -1,6 +1,6 @@
 /** Takes the messages of the delivery queues to the timeline shards: directly on this runner, otherwise to their actors. */
-import type * as RunnerMessages from "@rookery/fanout/internal/RunnerMessages"
-import type { CallError } from "@rookery/protocol/internal/Errors"
+import type * as RunnerMessages from "@rookery/fanout/RunnerMessages"
+import type { CallError } from "@rookery/protocol/Errors"
 import { type Cause, Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { Runtime } from "../Runtime.ts"

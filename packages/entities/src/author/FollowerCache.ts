@@ -6,14 +6,14 @@
  * while loading it again costs more than the post. A cached set is used only if its sequence equals that of the
  * author's row.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as ClockCache from "@rookery/domain/internal/structures/ClockCache"
-import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
-import { followerCacheHits, followerCacheLoads } from "@rookery/observe/internal/Metrics"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import { NotFound } from "@rookery/protocol/internal/Errors"
-import { type AuthorRow, AuthorStore } from "@rookery/store/internal/author/AuthorStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as ClockCache from "@rookery/domain/structures/ClockCache"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import { followerCacheHits, followerCacheLoads } from "@rookery/observe/Metrics"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { NotFound } from "@rookery/protocol/Errors"
+import { type AuthorRow, AuthorStore } from "@rookery/store/author/AuthorStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { ReadOnly } from "../ReadOnly.ts"
 

@@ -2,8 +2,8 @@
  * Writes pushed posts directly into the windows of shards on this runner. This needs no message, no queue and no fiber.
  * Live events wait until the end of the event loop's turn, so that the posts of one group commit share a chunk.
  */
-import type { PrefetchWindows } from "@rookery/fanout/internal/DeliveryQueues"
-import { kinds, type RecordHeader, type RecordView } from "@rookery/protocol/internal/DeliveryBatch"
+import type { PrefetchWindows } from "@rookery/fanout/DeliveryQueues"
+import { kinds, type RecordHeader, type RecordView } from "@rookery/protocol/DeliveryBatch"
 import type { Effect } from "effect"
 import type { PauseGuard } from "../PauseGuard.ts"
 import * as SessionState from "../session/SessionState.ts"

@@ -3,13 +3,13 @@
  * acknowledged that mode, the transition writes the target mode. All steps can be repeated safely, so another runner
  * can continue after a crash.
  */
-import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
-import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
-import { fanoutModeChanges } from "@rookery/observe/internal/Metrics"
-import type { CallError, NotFound } from "@rookery/protocol/internal/Errors"
-import type { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
-import { type AuthorRow } from "@rookery/store/internal/author/AuthorStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import { fanoutModeChanges } from "@rookery/observe/Metrics"
+import type { CallError, NotFound } from "@rookery/protocol/Errors"
+import type { AuthorStore } from "@rookery/store/author/AuthorStore"
+import { type AuthorRow } from "@rookery/store/author/AuthorStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schedule } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"

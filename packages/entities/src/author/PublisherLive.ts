@@ -1,8 +1,8 @@
 /** Implements `Publisher`, an envelope: it hands posts to `Author` actors, likes to `PostOwner`, connections to `Session`. */
-import { Unavailable } from "@rookery/protocol/internal/Errors"
-import * as LikeBatch from "@rookery/protocol/internal/likes/LikeBatch"
-import { type Connection, type ConnectionOutcome, Publisher } from "@rookery/protocol/internal/Publisher"
-import { ticketOf } from "@rookery/protocol/internal/WriteTickets"
+import { Unavailable } from "@rookery/protocol/Errors"
+import * as LikeBatch from "@rookery/protocol/likes/LikeBatch"
+import { type Connection, type ConnectionOutcome, Publisher } from "@rookery/protocol/Publisher"
+import { ticketOf } from "@rookery/protocol/WriteTickets"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { Liking } from "../postOwner/Liking.ts"

@@ -2,7 +2,7 @@
  * Delivers posts that have arrived together from another datacenter, and then deletes their shared outbox row. A claim
  * by the sweeper would first give each post a row of its own, which writes more WAL than the post's row.
  */
-import type { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
+import type { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { Effect } from "effect"
 import type { RemotePost } from "../Replication.ts"
 import * as FanoutDriver from "./FanoutDriver.ts"

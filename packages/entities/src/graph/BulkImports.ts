@@ -2,10 +2,10 @@
  * Notices bulk imports, which write to the database without the actors. When the import version rises, the runner drops
  * its caches and reloads them on demand, and tells the fronts.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import { AuthorStore } from "@rookery/store/author/AuthorStore"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect } from "effect"
 import type { ReadonlyFollowerCache } from "../author/FollowerCache.ts"
 import type { PostInvalidations } from "../Invalidations.ts"

@@ -1,8 +1,8 @@
 /** Shares the followees of home timelines and the follower sets of authors with the follow graph. */
-import type { ActorLists } from "@rookery/graph/internal/ActorLists"
-import * as FollowGraph from "@rookery/graph/internal/FollowGraph"
-import type { Elsewhere } from "@rookery/graph/internal/RemoteLists"
-import { graphListMax } from "@rookery/store/internal/graph/GraphStore"
+import type { ActorLists } from "@rookery/graph/ActorLists"
+import * as FollowGraph from "@rookery/graph/FollowGraph"
+import type { Elsewhere } from "@rookery/graph/RemoteLists"
+import { graphListMax } from "@rookery/store/graph/GraphStore"
 import { Effect } from "effect"
 import * as FollowerCache from "../author/FollowerCache.ts"
 import type { Settings } from "../Settings.ts"

@@ -5,21 +5,21 @@
  * New posts come over the bus, in the messages for streams of hashtags. If one is lost, the next reads find the post in
  * Postgres. A runner without such readers does not listen.
  */
-import { Bus } from "@rookery/bus/internal/Bus"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
-import type { TimelineWindow } from "@rookery/domain/internal/timelines/TimelineWindow"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
+import { Bus } from "@rookery/bus/Bus"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import type { TimelineWindow } from "@rookery/domain/timelines/TimelineWindow"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import * as Batcher from "@rookery/protocol/Batcher"
 import {
   decodePublicTimelineEvent,
   type PublicTimelineEvent,
   publicTimelineSubject
-} from "@rookery/protocol/internal/BusMessages"
-import { kinds } from "@rookery/protocol/internal/EventBatch"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import { PublicTimelineStore } from "@rookery/store/internal/timelines/PublicTimelineStore"
+} from "@rookery/protocol/BusMessages"
+import { kinds } from "@rookery/protocol/EventBatch"
+import type { StoreError } from "@rookery/store/StoreError"
+import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import { Effect, Latch, Stream } from "effect"
 import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
 import * as ShardWindows from "../userTimeline/ShardWindows.ts"

@@ -1,11 +1,11 @@
 /** Sends the live events of posts so that a reader who follows a hashtag gets each once. */
-import type { Bus } from "@rookery/bus/internal/Bus"
-import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
-import type { PublicTimelineEvent } from "@rookery/protocol/internal/BusMessages"
-import type { PostStore } from "@rookery/store/internal/posts/PostStore"
+import type { Bus } from "@rookery/bus/Bus"
+import * as Feeds from "@rookery/domain/feeds/Feeds"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import type { PublicTimelineEvent } from "@rookery/protocol/BusMessages"
+import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import * as Invalidations from "../Invalidations.ts"
 

@@ -1,8 +1,8 @@
 /** Carries out the staff's batches in slices. One runner at a time does this; after a crash, the next one continues. */
-import { Bus } from "@rookery/bus/internal/Bus"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import { Bus } from "@rookery/bus/Bus"
+import * as Jobs from "@rookery/observe/Jobs"
+import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect } from "effect"
 import * as Invalidations from "../Invalidations.ts"
 import * as BacklogPace from "../outbox/BacklogPace.ts"

@@ -1,7 +1,7 @@
 /** Moves the posts of a surge to the requests, and releases those of newcomers for whom the staff has vouched. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import * as Jobs from "@rookery/observe/Jobs"
+import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect } from "effect"
 
 /** A slice locks its notifications and conversations until it commits. */

@@ -2,10 +2,10 @@
  * Ends sanctions whose time is over, deletes the posts that the staff of other datacenters has named, and withholds or
  * restores reactions. One runner at a time does this, in each datacenter.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { PostOwner } from "@rookery/protocol/internal/PostOwner"
-import { type PostRemoval, SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import * as Jobs from "@rookery/observe/Jobs"
+import { PostOwner } from "@rookery/protocol/PostOwner"
+import { type PostRemoval, SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect } from "effect"
 import type { Runtime } from "../Runtime.ts"
 

@@ -5,12 +5,12 @@
  * Code that commits something with notifications calls `wake`. The outbox sweeper delivers what is missed or fails.
  * A batch of likes has one row for all its notifications, which its writer delivers without another claim.
  */
-import * as ShardBitmap from "@rookery/fanout/internal/ShardBitmap"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { notificationsDelivered } from "@rookery/observe/internal/Metrics"
-import type { CallError } from "@rookery/protocol/internal/Errors"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
-import { type Announced, type OutboxRow, OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
+import * as ShardBitmap from "@rookery/fanout/ShardBitmap"
+import * as Jobs from "@rookery/observe/Jobs"
+import { notificationsDelivered } from "@rookery/observe/Metrics"
+import type { CallError } from "@rookery/protocol/Errors"
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import { type Announced, type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { type Cause, Effect, Latch } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"

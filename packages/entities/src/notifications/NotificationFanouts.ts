@@ -1,7 +1,7 @@
 /** Notifies large audiences, one slice at a time. Only one runner does, so that it takes one connection of Postgres. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import * as Jobs from "@rookery/observe/Jobs"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect } from "effect"
 import * as NotificationDelivery from "./NotificationDelivery.ts"
 

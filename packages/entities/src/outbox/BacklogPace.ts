@@ -2,7 +2,7 @@
  * Drains a backlog in slices. While clients send requests, pauses leave most of the time to those requests. The pace
  * depends on the duration of a slice, not on a rate: one row may cost a thousand times as much as another.
  */
-import * as ClientRequests from "@rookery/store/internal/admission/ClientRequests"
+import * as ClientRequests from "@rookery/store/admission/ClientRequests"
 import { Duration, Effect, Fiber } from "effect"
 
 /** Target duration of a slice. Longer slices share more statements, but delay the requests that arrive meanwhile. */

@@ -1,7 +1,7 @@
 /** The outbox rows that this runner has claimed. Calls to the store are batched. */
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import { type OutboxRow, OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Array as Arrays, Effect, Latch, type Scope } from "effect"
 import type { Settings } from "../Settings.ts"
 

@@ -5,13 +5,13 @@
  * Rows are processed on the runner that holds their owner's shard. When a runner gains a shard, it releases the claims
  * of the previous runner. Other claims expire.
  */
-import { Bus } from "@rookery/bus/internal/Bus"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { outboxOldestSeconds, outboxRows, outboxSwept } from "@rookery/observe/internal/Metrics"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
-import { type OutboxRow, OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import { Bus } from "@rookery/bus/Bus"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
+import { outboxOldestSeconds, outboxRows, outboxSwept } from "@rookery/observe/Metrics"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Clock, Effect, Latch } from "effect"
 import { ShardId, Sharding } from "effect/cluster"
 import * as Invalidations from "../Invalidations.ts"

@@ -2,9 +2,9 @@
  * Notifies people when a poll ends. One runner at a time looks for such polls; the store remembers who has been
  * notified.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
-import { PollStore } from "@rookery/store/internal/polls/PollStore"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as PendingWork from "@rookery/store/PendingWork"
+import { PollStore } from "@rookery/store/polls/PollStore"
 import { Effect } from "effect"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
 

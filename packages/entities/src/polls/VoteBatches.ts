@@ -2,13 +2,13 @@
  * Commits votes in batches. A batch is one transaction with the votes in all polls that arrive together. A batch for
  * each post would be cheap for one popular post, but expensive for thousands of others.
  */
-import { Bus } from "@rookery/bus/internal/Bus"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import { PollStore, type Vote, type VoteResult } from "@rookery/store/internal/polls/PollStore"
-import { PostStore } from "@rookery/store/internal/posts/PostStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { Bus } from "@rookery/bus/Bus"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { PollStore, type Vote, type VoteResult } from "@rookery/store/polls/PollStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Invalidations from "../Invalidations.ts"
 import type { Replication } from "../Replication.ts"

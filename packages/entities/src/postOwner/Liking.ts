@@ -3,10 +3,10 @@
  * statement, an invalidation and an outbox row. The statement returns the counters, so a post is read only if both the
  * front and the actor lack the current version. A post with reactions is read once for each batch.
  */
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import type { Like, Liked } from "@rookery/protocol/internal/likes/LikeBatch"
-import { type CommittedLikes, PostStore } from "@rookery/store/internal/posts/PostStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Batcher from "@rookery/protocol/Batcher"
+import type { Like, Liked } from "@rookery/protocol/likes/LikeBatch"
+import { type CommittedLikes, PostStore } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Array as Arrays, Effect, type Scope } from "effect"
 import type { PostInvalidations } from "../Invalidations.ts"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"

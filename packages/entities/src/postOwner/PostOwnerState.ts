@@ -6,9 +6,9 @@
  * turn, and so a commit (`Liking.ts`). An edit or a deletion has one of its own (`PostOwnerLive.ts`). `PostOwners.ts`
  * starts and stops the actors of a runner.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Counters from "@rookery/domain/internal/posts/Counters"
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Counters from "@rookery/domain/posts/Counters"
+import type { Post } from "@rookery/domain/posts/Post"
 
 export type TurnKind = "shared" | "alone"
 

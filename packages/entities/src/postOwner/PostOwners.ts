@@ -2,8 +2,8 @@
  * The `PostOwner` actors of one runner. An actor is a plain object, so that starting one costs nearly nothing. It lives
  * while it has work, and a little longer if it has the post's content.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import { Effect, Latch } from "effect"
 import type { Owner, TurnKind } from "./PostOwnerState.ts"
 import * as PostOwnerState from "./PostOwnerState.ts"

@@ -2,15 +2,15 @@
  * Checks a scheduled reply against the policy of a thread that began in another datacenter. The commit knows only the
  * policies of local posts, and no front is there to ask.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
-import type { PostDraft } from "@rookery/domain/internal/posts/Post"
-import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
-import { PostStore } from "@rookery/store/internal/posts/PostStore"
-import { FollowStore } from "@rookery/store/internal/relations/FollowStore"
-import { ThreadStore } from "@rookery/store/internal/replies/ThreadStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Audience from "@rookery/domain/posts/Audience"
+import * as Parts from "@rookery/domain/posts/Parts"
+import type { PostDraft } from "@rookery/domain/posts/Post"
+import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import { FollowStore } from "@rookery/store/relations/FollowStore"
+import { ThreadStore } from "@rookery/store/replies/ThreadStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Replication } from "../Replication.ts"
 

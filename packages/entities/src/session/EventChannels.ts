@@ -2,10 +2,10 @@
  * Serves the channels of live events that fronts open at the shards of this runner. If a front disappears with people
  * connected, it tells the other fronts where their streams must continue (decision 173).
  */
-import type { Bus } from "@rookery/bus/internal/Bus"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { closedStreamsPerMessage, StreamMoves, streamMovesSubject } from "@rookery/protocol/internal/BusMessages"
-import type { Unavailable } from "@rookery/protocol/internal/Errors"
+import type { Bus } from "@rookery/bus/Bus"
+import * as Logs from "@rookery/observe/Logs"
+import { closedStreamsPerMessage, StreamMoves, streamMovesSubject } from "@rookery/protocol/BusMessages"
+import type { Unavailable } from "@rookery/protocol/Errors"
 import { Array as Arr, Effect, Predicate, Queue, Schema, type Scope, Stream } from "effect"
 import type { Runtime } from "../Runtime.ts"
 import * as SentChunks from "./SentChunks.ts"

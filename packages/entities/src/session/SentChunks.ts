@@ -2,8 +2,8 @@
  * The chunks of live events that a front got in its last seconds. If the front dies, the chunks show where its streams
  * must resume (decision 173).
  */
-import { type ClosedStream, closedStreamEventsMax } from "@rookery/protocol/internal/BusMessages"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import { type ClosedStream, closedStreamEventsMax } from "@rookery/protocol/BusMessages"
+import * as EventBatch from "@rookery/protocol/EventBatch"
 
 /** Times are in milliseconds since 1970. */
 export interface SentChunks {

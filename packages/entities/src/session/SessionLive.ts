@@ -1,7 +1,7 @@
 /** Handles the messages to `Session` actors, alone or from an envelope. Their state is in `SessionState.ts`. */
-import { Unavailable } from "@rookery/protocol/internal/Errors"
-import type { Connection } from "@rookery/protocol/internal/Publisher"
-import { Session } from "@rookery/protocol/internal/Session"
+import { Unavailable } from "@rookery/protocol/Errors"
+import type { Connection } from "@rookery/protocol/Publisher"
+import { Session } from "@rookery/protocol/Session"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"

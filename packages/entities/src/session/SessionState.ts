@@ -6,10 +6,10 @@
  * - Each front has one bounded channel of live events (`EventChannels.ts`).
  * - The shard hosts the table, so events for many people start no entity, and the state outlives the entity.
  */
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import { liveEvents, sessions } from "@rookery/observe/internal/Metrics"
-import { Unavailable } from "@rookery/protocol/internal/Errors"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import { liveEvents, sessions } from "@rookery/observe/Metrics"
+import { Unavailable } from "@rookery/protocol/Errors"
+import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Cause, Effect, Queue } from "effect"
 import type { ReadOnly } from "../ReadOnly.ts"
 import * as SharedChannel from "./SharedChannel.ts"

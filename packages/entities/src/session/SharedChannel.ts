@@ -5,7 +5,7 @@
  *
  * There is no timer. A chunk has all events that came until the front had acknowledged the chunk before.
  */
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import * as EventBatch from "@rookery/protocol/EventBatch"
 import { randomBytes } from "node:crypto"
 import * as SentChunks from "./SentChunks.ts"
 

@@ -1,11 +1,11 @@
 /**
  * Loads the feed caches of pulled authors from Postgres. They have no snapshots, since one scan of an index is enough.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Limits from "@rookery/domain/internal/Limits"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
+import type { StoreError } from "@rookery/store/StoreError"
+import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 
 /** The newest post ids of an author, newest first. Ids below `floor` may be missing. */

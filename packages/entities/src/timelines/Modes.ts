@@ -3,11 +3,11 @@
  * runner misses a change only while it has no such shard. Timelines stay right then: a pulled post of an unknown author
  * is written to the windows, and so is a pushed post of an author who still counts as pulled.
  */
-import * as Slices from "@rookery/domain/internal/structures/Slices"
-import type { TimelineWindow } from "@rookery/domain/internal/timelines/TimelineWindow"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
-import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
+import * as Slices from "@rookery/domain/structures/Slices"
+import type { TimelineWindow } from "@rookery/domain/timelines/TimelineWindow"
+import * as Jobs from "@rookery/observe/Jobs"
+import type { ModeRow } from "@rookery/store/author/AuthorStore"
+import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Deferred, Effect } from "effect"
 import type { Runtime } from "../Runtime.ts"
 import * as ShardWindows from "../userTimeline/ShardWindows.ts"

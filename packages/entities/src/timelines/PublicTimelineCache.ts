@@ -9,13 +9,13 @@
  * There is no actor per hashtag: each would cost as much memory as a home timeline or more, and a post with ten
  * hashtags would wake ten. A deleted post stays cached until the next load; fronts leave it out and fill the page.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import * as TimelinePage from "@rookery/domain/internal/timelines/TimelinePage"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
-import { feedCacheHits, feedCacheLoads } from "@rookery/observe/internal/Metrics"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import type { PublicTimelineStore } from "@rookery/store/internal/timelines/PublicTimelineStore"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import * as TimelinePage from "@rookery/domain/timelines/TimelinePage"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
+import { feedCacheHits, feedCacheLoads } from "@rookery/observe/Metrics"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import { Deferred, Effect, type Exit } from "effect"
 import { committedBelow } from "./FeedCacheReader.ts"
 

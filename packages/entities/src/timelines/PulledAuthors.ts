@@ -8,11 +8,11 @@
  * eviction, the followers' windows read the author's posts from Postgres. Only the change back to push loads a whole
  * feed cache.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
-import { feedCacheEvictions, feedCacheHits, feedCacheLoads } from "@rookery/observe/internal/Metrics"
-import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
+import { feedCacheEvictions, feedCacheHits, feedCacheLoads } from "@rookery/observe/Metrics"
+import type { ModeRow } from "@rookery/store/author/AuthorStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Data, Deferred, Effect, type Exit } from "effect"
 import { committedBelow, type FeedCacheIds, type ReadFeedCache } from "./FeedCacheReader.ts"
 

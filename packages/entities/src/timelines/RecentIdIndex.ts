@@ -3,14 +3,14 @@
  * enough cold readers come. After that, the statement that reads a reader's follows also brings what has changed. So
  * the index is current at each use, and an idle runner reads nothing.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
-import * as RecentIds from "@rookery/domain/internal/timelines/RecentIds"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { recentIdsBytes, windowsFromRecentIds } from "@rookery/observe/internal/Metrics"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import type { Changes, Position, TimelineStore, WindowRows } from "@rookery/store/internal/timelines/TimelineStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
+import * as RecentIds from "@rookery/domain/timelines/RecentIds"
+import * as Jobs from "@rookery/observe/Jobs"
+import { recentIdsBytes, windowsFromRecentIds } from "@rookery/observe/Metrics"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { Changes, Position, TimelineStore, WindowRows } from "@rookery/store/timelines/TimelineStore"
 import { Duration, Effect, Latch, type Scope } from "effect"
 import * as Budget from "./RecentIdBudget.ts"
 

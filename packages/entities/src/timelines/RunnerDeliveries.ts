@@ -1,7 +1,7 @@
 /** Splits a message of fan-out among the shards of this runner. */
-import * as Slices from "@rookery/domain/internal/structures/Slices"
-import * as RunnerBatch from "@rookery/protocol/internal/RunnerBatch"
-import type { ShardDirectory } from "@rookery/protocol/internal/ShardDirectory"
+import * as Slices from "@rookery/domain/structures/Slices"
+import * as RunnerBatch from "@rookery/protocol/RunnerBatch"
+import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
 import { Cause, Effect } from "effect"
 import type { PauseGuard } from "../PauseGuard.ts"
 import * as Prefetch from "../userTimeline/Prefetch.ts"

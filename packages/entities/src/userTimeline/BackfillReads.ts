@@ -1,7 +1,7 @@
 /** Lets new followers share the query for the posts of their followees. A crowd that follows one author reads them once. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Batcher from "@rookery/protocol/Batcher"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
 
 type NewestOf = TimelineStore["Service"]["newestOf"]

@@ -2,10 +2,10 @@
  * Lets the `UserTimeline` actors of a runner share their statements. One commit runs at a time, and its actors continue
  * in its order. So an Author gets this runner's edges in sequence, and need not load its followers again.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import { type Change, type FollowResult, FollowStore, type Reader } from "@rookery/store/internal/relations/FollowStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { type Change, type FollowResult, FollowStore, type Reader } from "@rookery/store/relations/FollowStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 
 /** Maximum actors in one statement. */

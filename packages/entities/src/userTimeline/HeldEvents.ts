@@ -2,7 +2,7 @@
  * Live events for online readers whose windows are loading again. Only the load shows whom and which hashtags they
  * still follow. Plain code, owned by the shard's windows.
  */
-import type { EventKind } from "@rookery/protocol/internal/EventBatch"
+import type { EventKind } from "@rookery/protocol/EventBatch"
 import * as SessionState from "../session/SessionState.ts"
 
 export interface HeldEvent {

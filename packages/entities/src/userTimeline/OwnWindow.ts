@@ -1,5 +1,5 @@
 /** How a `UserTimeline` changes its own window after a commit: directly, since both are on the same shard. */
-import type { CallError } from "@rookery/protocol/internal/Errors"
+import type { CallError } from "@rookery/protocol/Errors"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { Runtime } from "../Runtime.ts"

@@ -1,9 +1,9 @@
 /** Accepts all pending follow requests of an account that is no longer locked. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { NotFound, Refused, Unavailable } from "@rookery/protocol/internal/Errors"
-import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import type { RelationStore } from "@rookery/store/internal/relations/RelationStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
+import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { RelationStore } from "@rookery/store/relations/RelationStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 
 /** Requests in one query. */

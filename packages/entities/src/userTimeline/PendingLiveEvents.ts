@@ -2,9 +2,9 @@
  * Posts loaded from Postgres before their fan-out arrived. Online readers still need a live event for them. Plain code,
  * owned by the shard's windows.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 
 interface PendingPosts {
   readonly ids: Set<bigint>

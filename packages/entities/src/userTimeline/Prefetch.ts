@@ -5,7 +5,7 @@
  * 2004). A delivery follows a chain of pointers, and with many windows each step is a cache miss. Loops that take one
  * step for all readers of a group have many misses in progress at the same time.
  */
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import type { ReadonlyWindow, ResidentWindow } from "./UserTimelineState.ts"
 import * as UserTimelineState from "./UserTimelineState.ts"
 

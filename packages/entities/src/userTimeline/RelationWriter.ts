@@ -2,17 +2,17 @@
  * Commits blocks, mutes, removals of followers and answers to follow requests of one account. Then it updates both
  * accounts' windows and invalidates the fronts' caches.
  */
-import type { Bus } from "@rookery/bus/internal/Bus"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { type CallError, NotFound, Refused, refused } from "@rookery/protocol/internal/Errors"
-import type { EdgeRow } from "@rookery/store/internal/relations/FollowStore"
+import type { Bus } from "@rookery/bus/Bus"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { type CallError, NotFound, Refused, refused } from "@rookery/protocol/Errors"
+import type { EdgeRow } from "@rookery/store/relations/FollowStore"
 import type {
   RelationChange,
   RelationResult,
   RelationStore,
   WindowChange
-} from "@rookery/store/internal/relations/RelationStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+} from "@rookery/store/relations/RelationStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import * as Invalidations from "../Invalidations.ts"

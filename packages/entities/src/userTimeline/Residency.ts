@@ -2,17 +2,12 @@
  * Loads and evicts windows. A window is registered first and loaded afterwards. So posts that arrive during the load
  * are merged, and none is lost.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Slices from "@rookery/domain/internal/structures/Slices"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import {
-  residentTimelines,
-  windowEvictions,
-  windowExtensions,
-  windowsOfAwayPeople
-} from "@rookery/observe/internal/Metrics"
-import { NotFound } from "@rookery/protocol/internal/Errors"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Slices from "@rookery/domain/structures/Slices"
+import * as Jobs from "@rookery/observe/Jobs"
+import { residentTimelines, windowEvictions, windowExtensions, windowsOfAwayPeople } from "@rookery/observe/Metrics"
+import { NotFound } from "@rookery/protocol/Errors"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Cause, Deferred, Effect, Option } from "effect"
 import type { Runtime } from "../Runtime.ts"
 import * as SessionState from "../session/SessionState.ts"

@@ -2,11 +2,11 @@
  * The `UserTimeline` states that one shard hosts, and the delivery of posts into the windows. Plain code over maps and
  * typed arrays.
  */
-import type { Slab } from "@rookery/domain/internal/structures/WindowSlab"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
-import { deliveries, residentTimelines } from "@rookery/observe/internal/Metrics"
-import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import type { Slab } from "@rookery/domain/structures/WindowSlab"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
+import { deliveries, residentTimelines } from "@rookery/observe/Metrics"
+import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
+import * as EventBatch from "@rookery/protocol/EventBatch"
 import type { ReadOnly } from "../ReadOnly.ts"
 import * as SessionState from "../session/SessionState.ts"
 import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"

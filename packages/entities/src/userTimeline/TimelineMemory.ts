@@ -1,7 +1,7 @@
 /** The timelines in a runner's memory: the windows of its shards, and the caches that their pages merge in. */
-import * as WindowSlab from "@rookery/domain/internal/structures/WindowSlab"
-import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
-import { pauses } from "@rookery/observe/internal/Metrics"
+import * as WindowSlab from "@rookery/domain/structures/WindowSlab"
+import * as ClusterHealth from "@rookery/observe/ClusterHealth"
+import { pauses } from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 import * as FollowedTags from "../hashtags/FollowedTags.ts"
 import * as PauseGuard from "../PauseGuard.ts"

@@ -2,13 +2,13 @@
  * Reads pages of home timelines: from memory if everything is there, otherwise after loading. Entries below the highest
  * floor come from the database.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as TimelinePage from "@rookery/domain/internal/timelines/TimelinePage"
-import { feedCacheHits, pagesFromDatabase, pagesFromMemory, windowHits } from "@rookery/observe/internal/Metrics"
-import { homeReads } from "@rookery/observe/internal/Vitals"
-import * as PageBatch from "@rookery/protocol/internal/PageBatch"
-import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as TimelinePage from "@rookery/domain/timelines/TimelinePage"
+import { feedCacheHits, pagesFromDatabase, pagesFromMemory, windowHits } from "@rookery/observe/Metrics"
+import { homeReads } from "@rookery/observe/Vitals"
+import * as PageBatch from "@rookery/protocol/PageBatch"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 import * as FollowedTags from "../hashtags/FollowedTags.ts"
 import type { Runtime } from "../Runtime.ts"

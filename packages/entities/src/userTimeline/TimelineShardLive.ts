@@ -2,14 +2,14 @@
  * Implements `TimelineShard`. It hosts the states of the `UserTimeline` and `Session` actors of one shard, and hands
  * them what arrives in batches.
  */
-import { Bus } from "@rookery/bus/internal/Bus"
-import { awaitingLocks, Unavailable } from "@rookery/protocol/internal/Errors"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
-import * as PageBatch from "@rookery/protocol/internal/PageBatch"
-import { type PublicTimelineQuery, TimelineShard } from "@rookery/protocol/internal/TimelineShard"
-import * as WordCodec from "@rookery/protocol/internal/WordCodec"
-import { PublicTimelineStore } from "@rookery/store/internal/timelines/PublicTimelineStore"
-import { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import { Bus } from "@rookery/bus/Bus"
+import { awaitingLocks, Unavailable } from "@rookery/protocol/Errors"
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import * as PageBatch from "@rookery/protocol/PageBatch"
+import { type PublicTimelineQuery, TimelineShard } from "@rookery/protocol/TimelineShard"
+import * as WordCodec from "@rookery/protocol/WordCodec"
+import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
+import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Stream } from "effect"
 import { Entity, Sharding } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"

@@ -7,13 +7,13 @@
  *   So they start no entity, and the state outlives the entity.
  * - `Residency.ts` loads and drops it, and `SnapshotSaver.ts` copies it.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Slices from "@rookery/domain/internal/structures/Slices"
-import type { Slab } from "@rookery/domain/internal/structures/WindowSlab"
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
-import type { NotFound } from "@rookery/protocol/internal/Errors"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Slices from "@rookery/domain/structures/Slices"
+import type { Slab } from "@rookery/domain/structures/WindowSlab"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
+import type { NotFound } from "@rookery/protocol/Errors"
+import type { StoreError } from "@rookery/store/StoreError"
 import type { Deferred, Effect } from "effect"
 import type { ReadOnly } from "../ReadOnly.ts"
 import type { PulledAuthor, PulledAuthors } from "../timelines/PulledAuthors.ts"

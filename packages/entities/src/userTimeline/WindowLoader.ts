@@ -2,13 +2,13 @@
  * Loads windows from the index of recent ids, or else from a snapshot and newer posts in the database. One query serves
  * many readers. A snapshot with another follow version is ignored.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { windowLoads } from "@rookery/observe/internal/Metrics"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import { SnapshotStore, type WindowSnapshot } from "@rookery/store/internal/timelines/SnapshotStore"
-import { TimelineStore, type WindowRows } from "@rookery/store/internal/timelines/TimelineStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { windowLoads } from "@rookery/observe/Metrics"
+import * as Batcher from "@rookery/protocol/Batcher"
+import type { ModeRow } from "@rookery/store/author/AuthorStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { SnapshotStore, type WindowSnapshot } from "@rookery/store/timelines/SnapshotStore"
+import { TimelineStore, type WindowRows } from "@rookery/store/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
 import type { Settings } from "../Settings.ts"
 import * as RecentIdIndex from "../timelines/RecentIdIndex.ts"

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
-import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as FollowerSet from "@rookery/fanout/FollowerSet"
+import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect } from "effect"
 import * as FollowerCache from "../../src/author/FollowerCache.ts"
 

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import { Unavailable } from "@rookery/protocol/internal/Errors"
+import { Unavailable } from "@rookery/protocol/Errors"
 import { Effect } from "effect"
 import * as NotificationDelivery from "../../src/notifications/NotificationDelivery.ts"
 

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { Effect } from "effect"
 import { TestClock } from "effect/testing"
 import * as OutboxClaims from "../../src/outbox/OutboxClaims.ts"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { PostId } from "@rookery/domain/internal/ids/Ids"
+import { PostId } from "@rookery/domain/ids/Ids"
 import { Effect, Fiber, Latch } from "effect"
 import * as PostOwners from "../../src/postOwner/PostOwners.ts"
 

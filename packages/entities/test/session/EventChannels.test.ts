@@ -1,7 +1,7 @@
 /** Tests that the shards of a runner share one channel to a front, and what the runner reports when the front dies. */
 import { assert, describe, it } from "@effect/vitest"
-import { StreamMoves } from "@rookery/protocol/internal/BusMessages"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import { StreamMoves } from "@rookery/protocol/BusMessages"
+import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Effect, Exit, Fiber, Queue, Schema, Scope, Stream } from "effect"
 import { TestClock } from "effect/testing"
 import * as EventChannels from "../../src/session/EventChannels.ts"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Effect, Queue } from "effect"
 import * as SessionState from "../../src/session/SessionState.ts"
 

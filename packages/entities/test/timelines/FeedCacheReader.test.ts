@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import { PostId } from "@rookery/domain/internal/ids/Ids"
-import { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import { PostId } from "@rookery/domain/ids/Ids"
+import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Layer } from "effect"
 import * as FeedCacheReader from "../../src/timelines/FeedCacheReader.ts"
 

@@ -1,7 +1,7 @@
 /** Cached public and hashtag timelines: posts from fan-out, loads, and pages below the floor. */
 import { assert, describe, it } from "@effect/vitest"
-import { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import { PostId } from "@rookery/domain/ids/Ids"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Deferred, Effect, Fiber } from "effect"
 import * as PublicTimelineCache from "../../src/timelines/PublicTimelineCache.ts"
 

@@ -1,8 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
-import { LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
+import { LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import * as PendingLiveEvents from "../../src/userTimeline/PendingLiveEvents.ts"
 
 const minute = 60_000

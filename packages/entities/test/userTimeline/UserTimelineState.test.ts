@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { Effect } from "effect"
 import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
 import * as UserTimelineState from "../../src/userTimeline/UserTimelineState.ts"

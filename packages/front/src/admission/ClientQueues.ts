@@ -6,7 +6,7 @@
  * several when they start. The measure is bytes, because requests share queries and their CPU time is unknown. Queued
  * reads do not count as load, so a client cannot make the front refuse others.
  */
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, Exit } from "effect"
 
 /** Reads of one client that run at the same time. After a large answer it is one, until the queue is empty. */

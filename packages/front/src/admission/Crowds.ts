@@ -2,9 +2,9 @@
  * Estimates how many people share an address, from the accounts and invitations that this front has seen there. Their
  * pages and files carry no token, so limits for the address must grow with their number.
  */
-import type { Allowance, LimitName } from "@rookery/domain/internal/admission/RequestLimits"
-import * as RateWindows from "@rookery/domain/internal/structures/RateWindows"
-import { keysMax } from "@rookery/store/internal/admission/RateLimits"
+import type { Allowance, LimitName } from "@rookery/domain/admission/RequestLimits"
+import * as RateWindows from "@rookery/domain/structures/RateWindows"
+import { keysMax } from "@rookery/store/admission/RateLimits"
 
 /** Requests that an address may send to this front after it has reached a limit. */
 export interface Extra {

@@ -2,9 +2,9 @@
  * Load shedding. Measures the queueing delay of requests. When the delay is too long, the front first degrades
  * responses, and then refuses the least important requests. An operator can set a level too.
  */
-import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as ClusterHealth from "@rookery/observe/ClusterHealth"
+import * as Logs from "@rookery/observe/Logs"
+import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, type Scope, Stream } from "effect"
 import * as Admission from "./Admission.ts"
 import * as Levels from "./Levels.ts"

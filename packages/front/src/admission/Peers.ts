@@ -2,7 +2,7 @@
  * Counts the connections, requests and waiting bytes of each client address. All have limits, so that one address
  * cannot use up what everybody needs.
  */
-import * as RateWindows from "@rookery/domain/internal/structures/RateWindows"
+import * as RateWindows from "@rookery/domain/structures/RateWindows"
 import type { IncomingMessage } from "node:http"
 import type { Socket } from "node:net"
 import { type Client, type ClientAddress, networkOf, unmapIpv4 } from "../http/ClientAddress.ts"

@@ -2,10 +2,10 @@
  * What shows that a request is not a stranger's: a right password, a valid key, or an invitation of the staff. The
  * request then counts for the account or the invitation, and its address gets it back (docs/operations/rate-limits.md).
  */
-import type { Allowance } from "@rookery/domain/internal/admission/RequestLimits"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
-import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
+import type { Allowance } from "@rookery/domain/admission/RequestLimits"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { RateLimits } from "@rookery/store/admission/RateLimits"
+import type { Invitation } from "@rookery/store/signUp/SignUpStore"
 import { Effect, Record } from "effect"
 import type { ApiError } from "../http/Errors.ts"
 

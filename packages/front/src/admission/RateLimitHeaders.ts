@@ -1,5 +1,5 @@
 /** Headers that tell a client how many requests it has left. */
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 
 /** Cache of formatted times, by seconds since 1970. Formatting one takes longer than counting a request. */
 const texts = new Map<number, string>()

@@ -2,8 +2,8 @@
  * A process notices the loss of Postgres only after a moment. A read that began in that moment waits for Postgres or
  * fails, although memory may have its answer. So it starts again, once.
  */
-import * as Outages from "@rookery/observe/internal/Outages"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Outages from "@rookery/observe/Outages"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Exit } from "effect"
 import type { ApiError } from "../http/Errors.ts"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"

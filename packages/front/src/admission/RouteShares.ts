@@ -1,5 +1,5 @@
 /** Gives each route that is not `core` its share of Postgres' connections (`ConnectionQueue.ts`). */
-import * as ConnectionQueue from "@rookery/store/internal/admission/ConnectionQueue"
+import * as ConnectionQueue from "@rookery/store/admission/ConnectionQueue"
 import type { Route } from "../http/Route.ts"
 import type { FrontLimits } from "../Settings.ts"
 

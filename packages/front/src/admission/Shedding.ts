@@ -1,6 +1,6 @@
 /** Applies load shedding to a request: refuses it when it arrives, or drops a read that is under way. */
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as ConnectionQueue from "@rookery/store/internal/admission/ConnectionQueue"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as ConnectionQueue from "@rookery/store/admission/ConnectionQueue"
 import { Effect } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import { type ApiError, overloaded } from "../http/Errors.ts"

@@ -11,10 +11,10 @@ import {
   type LimitName,
   type RequestLimits,
   type RouteClass
-} from "@rookery/domain/internal/admission/RequestLimits"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import type { Limiter, RateLimits, Usage } from "@rookery/store/internal/admission/RateLimits"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+} from "@rookery/domain/admission/RequestLimits"
+import * as Metrics from "@rookery/observe/Metrics"
+import type { Limiter, RateLimits, Usage } from "@rookery/store/admission/RateLimits"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
 import type { Key } from "../features/apps/Keys.ts"

@@ -2,7 +2,7 @@
  * A front that has just started is several times slower than usual: its code is not optimized, its caches are empty,
  * and it has few connections to Postgres. The resulting waits are no overload, so the front refuses nobody for them.
  */
-import * as ClientRequests from "@rookery/store/internal/admission/ClientRequests"
+import * as ClientRequests from "@rookery/store/admission/ClientRequests"
 
 /** The warm-up of a front with few requests ends after this time. */
 const millisMax = 120_000

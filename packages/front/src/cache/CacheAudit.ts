@@ -1,8 +1,8 @@
 /** Compares samples of the long-lived caches with Postgres, so that a missing invalidation is reported and mended. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import * as Metrics from "@rookery/observe/Metrics"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import type { FrontLimits } from "../Settings.ts"
 import type { Renewal, RenewedCache } from "./Renewal.ts"

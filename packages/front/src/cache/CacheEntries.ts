@@ -3,8 +3,8 @@
  * in frequent use, and bytes for many more (PackedValues.ts). Every change goes to both, so they never differ. Each level
  * evicts on its own.
  */
-import * as ClockCache from "@rookery/domain/internal/structures/ClockCache"
-import type * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
+import * as ClockCache from "@rookery/domain/structures/ClockCache"
+import type * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
 import { Context } from "effect"
 import * as PackedValues from "./PackedValues.ts"
 

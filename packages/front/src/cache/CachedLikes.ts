@@ -5,10 +5,10 @@
  * count is the newer count. An unlike drops the cached post. So if the post was dropped after a count's commit may have
  * begun, the count may be stale: the count is ignored, and the post is dropped again.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Limits from "@rookery/domain/internal/Limits"
-import * as Counters from "@rookery/domain/internal/posts/Counters"
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
+import * as Counters from "@rookery/domain/posts/Counters"
+import type { Post } from "@rookery/domain/posts/Post"
 import type { RenderedPost } from "../features/posts/StatusJson.ts"
 import * as CompactPosts from "../read/CompactPosts.ts"
 import type { LoadingCache } from "./LoadingCache.ts"

@@ -2,9 +2,9 @@
  * Follows the change log in Postgres, and passes its keys to the listeners of the bus. The bus is faster, but the log
  * also has what a lost message, a command or plain SQL has changed.
  */
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import type { CacheChanges, InstanceStore, LogPosition } from "@rookery/store/internal/instance/InstanceStore"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
+import * as Jobs from "@rookery/observe/Jobs"
+import type { CacheChanges, InstanceStore, LogPosition } from "@rookery/store/instance/InstanceStore"
 import { Effect, type Scope } from "effect"
 import type { Listener } from "./Invalidations.ts"
 import type { Renewal } from "./Renewal.ts"

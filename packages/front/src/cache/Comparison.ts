@@ -1,5 +1,5 @@
 /** Compares the entries of one cache with freshly loaded values, for the audit. */
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Array as Arrays, Effect } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import type { Difference, RenewedCache } from "./Renewal.ts"

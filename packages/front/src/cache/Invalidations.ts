@@ -2,11 +2,11 @@
  * Sends and receives invalidations. What a write invalidates, and what a message drops, is in the `…Changes.ts` file of
  * each feature.
  */
-import * as Barrier from "@rookery/bus/internal/Barrier"
-import type { Bus, Delivery } from "@rookery/bus/internal/Bus"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { type Invalidation, invalidationSubject, parseInvalidation } from "@rookery/protocol/internal/BusMessages"
+import * as Barrier from "@rookery/bus/Barrier"
+import type { Bus, Delivery } from "@rookery/bus/Bus"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import { type Invalidation, invalidationSubject, parseInvalidation } from "@rookery/protocol/BusMessages"
 import { Effect, Result, type Scope, Stream } from "effect"
 import type { Hydration } from "../read/Hydration.ts"
 

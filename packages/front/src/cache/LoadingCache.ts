@@ -4,8 +4,8 @@
  * bytes (CacheEntries.ts). Absent keys are remembered too. If a key is invalidated during a load, the
  * waiting readers get the value, but the value is not cached.
  */
-import * as Tracing from "@rookery/observe/internal/Tracing"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Tracing from "@rookery/observe/Tracing"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Context, Effect, Exit } from "effect"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"
 import * as CacheEntries from "./CacheEntries.ts"

@@ -2,8 +2,8 @@
  * Lets people read their own writes on any front (I6). Writers pass a barrier after their invalidation, and each
  * request with a token passes one here, before the request uses any cache.
  */
-import * as Barrier from "@rookery/bus/internal/Barrier"
-import type { Bus } from "@rookery/bus/internal/Bus"
+import * as Barrier from "@rookery/bus/Barrier"
+import type { Bus } from "@rookery/bus/Bus"
 import { Effect } from "effect"
 import type { Throttle } from "../admission/Throttle.ts"
 import { hasToken } from "../http/Authorize.ts"

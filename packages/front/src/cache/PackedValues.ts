@@ -2,9 +2,9 @@
  * The second level of a `LoadingCache`: its values as MessagePack, outside the JavaScript heap. The time of a major
  * collection grows with the number of objects, so only the values in frequent use stay objects, in the first level.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as IdIndex from "@rookery/domain/internal/structures/IdIndex"
-import * as PackedStore from "@rookery/domain/internal/structures/PackedStore"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as IdIndex from "@rookery/domain/structures/IdIndex"
+import * as PackedStore from "@rookery/domain/structures/PackedStore"
 // This entry point loads no native addon.
 import { Packr } from "msgpackr/pack"
 

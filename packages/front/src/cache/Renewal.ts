@@ -2,7 +2,7 @@
  * Connects a front's long-lived caches with the change log and the audit. Each read of the log renews their entries: a
  * lifetime counts from that read instead of from the load. So entries expire only while the log cannot be read.
  */
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Context, type Effect } from "effect"
 
 /** A cached entry that differs from Postgres. Its invalidation may still be on the way. */

@@ -3,7 +3,7 @@
  * dropped all entries, the database would reload them all at once, at the worst time. So each entry is reloaded after
  * its own delay, when somebody reads it.
  */
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as Limits from "@rookery/domain/Limits"
 
 /**
  * How long outdated values may still enter the cache, in milliseconds. Transactions of the dead process may commit for

@@ -6,10 +6,10 @@
  * or a quiet server would always show stale results. Without Redis, each front loads independently. Timelines need no
  * lease, since one actor loads each timeline. Posts and accounts load in batches, and would need invalidation.
  */
-import * as ClockCache from "@rookery/domain/internal/structures/ClockCache"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import type { Lease, Lookup, SharedResults } from "@rookery/store/internal/cache/SharedResults"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as ClockCache from "@rookery/domain/structures/ClockCache"
+import * as Metrics from "@rookery/observe/Metrics"
+import type { Lease, Lookup, SharedResults } from "@rookery/store/cache/SharedResults"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Option, Schedule, Schema } from "effect"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"
 import * as LoadingCache from "./LoadingCache.ts"

@@ -3,8 +3,8 @@
  * the front announces the post once the outcome is certain. A vote in another datacenter's poll must also be fetched
  * from there.
  */
-import { type AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import { type AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Cause, Effect, Predicate, type Scope } from "effect"
 import type { Deps } from "../Deps.ts"
 import * as UncertainVotes from "../features/polls/UncertainVotes.ts"

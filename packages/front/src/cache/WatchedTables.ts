@@ -2,10 +2,10 @@
  * Keeps small replicated tables in memory (docs/development/replicated-tables.md). One query a second finds the tables
  * that have changed, on any front or in any datacenter, so no message can get lost.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import type { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Jobs from "@rookery/observe/Jobs"
+import type { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import * as PendingWork from "@rookery/store/PendingWork"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Cause, Effect, Schedule, type Scope, Semaphore } from "effect"
 
 const checkMillis = 1_000

@@ -2,7 +2,7 @@
  * Keeps a new datacenter from serving before it has the owner's options. Without their rows it would use the defaults, and
  * show a members-only server to visitors or accept sign-ups that need approval.
  */
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { StoreError } from "@rookery/store/StoreError"
 import { type Context, Effect, Semaphore } from "effect"
 import type { IncomingMessage } from "node:http"
 import { unavailable } from "../http/Errors.ts"

@@ -1,6 +1,6 @@
 /** Pages of lists whose rows are spread over datacenters, and sorted by ids that are unique in all of them. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import { Schema } from "effect"
 
 const Bound = Schema.UndefinedOr(Schema.BigInt)

@@ -3,7 +3,7 @@
  * before caches are dropped. It ends at once for an account of this datacenter, or if the owner is unavailable, and
  * otherwise within seconds. It never fails, since replication brings the change in any case.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 
 export interface Propagation {

@@ -1,5 +1,5 @@
 /** The error of a request that needs a datacenter which does not answer. Pages explain it in the reader's language. */
-import type { Words } from "@rookery/domain/internal/words/Words"
+import type { Words } from "@rookery/domain/words/Words"
 import { ApiError } from "../http/Errors.ts"
 
 /** What the person needs to know: after a sign-up, whether there is an account. */

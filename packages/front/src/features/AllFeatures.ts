@@ -1,5 +1,5 @@
 /** The list of the front's features. */
-import type { State } from "@rookery/observe/internal/Dependencies"
+import type { State } from "@rookery/observe/Dependencies"
 import { Effect } from "effect"
 import type { Listener } from "../cache/Invalidations.ts"
 import type { Deps } from "../Deps.ts"

@@ -1,6 +1,6 @@
 /** Numbers for badges. They come from the code that makes the list, so that they count what it shows. */
-import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as CursorPages from "../read/CursorPages.ts"
 import type { Account } from "./auth/Identity.ts"

@@ -1,7 +1,7 @@
 /** What a front refuses while processes of an earlier release run (docs/operations/upgrade.md#mixed-versions). */
-import type * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
-import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
+import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { type ApiError, invalid, unavailable, withCode } from "../http/Errors.ts"
 

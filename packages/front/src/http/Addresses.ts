@@ -1,4 +1,4 @@
-import type { CustomEmoji } from "@rookery/domain/internal/community/CustomEmoji"
+import type { CustomEmoji } from "@rookery/domain/community/CustomEmoji"
 import type { Fields } from "./input/Fields.ts"
 
 /** Prefixes of absolute URLs, without a slash at the end. The front's settings contain both. */

@@ -2,7 +2,7 @@
  * Checks whether a caller may use a route. Fails with 401 for an invalid token, and with 403 for a missing scope or a
  * suspended person.
  */
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
 import type { Identity } from "../features/auth/Identity.ts"

@@ -1,5 +1,5 @@
 /** Finds the client's address: the peer of the connection, or the address that trusted proxies report. */
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import type { IncomingMessage } from "node:http"
 import { BlockList, isIP } from "node:net"
 

@@ -1,8 +1,8 @@
 /** Errors of requests, in the contract's format: a status and `{"error": …}`. */
-import * as ErrorCodes from "@rookery/domain/internal/errors/ErrorCodes"
-import * as SpaceRefusals from "@rookery/domain/internal/media/SpaceRefusals"
-import * as Disk from "@rookery/observe/internal/Disk"
-import * as Outages from "@rookery/observe/internal/Outages"
+import * as ErrorCodes from "@rookery/domain/errors/ErrorCodes"
+import * as SpaceRefusals from "@rookery/domain/media/SpaceRefusals"
+import * as Disk from "@rookery/observe/Disk"
+import * as Outages from "@rookery/observe/Outages"
 import { Schema } from "effect"
 import { rateLimitHeaders } from "../admission/RateLimitHeaders.ts"
 

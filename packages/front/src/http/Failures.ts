@@ -1,7 +1,7 @@
 /** Turns the failure of a request into an answer for the client and a line in the log. */
-import * as Disk from "@rookery/observe/internal/Disk"
-import * as Logs from "@rookery/observe/internal/Logs"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Disk from "@rookery/observe/Disk"
+import * as Logs from "@rookery/observe/Logs"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Cause, Effect, Exit } from "effect"
 import type { IncomingMessage } from "node:http"
 import { ApiError, noRoom, timedOut, unavailable } from "./Errors.ts"

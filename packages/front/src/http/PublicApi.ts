@@ -1,6 +1,6 @@
 /** Answers requests for the API inside this process, as if a client had sent them. */
-import * as ConnectionQueue from "@rookery/store/internal/admission/ConnectionQueue"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as ConnectionQueue from "@rookery/store/admission/ConnectionQueue"
+import type { StoreError } from "@rookery/store/StoreError"
 import { type Context, Effect, Exit } from "effect"
 import type { RouteShares } from "../admission/RouteShares.ts"
 import type { Identity } from "../features/auth/Identity.ts"

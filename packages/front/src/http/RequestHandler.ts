@@ -1,5 +1,5 @@
 /** Handles each request from Node: routing, body, token, handler, answer, errors and metrics. */
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { StoreError } from "@rookery/store/StoreError"
 import { type Context, Effect, Exit } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import * as ActiveRequests from "../admission/ActiveRequests.ts"

@@ -1,7 +1,7 @@
 /** A route of the API, and the request that its handler gets. */
-import type { Role } from "@rookery/domain/internal/accounts/Roles"
-import type { RouteClass } from "@rookery/domain/internal/admission/RequestLimits"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { Role } from "@rookery/domain/accounts/Roles"
+import type { RouteClass } from "@rookery/domain/admission/RequestLimits"
+import type { StoreError } from "@rookery/store/StoreError"
 import type { Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
 import type { Socket } from "node:net"

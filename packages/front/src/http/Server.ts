@@ -1,5 +1,5 @@
 /** Node's HTTP server with limits. When it stops, active requests may finish. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Effect, Schema, type Scope } from "effect"
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http"
 import type { AddressInfo, Server as Listener, Socket } from "node:net"

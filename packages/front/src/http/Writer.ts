@@ -1,5 +1,5 @@
 /** Writes answers and errors to Node's responses. */
-import * as ErrorCodes from "@rookery/domain/internal/errors/ErrorCodes"
+import * as ErrorCodes from "@rookery/domain/errors/ErrorCodes"
 import type { ServerResponse } from "node:http"
 import { pipeline, type Readable } from "node:stream"
 import type { Answer } from "./Answer.ts"

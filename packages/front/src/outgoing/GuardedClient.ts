@@ -2,7 +2,7 @@
  * The HTTP client for URLs that users choose. It reaches only allowed addresses (AddressRule.ts), checks each redirect
  * again, and limits bytes, time and the requests to each host.
  */
-import * as RateWindows from "@rookery/domain/internal/structures/RateWindows"
+import * as RateWindows from "@rookery/domain/structures/RateWindows"
 import { Effect } from "effect"
 import { Resolver } from "node:dns/promises"
 import { isIP } from "node:net"

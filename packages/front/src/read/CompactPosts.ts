@@ -2,11 +2,11 @@
  * The compact form of rendered posts in the cache: one object and one string each. The full form has eleven objects,
  * and the garbage collector would visit them for each of a hundred thousand posts.
  */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { Post, Visibility } from "@rookery/domain/internal/posts/Post"
-import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { Post, Visibility } from "@rookery/domain/posts/Post"
+import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 import * as Slots from "./json/Slots.ts"
 import * as PostBytes from "./PostBytes.ts"

@@ -2,9 +2,9 @@
  * Pages of lists that have cursors of their own, such as bookmarks and notifications. Reader.ts pages by the ids of
  * posts.
  */
-import type { WithShownTo } from "@rookery/store/internal/posts/ShownTo"
-import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { WithShownTo } from "@rookery/store/posts/ShownTo"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
 

@@ -2,11 +2,11 @@
  * Port: reads about everybody's posts, such as search and public timelines. A sparse datacenter lacks the rows for them,
  * so it asks all others and merges their answers with its own.
  */
-import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import type { ForYouStore } from "@rookery/store/internal/forYou/ForYouStore"
-import type { LinkTrendStore } from "@rookery/store/internal/links/LinkTrendStore"
-import type { SearchStore } from "@rookery/store/internal/search/SearchStore"
-import type { PublicTimelinePageQuery, TagQuery, Usages } from "@rookery/store/internal/timelines/PublicTimelineStore"
+import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { ForYouStore } from "@rookery/store/forYou/ForYouStore"
+import type { LinkTrendStore } from "@rookery/store/links/LinkTrendStore"
+import type { SearchStore } from "@rookery/store/search/SearchStore"
+import type { PublicTimelinePageQuery, TagQuery, Usages } from "@rookery/store/timelines/PublicTimelineStore"
 import { Effect, identity } from "effect"
 import type { Completion } from "./Owners.ts"
 

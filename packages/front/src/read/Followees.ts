@@ -2,10 +2,10 @@
  * Caches whom viewers follow. Home timelines need it to choose replies and reposts. The list is loaded with the
  * viewer's token, or else for the first page that needs it.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
-import type { FollowStore } from "@rookery/store/internal/relations/FollowStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
+import type { FollowStore } from "@rookery/store/relations/FollowStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
 import * as PackedValues from "../cache/PackedValues.ts"

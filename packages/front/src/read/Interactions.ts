@@ -2,17 +2,13 @@
  * Caches which of the newest posts each viewer has liked, reposted, bookmarked and voted in, so that pages need no
  * query for viewer state (docs/decisions/0021).
  */
-import * as Barrier from "@rookery/bus/internal/Barrier"
-import type { Bus } from "@rookery/bus/internal/Bus"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
-import {
-  type PostStore,
-  recentInteractionsMax,
-  type RecentInteractionsRow
-} from "@rookery/store/internal/posts/PostStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Barrier from "@rookery/bus/Barrier"
+import type { Bus } from "@rookery/bus/Bus"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
+import { type PostStore, recentInteractionsMax, type RecentInteractionsRow } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
 import * as PackedValues from "../cache/PackedValues.ts"

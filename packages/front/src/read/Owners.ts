@@ -2,14 +2,14 @@
  * Port: reads that a sparse datacenter cannot answer from its own rows. It has rows only for the remote posts that its
  * people follow or have acted on, and no counters of remote posts and accounts. Their owners have the rest.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Branches, BranchQuery } from "@rookery/domain/internal/posts/Replies"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
-import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import type { InteractingAccount, LikerQuery } from "@rookery/store/internal/posts/PostStore"
-import type { WithShownTo } from "@rookery/store/internal/posts/ShownTo"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import type { AuthorQuery } from "@rookery/store/internal/timelines/TimelineStore"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { Branches, BranchQuery } from "@rookery/domain/posts/Replies"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { InteractingAccount, LikerQuery } from "@rookery/store/posts/PostStore"
+import type { WithShownTo } from "@rookery/store/posts/ShownTo"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { AuthorQuery } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 import type { ApiError } from "../http/Errors.ts"
 

@@ -2,13 +2,13 @@
  * Packs posts into bytes, which the garbage collector does not scan. A post of 140 characters takes some 200 bytes.
  * Posts with pictures or polls, and revoked quotes, are not packed.
  */
-import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
-import { type Post, visibilities, type Visibility, visibilityNumber } from "@rookery/domain/internal/posts/Post"
-import { quotePolicies, type QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
-import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
-import type * as Reactions from "@rookery/domain/internal/reactions/Reactions"
+import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import { type Post, visibilities, type Visibility, visibilityNumber } from "@rookery/domain/posts/Post"
+import { quotePolicies, type QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
+import type * as Reactions from "@rookery/domain/reactions/Reactions"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 
 /**

@@ -2,7 +2,7 @@
  * Reads more ids than a page needs. Most pages go on reading: to fill gaps, and to look for repeated reposts. A message
  * to a runner costs more than hundreds of ids in it.
  */
-import { repostDistance } from "@rookery/domain/internal/timelines/TimelineRules"
+import { repostDistance } from "@rookery/domain/timelines/TimelineRules"
 import { Effect } from "effect"
 import type { SkeletonRead } from "./Reader.ts"
 

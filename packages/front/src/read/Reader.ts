@@ -3,12 +3,12 @@
  * presentation (JSON). `readPage` runs the first three, and repeats them until the page is full. A route then passes
  * the page to `present`.
  */
-import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
-import * as Refusals from "@rookery/domain/internal/groups/Refusals"
-import { type DisplayContext, isOwnTimeline } from "@rookery/domain/internal/posts/VisibilityRules"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
-import type { WithShownTo } from "@rookery/store/internal/posts/ShownTo"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { FilterContext } from "@rookery/domain/filters/Filters"
+import * as Refusals from "@rookery/domain/groups/Refusals"
+import { type DisplayContext, isOwnTimeline } from "@rookery/domain/posts/VisibilityRules"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import type { WithShownTo } from "@rookery/store/posts/ShownTo"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Activities from "../features/activities/Activities.ts"
 import type { Account } from "../features/auth/Identity.ts"

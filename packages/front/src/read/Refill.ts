@@ -1,5 +1,5 @@
 /** Fills the gaps that deleted and hidden posts leave in a page, by reading on until the page is full. */
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Effect } from "effect"
 import type { Hydrated } from "./Hydration.ts"
 

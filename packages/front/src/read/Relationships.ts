@@ -1,8 +1,8 @@
 /** How a viewer relates to other people, and whom a list of people shows them. `Rules.ts` decides about posts. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as VisibilityRules from "@rookery/domain/internal/posts/VisibilityRules"
-import type { FollowStore } from "@rookery/store/internal/relations/FollowStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as VisibilityRules from "@rookery/domain/posts/VisibilityRules"
+import type { FollowStore } from "@rookery/store/relations/FollowStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
 import type { Hydrated } from "./Hydration.ts"

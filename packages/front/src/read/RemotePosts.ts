@@ -1,11 +1,11 @@
 /**
  * Port: posts that another datacenter owns. Their text stays with the owner, and is fetched when somebody reads them.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import type { PagePost, PostEdit } from "@rookery/store/internal/posts/PostStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import type { PublicTimelinePageQuery } from "@rookery/store/internal/timelines/PublicTimelineStore"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import type { PagePost, PostEdit } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { PublicTimelinePageQuery } from "@rookery/store/timelines/PublicTimelineStore"
 import { Effect } from "effect"
 import type { LoadingCache } from "../cache/LoadingCache.ts"
 import type { RenderedPost } from "../features/posts/StatusJson.ts"

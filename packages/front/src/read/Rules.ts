@@ -3,13 +3,13 @@
  * domain/posts/VisibilityRules.ts, domain/timelines/TimelineRules.ts and PostFilters.ts. It runs after all caches, for
  * each viewer.
  */
-import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import * as VisibilityRules from "@rookery/domain/internal/posts/VisibilityRules"
-import * as TimelineRules from "@rookery/domain/internal/timelines/TimelineRules"
-import { relationBits } from "@rookery/store/internal/relations/RelationStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { FilterContext } from "@rookery/domain/filters/Filters"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Audience from "@rookery/domain/posts/Audience"
+import * as VisibilityRules from "@rookery/domain/posts/VisibilityRules"
+import * as TimelineRules from "@rookery/domain/timelines/TimelineRules"
+import { relationBits } from "@rookery/store/relations/RelationStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
 import * as PostFilters from "../features/filters/PostFilters.ts"

@@ -3,11 +3,11 @@
  * messages with all others for the same runner. First pages that are not in memory share a second message, which loads
  * their windows. All others go to their own shard, where they can wait.
  */
-import type { Entry, PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import * as PageBatch from "@rookery/protocol/internal/PageBatch"
-import * as RunnerRoutes from "@rookery/protocol/internal/RunnerRoutes"
+import type { Entry, PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as Batcher from "@rookery/protocol/Batcher"
+import * as PageBatch from "@rookery/protocol/PageBatch"
+import * as RunnerRoutes from "@rookery/protocol/RunnerRoutes"
 import { Effect, type Scope } from "effect"
 import type { ActorCalls } from "../ActorCalls.ts"
 import type { Account } from "../features/auth/Identity.ts"

@@ -1,5 +1,5 @@
 /** Remembers posts of other datacenters that exist but could not be loaded just now. They are requested again soon. */
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 
 /** How long to wait before such a post is requested again, in milliseconds. */
 export const retryMillis = 1_000

@@ -3,17 +3,13 @@
  * follow. Many viewers are loaded in one query and cached until they change. Only people who have word filters need a
  * second query. The code that changes any of this announces it on the bus.
  */
-import * as Filters from "@rookery/domain/internal/filters/Filters"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
-import type { FilterStore } from "@rookery/store/internal/filters/FilterStore"
-import type { FollowStore } from "@rookery/store/internal/relations/FollowStore"
-import {
-  type BlocksAndMutesRow,
-  relationBits,
-  type RelationStore
-} from "@rookery/store/internal/relations/RelationStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Filters from "@rookery/domain/filters/Filters"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
+import type { FilterStore } from "@rookery/store/filters/FilterStore"
+import type { FollowStore } from "@rookery/store/relations/FollowStore"
+import { type BlocksAndMutesRow, relationBits, type RelationStore } from "@rookery/store/relations/RelationStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import * as LoadingCache from "../cache/LoadingCache.ts"

@@ -3,13 +3,13 @@
  * the apps that sent their own posts. Most pages find their states in a cache (Interactions.ts). For the others, one
  * query serves many viewers. While Postgres is unavailable, pages lack these states.
  */
-import * as Filters from "@rookery/domain/internal/filters/Filters"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { PollStore } from "@rookery/store/internal/polls/PollStore"
-import type { PostStore } from "@rookery/store/internal/posts/PostStore"
-import { StoreError } from "@rookery/store/internal/StoreError"
+import * as Filters from "@rookery/domain/filters/Filters"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Batcher from "@rookery/protocol/Batcher"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { PollStore } from "@rookery/store/polls/PollStore"
+import type { PostStore } from "@rookery/store/posts/PostStore"
+import { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
 import * as FilterJson from "../features/filters/FilterJson.ts"

@@ -1,5 +1,5 @@
 /** What a front does to answer reads from memory while Postgres is unavailable (decision 153). */
-import * as Outages from "@rookery/observe/internal/Outages"
+import * as Outages from "@rookery/observe/Outages"
 import { Effect } from "effect"
 
 /** How long after its expiry a cache entry may be used at most, in milliseconds. */

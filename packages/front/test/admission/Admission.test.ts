@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import * as Admission from "../../src/admission/Admission.ts"
 import { personNumber } from "../../src/admission/PersonNumber.ts"
 

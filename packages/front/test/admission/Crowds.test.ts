@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import { defaults } from "@rookery/domain/internal/admission/RequestLimits"
+import { defaults } from "@rookery/domain/admission/RequestLimits"
 import * as Crowds from "../../src/admission/Crowds.ts"
 
 it("an address gets more for each further person, up to a maximum, until they are forgotten", () => {

@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
-import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
-import * as RateLimitsMemory from "@rookery/store/internal/admission/RateLimitsMemory"
+import { RateLimits } from "@rookery/store/admission/RateLimits"
+import * as RateLimitsMemory from "@rookery/store/admission/RateLimitsMemory"
 import { Effect } from "effect"
 import * as Proofs from "../../src/admission/Proofs.ts"
 

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import * as ClientRequests from "@rookery/store/internal/admission/ClientRequests"
+import * as ClientRequests from "@rookery/store/admission/ClientRequests"
 import * as Overload from "../../src/admission/Overload.ts"
 import * as RouteShares from "../../src/admission/RouteShares.ts"
 import * as WarmUp from "../../src/admission/WarmUp.ts"

@@ -1,6 +1,6 @@
 /** Tests that one client cannot use up the front's request slots, connections and memory (I12, I14). */
 import { assert, describe, it } from "@effect/vitest"
-import { WaitExpired } from "@rookery/testkit/internal/runner/Waiting"
+import { WaitExpired } from "@rookery/testkit/runner/Waiting"
 import { Effect } from "effect"
 import { once } from "node:events"
 import { connect } from "node:net"

@@ -1,6 +1,6 @@
 /** Tests what clients notice of an overloaded front. The overload is artificial: the event loop does other work. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Logs from "@rookery/observe/internal/Logs"
+import * as Logs from "@rookery/observe/Logs"
 import { Effect, Queue, Stream } from "effect"
 import { connect } from "node:net"
 import type { Level } from "../../src/admission/Levels.ts"

@@ -1,9 +1,9 @@
 /** Tests rate limits over HTTP. */
 import { assert, describe, it } from "@effect/vitest"
-import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as RateLimitsRedis from "@rookery/store/internal/admission/RateLimitsRedis"
-import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
+import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
+import * as Logs from "@rookery/observe/Logs"
+import * as RateLimitsRedis from "@rookery/store/admission/RateLimitsRedis"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Effect, Fiber, Logger, Redacted } from "effect"
 import { randomBytes } from "node:crypto"
 import { request } from "node:http"

@@ -1,8 +1,8 @@
 /** Which steps of a log-in use up the limit of their address. */
 import { assert, it } from "@effect/vitest"
-import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
-import { english } from "@rookery/domain/internal/words/Words"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
+import { english } from "@rookery/domain/words/Words"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { addPasskey, makeVisitor, password, signOn } from "../features/logIn/LogIns.ts"

@@ -1,6 +1,6 @@
 /** One ordinary route's statement is slow: it waits for a lock on the table of read markers. */
 import { assert, describe, it } from "@effect/vitest"
-import * as ConnectionQueue from "@rookery/store/internal/admission/ConnectionQueue"
+import * as ConnectionQueue from "@rookery/store/admission/ConnectionQueue"
 import { Effect, Fiber, Latch } from "effect"
 import { SqlClient } from "effect/sql"
 import { counterOf } from "../fixtures/CounterOf.ts"

@@ -1,6 +1,6 @@
 /** A like keeps its post in the cache, and no order of messages and loads leaves a wrong number there. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect, Fiber, Latch } from "effect"
 import * as StatusJson from "../../src/features/posts/StatusJson.ts"
 import * as Hydration from "../../src/read/Hydration.ts"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { StoreError } from "@rookery/store/internal/StoreError"
+import { StoreError } from "@rookery/store/StoreError"
 import { Deferred, Effect, Fiber } from "effect"
 import * as LoadingCache from "../../src/cache/LoadingCache.ts"
 import { invalidatedMax } from "../../src/cache/SideLoads.ts"

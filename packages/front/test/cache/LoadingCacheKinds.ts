@@ -1,5 +1,5 @@
 /** The kinds of keys that a LoadingCache can have. */
-import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
+import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
 
 export type Row = string
 

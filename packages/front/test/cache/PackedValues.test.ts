@@ -1,6 +1,6 @@
 /** Tests a `LoadingCache` whose values do not fit into its first level. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as CacheEntries from "../../src/cache/CacheEntries.ts"
 import * as LoadingCache from "../../src/cache/LoadingCache.ts"

@@ -1,8 +1,8 @@
 /** Tests the caches of several fronts with a real Redis. */
 import { assert, describe, it } from "@effect/vitest"
-import { SharedResults } from "@rookery/store/internal/cache/SharedResults"
-import * as SharedResultsRedis from "@rookery/store/internal/cache/SharedResultsRedis"
-import { StoreError } from "@rookery/store/internal/StoreError"
+import { SharedResults } from "@rookery/store/cache/SharedResults"
+import * as SharedResultsRedis from "@rookery/store/cache/SharedResultsRedis"
+import { StoreError } from "@rookery/store/StoreError"
 import { Effect, Fiber, Latch, Redacted, Schema } from "effect"
 import { randomUUID } from "node:crypto"
 import { inject } from "vitest"

@@ -1,7 +1,7 @@
 /** A long-lived cache stays wrong for days if it reads a table whose changes nothing announces. */
 import { assert, it } from "@effect/vitest"
-import { AppStore } from "@rookery/store/internal/apps/AppStore"
-import { readLog } from "@rookery/testkit/internal/caches/Caches"
+import { AppStore } from "@rookery/store/apps/AppStore"
+import { readLog } from "@rookery/testkit/caches/Caches"
 import { Effect } from "effect"
 import { SqlClient, Statement } from "effect/sql"
 import { withFront } from "../fixtures/FrontFixture.ts"

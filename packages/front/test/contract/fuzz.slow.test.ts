@@ -3,8 +3,8 @@
  * refusals must match the contract, and the server must still work afterwards.
  */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as CountCheck from "@rookery/testkit/internal/CountCheck"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as CountCheck from "@rookery/testkit/CountCheck"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { problems } from "../fixtures/Contract.ts"

@@ -1,6 +1,6 @@
 /** Tests both spellings of an international domain, and the owner's mail server, in a site of three cells. */
 import { assert, it } from "@effect/vitest"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { makeVisitor } from "../features/logIn/LogIns.ts"
 import { type DatacentersFixture, withDatacenters } from "../fixtures/DatacentersFixture.ts"

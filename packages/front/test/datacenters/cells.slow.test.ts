@@ -1,6 +1,6 @@
 /** Tests that three cells of a site look like one server to new members. */
 import { assert, it } from "@effect/vitest"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import * as Cells from "../../src/features/signUp/Cells.ts"
 import { makeVisitor, signOn } from "../features/logIn/LogIns.ts"

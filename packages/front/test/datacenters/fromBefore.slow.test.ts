@@ -1,8 +1,8 @@
 /** Tests that what a server gave out while it was alone works at the front of every cell. */
 import { assert, it } from "@effect/vitest"
-import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as ResetLink from "../../src/features/logIn/passwords/ResetLink.ts"

@@ -1,6 +1,6 @@
 /** Tests that an exclusive invitation belongs to its person in every cell, though only one knows their address. */
 import { assert, it } from "@effect/vitest"
-import { sweepSignUps } from "@rookery/store/internal/signUp/SignUpStore"
+import { sweepSignUps } from "@rookery/store/signUp/SignUpStore"
 import { Effect } from "effect"
 import { withDatacenters } from "../fixtures/DatacentersFixture.ts"
 import { eventually } from "../fixtures/FrontFixture.ts"

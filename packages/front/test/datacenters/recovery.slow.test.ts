@@ -1,6 +1,6 @@
 /** Tests that people can use links for their account at the fronts of every datacenter. */
 import { assert, describe, it } from "@effect/vitest"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { type Datacenter, withDatacenters } from "../fixtures/DatacentersFixture.ts"
 import { nextMail, pathIn, smtpSink } from "../fixtures/SmtpSink.ts"

@@ -1,6 +1,6 @@
 /** Tests that every front serves the pictures of all datacenters. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Media from "@rookery/domain/internal/media/Media"
+import * as Media from "@rookery/domain/media/Media"
 import { Effect } from "effect"
 import { cutOff, withDatacenters } from "../fixtures/DatacentersFixture.ts"
 import { added, fetched } from "../fixtures/Pictures.ts"

@@ -1,8 +1,8 @@
 /** Tests replicated tables with three datacenters, and the owner's options on top of them. */
 import { assert, it } from "@effect/vitest"
-import * as Keyring from "@rookery/store/internal/secrets/Keyring"
-import * as Rotation from "@rookery/store/internal/secrets/Rotation"
-import * as Secrets from "@rookery/store/internal/secrets/Secrets"
+import * as Keyring from "@rookery/store/secrets/Keyring"
+import * as Rotation from "@rookery/store/secrets/Rotation"
+import * as Secrets from "@rookery/store/secrets/Secrets"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { cutOff, type Datacenter, heal, withDatacenters } from "../fixtures/DatacentersFixture.ts"

@@ -3,7 +3,7 @@
  * streams included.
  */
 import { assert, describe, it } from "@effect/vitest"
-import { makeBrowser, pkce } from "@rookery/testkit/internal/Browser"
+import { makeBrowser, pkce } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { request } from "node:http"
 import { cutOff, type Datacenter, heal, withDatacenters } from "../fixtures/DatacentersFixture.ts"

@@ -1,6 +1,6 @@
 /** Tests invitations, approval and confirmation with three datacenters. */
 import { assert, it } from "@effect/vitest"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import {
   cutOff,

@@ -1,8 +1,8 @@
 /** Tests sign-up and log-in while the first of three cells is cut off. Without gossip, only peers know its names. */
 import { assert, it } from "@effect/vitest"
-import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
-import { wordsIn } from "@rookery/domain/internal/words/Words"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
+import { wordsIn } from "@rookery/domain/words/Words"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { addApp, makeVisitor, signOn } from "../features/logIn/LogIns.ts"
 import { cutOff, type DatacentersFixture, heal, withDatacenters } from "../fixtures/DatacentersFixture.ts"

@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
-import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
-import { smtpSink } from "@rookery/testkit/internal/servers/SmtpSink"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
+import { smtpSink } from "@rookery/testkit/servers/SmtpSink"
 import { Effect, Record } from "effect"
 import { SqlClient } from "effect/sql"
 import { createECDH, randomBytes } from "node:crypto"

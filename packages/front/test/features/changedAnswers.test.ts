@@ -3,7 +3,7 @@
  * as the request read it before.
  */
 import { assert, describe, it } from "@effect/vitest"
-import { LocalNo } from "@rookery/domain/internal/ids/Ids"
+import { LocalNo } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import * as SavedPostRoutes from "../../src/features/posts/SavedPostRoutes.ts"
 import * as StatusActionRoutes from "../../src/features/posts/StatusActionRoutes.ts"

@@ -1,7 +1,7 @@
 /** Tests request ids and the access log. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Tracing from "@rookery/observe/internal/Tracing"
+import * as Logs from "@rookery/observe/Logs"
+import * as Tracing from "@rookery/observe/Tracing"
 import { Effect, Tracer } from "effect"
 import { SqlClient } from "effect/sql"
 import { once } from "node:events"

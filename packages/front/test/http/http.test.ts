@@ -1,8 +1,8 @@
 /** Tests how the front speaks HTTP. */
 import { afterEach, assert, beforeEach, describe, inject, it, vi } from "@effect/vitest"
-import { StoreError } from "@rookery/store/internal/StoreError"
-import * as NoSnapshots from "@rookery/testkit/internal/NoSnapshots"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { StoreError } from "@rookery/store/StoreError"
+import * as NoSnapshots from "@rookery/testkit/NoSnapshots"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Context, Effect, Exit, Fiber, Latch, Scope } from "effect"
 import { type IncomingMessage, request, type ServerResponse } from "node:http"
 import * as Front from "../../src/Front.ts"

@@ -1,6 +1,6 @@
 /** Tests that valid input cannot make answers of any size. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { withFront } from "../fixtures/FrontFixture.ts"
 

@@ -1,8 +1,8 @@
 /** A front behind a real nginx with `proxy_cache`. */
 import { assert, it } from "@effect/vitest"
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
-import { awaitReady, onPort } from "@rookery/cluster/internal/servers/Readiness"
-import { spawn } from "@rookery/cluster/internal/servers/ServerProcess"
+import { requireServer } from "@rookery/cluster/servers/Debian"
+import { awaitReady, onPort } from "@rookery/cluster/servers/Readiness"
+import { spawn } from "@rookery/cluster/servers/ServerProcess"
 import { Effect } from "effect"
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { get } from "node:http"

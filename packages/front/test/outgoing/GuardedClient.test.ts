@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import * as Certificates from "@rookery/testkit/internal/Certificates"
+import * as Certificates from "@rookery/testkit/Certificates"
 import { Effect, Fiber } from "effect"
 import { once } from "node:events"
 import type { RequestListener } from "node:http"

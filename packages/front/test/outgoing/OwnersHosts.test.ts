@@ -1,6 +1,6 @@
 /** The system's resolver is a fake here, and the only server is on loopback. */
 import { assert, it } from "@effect/vitest"
-import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
+import * as WebhookReceiver from "@rookery/testkit/servers/WebhookReceiver"
 import { Effect } from "effect"
 import * as GuardedClient from "../../src/outgoing/GuardedClient.ts"
 import * as OwnersHosts from "../../src/outgoing/OwnersHosts.ts"

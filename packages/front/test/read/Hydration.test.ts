@@ -1,6 +1,6 @@
 /** Tests the answer to a write when the post that it changed is no longer available. */
 import { assert, describe, it } from "@effect/vitest"
-import { LocalNo } from "@rookery/domain/internal/ids/Ids"
+import { LocalNo } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { changedAnswer } from "../../src/features/RouteSteps.ts"
 import { announced, before, readerOf, remotePostFixture, repost, rowOf, target } from "../fixtures/RemotePost.ts"

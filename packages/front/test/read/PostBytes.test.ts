@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId, AppId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import { Post as PostSchema } from "@rookery/domain/internal/posts/Post"
+import { AccountId, AppId, PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import { Post as PostSchema } from "@rookery/domain/posts/Post"
 import * as PostBytes from "../../src/read/PostBytes.ts"
 import { picture, plain, storable } from "../fixtures/Posts.ts"
 

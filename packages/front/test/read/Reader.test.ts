@@ -1,9 +1,9 @@
 /** Tests that pages are full although the viewer may not see some posts, against a plain list. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Limits from "@rookery/domain/internal/Limits"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import type { Hydrated, Hydration } from "../../src/read/Hydration.ts"
 import * as ReadAhead from "../../src/read/ReadAhead.ts"

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import { LocalNo } from "@rookery/domain/internal/ids/Ids"
-import type { AccountRow, AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import { LocalNo } from "@rookery/domain/ids/Ids"
+import type { AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Deferred, Effect, Fiber } from "effect"
 import * as RenderedAccounts from "../../src/read/RenderedAccounts.ts"
 import { clockAt } from "../fixtures/Clock.ts"

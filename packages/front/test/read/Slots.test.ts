@@ -1,8 +1,8 @@
 /** Compares statuses whose slots are filled with plain objects, while every text imitates our own JSON. */
 import { assert, inject, it } from "@effect/vitest"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Parts from "@rookery/domain/posts/Parts"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Result } from "effect"
 import { hasTypeIn } from "../../src/features/activities/Activities.ts"
 import * as GroupMedia from "../../src/features/groups/GroupMedia.ts"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Outages from "@rookery/observe/internal/Outages"
+import * as Outages from "@rookery/observe/Outages"
 import { Effect, Fiber, Latch } from "effect"
 import { SqlClient } from "effect/sql"
 import * as LoadingCache from "../../src/cache/LoadingCache.ts"

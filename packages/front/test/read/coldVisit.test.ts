@@ -1,7 +1,7 @@
 /** Holds the statements of a visit by somebody of whom the front has nothing in memory. One more needs a reason. */
 import { assert, it } from "@effect/vitest"
-import { readLog } from "@rookery/testkit/internal/caches/Caches"
-import * as SentStatements from "@rookery/testkit/internal/caches/SentStatements"
+import { readLog } from "@rookery/testkit/caches/Caches"
+import * as SentStatements from "@rookery/testkit/caches/SentStatements"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually, withFronts } from "../fixtures/FrontFixture.ts"

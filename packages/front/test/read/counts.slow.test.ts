@@ -1,7 +1,7 @@
 /** A number counts what its list shows, and what nobody can see takes no place in a limit. */
 import { assert, it } from "@effect/vitest"
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as Groups from "@rookery/domain/groups/Groups"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, type Someone, withFront } from "../fixtures/FrontFixture.ts"

@@ -3,8 +3,8 @@
  * change. Everything returns when it ends. Random runs are compared with a simple model.
  */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as TimelineRules from "@rookery/domain/internal/timelines/TimelineRules"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as TimelineRules from "@rookery/domain/timelines/TimelineRules"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { type Client, eventually, type Someone, withFront } from "../fixtures/FrontFixture.ts"
 import * as Moderators from "../fixtures/Moderators.ts"

@@ -1,6 +1,6 @@
 /** Tests who sees which posts on which path, as a table. */
 import { assert, describe, it } from "@effect/vitest"
-import { visibilities } from "@rookery/domain/internal/posts/Post"
+import { visibilities } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import { type Someone, withFront } from "../fixtures/FrontFixture.ts"
 import * as Moderators from "../fixtures/Moderators.ts"

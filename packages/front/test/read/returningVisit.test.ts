@@ -1,7 +1,7 @@
 /** Holds the statements of a visit by somebody who was here three hours ago. One more needs a reason. */
 import { assert, it } from "@effect/vitest"
-import { readLog, skippingClock } from "@rookery/testkit/internal/caches/Caches"
-import * as SentStatements from "@rookery/testkit/internal/caches/SentStatements"
+import { readLog, skippingClock } from "@rookery/testkit/caches/Caches"
+import * as SentStatements from "@rookery/testkit/caches/SentStatements"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { drain } from "../fixtures/Background.ts"

@@ -1,9 +1,9 @@
 /** Tests that pages show what their viewer did with each post, on every front and without a query. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import { Bus, BusError } from "@rookery/bus/internal/Bus"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { PostStore } from "@rookery/store/internal/posts/PostStore"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { Bus, BusError } from "@rookery/bus/Bus"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Invalidations from "../../src/cache/Invalidations.ts"

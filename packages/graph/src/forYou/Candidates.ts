@@ -2,9 +2,9 @@
  * Finds candidates for "For you" in the recent engagement. Each runner searches the engagement of its own shards. All
  * engagements of an account are on one runner, so the results of several runners can simply be added.
  */
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Tuning from "@rookery/domain/forYou/Tuning"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { byMinute, type EngagementLog } from "./EngagementLog.ts"
 import * as Tally from "./Tally.ts"
 

@@ -5,9 +5,9 @@
  * full. Each links to the one before it of the same account, and of the same post. So both sides of the graph can be
  * read newest first, and an engagement takes 16 bytes.
  */
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as IdIndex from "@rookery/domain/internal/structures/IdIndex"
-import { decay } from "@rookery/domain/internal/trends/Trends"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as IdIndex from "@rookery/domain/structures/IdIndex"
+import { decay } from "@rookery/domain/trends/Trends"
 import * as PostTable from "./PostTable.ts"
 
 export interface Engagement {

@@ -1,6 +1,6 @@
 /** Finds the weights that would have predicted a server's engagements best. */
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Tuning from "@rookery/domain/forYou/Tuning"
 import { Effect } from "effect"
 import type { Engagement } from "./EngagementLog.ts"
 import { paceOf, pageLength, replay, type Trial } from "./Trials.ts"

@@ -1,6 +1,6 @@
 /** Gives each post of the engagement log a small number, its slot, and keeps the post's popularity. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as IdIndex from "@rookery/domain/internal/structures/IdIndex"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as IdIndex from "@rookery/domain/structures/IdIndex"
 
 export interface PostTable {
   /** Takes the words of an id. Returns -1 for an unknown post. Slots count from 1. */

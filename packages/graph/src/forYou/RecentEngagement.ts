@@ -2,12 +2,12 @@
  * Keeps a runner's engagement log in step with Postgres. The log is loaded for the first reader, and again when the
  * runner's shards change. It is dropped when nobody has read "For you" for an hour.
  */
-import * as RelatedPosts from "@rookery/domain/internal/forYou/RelatedPosts"
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import { EngagementStore, engagementWords, type LogPosition } from "@rookery/store/internal/forYou/EngagementStore"
+import * as RelatedPosts from "@rookery/domain/forYou/RelatedPosts"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Tuning from "@rookery/domain/forYou/Tuning"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Metrics from "@rookery/observe/Metrics"
+import { EngagementStore, engagementWords, type LogPosition } from "@rookery/store/forYou/EngagementStore"
 import { Deferred, Effect, Latch, type Scope } from "effect"
 import * as Candidates from "./Candidates.ts"
 import * as EngagementLog from "./EngagementLog.ts"

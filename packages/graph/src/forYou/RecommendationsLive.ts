@@ -1,7 +1,7 @@
 /** Implements the `Recommendations` actor. The reader's runner asks each other runner once, and adds the results. */
-import { facts } from "@rookery/domain/internal/graph/FollowVisibility"
-import { Unavailable } from "@rookery/protocol/internal/Errors"
-import type { Recommended, RecommendRequest } from "@rookery/protocol/internal/Recommendations"
+import { facts } from "@rookery/domain/graph/FollowVisibility"
+import { Unavailable } from "@rookery/protocol/Errors"
+import type { Recommended, RecommendRequest } from "@rookery/protocol/Recommendations"
 import {
   decodeIds,
   decodePosts,
@@ -9,10 +9,10 @@ import {
   encodePosts,
   encodeRelated,
   Recommendations
-} from "@rookery/protocol/internal/Recommendations"
-import * as RunnerRoutes from "@rookery/protocol/internal/RunnerRoutes"
-import { group, type ShardDirectory } from "@rookery/protocol/internal/ShardDirectory"
-import * as WordCodec from "@rookery/protocol/internal/WordCodec"
+} from "@rookery/protocol/Recommendations"
+import * as RunnerRoutes from "@rookery/protocol/RunnerRoutes"
+import { group, type ShardDirectory } from "@rookery/protocol/ShardDirectory"
+import * as WordCodec from "@rookery/protocol/WordCodec"
 import { Effect, Layer } from "effect"
 import { ShardId, Sharding } from "effect/cluster"
 import type { FollowLists } from "../FollowLists.ts"

@@ -2,9 +2,9 @@
  * Replays a server's engagements. Before a sample of them it searches as for a reader, and notes the signals of the post
  * that the person then chose, and of its rivals. Any weights can be judged by these trials without another search.
  */
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Tuning from "@rookery/domain/forYou/Tuning"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import * as Candidates from "./Candidates.ts"
 import * as EngagementLog from "./EngagementLog.ts"

@@ -2,10 +2,10 @@
  * Learns from the latest engagement once an hour, on one runner. Without new engagement, a round ends after checking
  * for it.
  */
-import * as RelatedPosts from "@rookery/domain/internal/forYou/RelatedPosts"
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { EngagementStore, engagementWords } from "@rookery/store/internal/forYou/EngagementStore"
+import * as RelatedPosts from "@rookery/domain/forYou/RelatedPosts"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Jobs from "@rookery/observe/Jobs"
+import { EngagementStore, engagementWords } from "@rookery/store/forYou/EngagementStore"
 import { Clock, Effect } from "effect"
 import type { Engagement } from "./EngagementLog.ts"
 import { historyMax, learn } from "./Learning.ts"

@@ -2,7 +2,7 @@
  * Computes influence and communities of all accounts. It takes seconds to minutes, so it runs in a thread of its own
  * (`GraphThread.ts`).
  */
-import type { GraphPhase, GraphResult, GraphScores } from "@rookery/store/internal/graph/GraphRunStore"
+import type { GraphPhase, GraphResult, GraphScores } from "@rookery/store/graph/GraphRunStore"
 import { leiden } from "./Leiden.ts"
 import { pageRank } from "./PageRank.ts"
 import { edgesOf, fromEdges, undirected } from "./WholeGraph.ts"

@@ -6,11 +6,11 @@
  * are our own: `graphology` needs an object per follow and has only Louvain, whose communities can be disconnected, and
  * `igraph` would be a second runtime on every runner.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
-import { type GraphPhase, GraphRunStore, type GraphScores } from "@rookery/store/internal/graph/GraphRunStore"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import { type GraphPhase, GraphRunStore, type GraphScores } from "@rookery/store/graph/GraphRunStore"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Clock, Data, Deferred, Effect, Schedule } from "effect"
 import * as GraphThread from "./GraphThread.ts"
 import { latestStart, minuteOf } from "./Schedule.ts"

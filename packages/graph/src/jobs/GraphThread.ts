@@ -1,5 +1,5 @@
 /** Runs `Compute.ts` in a thread, so that the server stays responsive. */
-import type { GraphPhase } from "@rookery/store/internal/graph/GraphRunStore"
+import type { GraphPhase } from "@rookery/store/graph/GraphRunStore"
 import { Data, Effect, type Scope } from "effect"
 import { Worker } from "node:worker_threads"
 import type { Computed, Report } from "./Compute.ts"

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import * as Candidates from "../../src/forYou/Candidates.ts"
 import * as EngagementLog from "../../src/forYou/EngagementLog.ts"

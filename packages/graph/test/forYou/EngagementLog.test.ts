@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import { engagementsKept, fade, type Kind } from "@rookery/domain/internal/forYou/Score"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { engagementsKept, fade, type Kind } from "@rookery/domain/forYou/Score"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { inject } from "vitest"
 import * as EngagementLog from "../../src/forYou/EngagementLog.ts"
 

@@ -1,6 +1,6 @@
 /** Tests influence and communities on graphs with known answers, and compares them with igraph. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { execFileSync } from "node:child_process"
 import { onTestFinished, vi } from "vitest"
 import { compute } from "../../src/jobs/Compute.ts"

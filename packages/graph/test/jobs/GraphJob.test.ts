@@ -1,9 +1,9 @@
 /** Tests runs of the whole-graph job against a real database. */
 import { assert, describe, it, layer } from "@effect/vitest"
-import * as AllStores from "@rookery/store/internal/db/AllStores"
-import * as Client from "@rookery/store/internal/db/Client"
-import { GraphRunStore } from "@rookery/store/internal/graph/GraphRunStore"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import * as AllStores from "@rookery/store/db/AllStores"
+import * as Client from "@rookery/store/db/Client"
+import { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"

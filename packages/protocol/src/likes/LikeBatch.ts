@@ -2,9 +2,9 @@
  * Encodes many likes and their answers as bytes, since a schema for each would cost more than the rest of its message.
  * Items have a fixed size. Anything new goes into another key of the message.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { LikerState, PostCounters } from "@rookery/domain/internal/posts/Counters"
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { LikerState, PostCounters } from "@rookery/domain/posts/Counters"
+import type { Post } from "@rookery/domain/posts/Post"
 
 /** Most likes in one message. */
 export const likesMax = 128

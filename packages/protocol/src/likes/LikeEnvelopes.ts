@@ -1,7 +1,7 @@
 /** Sends the likes for one runner in one message. Fronts, tests and benches all like through this. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Counters from "@rookery/domain/internal/posts/Counters"
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Counters from "@rookery/domain/posts/Counters"
+import type { Post } from "@rookery/domain/posts/Post"
 import { type Cause, Effect, type Scope } from "effect"
 import type { Sharding } from "effect/cluster"
 import * as Envelopes from "../Envelopes.ts"

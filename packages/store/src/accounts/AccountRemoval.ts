@@ -1,6 +1,6 @@
 /** Deletes an account for good, in steps that stay far below the time limit of a transaction. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { standInPrefix } from "@rookery/domain/internal/posts/ExternalIds"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { standInPrefix } from "@rookery/domain/posts/ExternalIds"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { int8s, operation, type Sql, texts } from "../db/Statement.ts"

@@ -1,7 +1,7 @@
 /** Columns of accounts, and their conversion. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Invisible from "@rookery/domain/internal/text/Invisible"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Invisible from "@rookery/domain/text/Invisible"
 import type { SqlClient } from "effect/sql"
 import { int8s } from "../db/Statement.ts"
 import type { AccountRow } from "./AccountTypes.ts"

@@ -1,6 +1,6 @@
 /** Accounts as rows: profiles, counters and credentials. */
-import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int4s, int8s, operation, operations, type Sql, storable, type Stored, texts } from "../db/Statement.ts"

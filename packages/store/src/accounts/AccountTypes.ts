@@ -1,10 +1,10 @@
 /** What `AccountStore` takes and returns. */
-import type * as Roles from "@rookery/domain/internal/accounts/Roles"
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import type { Restricted } from "@rookery/domain/internal/moderation/Sanctions"
-import type { Visibility } from "@rookery/domain/internal/posts/Post"
-import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
-import type { WaitsFor } from "@rookery/domain/internal/signUp/SignUp"
+import type * as Roles from "@rookery/domain/accounts/Roles"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { Restricted } from "@rookery/domain/moderation/Sanctions"
+import type { Visibility } from "@rookery/domain/posts/Post"
+import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
+import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
 import type { NewGroup } from "../groups/GroupCreation.ts"
 
 export interface ProfileField {

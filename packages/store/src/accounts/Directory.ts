@@ -3,7 +3,7 @@
  * finds active accounts through the newest public posts. After them come the newest accounts, which may not have posted
  * yet.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { isPerson } from "../groups/GroupSql.ts"

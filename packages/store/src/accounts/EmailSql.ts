@@ -1,5 +1,5 @@
 /** Keeps e-mail addresses unique in a datacenter, in both spellings of their domain. */
-import { formsOf, keyOf, spellingsOf } from "@rookery/domain/internal/accounts/EmailSpellings"
+import { formsOf, keyOf, spellingsOf } from "@rookery/domain/accounts/EmailSpellings"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { type Sql, storable, texts } from "../db/Statement.ts"

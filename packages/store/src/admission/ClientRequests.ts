@@ -1,5 +1,5 @@
 /** Tells background work whether clients use this process. Health checks and other background work do not count. */
-import { pagesFromDatabase, pagesFromMemory, published } from "@rookery/observe/internal/Metrics"
+import { pagesFromDatabase, pagesFromMemory, published } from "@rookery/observe/Metrics"
 
 let httpRequests = 0
 

@@ -5,7 +5,7 @@
  * of the connections that are still free (Choudhury and Hahne, Dynamic Queue Length Thresholds for Shared-Memory Packet
  * Switches, 1998). So some connections stay free for other consumers, whatever the size of the pool.
  */
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as Metrics from "@rookery/observe/Metrics"
 import { Context, Effect, type Scope } from "effect"
 
 export interface Consumer {

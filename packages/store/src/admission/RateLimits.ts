@@ -1,5 +1,5 @@
 /** Rate limits that all processes share: how often each key may be used in a time window. */
-import type * as RateWindows from "@rookery/domain/internal/structures/RateWindows"
+import type * as RateWindows from "@rookery/domain/structures/RateWindows"
 import { Context, type Effect } from "effect"
 
 export interface Rule {

@@ -1,5 +1,5 @@
 /** Rate limits within one process. */
-import * as RateWindows from "@rookery/domain/internal/structures/RateWindows"
+import * as RateWindows from "@rookery/domain/structures/RateWindows"
 import { Effect, Layer } from "effect"
 import { exceeded, keysMax, type Limiter, RateLimits, type Rule, type Usage, usageOf } from "./RateLimits.ts"
 

@@ -3,8 +3,8 @@
  * request. So each process counts locally, and reports to Redis after every 5 % of a limit. With n processes, a key can
  * exceed the limit by n × 5 % at most; limits below 40 are exact.
  */
-import * as RateWindows from "@rookery/domain/internal/structures/RateWindows"
-import * as Outages from "@rookery/observe/internal/Outages"
+import * as RateWindows from "@rookery/domain/structures/RateWindows"
+import * as Outages from "@rookery/observe/Outages"
 import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
 import { RateLimiterRedis } from "rate-limiter-flexible"

@@ -1,6 +1,6 @@
 /** The custom fields that an app gives its accounts. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as CustomFields from "@rookery/domain/posts/CustomFields"
 import { Effect, Result } from "effect"
 import type { SqlClient } from "effect/sql"
 

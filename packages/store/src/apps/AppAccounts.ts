@@ -3,7 +3,7 @@
  * replicated, so that it outlives the loss of the app's datacenter. Its key has a hash of the id, since the keys of
  * replicated rows are kept for good.
  */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql, texts } from "../db/Statement.ts"

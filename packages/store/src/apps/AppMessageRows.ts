@@ -1,7 +1,7 @@
 /** The contents of an app's own notifications. Each row has one notification, whose sender is its recipient. */
-import * as AppMessages from "@rookery/domain/internal/apps/AppMessages"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { numberOf } from "@rookery/domain/internal/notifications/Notification"
+import * as AppMessages from "@rookery/domain/apps/AppMessages"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { numberOf } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql } from "../db/Statement.ts"

@@ -1,6 +1,6 @@
 /** Which posts an app means by its own ids. A datacenter knows that only for the accounts that it owns. */
-import { AppId, type PostId } from "@rookery/domain/internal/ids/Ids"
-import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
+import { AppId, type PostId } from "@rookery/domain/ids/Ids"
+import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, texts } from "../db/Statement.ts"

@@ -1,5 +1,5 @@
 /** The apps that the owner has added, and their keys. Every datacenter has them. Each change is in the moderation log. */
-import { appsMax, type KeyKind, keysPerAppMax } from "@rookery/domain/internal/apps/Apps"
+import { appsMax, type KeyKind, keysPerAppMax } from "@rookery/domain/apps/Apps"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { inTurn } from "../community/Writes.ts"

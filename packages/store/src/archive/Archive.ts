@@ -3,7 +3,7 @@
  * progress. So any process can take the next step, even after a crash in the middle of one. Only one process works at a
  * time.
  */
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as Maintenance from "../db/online/Maintenance.ts"

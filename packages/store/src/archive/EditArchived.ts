@@ -1,5 +1,5 @@
 /** Edits an archived post: restores its text into the row and edits it there, in one transaction. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { edit } from "../posts/PostChanges.ts"

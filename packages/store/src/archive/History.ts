@@ -1,7 +1,7 @@
 /** Reads all versions of a post, from the tables or from the archive. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Parts from "@rookery/domain/posts/Parts"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { mediaOf, type StoredMedia } from "../media/MediaRows.ts"

@@ -2,7 +2,7 @@
  * Restores the texts of archived posts in rows that were read. Caches decompressed chunks, and loads each missing one
  * only once, even for concurrent readers. All chunks for one page come from one query.
  */
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, type Exit } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s } from "../db/Statement.ts"

@@ -1,5 +1,5 @@
 /** The apps and browsers that are logged in to an account, and one-time keys for links. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { operations, type Sql, storable, texts } from "../db/Statement.ts"

@@ -1,5 +1,5 @@
 /** Authorization codes, and browser logins. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { operations, type Sql, storable } from "../db/Statement.ts"

@@ -1,5 +1,5 @@
 /** Registered client apps and their tokens. Secrets are stored as hashes. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operations, type Sql, storable, texts } from "../db/Statement.ts"

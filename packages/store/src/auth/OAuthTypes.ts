@@ -1,6 +1,6 @@
 /** What `OAuthStore` takes and returns, and its limits. */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import type { WaitsFor } from "@rookery/domain/internal/signUp/SignUp"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
 
 export interface OAuthApp {
   readonly id: bigint

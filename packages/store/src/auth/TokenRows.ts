@@ -1,5 +1,5 @@
 /** Reads tokens with their owners. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as AccountRows from "../accounts/AccountRows.ts"

@@ -1,6 +1,6 @@
 /** Conversion of author rows for the Author actor. */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import { type Mode, modes, type Override, overrides } from "@rookery/domain/internal/timelines/FanoutMode"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import { type Mode, modes, type Override, overrides } from "@rookery/domain/timelines/FanoutMode"
 
 export interface ModeRow {
   readonly author: AccountId

@@ -1,6 +1,6 @@
 /** State of an Author actor besides its posts: delivery mode, follower set, row version. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { type Mode, modes, type Override, overrides } from "@rookery/domain/internal/timelines/FanoutMode"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { type Mode, modes, type Override, overrides } from "@rookery/domain/timelines/FanoutMode"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { notRevoked, type Ticketed } from "../cluster/WriteFence.ts"

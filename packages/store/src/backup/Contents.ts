@@ -1,6 +1,6 @@
 /** Says what a database has, for an operator who replaces it or tries a backup. It works with the schema of every release. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { accountDeletions } from "@rookery/domain/internal/moderation/Moderation"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { accountDeletions } from "@rookery/domain/moderation/Moderation"
 import { Effect, Option, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { schemaOf } from "../db/Migrate.ts"

@@ -1,5 +1,5 @@
 /** What backups have learned about media files. It is part of each backup, so a restored server can go on with its pool. */
-import * as Media from "@rookery/domain/internal/media/Media"
+import * as Media from "@rookery/domain/media/Media"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s, texts } from "../db/Statement.ts"

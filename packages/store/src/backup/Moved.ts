@@ -2,7 +2,7 @@
  * Repairs a database that `pg_dump` or logical replication has moved to another Postgres. The columns `arrived` then
  * have transaction ids that the new server has yet to reach, so old rows would count as new one day.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Blockers from "../db/Blockers.ts"

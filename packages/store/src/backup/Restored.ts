@@ -2,7 +2,7 @@
  * Makes a database safe to use after it went back in time. Clients, snapshots and other datacenters still know the time
  * that was lost.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Moments from "../db/Moments.ts"

@@ -1,5 +1,5 @@
 /** Reads and writes the change log, in which triggers record the keys of cached data that has changed. */
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql } from "../db/Statement.ts"

@@ -1,5 +1,5 @@
 /** Tells all processes of a datacenter, without the bus, that their caches may have missed an invalidation. */
-import type * as WorkCheck from "@rookery/observe/internal/WorkCheck"
+import type * as WorkCheck from "@rookery/observe/WorkCheck"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as Moments from "../db/Moments.ts"

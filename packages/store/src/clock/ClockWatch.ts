@@ -2,8 +2,8 @@
  * Notices that the database's clock has jumped or was set back, by comparing it with what it showed before, and with
  * the times in ids. All times are milliseconds since 1970.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { nowMillis } from "../db/Moments.ts"

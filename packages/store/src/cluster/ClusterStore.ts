@@ -1,5 +1,5 @@
 /** What Postgres knows for the page for the cluster. It only reads. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operations } from "../db/Statement.ts"

@@ -7,10 +7,10 @@ import {
   announcementsMax,
   type Reaction,
   reactionsMax
-} from "@rookery/domain/internal/community/Announcements"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+} from "@rookery/domain/community/Announcements"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Reactions from "@rookery/domain/reactions/Reactions"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operations, type Sql, type Stored } from "../db/Statement.ts"

@@ -2,7 +2,7 @@
  * The logo and the custom emoji. Their pictures are small and in Postgres, so every datacenter and every backup has
  * them. Each write adds an entry to the moderation log.
  */
-import { type CustomEmoji, emojiMax } from "@rookery/domain/internal/community/CustomEmoji"
+import { type CustomEmoji, emojiMax } from "@rookery/domain/community/CustomEmoji"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operations, type Sql, type Stored, texts } from "../db/Statement.ts"

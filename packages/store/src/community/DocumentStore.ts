@@ -1,7 +1,7 @@
 /**
  * The versions of the server's documents. Every datacenter has them. Each write adds an entry to the moderation log.
  */
-import { type Kind, type Version, versionsMax } from "@rookery/domain/internal/community/Documents"
+import { type Kind, type Version, versionsMax } from "@rookery/domain/community/Documents"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operations, type Stored } from "../db/Statement.ts"

@@ -1,5 +1,5 @@
 /** The server's rules. Every datacenter has them. Each write adds an entry to the moderation log. */
-import { type Rule, rulesMax } from "@rookery/domain/internal/community/Rules"
+import { type Rule, rulesMax } from "@rookery/domain/community/Rules"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s, operations, type Stored } from "../db/Statement.ts"

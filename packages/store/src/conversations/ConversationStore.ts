@@ -2,8 +2,8 @@
  * Conversations: threads of direct posts. Each participant has their own row. The statement that publishes a direct
  * post also adds it to its conversations (PublishMentionsAndTags.ts).
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { idMax, newestFirst, pageBy } from "../db/Paging.ts"

@@ -1,7 +1,7 @@
 /** The connection pools for Postgres, with limits that the server enforces for every session. */
 import { PgClient } from "@effect/sql-pg"
-import * as Limits from "@rookery/domain/internal/Limits"
-import * as PostgresUrl from "@rookery/domain/internal/servers/PostgresUrl"
+import * as Limits from "@rookery/domain/Limits"
+import * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
 import { Cause, Effect, type Layer, Redacted, type Scope } from "effect"
 import { type SqlClient, SqlError } from "effect/sql"
 import * as ConnectionQueue from "../admission/ConnectionQueue.ts"

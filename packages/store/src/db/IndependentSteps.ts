@@ -1,5 +1,5 @@
 /** Runs the steps of a round so that a failed step skips no other. */
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Cause, Effect } from "effect"
 
 interface IndependentSteps<E> {

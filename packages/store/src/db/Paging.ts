@@ -1,5 +1,5 @@
 /** The SQL for one page of a list. All lists with cursors of their own use it, so they all page by the same rule. */
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow } from "./Lookups.ts"
 

@@ -1,5 +1,5 @@
 /** One partition of `posts` for each month, created ahead of time. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { lockMillis } from "../archive/Partitions.ts"

@@ -8,7 +8,7 @@ import {
   postgresActive,
   postgresOperations,
   postgresSeconds
-} from "@rookery/observe/internal/Metrics"
+} from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 
 let changedAt = 0

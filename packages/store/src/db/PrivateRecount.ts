@@ -2,7 +2,7 @@
  * Corrects old counters that still include private posts (db/migrations/0033_private_counts.ts). It checks all posts
  * once, in short transactions, while people go on writing.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as CacheChanges from "../cache/CacheChanges.ts"

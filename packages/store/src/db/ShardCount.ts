@@ -1,5 +1,5 @@
 /** Changes the number of shards of a database. Every account moves to the shard that its id has with the new number. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { taskKinds } from "../outbox/OutboxTask.ts"

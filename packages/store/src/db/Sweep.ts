@@ -1,6 +1,6 @@
 /** Regular maintenance of the tables. Several processes can run it at the same time. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as AppMessageRows from "../apps/AppMessageRows.ts"

@@ -2,7 +2,7 @@
  * Remembers the posts of an app's deleted accounts, so that an import does not bring them back when the app uses the
  * person's id again. A row is one hash of the app's ids for the person and for the post.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, type Sql, texts } from "../db/Statement.ts"

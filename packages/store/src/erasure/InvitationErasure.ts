@@ -1,7 +1,7 @@
 /** Erases the personal invitations of a deleted account, which have its address and name (I22). */
-import { keyOf } from "@rookery/domain/internal/accounts/EmailSpellings"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { epochMillis } from "@rookery/domain/internal/ids/Snowflake"
+import { keyOf } from "@rookery/domain/accounts/EmailSpellings"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { epochMillis } from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { type Sql, texts } from "../db/Statement.ts"

@@ -1,5 +1,5 @@
 /** Erases the content of deleted posts (I22). docs/community/deletion.md says what stays. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"

@@ -1,5 +1,5 @@
 /** Finds what this datacenter still has under the id of a post, an account or a group. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect, Schema } from "effect"
 import { SqlClient } from "effect/sql"
 import { allTables } from "../backup/Layout.ts"

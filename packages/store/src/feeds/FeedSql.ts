@@ -1,5 +1,5 @@
 /** SQL that tells the tags of feeds (domain/feeds/Feeds.ts) from hashtags. All arguments are SQL. */
-import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
+import * as Feeds from "@rookery/domain/feeds/Feeds"
 
 export const isFeed = (tag: string): string => `starts_with(${tag}, '${Feeds.tagPrefix}')`
 

@@ -2,8 +2,8 @@
  * Each account's filters (domain/filters/Filters.ts). They are read and written as a whole, since they are few and
  * always used together. Postgres has one row for each account, with its list of filters as JSON.
  */
-import type { Filter } from "@rookery/domain/internal/filters/Filters"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { Filter } from "@rookery/domain/filters/Filters"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s, operation, operations, type Sql, type Stored } from "../db/Statement.ts"

@@ -1,8 +1,8 @@
 /** The log of likes, reposts and replies of the last days. Triggers write it, and runners follow it. */
-import { engagementMillis, engagementsKept, postAgeMillisMax } from "@rookery/domain/internal/forYou/Score"
-import type { Tuning } from "@rookery/domain/internal/forYou/Tuning"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Limits from "@rookery/domain/internal/Limits"
+import { engagementMillis, engagementsKept, postAgeMillisMax } from "@rookery/domain/forYou/Score"
+import type { Tuning } from "@rookery/domain/forYou/Tuning"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int2s, operations, type Sql } from "../db/Statement.ts"

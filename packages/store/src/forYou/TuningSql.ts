@@ -1,5 +1,5 @@
 /** The one row with what "For you" has learned. Runners write it; runners and fronts read it. */
-import type { Tuning } from "@rookery/domain/internal/forYou/Tuning"
+import type { Tuning } from "@rookery/domain/forYou/Tuning"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"

@@ -4,8 +4,8 @@
  * Counters and sequence numbers stay correct, and every call can be repeated. But running actors do not see the changes
  * in their windows and follower sets. So use it on a database without runners, or restart the runners afterwards.
  */
-import type { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"

@@ -8,7 +8,7 @@
  * timeout would mistake a long step for a dead process. Attempts are limited and back off, since one that exhausts the
  * memory of its runner would do so on the next one too.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { float8s, int4s, operations, type Sql, storable, type Stored } from "../db/Statement.ts"

@@ -1,6 +1,6 @@
 /** The follow graph as lists of local numbers, and what suggestions need besides. */
-import { facts } from "@rookery/domain/internal/graph/FollowVisibility"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { facts } from "@rookery/domain/graph/FollowVisibility"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { lacksRowInBulk } from "../db/Lookups.ts"

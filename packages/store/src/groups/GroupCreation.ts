@@ -1,6 +1,6 @@
 /** Creates a group in one transaction, so that a crash leaves all of it or nothing. */
-import type { GroupVisibility, Joining, Posting } from "@rookery/domain/internal/groups/Groups"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { GroupVisibility, Joining, Posting } from "@rookery/domain/groups/Groups"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { type Sql, storable } from "../db/Statement.ts"

@@ -2,8 +2,8 @@
  * What people are notified of in groups (`0107_group_events`). Triggers record invitations, requests, approvals and
  * deleted posts. They cannot tell a removal from leaving, or a rejection from a withdrawal, so the group's actor says so.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { numberOf } from "@rookery/domain/internal/notifications/Notification"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { numberOf } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql } from "../db/Statement.ts"

@@ -2,7 +2,7 @@
  * The queue of new members who will join the groups of their invitation. A row is written together with its account. A
  * part of `GroupStore`.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as Claims from "../db/Claims.ts"

@@ -1,6 +1,6 @@
 /** Groups by the names with which texts address them. The name of a private group outlives it. */
-import type { GroupVisibility } from "@rookery/domain/internal/groups/Groups"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { GroupVisibility } from "@rookery/domain/groups/Groups"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql, texts } from "../db/Statement.ts"
 import { isMember } from "../posts/AudienceSql.ts"

@@ -1,5 +1,5 @@
 /** Reads the replies of many threads of a group in one statement. A part of `GroupStore`. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql } from "../db/Statement.ts"
 import { groupOf } from "../posts/AudienceSql.ts"

@@ -1,5 +1,5 @@
 /** Reports about the posts of groups, and the log of what the staff reads and does there. A part of `GroupStore`. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"

@@ -2,13 +2,13 @@
  * Groups, their roles and invitations, and what a person is to them. Members, requests and bans are follows, follow
  * requests and blocks, which the actors write. Only the datacenter that owns a group may change it.
  */
-import type { Change, People } from "@rookery/domain/internal/groups/Commands"
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Limits from "@rookery/domain/internal/Limits"
-import { numberOf } from "@rookery/domain/internal/notifications/Notification"
-import * as SearchText from "@rookery/domain/internal/search/SearchText"
+import type { Change, People } from "@rookery/domain/groups/Commands"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
+import { numberOf } from "@rookery/domain/notifications/Notification"
+import * as SearchText from "@rookery/domain/search/SearchText"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"

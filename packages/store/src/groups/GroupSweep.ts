@@ -2,8 +2,8 @@
  * Deletes what deleted groups leave behind, and the pictures that groups no longer show. Finds owners for groups that
  * had no heir when they lost theirs. Each datacenter has its part.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Clock, Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { inSlice } from "../db/Slices.ts"

@@ -1,5 +1,5 @@
 /** The part of publishing that concerns groups. A batch without a post in a group pays nothing for it. */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
+import * as Groups from "@rookery/domain/groups/Groups"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { bools, int8s, storable, texts } from "../db/Statement.ts"

@@ -2,8 +2,8 @@
  * Important posts, as a part of `GroupStore`. Only the group's datacenter marks posts, and triggers notify the members
  * (`notify_of_important_post`). Each datacenter has the acknowledgements of its own people.
  */
-import { membersMax, perDayMax, type Refusal } from "@rookery/domain/internal/groups/ImportantPosts"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import { membersMax, perDayMax, type Refusal } from "@rookery/domain/groups/ImportantPosts"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { allFollowers } from "../accounts/FollowerSql.ts"

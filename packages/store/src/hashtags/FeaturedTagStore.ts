@@ -2,9 +2,9 @@
  * Hashtags that people feature on their profiles. Posts are counted when somebody looks, so that publishing has nothing
  * to do for them.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as PastIds from "@rookery/domain/internal/ids/PastIds"
-import * as Limits from "@rookery/domain/internal/Limits"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as PastIds from "@rookery/domain/ids/PastIds"
+import * as Limits from "@rookery/domain/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { operations, type Sql } from "../db/Statement.ts"

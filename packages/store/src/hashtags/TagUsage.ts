@@ -1,5 +1,5 @@
 /** Daily usage of hashtags and links. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { lacksRowInBulk } from "../db/Lookups.ts"

@@ -2,7 +2,7 @@
  * What the checks of all processes have found. A row is one episode. `reporter` is the process that saw the problem
  * last, or null once that one sees it no more. The row stays for a while, so a problem that comes and goes gets one mail.
  */
-import type { Problem } from "@rookery/domain/internal/health/Problems"
+import type { Problem } from "@rookery/domain/health/Problems"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operations, type Sql, storable } from "../db/Statement.ts"

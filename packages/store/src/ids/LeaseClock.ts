@@ -1,5 +1,5 @@
 /** Estimates the database's time between two answers of the lease store. */
-import type { Lease } from "@rookery/domain/internal/ids/IdGenerator"
+import type { Lease } from "@rookery/domain/ids/IdGenerator"
 import type { Clock } from "effect"
 import type { MachineLease } from "./LeaseStore.ts"
 

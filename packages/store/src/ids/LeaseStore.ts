@@ -1,7 +1,7 @@
 /** Leases of machine ids, which are part of minted ids. All times are by the database's clock. */
-import { parts } from "@rookery/domain/internal/ids/IdGenerator"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
+import { parts } from "@rookery/domain/ids/IdGenerator"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as ClockWatch from "../clock/ClockWatch.ts"

@@ -6,12 +6,12 @@
  * processes of a datacenter agree on the time, and changes of the wall clock have no effect. While posts from a clock
  * that was ahead exist, all processes add the same lead (clock/IdLead.ts).
  */
-import * as IdGenerator from "@rookery/domain/internal/ids/IdGenerator"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { idMintRefusals } from "@rookery/observe/internal/Metrics"
-import * as Outages from "@rookery/observe/internal/Outages"
+import * as IdGenerator from "@rookery/domain/ids/IdGenerator"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import { idMintRefusals } from "@rookery/observe/Metrics"
+import * as Outages from "@rookery/observe/Outages"
 import { Clock, Deferred, Effect, Latch, Layer, type Scope } from "effect"
 import { randomUUID } from "node:crypto"
 import type { StoreError } from "../StoreError.ts"

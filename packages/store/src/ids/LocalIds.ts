@@ -1,5 +1,5 @@
 /** Mints ids with a fixed machine id. For tests and tools that run alone. */
-import * as IdGenerator from "@rookery/domain/internal/ids/IdGenerator"
+import * as IdGenerator from "@rookery/domain/ids/IdGenerator"
 import { Clock, Effect, Layer } from "effect"
 import { IdSource, idsPerCallMax } from "./IdSource.ts"
 

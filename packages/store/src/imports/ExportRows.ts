@@ -1,8 +1,8 @@
 /** Reads what an app's accounts have in this datacenter, in pages, for an export. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as PastIds from "@rookery/domain/internal/ids/PastIds"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as PastIds from "@rookery/domain/ids/PastIds"
+import * as Parts from "@rookery/domain/posts/Parts"
+import type { Post } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"

@@ -2,7 +2,7 @@
  * Holds the rows of an export in temporary tables, from however many cells they come. It replaces Rookery's ids by the
  * app's, drops what refers to something that the file will not have, and sorts by nothing that an import changes.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { float8s, int8s, texts } from "../db/Statement.ts"

@@ -1,5 +1,5 @@
 /** Writes an app's earlier likes with their counters, and notifies nobody. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, type Sql, texts } from "../db/Statement.ts"

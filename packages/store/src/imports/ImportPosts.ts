@@ -2,9 +2,9 @@
  * Writes an app's earlier posts: all that publishing and the search index store, but nothing that tells anybody. So
  * there is no outbox row, no notification, no transaction id for streams, and no link preview, which would be an update.
  */
-import { type AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
-import type { PostDraft } from "@rookery/domain/internal/posts/Post"
+import { type AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
+import type { PostDraft } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { byAccount } from "../apps/AppAccountSql.ts"

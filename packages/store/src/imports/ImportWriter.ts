@@ -1,6 +1,6 @@
 /** Writes the batches of an app's import to this database. Each is one transaction, and skips what the app has already. */
-import { AccountId, type PostId } from "@rookery/domain/internal/ids/Ids"
-import * as PastIds from "@rookery/domain/internal/ids/PastIds"
+import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
+import * as PastIds from "@rookery/domain/ids/PastIds"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { randomInt } from "node:crypto"

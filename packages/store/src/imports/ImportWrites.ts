@@ -1,7 +1,7 @@
 /** What the writes of an app's import share, and those for people and follows. They bypass the actors, as BulkImport.ts does. */
-import type { AccountId, AppId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
-import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
+import type { AccountId, AppId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import * as CustomFields from "@rookery/domain/posts/CustomFields"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as AppAccounts from "../apps/AppAccounts.ts"

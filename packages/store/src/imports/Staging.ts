@@ -4,8 +4,8 @@
  *
  * No statement here writes for long: a transaction that has written delays the events of open streams until it ends.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { float8s, int4s, int8s, storable, texts } from "../db/Statement.ts"

@@ -2,10 +2,10 @@
  * Counts for the staff's charts. They cover the accounts of this datacenter, and their posts. They read all rows of
  * their time, so they prefer a replica.
  */
-import { floorAt } from "@rookery/domain/internal/ids/PastIds"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { Counts, Question } from "@rookery/domain/internal/insights/Insights"
-import * as Insights from "@rookery/domain/internal/insights/Insights"
+import { floorAt } from "@rookery/domain/ids/PastIds"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { Counts, Question } from "@rookery/domain/insights/Insights"
+import * as Insights from "@rookery/domain/insights/Insights"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { lacksRowInBulk } from "../db/Lookups.ts"

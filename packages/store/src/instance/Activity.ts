@@ -2,8 +2,8 @@
  * Posts, logins and new accounts of each week. The sweep counts posts step by step, since counting twelve weeks at once
  * would take too long. A request adds those that came after the last sweep.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { WeekActivity } from "../accounts/AccountTypes.ts"

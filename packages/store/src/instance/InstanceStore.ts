@@ -1,7 +1,7 @@
 /** Who runs the server, and what it says about itself: roles, the owner's settings, and set-up links. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { InstanceSettings, Name } from "@rookery/domain/internal/instance/InstanceSettings"
-import type { Options } from "@rookery/domain/internal/instance/Options"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { InstanceSettings, Name } from "@rookery/domain/instance/InstanceSettings"
+import type { Options } from "@rookery/domain/instance/Options"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as LastBackup from "../backup/LastBackup.ts"

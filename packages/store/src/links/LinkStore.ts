@@ -2,8 +2,8 @@
  * The queue of posts that wait for a link preview, and the cache of fetched pages. Triggers add the jobs (migration
  * 0065).
  */
-import type { AccountId, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Preview } from "@rookery/domain/internal/links/Card"
+import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
+import type { Preview } from "@rookery/domain/links/Card"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as Claims from "../db/Claims.ts"

@@ -2,10 +2,10 @@
  * Which links people share in public posts, in all datacenters. `TrendStore.refresh` computes the trends. Links are
  * scored like hashtags.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
-import * as Trends from "@rookery/domain/internal/trends/Trends"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import * as Trends from "@rookery/domain/trends/Trends"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { boundsOf } from "../db/Paging.ts"

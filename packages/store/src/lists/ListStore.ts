@@ -2,9 +2,9 @@
  * Lists of accounts. Only the datacenter that owns a person has their lists. Members may belong to any datacenter. A
  * write locks its list, so that writes of one list run one after the other.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Lists from "@rookery/domain/internal/lists/Lists"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Lists from "@rookery/domain/lists/Lists"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"

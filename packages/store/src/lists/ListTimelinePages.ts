@@ -1,7 +1,7 @@
 /** Reads pages of list timelines from the posts of the list's members. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { RepliesPolicy } from "@rookery/domain/internal/lists/Lists"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { RepliesPolicy } from "@rookery/domain/lists/Lists"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { boundsOf, idMax } from "../db/Paging.ts"

@@ -2,8 +2,8 @@
  * Queues the mails that tell people about changes of their ways to log in. Run these in the transaction of the change,
  * so that none is silent, whoever makes it. They go to the address of that moment.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { AccessChange } from "@rookery/domain/internal/words/Words"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccessChange } from "@rookery/domain/words/Words"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { mailsMax } from "../mail/MailStore.ts"

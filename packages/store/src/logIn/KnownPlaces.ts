@@ -1,5 +1,5 @@
 /** Remembers the devices and networks from which accounts have logged in. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { knownPlaceDays, knownPlacesMax } from "../auth/OAuthTypes.ts"

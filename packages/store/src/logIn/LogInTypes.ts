@@ -1,6 +1,6 @@
 /** The ways to log in and the steps of a log-in, as they are stored, and their limits. */
-import type * as Roles from "@rookery/domain/internal/accounts/Roles"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type * as Roles from "@rookery/domain/accounts/Roles"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 
 /**
  * | kind | `secret` | `name` | `counter` |

@@ -1,6 +1,6 @@
 /** Second factors, passkeys and identities of single sign-on in Postgres. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { endLogins } from "../auth/Logins.ts"

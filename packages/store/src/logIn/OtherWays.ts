@@ -1,5 +1,5 @@
 /** Ends the ways in that a new password does not close: identities at a provider, and passkeys. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s } from "../db/Statement.ts"

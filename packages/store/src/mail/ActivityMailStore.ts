@@ -3,9 +3,9 @@
  * nothing for it: a search looks at the members whose notifications have just become old enough. For digests and changed
  * choices, it also goes round all members who want mail, a part each time.
  */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import type { Choices, Defaults } from "@rookery/domain/internal/mail/MailChoices"
-import { groupKinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { Choices, Defaults } from "@rookery/domain/mail/MailChoices"
+import { groupKinds, type NotificationKind } from "@rookery/domain/notifications/Notification"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import * as Claims from "../db/Claims.ts"

@@ -1,6 +1,6 @@
 /** The query that says, for each member, which mails about activity they want and whether one is due. */
-import type { Defaults } from "@rookery/domain/internal/mail/MailChoices"
-import { markerTimelines } from "@rookery/domain/internal/notifications/Notification"
+import type { Defaults } from "@rookery/domain/mail/MailChoices"
+import { markerTimelines } from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 
 /** How long a notification stays unread before it causes a mail, and the least time between two such mails. */

@@ -2,8 +2,8 @@
  * Mails that wait to be sent. A mail is stored before anybody looks whether its account exists, so that the time of an
  * answer reveals nothing.
  */
-import type { MailKind } from "@rookery/domain/internal/words/Words"
-import * as Logs from "@rookery/observe/internal/Logs"
+import type { MailKind } from "@rookery/domain/words/Words"
+import * as Logs from "@rookery/observe/Logs"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import * as Claims from "../db/Claims.ts"

@@ -3,8 +3,8 @@
  * may be deleted. Statements that publish, edit or delete posts also attach and detach their pictures (PostPublish.ts,
  * PostChanges.ts).
  */
-import type { AccountId, LocalNo, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { File, Media, MediaEdit } from "@rookery/domain/internal/media/Media"
+import type { AccountId, LocalNo, MediaId, PostId } from "@rookery/domain/ids/Ids"
+import type { File, Media, MediaEdit } from "@rookery/domain/media/Media"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"

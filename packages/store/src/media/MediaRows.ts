@@ -1,6 +1,6 @@
 /** Pictures as JSON in the database, with ids as decimal strings. */
-import type { MediaId } from "@rookery/domain/internal/ids/Ids"
-import type { Media, MediaEdit } from "@rookery/domain/internal/media/Media"
+import type { MediaId } from "@rookery/domain/ids/Ids"
+import type { Media, MediaEdit } from "@rookery/domain/media/Media"
 import { storable } from "../db/Statement.ts"
 
 /** A picture that no post or profile shows any more. */

@@ -1,6 +1,6 @@
 /** Stores pictures in a folder. The members of a cluster can share it on a network file system. */
-import * as Media from "@rookery/domain/internal/media/Media"
-import * as Disk from "@rookery/observe/internal/Disk"
+import * as Media from "@rookery/domain/media/Media"
+import * as Disk from "@rookery/observe/Disk"
 import { Effect, Layer, Stream } from "effect"
 import { createReadStream } from "node:fs"
 import { open, opendir, readdir, rename, rm, stat, writeFile } from "node:fs/promises"

@@ -1,5 +1,5 @@
 /** Stores pictures in a bucket of any S3-compatible store. */
-import * as Media from "@rookery/domain/internal/media/Media"
+import * as Media from "@rookery/domain/media/Media"
 import { Effect, Layer, Stream } from "effect"
 import { Readable } from "node:stream"
 import * as Listing from "../s3/Listing.ts"

@@ -1,5 +1,5 @@
 /** Finds out what each object in the media store is for. */
-import * as Media from "@rookery/domain/internal/media/Media"
+import * as Media from "@rookery/domain/media/Media"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s, texts } from "../db/Statement.ts"

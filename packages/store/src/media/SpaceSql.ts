@@ -1,5 +1,5 @@
 /** How much space uploads take, by `media.bytes`. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"

@@ -1,6 +1,6 @@
 /** Writes the moderation log. Call it in the transaction of the action, so that both happen or neither. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { ModerationAction } from "@rookery/domain/internal/moderation/Moderation"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { ModerationAction } from "@rookery/domain/moderation/Moderation"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { storable } from "../db/Statement.ts"

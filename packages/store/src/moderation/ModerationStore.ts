@@ -3,12 +3,8 @@
  * `disabledAt` set (AccountStore.ts). Its data stays unchanged, but the visibility rules hide it until the suspension
  * ends.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import {
-  type AccountDeletion,
-  accountDeletions,
-  type ModerationAction
-} from "@rookery/domain/internal/moderation/Moderation"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { type AccountDeletion, accountDeletions, type ModerationAction } from "@rookery/domain/moderation/Moderation"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"

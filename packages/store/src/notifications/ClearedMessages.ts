@@ -2,7 +2,7 @@
  * Sorts the held messages of 0.8, which stored the same for a dismissed request and for cleared notifications. Clearing
  * leaves no older notification, so an older one proves a dismissal. In doubt, a message returns to the requests.
  */
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import type * as TableFill from "../db/online/TableFill.ts"
 import { holdsMessage, lacksMessage } from "./Holds.ts"
 

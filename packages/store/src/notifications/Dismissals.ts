@@ -2,7 +2,7 @@
  * Dismisses any number of notifications, in slices that are each a transaction. They stay hidden even if their cause is
  * repeated. After a failure, some are left, and the same request dismisses those.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { idMax } from "../db/Paging.ts"

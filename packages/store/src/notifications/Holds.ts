@@ -3,7 +3,7 @@
  * only record that the message is held. Dismissing that notification therefore does not end the hold: only a release
  * or the column `discarded` does. The conditions here are about `notifications n`.
  */
-import { numberOf } from "@rookery/domain/internal/notifications/Notification"
+import { numberOf } from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { isMessage } from "../posts/AudienceSql.ts"

@@ -1,6 +1,6 @@
 /** How far people have read their timelines. A part of `NotificationPolicyStore`. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { type MarkerTimeline, markerTimelines } from "@rookery/domain/internal/notifications/Notification"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { type MarkerTimeline, markerTimelines } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { int2s, int8s, operations, type Sql } from "../db/Statement.ts"

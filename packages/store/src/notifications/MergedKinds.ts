@@ -2,7 +2,7 @@
  * A post that mentions a person, quotes them and rings their bell gives them one notification (`merge_notification`).
  * Its column `kind` has the most personal cause, and `merged` the others. It matches a filter by any of them.
  */
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
+import * as Notification from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import { int2s } from "../db/Statement.ts"
 import type { NotificationFilter } from "./NotificationTypes.ts"

@@ -1,7 +1,7 @@
 /** Groups of notifications. A group stands in the list once, at its newest notification. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import * as Notification from "@rookery/domain/notifications/Notification"
 import { Cache, Effect, Exit } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { type Bound, idMax } from "../db/Paging.ts"

@@ -1,8 +1,8 @@
 /**
  * Personal settings: whose notifications a person accepts, how far they have read, and whether others see them online.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { type PolicyAction, policyActions } from "@rookery/domain/internal/notifications/Notification"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { type PolicyAction, policyActions } from "@rookery/domain/notifications/Notification"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"

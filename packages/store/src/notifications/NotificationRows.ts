@@ -1,6 +1,6 @@
 /** Conditions for visible notifications, and the conversion of their rows. */
-import type { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
+import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import * as Notification from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow } from "../db/Lookups.ts"
 import { int2s } from "../db/Statement.ts"

@@ -3,8 +3,8 @@
  * (notifications/NotificationWrites.ts); this store only reads and dismisses them. NotificationGroups.ts has the
  * groups.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { type NotificationKind, numberOf } from "@rookery/domain/internal/notifications/Notification"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { type NotificationKind, numberOf } from "@rookery/domain/notifications/Notification"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"

@@ -1,6 +1,6 @@
 /** What `NotificationStore` takes and returns. */
-import type { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import type { NotificationKind } from "@rookery/domain/notifications/Notification"
 
 /** Times are milliseconds since 1970. */
 export interface NotificationRow {

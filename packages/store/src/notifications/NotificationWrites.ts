@@ -3,7 +3,7 @@
  * is really notified (blocks, mutes, policy), avoids duplicates, and writes the outbox row for the live event.
  * Fanouts.ts has the causes whose audience has no limit.
  */
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
+import * as Notification from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import { uniqueLookup } from "../db/Lookups.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"

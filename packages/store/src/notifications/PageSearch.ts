@@ -4,8 +4,8 @@
  * kind, and pays for each group that the person has. Nobody knows beforehand which is cheaper, so they are tried in
  * turn with a growing budget. For nearly everybody, the first scan is enough.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { groupable, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { groupable, type NotificationKind } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { type Bound, type CursorQuery, idMax, pageBy } from "../db/Paging.ts"

@@ -1,5 +1,5 @@
 /** Who shows others that they are online. A part of `NotificationPolicyStore`. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { operations } from "../db/Statement.ts"

@@ -2,7 +2,7 @@
  * Reads a person's notifications by group or by kind, without passing those of other groups and kinds. Each is one range
  * of an index. These are ordered by `id + 0`: for the order of `id`, a generic plan may filter through the primary key.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { SqlClient, Statement } from "effect/sql"
 import type * as IndexBuild from "../db/online/IndexBuild.ts"
 

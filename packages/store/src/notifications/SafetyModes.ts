@@ -2,8 +2,8 @@
  * Safety mode keeps strangers away for a while, and changes no other setting. The SQL function `keeps_out` enforces it.
  * A part of `NotificationPolicyStore`.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { markerTimelines, numberOf } from "@rookery/domain/internal/notifications/Notification"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { markerTimelines, numberOf } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"

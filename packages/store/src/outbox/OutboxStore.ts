@@ -3,7 +3,7 @@
  * and deletes it when the work is done. If the process dies, its claim expires or is released. Rows are claimed by
  * state, never by a last-seen id: a transaction with a lower id may commit later.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { byteas, int2s, int8s, operation, operations, type Sql } from "../db/Statement.ts"

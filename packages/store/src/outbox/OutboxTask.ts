@@ -1,5 +1,5 @@
 /** The tasks of the outbox, and their conversion from rows. */
-import type { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import type { EdgeRow, WindowChange } from "../relations/RelationTypes.ts"
 
 /** A new notification, and the person who gets it. */

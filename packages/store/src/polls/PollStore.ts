@@ -3,7 +3,7 @@
  * votes and updates the totals. So the totals are exact, and an edit that resets a poll comes before a vote or after
  * it.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { notRevoked, type Ticketed } from "../cluster/WriteFence.ts"

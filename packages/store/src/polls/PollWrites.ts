@@ -1,6 +1,6 @@
 /** Polls of new and edited posts, as parts of the statements that write the posts. */
-import * as Poll from "@rookery/domain/internal/polls/Poll"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
+import * as Poll from "@rookery/domain/polls/Poll"
+import * as Parts from "@rookery/domain/posts/Parts"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, storable, texts } from "../db/Statement.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"

@@ -6,7 +6,7 @@
  * All arguments are SQL. `row` names a row with that column, in `posts`, `post_tags` or `post_search`, and may be left
  * out if the statement has only one. `post` must also have `parts`, as jsonb or as text.
  */
-import { visibilityNumber } from "@rookery/domain/internal/posts/Post"
+import { visibilityNumber } from "@rookery/domain/posts/Post"
 import { hasRow } from "../db/Lookups.ts"
 
 /** Values for the column. */

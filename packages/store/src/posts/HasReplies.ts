@@ -2,8 +2,8 @@
  * Whether any row replies to a post, so that an empty thread needs no statement. The counter cannot tell: it leaves out
  * private replies, and deleted ones that others have answered.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { SqlClient, Statement } from "effect/sql"
 import { repliesTo } from "../replies/ReplyLookups.ts"
 import * as EarlyReplies from "./EarlyReplies.ts"

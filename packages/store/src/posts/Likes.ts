@@ -1,6 +1,6 @@
 /** Sets likes of many posts in one statement, together with the counters and notifications. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { LikerState, PostCounters } from "@rookery/domain/internal/posts/Counters"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { LikerState, PostCounters } from "@rookery/domain/posts/Counters"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { notRevoked } from "../cluster/WriteFence.ts"

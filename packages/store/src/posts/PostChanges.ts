@@ -1,9 +1,9 @@
 /** Edits and deletions of posts. Locks are taken in the same order as in publishing: authors, posts, counters. */
 import type { PgTypes } from "@effect/sql-pg"
-import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { MediaEdit } from "@rookery/domain/internal/media/Media"
-import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
+import * as Feeds from "@rookery/domain/feeds/Feeds"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { MediaEdit } from "@rookery/domain/media/Media"
+import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"

@@ -2,11 +2,11 @@
  * Posts, likes and their counters. Every write is one transaction that includes its outbox row. Publishing, likes,
  * edits and deletes have their own files.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import type { Branches, BranchQuery } from "@rookery/domain/internal/posts/Replies"
-import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
+import type { Post } from "@rookery/domain/posts/Post"
+import type { Branches, BranchQuery } from "@rookery/domain/posts/Replies"
+import * as Reactions from "@rookery/domain/reactions/Reactions"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { editAnywhere } from "../archive/EditArchived.ts"

@@ -1,6 +1,6 @@
 /** Parts of the publishing statement for mentions, hashtags and direct conversations. */
-import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
-import { numberOf } from "@rookery/domain/internal/notifications/Notification"
+import * as Feeds from "@rookery/domain/feeds/Feeds"
+import { numberOf } from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { int8s, storable, texts } from "../db/Statement.ts"

@@ -1,7 +1,7 @@
 /** Rows to publish as columns, and the rules for replying and reposting. */
-import type { AppId } from "@rookery/domain/internal/ids/Ids"
-import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
-import { visibilityNumber } from "@rookery/domain/internal/posts/Post"
+import type { AppId } from "@rookery/domain/ids/Ids"
+import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
+import { visibilityNumber } from "@rookery/domain/posts/Post"
 import { bools, int2s, int4s, int8s, storable, texts } from "../db/Statement.ts"
 import { blockedText } from "../relations/RelationRules.ts"
 import { groupOf, isFollowersOnly, isInAudience, isInGroup, isOpen } from "./AudienceSql.ts"

@@ -2,7 +2,7 @@
  * The steps of the statement in PostPublish.ts, in its order. Each is one or more CTEs, followed by a comma unless it is
  * the last. Media, polls, quotes and mentions have their steps in their own files.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { SqlClient, Statement } from "effect/sql"
 import { authorColumns, type StoredAuthor } from "../author/AuthorRows.ts"
 import { notRevoked } from "../cluster/WriteFence.ts"

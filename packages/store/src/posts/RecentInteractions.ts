@@ -1,5 +1,5 @@
 /** Reads which of the newest posts people have liked, reposted, bookmarked and voted in. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s } from "../db/Statement.ts"

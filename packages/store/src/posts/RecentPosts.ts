@@ -2,7 +2,7 @@
  * Keeps the age of a server out of the cost of its reads. Before Postgres runs a statement, it opens every partition
  * of `posts` that no parameter or constant excludes. After two years that costs more than the lookups themselves.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s } from "../db/Statement.ts"
 

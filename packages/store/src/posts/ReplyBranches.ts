@@ -1,6 +1,6 @@
 /** Reads the ids of the replies to a post, branch by branch (domain/posts/Replies.ts). A part of `PostStore`. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { type Branches, type BranchQuery, readMax, type Reply } from "@rookery/domain/internal/posts/Replies"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { type Branches, type BranchQuery, readMax, type Reply } from "@rookery/domain/posts/Replies"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"

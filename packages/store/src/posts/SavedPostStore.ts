@@ -1,6 +1,6 @@
 /** Bookmarks, favourites and pins of people, muted conversations, and view counts of posts. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"

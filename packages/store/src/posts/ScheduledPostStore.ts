@@ -2,11 +2,11 @@
  * Posts that will be published later. All times are compared with the database's clock, since those of processes
  * differ. Pictures of a scheduled post are kept for it, and no other post can use them.
  */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
-import type { Media } from "@rookery/domain/internal/media/Media"
-import { PostDraft } from "@rookery/domain/internal/posts/Post"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import type { Media } from "@rookery/domain/media/Media"
+import { PostDraft } from "@rookery/domain/posts/Post"
 import { Context, Effect, Exit, Schema } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"

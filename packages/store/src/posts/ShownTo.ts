@@ -2,8 +2,8 @@
  * The viewer of a page of posts. With it, the database leaves out almost all posts that the visibility rules would
  * hide.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { DisplayContext, Visited } from "@rookery/domain/internal/posts/VisibilityRules"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { DisplayContext, Visited } from "@rookery/domain/posts/VisibilityRules"
 
 export interface ShownTo {
   /** Undefined if the reader is not signed in. */

@@ -3,8 +3,8 @@
  * condition. With it, a page can leave out thousands of hidden posts without loading them. The rules still run
  * afterwards. So this condition may let a hidden post through, but must never leave out a visible one.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { type DisplayContext, isOwnTimeline } from "@rookery/domain/internal/posts/VisibilityRules"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { type DisplayContext, isOwnTimeline } from "@rookery/domain/posts/VisibilityRules"
 import type { SqlClient, Statement } from "effect/sql"
 import { isLimited, isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { isMuteActive } from "../relations/RelationRules.ts"

@@ -2,7 +2,7 @@
  * Push subscriptions that were made with the key of an app. Its tokens are short-lived or shared by all devices, so
  * such a subscription belongs to an account and an endpoint. It ends with the key that saved it last.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { createHash } from "node:crypto"

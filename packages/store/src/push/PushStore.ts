@@ -1,8 +1,8 @@
 /** Web Push subscriptions, one for each token, and their queue. A trigger on the outbox fills it (`0067_push`). */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
-import { type Policy, subscriptionsPerAccountMax } from "@rookery/domain/internal/push/WebPush"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import * as Notification from "@rookery/domain/notifications/Notification"
+import { type Policy, subscriptionsPerAccountMax } from "@rookery/domain/push/WebPush"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Claims from "../db/Claims.ts"

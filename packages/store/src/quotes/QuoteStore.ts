@@ -2,8 +2,8 @@
  * The quotes of posts, from all datacenters. Publishing and deleting a post add and remove them. The triggers in
  * `functions.sql` keep counts and notifications.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { boundsOf, newestFirst, pageBy } from "../db/Paging.ts"

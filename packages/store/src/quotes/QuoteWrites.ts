@@ -1,6 +1,6 @@
 /** The part of publishing that concerns quotes. A batch without any pays nothing for it. */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
+import * as Groups from "@rookery/domain/groups/Groups"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { int8s, storable, texts } from "../db/Statement.ts"

@@ -3,7 +3,7 @@
  * afterwards. It moves from the like to `withheld_reactions`, in the datacenter of the person. So counters, lists and
  * other datacenters see an ordinary change of the like, and no read has to check anything.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"

@@ -1,5 +1,5 @@
 /** SQL about the emoji of likes. Arguments are SQL expressions. Triggers count the emoji (functions.sql). */
-import { kindsMax } from "@rookery/domain/internal/reactions/Reactions"
+import { kindsMax } from "@rookery/domain/reactions/Reactions"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 
 /** What all spellings of an emoji have in common: it lacks U+FE0F. */

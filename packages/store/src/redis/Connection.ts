@@ -1,6 +1,6 @@
 /** A connection to Redis that fails fast while the server is down, and reconnects by itself. */
-import * as SentinelUrl from "@rookery/domain/internal/servers/SentinelUrl"
-import * as Outages from "@rookery/observe/internal/Outages"
+import * as SentinelUrl from "@rookery/domain/servers/SentinelUrl"
+import * as Outages from "@rookery/observe/Outages"
 import { Effect, Redacted } from "effect"
 import { Redis, type RedisOptions } from "ioredis"
 import { isIP } from "node:net"

@@ -1,5 +1,5 @@
 /** Starts or ends follow edges. All statements that change edges use this. */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import type { SqlClient } from "effect/sql"
 import { texts } from "../db/Statement.ts"
 import {

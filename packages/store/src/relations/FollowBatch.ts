@@ -3,8 +3,8 @@
  * then the author rows by id. A reader row has the expected version once it is locked. So the statement's snapshot of
  * that reader's edges is still valid.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { notRevoked, type Ticketed } from "../cluster/WriteFence.ts"

@@ -2,8 +2,8 @@
  * Follow edges. Only the follower's UserTimeline actor writes them. One statement commits edges with their counters,
  * versions and outbox rows.
  */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { notRevoked } from "../cluster/WriteFence.ts"

@@ -3,8 +3,8 @@
  * follow, request, block or mute needs one of these locks. So everything that is read afterwards stays valid until the
  * commit.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { notRevoked } from "../cluster/WriteFence.ts"

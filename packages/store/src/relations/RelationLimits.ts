@@ -1,5 +1,5 @@
 /** Lists of people leave out suspended accounts, so these count towards no limit. */
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as Limits from "@rookery/domain/Limits"
 import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 
 /** The follows of a row of `readers` that count towards `followeesMax`. They are only read once the limit is reached. */

@@ -2,7 +2,7 @@
  * Relations other than follows: blocks, mutes, follow requests, notes and endorsements. Changes that affect a window
  * are written only by the account's UserTimeline actor.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { hasRow } from "../db/Lookups.ts"

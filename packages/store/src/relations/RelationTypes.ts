@@ -1,5 +1,5 @@
 /** What `RelationStore` and `FollowStore` take and return, and their limits. */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import type { Ticketed } from "../cluster/WriteFence.ts"
 
 export interface EdgeRow {

@@ -1,5 +1,5 @@
 /** Follows of local accounts by remote ones. Their edges have no reader row, window or outbox row here. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { insertNotifications, notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"

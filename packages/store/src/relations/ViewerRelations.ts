@@ -1,5 +1,5 @@
 /** What decides which posts a viewer sees: blocks, mutes, options of follows, groups, filters and followed hashtags. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { isMuteActive } from "./RelationRules.ts"
 import { type BlockOrMute, blocksAndMutesMax, type BlocksAndMutesRow, relationBits } from "./RelationTypes.ts"
 

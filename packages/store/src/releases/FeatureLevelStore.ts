@@ -1,5 +1,5 @@
 /** Tells what the running processes and the other datacenters understand (`FeatureLevels.ts` in `domain`). */
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import { Cache, Context, Effect, Exit } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { operations, type Stored } from "../db/Statement.ts"

@@ -1,6 +1,6 @@
 /** Positions in the write-ahead log of the primary. A standby that has replayed one sees every commit before it. */
-import { hardTimeout } from "@rookery/observe/internal/HardTimeout"
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import { hardTimeout } from "@rookery/observe/HardTimeout"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Deferred, Effect, Latch, type Scope } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 

@@ -1,8 +1,8 @@
 /** One read replica: its connections, the reads that it runs, and the watch that decides whether it gets any. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import * as Metrics from "@rookery/observe/Metrics"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Cause, Effect, Latch, type Scope, Semaphore } from "effect"
 import { type SqlClient, type SqlConnection, SqlError } from "effect/sql"
 import * as GuardedConnection from "./GuardedConnection.ts"

@@ -3,7 +3,7 @@
  * began, and runs on a replica only once that has replayed the position. So it sees every commit that it would have
  * seen on the primary, and callers need not know where it ran. If anything goes wrong, it runs on the primary.
  */
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as Metrics from "@rookery/observe/Metrics"
 import { Effect, Option, type Scope } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { outsidePool } from "../db/PoolMetrics.ts"

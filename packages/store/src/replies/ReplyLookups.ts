@@ -3,7 +3,7 @@
  * get the order from the primary key, and read a whole month. `= ANY` keeps the column in the order, which only the
  * intended index has.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import type { SqlClient, Statement } from "effect/sql"
 import type * as IndexBuild from "../db/online/IndexBuild.ts"
 

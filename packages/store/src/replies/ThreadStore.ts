@@ -1,5 +1,5 @@
 /** The threads that posts are in, and their locks. Any datacenter writes a lock, and all have it. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s, operations, type Sql } from "../db/Statement.ts"

@@ -1,6 +1,6 @@
 /** Reads candidates for the replies that a thread begins with (domain/replies/TopOrder.ts). A part of `PostStore`. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { type Candidate, candidatesMax } from "@rookery/domain/internal/replies/TopOrder"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { type Candidate, candidatesMax } from "@rookery/domain/replies/TopOrder"
 import type { SqlClient } from "effect/sql"
 import type * as TableFill from "../db/online/TableFill.ts"
 import type { Sql } from "../db/Statement.ts"

@@ -1,5 +1,5 @@
 /** Checks whether a bucket can do what Rookery needs. */
-import * as Outages from "@rookery/observe/internal/Outages"
+import * as Outages from "@rookery/observe/Outages"
 import { Effect, Semaphore } from "effect"
 import { randomUUID } from "node:crypto"
 import type { StoreError } from "../StoreError.ts"

@@ -1,5 +1,5 @@
 /** Sends requests to an S3-compatible store, signed by `aws4fetch`, with time limits and retries. */
-import * as Breaker from "@rookery/observe/internal/Breaker"
+import * as Breaker from "@rookery/observe/Breaker"
 import { AwsClient } from "aws4fetch"
 import { Effect, Schedule } from "effect"
 import { createHash } from "node:crypto"

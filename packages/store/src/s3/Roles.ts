@@ -2,7 +2,7 @@
  * Fetches the temporary credentials of a role from the platform. Amazon's SDK could do that, but reads the environment,
  * queries the instance metadata by default, and would be a large part of the bundle.
  */
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Option, Redacted, Schema } from "effect"
 import { readFile } from "node:fs/promises"
 import { textOf } from "./Xml.ts"

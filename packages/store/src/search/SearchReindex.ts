@@ -3,11 +3,11 @@
  * newest to the oldest, then their stems, then words between invisible characters. Each step commits together with its
  * progress, so any runner can continue after a crash.
  */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
-import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
-import * as SearchText from "@rookery/domain/internal/search/SearchText"
-import { tagsMax } from "@rookery/domain/internal/text/TextTokens"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
+import * as IndexTerms from "@rookery/domain/search/IndexTerms"
+import * as SearchText from "@rookery/domain/search/SearchText"
+import { tagsMax } from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"

@@ -2,9 +2,9 @@
  * Corrects the hashtags of posts that an earlier version parsed. If a hashtag is now two, such as `ano` and `año`,
  * people who follow or feature it keep the posts that they had.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
-import * as Letters from "@rookery/domain/internal/text/Letters"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import * as Letters from "@rookery/domain/text/Letters"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int2s, int8s, texts } from "../db/Statement.ts"

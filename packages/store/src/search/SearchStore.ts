@@ -3,11 +3,11 @@
  * index can be rebuilt from the other tables at any time. The word index has no order, so the search goes through
  * slices of time, the nearest first.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
-import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
-import * as SearchText from "@rookery/domain/internal/search/SearchText"
-import * as Stems from "@rookery/domain/internal/search/Stems"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as IndexTerms from "@rookery/domain/search/IndexTerms"
+import type { Condition } from "@rookery/domain/search/SearchQuery"
+import * as SearchText from "@rookery/domain/search/SearchText"
+import * as Stems from "@rookery/domain/search/Stems"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { allFollowers } from "../accounts/FollowerSql.ts"

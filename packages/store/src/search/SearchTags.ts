@@ -1,7 +1,7 @@
 /**
  * The table `tags`, which counts the public posts of each hashtag and keeps its spelling, and the search for hashtags.
  */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
+import * as PostText from "@rookery/domain/formatting/PostText"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s, texts } from "../db/Statement.ts"

@@ -2,14 +2,14 @@
  * Converts posts and searches to Postgres full-text search: a `tsvector` for each post, and a `tsquery` for each
  * search.
  */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import type { Media } from "@rookery/domain/internal/media/Media"
-import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
-import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
-import * as SearchText from "@rookery/domain/internal/search/SearchText"
-import * as Stems from "@rookery/domain/internal/search/Stems"
-import * as Alphabets from "@rookery/domain/internal/text/Alphabets"
-import * as Letters from "@rookery/domain/internal/text/Letters"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import type { Media } from "@rookery/domain/media/Media"
+import * as IndexTerms from "@rookery/domain/search/IndexTerms"
+import type { Condition } from "@rookery/domain/search/SearchQuery"
+import * as SearchText from "@rookery/domain/search/SearchText"
+import * as Stems from "@rookery/domain/search/Stems"
+import * as Alphabets from "@rookery/domain/text/Alphabets"
+import * as Letters from "@rookery/domain/text/Letters"
 import type { SqlClient, Statement } from "effect/sql"
 import { storable } from "../db/Statement.ts"
 

@@ -1,5 +1,5 @@
 /** Stems words with the Snowball dictionaries of Postgres. */
-import * as Stems from "@rookery/domain/internal/search/Stems"
+import * as Stems from "@rookery/domain/search/Stems"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"

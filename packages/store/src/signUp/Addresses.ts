@@ -2,9 +2,9 @@
  * Confirms and changes e-mail addresses. A change that waits is a row of `account_keys` with the purpose `new-email`,
  * so it expires, and a new password cancels it. Links have the purpose `email`; those of the status page, `sign-up`.
  */
-import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import type * as SignUp from "@rookery/domain/internal/signUp/SignUp"
+import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type * as SignUp from "@rookery/domain/signUp/SignUp"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"

@@ -1,5 +1,5 @@
 /** Accounts that wait for approval or confirmation. Triggers of `0059_sign_up` carry out the decisions. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"

@@ -1,5 +1,5 @@
 /** What the three tables of blocks have in common. */
-import type { ModerationAction } from "@rookery/domain/internal/moderation/Moderation"
+import type { ModerationAction } from "@rookery/domain/moderation/Moderation"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"

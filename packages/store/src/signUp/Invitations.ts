@@ -1,8 +1,8 @@
 /** Invitation links and their uses. */
-import type { Role } from "@rookery/domain/internal/accounts/Roles"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
-import * as Invisible from "@rookery/domain/internal/text/Invisible"
+import type { Role } from "@rookery/domain/accounts/Roles"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import * as Invisible from "@rookery/domain/text/Invisible"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow } from "../db/Lookups.ts"

@@ -1,5 +1,5 @@
 /** The queue of new members who will follow their inviter. A row is written together with its account. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as Claims from "../db/Claims.ts"

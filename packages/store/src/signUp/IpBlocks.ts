@@ -1,5 +1,5 @@
 /** Blocks of networks. An expired one counts as gone. */
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { operation, storable, type Stored, texts } from "../db/Statement.ts"

@@ -1,6 +1,6 @@
 /** Finds the accounts of people on a list, and the groups to which they can be invited. */
-import { formsOf } from "@rookery/domain/internal/accounts/EmailSpellings"
-import type { Member, Query } from "@rookery/domain/internal/signUp/ListedMembers"
+import { formsOf } from "@rookery/domain/accounts/EmailSpellings"
+import type { Member, Query } from "@rookery/domain/signUp/ListedMembers"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"
 

@@ -2,10 +2,10 @@
  * What admins do for somebody who cannot get in, in the datacenter of the account. Neither action takes an address from
  * the admin or returns a secret, so neither lets them into the account.
  */
-import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { HelpResult } from "@rookery/domain/internal/signUp/MemberHelp"
+import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { HelpResult } from "@rookery/domain/signUp/MemberHelp"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { operations, type Sql } from "../db/Statement.ts"

@@ -2,8 +2,8 @@
  * Revises the verdicts that `newcomer_verdict` has recorded for this datacenter's members. A surge holds posts that were
  * delivered before it was noticed, and vouching releases held posts.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { numberOf } from "@rookery/domain/internal/notifications/Notification"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { numberOf } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { hasRow } from "../db/Lookups.ts"

@@ -1,8 +1,8 @@
 /** Invitations for one person each. They are rows of `invitations` with one use, and a row that says for whom. */
-import { formsOf, keyOf } from "@rookery/domain/internal/accounts/EmailSpellings"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { Query } from "@rookery/domain/internal/signUp/ListedMembers"
-import { keptDays, perDayMax } from "@rookery/domain/internal/signUp/PersonalInvitations"
+import { formsOf, keyOf } from "@rookery/domain/accounts/EmailSpellings"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Query } from "@rookery/domain/signUp/ListedMembers"
+import { keptDays, perDayMax } from "@rookery/domain/signUp/PersonalInvitations"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"

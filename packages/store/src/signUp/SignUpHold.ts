@@ -1,7 +1,7 @@
 /** The hold, during which open sign-ups need approval. A surge or a moderator starts it, for all datacenters. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Surges from "@rookery/domain/internal/signUp/Surges"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Surges from "@rookery/domain/signUp/Surges"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { operations, type Sql, texts } from "../db/Statement.ts"

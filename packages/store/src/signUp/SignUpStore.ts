@@ -1,5 +1,5 @@
 /** Who gets in. Each part is a module of this folder. */
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as Addresses from "./Addresses.ts"

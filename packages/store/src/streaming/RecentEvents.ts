@@ -2,7 +2,7 @@
  * Finds the live events of the last moments for many people in one query. It has the same sources as
  * `StreamEventStore.ts`.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { SqlClient } from "effect/sql"
 import { float8s, int8s } from "../db/Statement.ts"
 import { hashOfTag } from "../erasure/PostErasure.ts"

@@ -3,9 +3,9 @@
  * a stream that resumes from a position, on any front, has no gap and no repeat. They are ordered by the transaction
  * that wrote them (`arrived`), and end below the oldest open transaction of this database.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Limits from "@rookery/domain/internal/Limits"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Moments from "../db/Moments.ts"

@@ -1,5 +1,5 @@
 /** What `StreamEventStore` takes and returns. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 
 /**
  * The numbers are part of positions and of `post_changes`, so never change them. An `update` in `post_changes` is a

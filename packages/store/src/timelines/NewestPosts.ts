@@ -2,7 +2,7 @@
  * The newest posts of all authors, read in one scan. Many windows can take their entries from it. That costs less than
  * an index lookup for each followee of each reader. It helps less where people follow a tiny share of all authors.
  */
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { groupOf, reachesFollowers } from "../posts/AudienceSql.ts"

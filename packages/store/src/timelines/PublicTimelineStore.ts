@@ -2,9 +2,9 @@
  * Pages of public and hashtag timelines (domain/timelines/PublicTimelines.ts) from the database. Each page is a scan of
  * one index.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Clock, Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { boundsOf } from "../db/Paging.ts"

@@ -1,5 +1,5 @@
 /** Snapshots of home timeline windows. If one is lost, it is rebuilt with a query. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Context, type Effect } from "effect"
 import type { StoreError } from "../StoreError.ts"
 

@@ -2,7 +2,7 @@
  * Snapshots in this process. They behave like those in Redis. The total number of entries is limited, and the least
  * recently used snapshots go first.
  */
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Clock, Effect, Layer } from "effect"
 import * as SnapshotFile from "./SnapshotFile.ts"
 import { SnapshotStore, type WindowSnapshot } from "./SnapshotStore.ts"

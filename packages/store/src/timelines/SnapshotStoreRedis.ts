@@ -2,7 +2,7 @@
  * Snapshots in Redis. Each is one string, since it is only ever written and read as a whole. While Redis is down, every
  * operation fails at once, and the client reconnects by itself.
  */
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
 import { acquire, attempt, type Connection, settled } from "../redis/Connection.ts"

@@ -2,8 +2,8 @@
  * Home and author timelines read from the database. This is the truth from which windows are built. Postgres has pages,
  * and data for windows and author feed caches.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Entry } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { Entry } from "@rookery/domain/timelines/TimelinePage"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { boundsOf, idMax } from "../db/Paging.ts"

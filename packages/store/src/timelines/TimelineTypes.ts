@@ -1,6 +1,6 @@
 /** What `TimelineStore` takes and returns. */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import type { ModeRow } from "../author/AuthorStore.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 

@@ -2,9 +2,9 @@
  * Loads windows. The cost is the number of index lookups. So many readers share one scan, and the others look at most
  * followees only once.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, type Stored } from "../db/Statement.ts"

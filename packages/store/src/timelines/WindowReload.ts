@@ -1,5 +1,5 @@
 /** Makes a home timeline in memory load again, after a change that affects many of its posts. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as Moments from "../db/Moments.ts"

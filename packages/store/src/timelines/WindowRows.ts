@@ -1,7 +1,7 @@
 /** Windows as packed values. One row or object for each entry would cost more than the query. */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
-import { modes } from "@rookery/domain/internal/timelines/FanoutMode"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
+import { modes } from "@rookery/domain/timelines/FanoutMode"
 import type { ModeRow } from "../author/AuthorStore.ts"
 import type { WindowRows } from "./TimelineTypes.ts"
 

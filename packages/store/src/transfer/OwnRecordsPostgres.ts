@@ -1,6 +1,6 @@
 /** Reads the records of OwnRecords.ts, page by page. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { categories } from "@rookery/domain/internal/moderation/Moderation"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { categories } from "@rookery/domain/moderation/Moderation"
 import type { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { operation } from "../db/Statement.ts"

@@ -1,5 +1,5 @@
 /** What may trend among the posts of one datacenter. A sparse datacenter adds up the candidates of all. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { Usages } from "../timelines/PublicTimelineStore.ts"
 

@@ -1,5 +1,5 @@
 /** The staff's decisions about what may trend. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operations } from "../db/Statement.ts"

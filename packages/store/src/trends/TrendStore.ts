@@ -2,9 +2,9 @@
  * Trending tags and posts, as last computed. They survive restarts. The queries sum up recent use and interactions;
  * domain/trends/Trends.ts computes the scores.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Trends from "@rookery/domain/internal/trends/Trends"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Trends from "@rookery/domain/trends/Trends"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { float8s, int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"

@@ -3,8 +3,8 @@
  * finishes. Each account has one job running at most, and accounts are served round-robin. The first of a job's
  * `objects` is its source.
  */
-import type { AccountId, MediaId } from "@rookery/domain/internal/ids/Ids"
-import type { Clip } from "@rookery/domain/internal/media/Media"
+import type { AccountId, MediaId } from "@rookery/domain/ids/Ids"
+import type { Clip } from "@rookery/domain/media/Media"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Claims from "../db/Claims.ts"

@@ -1,6 +1,6 @@
 /** The queue of webhooks, which is also their history. Triggers fill it (functions.sql). Rows have ids, no content. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type * as Webhooks from "@rookery/domain/webhooks/Webhooks"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as Claims from "../db/Claims.ts"

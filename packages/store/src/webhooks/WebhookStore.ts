@@ -1,5 +1,5 @@
 /** The owner's webhooks, in a replicated table, and their deliveries. */
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { operations, type Sql, storable, texts } from "../db/Statement.ts"

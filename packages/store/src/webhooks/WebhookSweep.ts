@@ -1,6 +1,6 @@
 /** Keeps the deliveries of each hook within their limits, and drops the triggers that no hook needs. */
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
+import * as Metrics from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { int4s, type Sql, texts } from "../db/Statement.ts"

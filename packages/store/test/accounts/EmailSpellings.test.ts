@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import { isSame, spellingsOf, storedFormOf } from "@rookery/domain/internal/accounts/EmailSpellings"
+import { isSame, spellingsOf, storedFormOf } from "@rookery/domain/accounts/EmailSpellings"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"

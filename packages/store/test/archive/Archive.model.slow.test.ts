@@ -3,8 +3,8 @@
  * notice.
  */
 import { assert, it } from "@effect/vitest"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Fiber, Layer, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"

@@ -1,6 +1,6 @@
 /** Archives old posts in tests. Posts of tests have small ids, so they are in `posts_early`, which is old. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { step } from "../../src/archive/Archive.ts"

@@ -1,6 +1,6 @@
 /** Codes work once, and only for the app that they were created for. Logins expire on time. */
 import { assert, layer } from "@effect/vitest"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"

@@ -1,6 +1,6 @@
 /** Copies one database into another, as a backup and a restore do. */
 import { assert, describe, it } from "@effect/vitest"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Effect, Layer, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { step } from "../../src/archive/Archive.ts"

@@ -1,5 +1,5 @@
 import { assert, layer } from "@effect/vitest"
-import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Deferred, Effect, Fiber } from "effect"
 import { SqlClient } from "effect/sql"
 import * as CacheChanges from "../../src/cache/CacheChanges.ts"

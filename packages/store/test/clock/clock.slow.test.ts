@@ -1,6 +1,6 @@
 /** The database's clock cannot be changed here, so these tests change what it showed before. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Context, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import { repair } from "../../src/clock/ClockRepair.ts"

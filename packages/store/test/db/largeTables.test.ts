@@ -1,6 +1,6 @@
 /** Background work on tables with many rows: it costs no more than on fewer, and still finds what is due. */
 import { assert, layer } from "@effect/vitest"
-import { numberOf } from "@rookery/domain/internal/notifications/Notification"
+import { numberOf } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as GroupEvents from "../../src/groups/GroupEvents.ts"

@@ -1,6 +1,6 @@
 /** Tests that programs refuse a database with the wrong schema or server version. */
 import { assert, describe, it } from "@effect/vitest"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Latch, Layer, Logger, Redacted, References } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"

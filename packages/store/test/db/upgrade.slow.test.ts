@@ -1,6 +1,6 @@
 /** Upgrades of a database whose tables are too large to be locked for long, while it is in use. */
 import { assert, it } from "@effect/vitest"
-import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
+import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Context, Effect, Fiber, Layer, Logger, Redacted, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"

@@ -1,7 +1,7 @@
 /** What happens to a database over the years: other programs' locks, a move, and rows that pile up. */
 import { assert, layer } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { soon } from "@rookery/testkit/internal/runner/Waiting"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { soon } from "@rookery/testkit/runner/Waiting"
 import { Effect, Fiber, Logger } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Moved from "../../src/backup/Moved.ts"

@@ -1,6 +1,6 @@
 /** Leases in memory. The database's time comes from the test's clock. The fields simulate failures. */
-import { LeaseStore, type MachineLease } from "@rookery/store/internal/ids/LeaseStore"
-import { StoreError } from "@rookery/store/internal/StoreError"
+import { LeaseStore, type MachineLease } from "@rookery/store/ids/LeaseStore"
+import { StoreError } from "@rookery/store/StoreError"
 import { Effect, Layer } from "effect"
 import { Clock } from "effect"
 

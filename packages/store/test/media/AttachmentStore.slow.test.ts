@@ -1,8 +1,8 @@
 /** Pictures, and the posts and profiles that show them. */
 import { assert, describe, it } from "@effect/vitest"
-import type { AccountId, MediaId } from "@rookery/domain/internal/ids/Ids"
-import * as Media from "@rookery/domain/internal/media/Media"
-import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
+import type { AccountId, MediaId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import { mkdtempSync, rmSync } from "node:fs"

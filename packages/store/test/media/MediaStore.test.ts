@@ -1,8 +1,8 @@
 /** Storage of picture bytes. The folder and the bucket behave in the same way. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Media from "@rookery/domain/internal/media/Media"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as TestObjectServer from "@rookery/testkit/internal/TestObjectServer"
+import * as Media from "@rookery/domain/media/Media"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect, Exit, Layer, Redacted, Stream } from "effect"
 import { randomBytes } from "node:crypto"
 import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises"

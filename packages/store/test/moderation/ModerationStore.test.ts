@@ -1,6 +1,6 @@
 import { assert, layer } from "@effect/vitest"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Moderation from "@rookery/domain/internal/moderation/Moderation"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Moderation from "@rookery/domain/moderation/Moderation"
 import { Effect } from "effect"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"
 import { ModerationStore, type NewReport } from "../../src/moderation/ModerationStore.ts"

@@ -1,6 +1,6 @@
 import { assert, inject, layer } from "@effect/vitest"
-import { groupable, kinds } from "@rookery/domain/internal/notifications/Notification"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { groupable, kinds } from "@rookery/domain/notifications/Notification"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s } from "../../src/db/Statement.ts"

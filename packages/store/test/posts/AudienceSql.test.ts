@@ -1,6 +1,6 @@
 import { assert, layer } from "@effect/vitest"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import { visibilities } from "@rookery/domain/internal/posts/Post"
+import * as Audience from "@rookery/domain/posts/Audience"
+import { visibilities } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as AudienceSql from "../../src/posts/AudienceSql.ts"

@@ -1,5 +1,5 @@
 import { assert, layer } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect, Fiber, Latch, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { EngagementStore, engagementWords } from "../../src/forYou/EngagementStore.ts"

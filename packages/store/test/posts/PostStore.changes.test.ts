@@ -1,6 +1,6 @@
 import { assert, layer } from "@effect/vitest"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"
 import { OutboxStore } from "../../src/outbox/OutboxStore.ts"

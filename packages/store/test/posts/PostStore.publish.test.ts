@@ -1,5 +1,5 @@
 import { assert, layer } from "@effect/vitest"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Deferred, Effect, Fiber, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { type AccountRow, AccountStore } from "../../src/accounts/AccountStore.ts"

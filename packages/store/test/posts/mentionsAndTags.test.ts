@@ -2,8 +2,8 @@
  * Mentions, hashtags, conversations, bookmarks and pins: exact with concurrent changes, and deleted with their posts.
  */
 import { assert, layer } from "@effect/vitest"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"

@@ -1,8 +1,8 @@
 /** Reads of recent posts leave old partitions alone, and still find what is old. */
 import { assert, layer } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Notification from "@rookery/domain/notifications/Notification"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { NotificationStore } from "../../src/notifications/NotificationStore.ts"

@@ -1,7 +1,7 @@
 /** Tests that the store keeps parts whose keys it does not know, and erases them with the texts. */
 import { assert, layer } from "@effect/vitest"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"

@@ -3,10 +3,10 @@
  * post, and each kind of reader tries each statement on all of them.
  */
 import { assert, layer } from "@effect/vitest"
-import { repliesPolicies } from "@rookery/domain/internal/lists/Lists"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
-import { isVisibleToAnyone, visibilities } from "@rookery/domain/internal/posts/Post"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
+import { repliesPolicies } from "@rookery/domain/lists/Lists"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import { isVisibleToAnyone, visibilities } from "@rookery/domain/posts/Post"
+import * as Oracle from "@rookery/testkit/Oracle"
 import { Context, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import { ListStore } from "../../src/lists/ListStore.ts"

@@ -1,5 +1,5 @@
 import { assert, layer } from "@effect/vitest"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { PostStore } from "../../src/posts/PostStore.ts"

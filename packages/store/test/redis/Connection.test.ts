@@ -1,6 +1,6 @@
 /** What a connection sends to Redis by itself. */
 import { assert, inject, it } from "@effect/vitest"
-import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Effect, Redacted } from "effect"
 import { once } from "node:events"
 import { type AddressInfo, connect, createServer } from "node:net"

@@ -1,5 +1,5 @@
 import { assert, layer } from "@effect/vitest"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"

@@ -1,6 +1,6 @@
 import { assert, layer } from "@effect/vitest"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type AccountRow, AccountStore } from "../../src/accounts/AccountStore.ts"

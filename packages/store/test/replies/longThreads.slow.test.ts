@@ -1,6 +1,6 @@
 /** The reads of a thread do not grow with it, whatever the planner knows. */
 import { assert, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { PostStore } from "../../src/posts/PostStore.ts"

@@ -1,6 +1,6 @@
 /** Uploads to a bucket with Object Lock, which fails in the ways that S3 documents. */
 import { assert, it } from "@effect/vitest"
-import * as TestObjectServer from "@rookery/testkit/internal/TestObjectServer"
+import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect, Redacted, Stream } from "effect"
 import { randomBytes } from "node:crypto"
 import * as LargeObjects from "../../src/s3/LargeObjects.ts"

@@ -1,15 +1,15 @@
 /** Posts with realistic ids, which search and trends need. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { PostDraft } from "@rookery/domain/internal/posts/Post"
-import * as SearchQuery from "@rookery/domain/internal/search/SearchQuery"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { PostDraft } from "@rookery/domain/posts/Post"
+import * as SearchQuery from "@rookery/domain/search/SearchQuery"
 import { Effect } from "effect"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import { type PostSearch, SearchStore } from "../../src/search/SearchStore.ts"
 import { row, versionOf } from "../Database.ts"
 
-export { catchUp, eventuallyAnswers } from "@rookery/testkit/internal/runner/Indexing"
+export { catchUp, eventuallyAnswers } from "@rookery/testkit/runner/Indexing"
 
 let sequence = 0
 

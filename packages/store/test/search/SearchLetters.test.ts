@@ -3,7 +3,7 @@
  * found.
  */
 import { assert, layer } from "@effect/vitest"
-import * as Letters from "@rookery/domain/internal/text/Letters"
+import * as Letters from "@rookery/domain/text/Letters"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"

@@ -1,9 +1,9 @@
 /** What an earlier version indexed is found during and after reindexing, and keeps its readers. */
 import { assert, layer } from "@effect/vitest"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
-import * as OutdatedText from "@rookery/domain/internal/search/OutdatedText"
-import * as SearchText from "@rookery/domain/internal/search/SearchText"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as IndexTerms from "@rookery/domain/search/IndexTerms"
+import * as OutdatedText from "@rookery/domain/search/OutdatedText"
+import * as SearchText from "@rookery/domain/search/SearchText"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"

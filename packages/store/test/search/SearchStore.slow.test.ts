@@ -1,7 +1,7 @@
 /** Search finds all current texts, each post once, and only for people who may see it. */
 import { assert, inject, layer } from "@effect/vitest"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Deferred, Effect, Exit, Fiber } from "effect"
 import { SqlClient } from "effect/sql"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"

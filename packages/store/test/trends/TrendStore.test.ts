@@ -1,7 +1,7 @@
 /** Trends are computed from posts, hashtags and likes, at times that the test chooses. */
 import { assert, layer } from "@effect/vitest"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { PostDraft } from "@rookery/domain/internal/posts/Post"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { PostDraft } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"

@@ -1,6 +1,6 @@
 /** What search and trends do while nobody writes. */
 import { assert, layer } from "@effect/vitest"
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { unindexedPosts } from "../../src/PendingWork.ts"

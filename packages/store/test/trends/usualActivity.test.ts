@@ -1,6 +1,6 @@
 /** Trends compare a hashtag with its past days, which they read again in each round. */
 import { assert, layer } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { TrendStore } from "../../src/trends/TrendStore.ts"

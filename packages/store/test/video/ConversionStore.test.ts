@@ -1,6 +1,6 @@
 import { assert, describe, inject, it } from "@effect/vitest"
-import { AccountId, MediaId } from "@rookery/domain/internal/ids/Ids"
-import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { AccountId, MediaId } from "@rookery/domain/ids/Ids"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { ConversionStore } from "../../src/video/ConversionStore.ts"

@@ -1,8 +1,8 @@
 /** Drives the clock, the change log and the audit of the caches of a front in this process. */
-import * as CacheAudit from "@rookery/front/internal/cache/CacheAudit"
-import type { Renewal } from "@rookery/front/internal/cache/Renewal"
-import * as JobStates from "@rookery/observe/internal/JobStates"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as CacheAudit from "@rookery/front/cache/CacheAudit"
+import type { Renewal } from "@rookery/front/cache/Renewal"
+import * as JobStates from "@rookery/observe/JobStates"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import { eventually } from "../runner/Waiting.ts"
 

@@ -1,5 +1,5 @@
 /** The statistics of a real server, for tests and benches that load their rows at once. */
-import * as ParentStatistics from "@rookery/store/internal/db/ParentStatistics"
+import * as ParentStatistics from "@rookery/store/db/ParentStatistics"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 

@@ -6,7 +6,7 @@
  * ones stay until the test server ends.
  */
 import { PgClient } from "@effect/sql-pg"
-import * as Client from "@rookery/store/internal/db/Client"
+import * as Client from "@rookery/store/db/Client"
 import { Context, Effect, Exit, Layer, Redacted, Scope } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as DatabaseReset from "./DatabaseReset.ts"

@@ -1,6 +1,6 @@
 /** Statements that compute all counters, for rows that were written without triggers. */
-import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
-import { groupOf, isInGroup, isOpen } from "@rookery/store/internal/posts/AudienceSql"
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
+import { groupOf, isInGroup, isOpen } from "@rookery/store/posts/AudienceSql"
 
 /** Authors with `pulledFrom` followers are pulled. */
 export const recount = (pulledFrom: number): ReadonlyArray<string> => [

@@ -2,11 +2,11 @@
  * A data set in which a few objects have most rows: a star, a viral post, two groups, a hashtag and a conversation.
  * Bystanders have an ordinary day beside them. `Story.ts` says who did what.
  */
-import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
-import { hashPassword } from "@rookery/front/internal/features/logIn/passwords/Passwords"
-import * as Client from "@rookery/store/internal/db/Client"
-import { int2s, int8s, texts } from "@rookery/store/internal/db/Statement"
-import * as SearchRows from "@rookery/store/internal/search/SearchRows"
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
+import { hashPassword } from "@rookery/front/features/logIn/passwords/Passwords"
+import * as Client from "@rookery/store/db/Client"
+import { int2s, int8s, texts } from "@rookery/store/db/Statement"
+import * as SearchRows from "@rookery/store/search/SearchRows"
 import { Array as Arrays, Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { hash } from "node:crypto"

@@ -1,5 +1,5 @@
 /** The sizes, people and posts of the hot data set. Ids follow from the time of the load, so they need no query. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { hash } from "node:crypto"
 
 /** How many fans do each thing, at most `followers`. It is always the first ones. */

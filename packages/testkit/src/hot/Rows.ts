@@ -1,7 +1,7 @@
 /** Statements that write what an action of many people leaves behind. Arguments are SQL, in which `n` counts from 0. */
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
-import { notificationKind } from "@rookery/store/internal/notifications/NotificationWrites"
-import { isMessageOrInPrivateGroup, stored } from "@rookery/store/internal/posts/AudienceSql"
+import * as Notification from "@rookery/domain/notifications/Notification"
+import { notificationKind } from "@rookery/store/notifications/NotificationWrites"
+import { isMessageOrInPrivateGroup, stored } from "@rookery/store/posts/AudienceSql"
 import { pollOptions } from "./Names.ts"
 
 export const times = (count: number): string => `generate_series(0, ${count - 1}) n`

@@ -1,5 +1,5 @@
 /** The reference model's groups: their members and roles, and what is shown where. A ban is a block by the group. */
-import type { Policy } from "@rookery/domain/internal/posts/Policies"
+import type { Policy } from "@rookery/domain/posts/Policies"
 import * as Oracle from "../Oracle.ts"
 
 export type Role = "member" | "moderator" | "owner"

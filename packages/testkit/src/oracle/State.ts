@@ -1,7 +1,7 @@
 /** What the reference model stores, and the changes of it. */
-import type { RepliesPolicy } from "@rookery/domain/internal/lists/Lists"
-import type { Visibility } from "@rookery/domain/internal/posts/Post"
-import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
+import type { RepliesPolicy } from "@rookery/domain/lists/Lists"
+import type { Visibility } from "@rookery/domain/posts/Post"
+import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 
 export interface OraclePost {
   readonly id: bigint

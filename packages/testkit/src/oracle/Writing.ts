@@ -2,7 +2,7 @@
  * The reference model's rules for writing: for whom a text is, and when it is refused (I20). They look at what the
  * author means, and never at how the text spells it.
  */
-import type { Visibility } from "@rookery/domain/internal/posts/Post"
+import type { Visibility } from "@rookery/domain/posts/Post"
 import * as Oracle from "../Oracle.ts"
 import { type Group, groupOf, isActive, mayActOn, type Model } from "./Groups.ts"
 import * as Threads from "./Threads.ts"

@@ -1,6 +1,6 @@
 /** Waits for the search index, in tests that have no runner to update it. */
-import { SearchStore } from "@rookery/store/internal/search/SearchStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { SearchStore } from "@rookery/store/search/SearchStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { inspect, isDeepStrictEqual } from "node:util"
 import { WaitExpired } from "./Waiting.ts"

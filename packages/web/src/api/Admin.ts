@@ -2,8 +2,8 @@
  * Rookery's own routes for moderators and operators, which masto does not know. A running server describes them at
  * `/api/x`.
  */
-import type { Options } from "@rookery/domain/internal/instance/Options"
-import type { ModerationAction } from "@rookery/domain/internal/moderation/Moderation"
+import type { Options } from "@rookery/domain/instance/Options"
+import type { ModerationAction } from "@rookery/domain/moderation/Moderation"
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"

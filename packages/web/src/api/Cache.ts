@@ -1,5 +1,5 @@
 /** Changes posts in all loaded timelines at once, so that a like shows everywhere. */
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import type { InfiniteData, QueryClient, QueryFilters } from "@tanstack/react-query"
 import { groupOf } from "../groups/Group.ts"
 import { quotedIn } from "../quotes/Quoted.ts"

@@ -2,7 +2,7 @@
  * Notifications, as queries. Everything under `notifications` loads again when one arrives; `notified` is the list,
  * which must not move.
  */
-import { kinds } from "@rookery/domain/internal/notifications/Notification"
+import { kinds } from "@rookery/domain/notifications/Notification"
 import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
 import { type Group, groupsOf, type Kind } from "../notifications/Groups.ts"
 import { readParents } from "../timelines/Parents.ts"

@@ -1,6 +1,6 @@
 /** The owner adds apps, and creates and revokes their keys. */
 import "../styles/apps.css"
-import type { KeyKind } from "@rookery/domain/internal/apps/Apps"
+import type { KeyKind } from "@rookery/domain/apps/Apps"
 import { type ReactNode, useState } from "react"
 import { Split } from "../admin/Panel.tsx"
 import { Field, Form, useAdminList, useChange, useSayProblem } from "../community/admin/Editing.tsx"

@@ -1,5 +1,5 @@
 /** The dialog that creates a key. Only it ever has the secret. */
-import * as Apps from "@rookery/domain/internal/apps/Apps"
+import * as Apps from "@rookery/domain/apps/Apps"
 import { type ReactNode, useState } from "react"
 import { NewSecret } from "../admin/NewSecret.tsx"
 import { Field, Form, useChange } from "../community/admin/Editing.tsx"

@@ -1,5 +1,5 @@
 /** What the role of an account allows. */
-import type { Role } from "@rookery/domain/internal/accounts/Roles"
+import type { Role } from "@rookery/domain/accounts/Roles"
 import type { mastodon } from "masto"
 
 type Own = mastodon.v1.CredentialAccount | undefined

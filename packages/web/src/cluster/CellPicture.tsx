@@ -1,5 +1,5 @@
 /** One cell: its shards and their runners, then its fronts and servers. What moves comes first, to be in view. */
-import { nameOf } from "@rookery/domain/internal/cluster/ProcessNames"
+import { nameOf } from "@rookery/domain/cluster/ProcessNames"
 import { type ReactNode, useState } from "react"
 import { Load, RunnerBadge, StateMark } from "./Marks.tsx"
 import { type Label, runnersOf, type Scene } from "./Scene.ts"

@@ -1,5 +1,5 @@
 /** Shows how a public post reaches its readers. */
-import { nameOf } from "@rookery/domain/internal/cluster/ProcessNames"
+import { nameOf } from "@rookery/domain/cluster/ProcessNames"
 import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import { type ReactNode, type SubmitEvent, useState } from "react"

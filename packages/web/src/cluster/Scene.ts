@@ -1,5 +1,5 @@
 /** What the page remembers from one response to the next: the colour and mark of each runner, and which shards have moved. */
-import { nameOf } from "@rookery/domain/internal/cluster/ProcessNames"
+import { nameOf } from "@rookery/domain/cluster/ProcessNames"
 import type { Cluster, Process } from "./View.ts"
 
 export interface Scene {

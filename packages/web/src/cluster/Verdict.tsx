@@ -1,5 +1,5 @@
 /** Says in a sentence what to do, or that nothing is needed. */
-import { type Code, codes } from "@rookery/domain/internal/cluster/Advice"
+import { type Code, codes } from "@rookery/domain/cluster/Advice"
 import type { ReactNode } from "react"
 import { isolated } from "../words/Grammar.ts"
 import * as Cuts from "./Cuts.ts"

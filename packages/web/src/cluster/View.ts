@@ -1,5 +1,5 @@
 /** The responses about the cluster, as masto's serializer hands them over. */
-import type * as ClusterView from "@rookery/domain/internal/cluster/ClusterView"
+import type * as ClusterView from "@rookery/domain/cluster/ClusterView"
 import type { CamelCase } from "../api/Admin.ts"
 
 type Received<T> = T extends ReadonlyArray<infer Item> ? ReadonlyArray<Received<Item>>

@@ -1,6 +1,6 @@
 /** An announcement with its reactions. */
 import "../styles/community.css"
-import { reactionsMax } from "@rookery/domain/internal/community/Announcements"
+import { reactionsMax } from "@rookery/domain/community/Announcements"
 import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"

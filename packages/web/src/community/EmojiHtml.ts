@@ -1,5 +1,5 @@
 /** Finds the server's custom emoji in texts, and puts their pictures into HTML. */
-import { split } from "@rookery/domain/internal/community/CustomEmoji"
+import { split } from "@rookery/domain/community/CustomEmoji"
 import type { mastodon } from "masto"
 import { isServer } from "../Platform.ts"
 

@@ -1,6 +1,6 @@
 /** The staff's parts of the about page. */
 import "../styles/community.css"
-import { paths } from "@rookery/domain/internal/community/Documents"
+import { paths } from "@rookery/domain/community/Documents"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { Instance } from "../api/Api.ts"

@@ -1,6 +1,6 @@
 /** The messages with one person or a group, and a line to write the next one. The path names the people. */
 import "../styles/chat.css"
-import { mentionsMax } from "@rookery/domain/internal/text/TextTokens"
+import { mentionsMax } from "@rookery/domain/text/TextTokens"
 import { useInfiniteQuery, useQueries, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef } from "react"
 import type { Account } from "../api/Api.ts"

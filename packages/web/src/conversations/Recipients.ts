@@ -3,8 +3,8 @@
  * `allowedMentions` with the people that the writer has confirmed, and the server refuses the post if it would reach
  * anybody else.
  */
-import * as Tails from "@rookery/domain/internal/formatting/Tails"
-import * as PostParts from "@rookery/domain/internal/text/TextTokens"
+import * as Tails from "@rookery/domain/formatting/Tails"
+import * as PostParts from "@rookery/domain/text/TextTokens"
 import { MastoHttpError } from "masto"
 import type { Account, Api } from "../api/Api.ts"
 import { unlessMissing } from "../api/Errors.ts"

@@ -1,5 +1,5 @@
 /** Emoji with their names, and how to search them. */
-import { searchForm } from "@rookery/domain/internal/text/Letters"
+import { searchForm } from "@rookery/domain/text/Letters"
 
 export const groups = [
   "smileys",

@@ -1,6 +1,6 @@
 /** See `EmojiPlugin.ts`. */
 declare module "*.json?emoji" {
-  import type { Emoji } from "@rookery/web/internal/emoji/Emoji"
+  import type { Emoji } from "@rookery/web/emoji/Emoji"
 
   const all: ReadonlyArray<Emoji>
   export default all

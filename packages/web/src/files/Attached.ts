@@ -1,5 +1,5 @@
 /** Attachments that are files: documents, text and archives. */
-import { isolated } from "@rookery/domain/internal/words/Languages"
+import { isolated } from "@rookery/domain/words/Languages"
 import type { Picture } from "../api/Api.ts"
 import { directionOf } from "../posts/Direction.ts"
 

@@ -1,6 +1,6 @@
 /** Lets the owner choose which files members can attach. */
-import { kinds } from "@rookery/domain/internal/files/FileFormats"
-import type { Options } from "@rookery/domain/internal/instance/Options"
+import { kinds } from "@rookery/domain/files/FileFormats"
+import type { Options } from "@rookery/domain/instance/Options"
 import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { Panel } from "../admin/Panel.tsx"

@@ -5,8 +5,8 @@ import {
   type FilterContext,
   filterContexts,
   titleMax
-} from "@rookery/domain/internal/filters/Filters"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+} from "@rookery/domain/filters/Filters"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { Filter } from "../api/Api.ts"

@@ -1,5 +1,5 @@
 /** The routes of "For you". */
-import type { Source } from "@rookery/domain/internal/forYou/Score"
+import type { Source } from "@rookery/domain/forYou/Score"
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import type { Account, Api, Post } from "../api/Api.ts"

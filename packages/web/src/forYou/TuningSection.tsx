@@ -1,6 +1,6 @@
 /** How well "For you" ranks on this server, and the weights that it uses. */
 import "../styles/forYou.css"
-import type { Source } from "@rookery/domain/internal/forYou/Score"
+import type { Source } from "@rookery/domain/forYou/Score"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { Panel } from "../admin/Panel.tsx"

@@ -1,5 +1,5 @@
 /** The owner's options for what members write: formatting, and the length of posts. */
-import { postCharacters } from "@rookery/domain/internal/instance/OptionLimits"
+import { postCharacters } from "@rookery/domain/instance/OptionLimits"
 import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { Panel } from "../admin/Panel.tsx"

@@ -1,6 +1,6 @@
 /** Tells the composer who will see a draft, by the rules of the server (front's `groups/GroupInput.ts`). */
-import * as FormattedAddressing from "@rookery/domain/internal/formatting/FormattedAddressing"
-import * as Addressing from "@rookery/domain/internal/groups/Addressing"
+import * as FormattedAddressing from "@rookery/domain/formatting/FormattedAddressing"
+import * as Addressing from "@rookery/domain/groups/Addressing"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"

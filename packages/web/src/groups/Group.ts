@@ -1,5 +1,5 @@
 /** Groups as the API has them, and their addresses in the app. */
-import type { GroupRole, GroupVisibility, Joining, Posting } from "@rookery/domain/internal/groups/Groups"
+import type { GroupRole, GroupVisibility, Joining, Posting } from "@rookery/domain/groups/Groups"
 import type { mastodon } from "masto"
 
 export interface Membership {

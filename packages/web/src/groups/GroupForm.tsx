@@ -1,13 +1,7 @@
 /** The settings of a group, for a new one and to change one. */
 import "../styles/forms.css"
-import {
-  type GroupVisibility,
-  type Joining,
-  joinings,
-  rulesMax,
-  visibilities
-} from "@rookery/domain/internal/groups/Groups"
-import * as Limits from "@rookery/domain/internal/Limits"
+import { type GroupVisibility, type Joining, joinings, rulesMax, visibilities } from "@rookery/domain/groups/Groups"
+import * as Limits from "@rookery/domain/Limits"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useId, useState } from "react"
 import { useAdmin } from "../api/Admin.ts"

@@ -1,6 +1,6 @@
 /** A group in a list. */
 import "../styles/groups.css"
-import { unreadMax } from "@rookery/domain/internal/groups/Groups"
+import { unreadMax } from "@rookery/domain/groups/Groups"
 import type { ReactNode } from "react"
 import { Name } from "../community/CustomEmoji.tsx"
 import { Avatar } from "../parts/Avatar.tsx"

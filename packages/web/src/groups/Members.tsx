@@ -1,5 +1,5 @@
 /** The members of a group. Those who may act on one get a menu. */
-import { type GroupRole, outranks, roles } from "@rookery/domain/internal/groups/Groups"
+import { type GroupRole, outranks, roles } from "@rookery/domain/groups/Groups"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"

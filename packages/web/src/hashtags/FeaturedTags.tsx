@@ -1,5 +1,5 @@
 /** The hashtags on the person's own profile. */
-import { featuredTagsMax } from "@rookery/domain/internal/Limits"
+import { featuredTagsMax } from "@rookery/domain/Limits"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { useApi } from "../api/ApiContext.ts"

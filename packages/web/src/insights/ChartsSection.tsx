@@ -1,6 +1,6 @@
 /** Charts of members, sign-ups, activity and retention, for admins. */
 import "../styles/insights.css"
-import { dayMillis } from "@rookery/domain/internal/insights/Insights"
+import { dayMillis } from "@rookery/domain/insights/Insights"
 import { useQuery, type UseQueryResult } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { type ReactNode, useState } from "react"

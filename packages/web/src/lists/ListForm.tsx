@@ -1,5 +1,5 @@
 /** The settings of a list, for a new one and to change one. */
-import { repliesPolicies, type RepliesPolicy, titleMax } from "@rookery/domain/internal/lists/Lists"
+import { repliesPolicies, type RepliesPolicy, titleMax } from "@rookery/domain/lists/Lists"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { List } from "../api/Api.ts"

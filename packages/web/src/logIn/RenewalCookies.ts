@@ -1,5 +1,5 @@
 /** Keeps the server's renewal cookies and the stored accounts in step. Mostly they are, and nothing is loaded or sent. */
-import { markersIn } from "@rookery/domain/internal/accounts/LoginMarkers"
+import { markersIn } from "@rookery/domain/accounts/LoginMarkers"
 import { currentAccount, has } from "../auth/Accounts.ts"
 
 /** Cookies last 400 days, and are set again at this age. */

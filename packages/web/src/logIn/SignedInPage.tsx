@@ -1,5 +1,5 @@
 /** The page after the log-in: gets a token for the person, and opens the page that they wanted. */
-import { statusPath } from "@rookery/domain/internal/moderation/Sanctions"
+import { statusPath } from "@rookery/domain/moderation/Sanctions"
 import { type ReactNode, useEffect, useState } from "react"
 import { makeApi, requestMillisMax } from "../api/ApiContext.ts"
 import { add } from "../auth/Accounts.ts"

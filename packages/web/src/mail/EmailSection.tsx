@@ -1,5 +1,5 @@
 /** Which emails the member gets. Each change is saved at once. */
-import { type Digest, digests, type Obstacle } from "@rookery/domain/internal/mail/MailChoices"
+import { type Digest, digests, type Obstacle } from "@rookery/domain/mail/MailChoices"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"

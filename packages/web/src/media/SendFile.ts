@@ -1,5 +1,5 @@
 /** Sends one file to the server, and waits until a post can use it. */
-import * as ErrorCodes from "@rookery/domain/internal/errors/ErrorCodes"
+import * as ErrorCodes from "@rookery/domain/errors/ErrorCodes"
 import { type DraftPicture, pictureOf } from "../write/drafts/Draft.ts"
 
 /** The server does not take the file. The message says why. */

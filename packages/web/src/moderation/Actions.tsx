@@ -1,5 +1,5 @@
 /** Actions of moderators. Each asks for a reason first, which the log keeps. */
-import { commentMax } from "@rookery/domain/internal/moderation/Moderation"
+import { commentMax } from "@rookery/domain/moderation/Moderation"
 import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { useAdmin } from "../api/Admin.ts"

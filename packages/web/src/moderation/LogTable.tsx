@@ -1,5 +1,5 @@
 /** Entries of the log: who did what, to whom, and why. */
-import { accountDeletions } from "@rookery/domain/internal/moderation/Moderation"
+import { accountDeletions } from "@rookery/domain/moderation/Moderation"
 import type { ReactNode } from "react"
 import { Table } from "../admin/Table.tsx"
 import type { LogEntry } from "../api/Admin.ts"

@@ -1,5 +1,5 @@
 /** Accepts or dismisses the selected notification requests, or blocks their senders. */
-import { blocksMax } from "@rookery/domain/internal/notifications/SafetyMode"
+import { blocksMax } from "@rookery/domain/notifications/SafetyMode"
 import { useInfiniteQuery, useMutation, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"

@@ -1,5 +1,5 @@
 /** A notification of a group: an invitation, requests to join, or what its moderators decided. */
-import type { groupKinds } from "@rookery/domain/internal/notifications/Notification"
+import type { groupKinds } from "@rookery/domain/notifications/Notification"
 import type { ReactNode } from "react"
 import type { Account } from "../api/Api.ts"
 import { Name } from "../community/CustomEmoji.tsx"

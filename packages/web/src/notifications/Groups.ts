@@ -1,5 +1,5 @@
 /** Groups of notifications: those of the same kind about the same post, or from the same hours, are one entry. */
-import { kinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import { kinds, type NotificationKind } from "@rookery/domain/notifications/Notification"
 import type { InfiniteData } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import type { Account } from "../api/Api.ts"

@@ -1,5 +1,5 @@
 /** One entry of the notifications: who did what, and the post that it is about. */
-import { textOf } from "@rookery/domain/internal/reactions/Reactions"
+import { textOf } from "@rookery/domain/reactions/Reactions"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"

@@ -1,6 +1,6 @@
 /** The switch against a pile-on. */
 import "../styles/notifications.css"
-import { type Duration, durations } from "@rookery/domain/internal/notifications/SafetyMode"
+import { type Duration, durations } from "@rookery/domain/notifications/SafetyMode"
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"

@@ -1,6 +1,6 @@
 /** How full the disks are, who uses the space, and the owner's quota for members. */
-import { sizeIn } from "@rookery/domain/internal/health/Problems"
-import { quotaMegabytesMax } from "@rookery/domain/internal/instance/OptionLimits"
+import { sizeIn } from "@rookery/domain/health/Problems"
+import { quotaMegabytesMax } from "@rookery/domain/instance/OptionLimits"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { Panel } from "../admin/Panel.tsx"

@@ -1,5 +1,5 @@
 /** Says why something failed, in the reader's language. */
-import * as ErrorCodes from "@rookery/domain/internal/errors/ErrorCodes"
+import * as ErrorCodes from "@rookery/domain/errors/ErrorCodes"
 import { responseOf } from "../api/Errors.ts"
 import { isOnline } from "../offline/Network.ts"
 import { en, type Words } from "../words/en.ts"

@@ -1,5 +1,5 @@
 /** Finds out why the server refused something. */
-import { diskFull } from "@rookery/domain/internal/media/SpaceRefusals"
+import { diskFull } from "@rookery/domain/media/SpaceRefusals"
 import { MastoHttpError } from "masto"
 
 const prefix = "Validation failed: "

@@ -1,5 +1,5 @@
 /** Paths of posts and people in the app. They are also the paths of the addresses that the API returns. */
-import { withoutEmoji } from "@rookery/domain/internal/community/CustomEmoji"
+import { withoutEmoji } from "@rookery/domain/community/CustomEmoji"
 import type { Account } from "../api/Api.ts"
 
 export const pathOfAccount = ({ acct }: Pick<Account, "acct">): string => `/@${acct}`

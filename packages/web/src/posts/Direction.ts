@@ -1,5 +1,5 @@
 /** The direction of posts and of text fields. Mails use the same rule. */
-import { type Direction, directionOf, ofFirstLetter, ofWords } from "@rookery/domain/internal/text/Direction"
+import { type Direction, directionOf, ofFirstLetter, ofWords } from "@rookery/domain/text/Direction"
 import { plainText } from "./PlainText.ts"
 
 export { directionOf }

@@ -2,8 +2,8 @@
  * Turns the HTML of posts into plain text. The server makes that HTML, so its tags are known, and it has five
  * entities.
  */
-import { flattened } from "@rookery/domain/internal/formatting/FlatHtml"
-import * as Characters from "@rookery/domain/internal/text/Characters"
+import { flattened } from "@rookery/domain/formatting/FlatHtml"
+import * as Characters from "@rookery/domain/text/Characters"
 import { withoutQuoteLink } from "../quotes/Quoted.ts"
 
 const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', "#39": "'" }

@@ -1,5 +1,5 @@
 /** One post with everything before it and all replies, the author's own thread first. */
-import { ancestorsMax } from "@rookery/domain/internal/posts/Replies"
+import { ancestorsMax } from "@rookery/domain/posts/Replies"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react"
 import type { Post } from "../api/Api.ts"

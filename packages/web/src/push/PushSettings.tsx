@@ -1,6 +1,6 @@
 /** Turns push notifications on for this browser, and chooses which ones it gets. */
-import { groupKinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
-import type { Policy } from "@rookery/domain/internal/push/WebPush"
+import { groupKinds, type NotificationKind } from "@rookery/domain/notifications/Notification"
+import type { Policy } from "@rookery/domain/push/WebPush"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"

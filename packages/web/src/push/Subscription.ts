@@ -1,6 +1,6 @@
 /** This browser's push subscription for one account. All accounts in a browser share its endpoint. */
-import { kinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
-import type { Policy } from "@rookery/domain/internal/push/WebPush"
+import { kinds, type NotificationKind } from "@rookery/domain/notifications/Notification"
+import type { Policy } from "@rookery/domain/push/WebPush"
 import type { Api } from "../api/Api.ts"
 
 export interface Choices {

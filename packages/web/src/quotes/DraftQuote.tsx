@@ -1,5 +1,5 @@
 /** The parts of the composer that concern quotes: the post that a draft quotes, and who can quote the new post. */
-import { quotePolicies } from "@rookery/domain/internal/quotes/QuotePolicy"
+import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"

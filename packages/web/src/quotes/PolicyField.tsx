@@ -1,5 +1,5 @@
 /** The choice of who can quote, in the settings and in a dialog. */
-import { quotePolicies } from "@rookery/domain/internal/quotes/QuotePolicy"
+import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
 import type { ReactNode } from "react"
 import { useTexts } from "../words/Areas.ts"
 import { quotes } from "../words/en/quotes.ts"

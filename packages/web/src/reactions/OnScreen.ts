@@ -1,5 +1,5 @@
 /** Keeps track of the posts on the screen, so that the stream reports their reactions, and stale ones are read again. */
-import { watchedMax } from "@rookery/domain/internal/reactions/Reactions"
+import { watchedMax } from "@rookery/domain/reactions/Reactions"
 import { watchPosts } from "../streaming/Stream.ts"
 
 /** Scrolling causes one message in this time, in milliseconds. The server ends a stream that gets many more. */

@@ -1,5 +1,5 @@
 /** A note about a person that only the viewer sees. */
-import { privateNoteMax } from "@rookery/domain/internal/Limits"
+import { privateNoteMax } from "@rookery/domain/Limits"
 import type { ReactNode, SubmitEvent } from "react"
 import { limitedTo } from "../LimitedTo.ts"
 import { focusAtOnce } from "../parts/Focus.ts"

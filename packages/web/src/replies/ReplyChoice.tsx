@@ -1,5 +1,5 @@
 /** The composer's choice of who can reply to a new thread. */
-import { policies, type Policy } from "@rookery/domain/internal/posts/Policies"
+import { policies, type Policy } from "@rookery/domain/posts/Policies"
 import type { Draft } from "../write/drafts/Draft.ts"
 import type { PolicyChoice } from "../write/PolicyChoice.ts"
 import { useChoiceTexts, useReplyTexts } from "./Texts.ts"

@@ -1,5 +1,5 @@
 /** The items of a post's menu that decide who can reply, and which replies a thread shows. */
-import { policies } from "@rookery/domain/internal/posts/Policies"
+import { policies } from "@rookery/domain/posts/Policies"
 import { type QueryClient, useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { type CallAdmin, useAdmin } from "../api/Admin.ts"

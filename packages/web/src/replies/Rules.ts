@@ -1,6 +1,6 @@
 /** What a post says about who may reply in its thread. */
-import type { Policy } from "@rookery/domain/internal/posts/Policies"
-import type { Refusal } from "@rookery/domain/internal/replies/Refusals"
+import type { Policy } from "@rookery/domain/posts/Policies"
+import type { Refusal } from "@rookery/domain/replies/Refusals"
 import type { mastodon } from "masto"
 
 /** A reply in a timeline has none of these. */

@@ -1,7 +1,7 @@
 /** Finds the words of a search in the text of a result. */
-import * as Punctuation from "@rookery/domain/internal/search/Punctuation"
-import * as Letters from "@rookery/domain/internal/text/Letters"
-import * as Scripts from "@rookery/domain/internal/text/Scripts"
+import * as Punctuation from "@rookery/domain/search/Punctuation"
+import * as Letters from "@rookery/domain/text/Letters"
+import * as Scripts from "@rookery/domain/text/Scripts"
 
 /** A word. In scripts without spaces, each letter counts as one, since any part of them is found. */
 const unit = new RegExp(

@@ -1,5 +1,5 @@
 /** Writes RSS 2.0. Titles are plain text. The description of an item is HTML, so its texts are escaped twice. */
-import * as Media from "@rookery/domain/internal/media/Media"
+import * as Media from "@rookery/domain/media/Media"
 import type { Picture, Post } from "../api/Api.ts"
 import { factsOf, fileOf, isFile } from "../files/Attached.ts"
 import { isClip } from "../media/Kind.ts"

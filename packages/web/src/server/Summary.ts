@@ -2,7 +2,7 @@
  * Describes posts and people in plain text, for feeds and link previews. Their readers cannot open a content warning or
  * uncover a picture, so what a post hides is left out.
  */
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import type { Account, Post } from "../api/Api.ts"
 import { isFile } from "../files/Attached.ts"
 import { isClip } from "../media/Kind.ts"

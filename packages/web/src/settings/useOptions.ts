@@ -1,5 +1,5 @@
 /** The owner's options (domain/instance/Options.ts), for the sections that change them. */
-import type { Options } from "@rookery/domain/internal/instance/Options"
+import type { Options } from "@rookery/domain/instance/Options"
 import { useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-query"
 import { type ServerSettings, serverSettingsQuery, useAdmin } from "../api/Admin.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"

@@ -1,5 +1,5 @@
 /** Blocks of mail domains, addresses and networks, for admins. */
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { type ComponentProps, type ReactNode, useState } from "react"

@@ -1,5 +1,5 @@
 /** The hold on open sign-ups, and the surge that started it. */
-import { holdHours } from "@rookery/domain/internal/signUp/Surges"
+import { holdHours } from "@rookery/domain/signUp/Surges"
 import type { ReactNode } from "react"
 import { useWaiting } from "../admin/Waiting.ts"
 import { useOptions } from "../settings/useOptions.ts"

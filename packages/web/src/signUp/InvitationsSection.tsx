@@ -1,5 +1,5 @@
 /** One's invitation links. Moderators see everybody's. */
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { Split } from "../admin/Panel.tsx"

@@ -1,5 +1,5 @@
 /** Lets an admin confirm a new account, or have a link for a new password mailed to a member. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
+import * as Roles from "@rookery/domain/accounts/Roles"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import type { ReactNode } from "react"

@@ -1,5 +1,5 @@
 /** How people get an account, for the owner. */
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
 import type { ReactNode } from "react"
 import { Panel } from "../admin/Panel.tsx"
 import { Loaded } from "../parts/Loaded.tsx"

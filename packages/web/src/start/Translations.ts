@@ -1,5 +1,5 @@
 /** Chooses and loads the texts of a language. This needs none of the English ones, so it can begin before they are there. */
-import { firstKnown, type Language } from "@rookery/domain/internal/words/Languages"
+import { firstKnown, type Language } from "@rookery/domain/words/Languages"
 import { languageKey } from "../StorageKeys.ts"
 import type { Words } from "../words/en.ts"
 

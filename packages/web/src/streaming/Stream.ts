@@ -2,7 +2,7 @@
  * The WebSocket with a person's live events. masto's client does not say when it has connected again, and the app must
  * catch up then.
  */
-import { ownKinds } from "@rookery/domain/internal/notifications/Notification"
+import { ownKinds } from "@rookery/domain/notifications/Notification"
 import type { mastodon } from "masto"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
 import * as Backoff from "../api/Backoff.ts"

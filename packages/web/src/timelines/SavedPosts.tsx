@@ -2,7 +2,7 @@
  * Bookmarks or likes, with a search. The API cannot search them, so the browser reads page after page until the screen
  * is full.
  */
-import { makeMatcher } from "@rookery/domain/internal/search/SearchText"
+import { makeMatcher } from "@rookery/domain/search/SearchText"
 import { type ReactNode, useDeferredValue, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { Empty } from "../parts/States.tsx"

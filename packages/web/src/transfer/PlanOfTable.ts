@@ -1,7 +1,7 @@
 /** Recognises the CSV files that Rookery and Mastodon export, and lists that people made themselves. */
-import type { Row } from "@rookery/domain/internal/tables/Records"
-import * as Table from "@rookery/domain/internal/tables/Table"
-import { booleanIn } from "@rookery/domain/internal/tables/Values"
+import type { Row } from "@rookery/domain/tables/Records"
+import * as Table from "@rookery/domain/tables/Table"
+import { booleanIn } from "@rookery/domain/tables/Values"
 import { type Address, isHere, personIn, postIn } from "./Addresses.ts"
 import { type Action, type Entry, listsName, type Plan, suggestedBy } from "./Plan.ts"
 

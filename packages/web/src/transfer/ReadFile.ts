@@ -1,8 +1,8 @@
 /**
  * Finds out what a file contains. This loads only when somebody chooses a file, since it brings the parser for tables.
  */
-import { NotText, unicodeText } from "@rookery/domain/internal/tables/Encoding"
-import { TableError } from "@rookery/domain/internal/tables/Records"
+import { NotText, unicodeText } from "@rookery/domain/tables/Encoding"
+import { TableError } from "@rookery/domain/tables/Records"
 import { type Plan, Unusable } from "./Plan.ts"
 import { otherJsonOf, planOfJson } from "./PlanOfJson.ts"
 import { planOfTable } from "./PlanOfTable.ts"

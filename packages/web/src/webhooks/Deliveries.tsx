@@ -1,5 +1,5 @@
 /** The recent deliveries of one webhook. */
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
 import { Paged, Table } from "../admin/Table.tsx"

@@ -1,5 +1,5 @@
 /** Webhooks and their deliveries, as the owner's routes return them. */
-import type * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
+import type * as Webhooks from "@rookery/domain/webhooks/Webhooks"
 import { useTexts } from "../words/Areas.ts"
 import type { AreaTexts } from "../words/en.ts"
 import { admin } from "../words/en/admin.ts"

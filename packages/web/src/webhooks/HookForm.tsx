@@ -1,5 +1,5 @@
 /** The dialog that makes a webhook, or changes one. */
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
 import { type ReactNode, useState } from "react"
 import { NewSecret } from "../admin/NewSecret.tsx"
 import { Field, Form, useChange } from "../community/admin/Editing.tsx"

@@ -1,6 +1,6 @@
 /** The owner's webhooks. With `hook`, one of them with its deliveries. */
 import "../styles/webhooks.css"
-import { overlapHours } from "@rookery/domain/internal/webhooks/Webhooks"
+import { overlapHours } from "@rookery/domain/webhooks/Webhooks"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { NewSecret } from "../admin/NewSecret.tsx"

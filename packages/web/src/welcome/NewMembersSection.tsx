@@ -1,5 +1,5 @@
 /** Lets the owner choose the accounts that members are offered first. */
-import { suggestedAccountsMax } from "@rookery/domain/internal/instance/Options"
+import { suggestedAccountsMax } from "@rookery/domain/instance/Options"
 import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useDeferredValue, useState } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"

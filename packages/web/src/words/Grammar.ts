@@ -27,7 +27,7 @@ export const counted = (language: string, forms: Forms): (count: number) => stri
   return (count) => (forms[rules.select(count)] ?? forms.other).replace("#", numbers.format(count))
 }
 
-export { isolated } from "@rookery/domain/internal/words/Languages"
+export { isolated } from "@rookery/domain/words/Languages"
 
 /** The shape of a language's texts: the same fields as in English, with texts instead of English texts. */
 export type WordsOf<T> = {

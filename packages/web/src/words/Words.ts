@@ -1,5 +1,5 @@
 /** The language of the app. English is always loaded; the others load when somebody uses them. */
-import * as Languages from "@rookery/domain/internal/words/Languages"
+import * as Languages from "@rookery/domain/words/Languages"
 import { createContext, useContext } from "react"
 import { translations } from "../start/Translations.ts"
 import { en, type Words } from "./en.ts"

@@ -1,5 +1,5 @@
 /** Checks whom a direct post would reach, before anything of its thread is sent. */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
+import * as PostText from "@rookery/domain/formatting/PostText"
 import type { Account, Api } from "../api/Api.ts"
 import { recipientsIn, withoutMentions } from "../conversations/Recipients.ts"
 import type { Draft } from "./drafts/Draft.ts"

@@ -1,6 +1,6 @@
 /** What the server accepts, and whether a draft is ready to be posted. */
-import type { Kind } from "@rookery/domain/internal/files/FileFormats"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import type { Kind } from "@rookery/domain/files/FileFormats"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import type { Instance } from "../api/Api.ts"
 import { type Draft, hasEqualOptions, type Part, writtenOptions } from "./drafts/Draft.ts"
 import { isTooSoon } from "./drafts/Schedule.ts"

@@ -2,11 +2,11 @@
  * Publishes, edits and schedules posts. A post is sent at once, and "Undo" deletes it again. If the app waited with
  * sending instead, a post that it had confirmed would be lost with the tab.
  */
-import type { Code } from "@rookery/domain/internal/errors/ErrorCodes"
-import { contentTypes } from "@rookery/domain/internal/formatting/Formats"
-import { texts as groupRefusals } from "@rookery/domain/internal/groups/Refusals"
-import { diskFull } from "@rookery/domain/internal/media/SpaceRefusals"
-import * as ReplyRefusals from "@rookery/domain/internal/replies/Refusals"
+import type { Code } from "@rookery/domain/errors/ErrorCodes"
+import { contentTypes } from "@rookery/domain/formatting/Formats"
+import { texts as groupRefusals } from "@rookery/domain/groups/Refusals"
+import { diskFull } from "@rookery/domain/media/SpaceRefusals"
+import * as ReplyRefusals from "@rookery/domain/replies/Refusals"
 import type { QueryClient } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
 import type { Api, Post } from "../api/Api.ts"

@@ -1,10 +1,10 @@
 /** Reads posts and people for the bare server in one statement, and renders them with Rookery's functions. */
-import { visibilities } from "@rookery/domain/internal/posts/Post"
-import * as AccountJson from "@rookery/front/internal/features/accounts/AccountJson"
-import * as StatusJson from "@rookery/front/internal/features/posts/StatusJson"
-import { int8s } from "@rookery/store/internal/db/Statement"
-import { mediaOf } from "@rookery/store/internal/media/MediaRows"
-import { mentionsOf } from "@rookery/store/internal/posts/PostRows"
+import { visibilities } from "@rookery/domain/posts/Post"
+import * as AccountJson from "@rookery/front/features/accounts/AccountJson"
+import * as StatusJson from "@rookery/front/features/posts/StatusJson"
+import { int8s } from "@rookery/store/db/Statement"
+import { mediaOf } from "@rookery/store/media/MediaRows"
+import { mentionsOf } from "@rookery/store/posts/PostRows"
 
 // oxlint-disable-next-line typescript/no-explicit-any -- rows of any statement
 export type Row = any

@@ -1,5 +1,5 @@
 /** The further routes that the visits of `day` need. */
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
+import * as Notification from "@rookery/domain/notifications/Notification"
 import * as Content from "./Content.ts"
 import { pageSize, viewer } from "./HomeQueries.ts"
 import type { Route } from "./Routes.ts"

@@ -2,7 +2,7 @@
  * Ways to find the entries of a page of Home, which `stars --parts queries` compares. Their parameters are the token's
  * hash and the ids between which the page lies, the higher one first.
  */
-import * as TimelineRules from "@rookery/domain/internal/timelines/TimelineRules"
+import * as TimelineRules from "@rookery/domain/timelines/TimelineRules"
 
 export const pageSize = 20
 export const viewer = "(SELECT account AS viewer FROM oauth_tokens WHERE token_hash = $1 AND revoked_at IS NULL) token"

@@ -2,10 +2,10 @@
  * The routes of a visit as pull queries, without caches. They check tokens, blocks, mutes, replies and repeated reposts,
  * and a like writes its counter and notification. There is no outbox, and there are no streams, search, groups or filters.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
-import * as TimelineRules from "@rookery/domain/internal/timelines/TimelineRules"
-import { idMax } from "@rookery/store/internal/db/Paging"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Notification from "@rookery/domain/notifications/Notification"
+import * as TimelineRules from "@rookery/domain/timelines/TimelineRules"
+import { idMax } from "@rookery/store/db/Paging"
 import * as Content from "./Content.ts"
 import { pageSize, viewer } from "./HomeQueries.ts"
 

@@ -1,5 +1,5 @@
 /** The process of the bare server: `node:http` and a pool with prepared statements. */
-import * as Client from "@rookery/store/internal/db/Client"
+import * as Client from "@rookery/store/db/Client"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { hash } from "node:crypto"

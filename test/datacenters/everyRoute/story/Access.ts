@@ -1,6 +1,6 @@
 /** Logging in. The steps of each log-in enter at different fronts. */
-import { makePasskey } from "@rookery/testkit/internal/SoftPasskey"
-import { codeOf } from "@rookery/testkit/internal/Totp"
+import { makePasskey } from "@rookery/testkit/SoftPasskey"
+import { codeOf } from "@rookery/testkit/Totp"
 import { Effect } from "effect"
 import { hash } from "node:crypto"
 import type { Json } from "../Answers.ts"

@@ -1,6 +1,6 @@
 /** The people of the story, and what they often do. */
 import { vi } from "@effect/vitest"
-import * as DefaultAvatar from "@rookery/front/internal/features/accounts/DefaultAvatar"
+import * as DefaultAvatar from "@rookery/front/features/accounts/DefaultAvatar"
 import type { Json } from "../Answers.ts"
 import { patience } from "../Background.ts"
 import { publicUrl, type Servers } from "../Servers.ts"

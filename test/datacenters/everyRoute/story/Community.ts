@@ -1,6 +1,6 @@
 /** What the staff publishes about the server, and what the server says about itself. */
-import * as RoundTrip from "@rookery/domain/internal/instance/RoundTrip"
-import * as DoctorKey from "@rookery/store/internal/instance/DoctorKey"
+import * as RoundTrip from "@rookery/domain/instance/RoundTrip"
+import * as DoctorKey from "@rookery/store/instance/DoctorKey"
 import { Effect } from "effect"
 import type { Json } from "../Answers.ts"
 import { refused } from "../Stage.ts"

@@ -1,5 +1,5 @@
 /** Finding posts and people. */
-import { GraphRunStore } from "@rookery/store/internal/graph/GraphRunStore"
+import { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
 import { type Cast, idOf, post } from "./Cast.ts"
 
 export const search = async ({ ann, bob, members, servers, visitors }: Cast) => {

@@ -1,5 +1,5 @@
 /** Attached files. */
-import { awkwardName, formOf } from "@rookery/testkit/internal/files/Documents"
+import { awkwardName, formOf } from "@rookery/testkit/files/Documents"
 import { refused } from "../Stage.ts"
 import { type Cast, post } from "./Cast.ts"
 

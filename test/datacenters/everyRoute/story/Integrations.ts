@@ -1,7 +1,7 @@
 /** What the server tells others, and the apps that have accounts of their own. */
 import { vi } from "@effect/vitest"
-import * as UnsubscribeLink from "@rookery/front/internal/features/mail/activity/UnsubscribeLink"
-import { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
+import * as UnsubscribeLink from "@rookery/front/features/mail/activity/UnsubscribeLink"
+import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Effect } from "effect"
 import { createECDH } from "node:crypto"
 import type { Json } from "../Answers.ts"

@@ -1,6 +1,6 @@
 /** Reports and sanctions. The reporter, the reported and the staff are in different cells. */
 import { assert, vi } from "@effect/vitest"
-import { formOf } from "@rookery/testkit/internal/files/Documents"
+import { formOf } from "@rookery/testkit/files/Documents"
 import { SqlClient } from "effect/sql"
 import type { Json } from "../Answers.ts"
 import { patience } from "../Background.ts"

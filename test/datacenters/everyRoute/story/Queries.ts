@@ -1,5 +1,5 @@
 /** The query parameters and notifications that other chapters have no use for. */
-import { groupKinds, kinds } from "@rookery/domain/internal/notifications/Notification"
+import { groupKinds, kinds } from "@rookery/domain/notifications/Notification"
 import { SqlClient } from "effect/sql"
 import { paging } from "../Stage.ts"
 import { type Cast, emailOf, idOf, post, upload } from "./Cast.ts"

@@ -1,5 +1,5 @@
 /** Random faults of the link on which one cell's data reaches another. */
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { rows } from "../../answers/Site.ts"
 import * as Channels from "../../inProcess/Channels.ts"

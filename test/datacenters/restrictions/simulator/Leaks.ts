@@ -1,5 +1,5 @@
 /** Compares all that people get, in responses and in streams, with what the model forbids. */
-import { Leak } from "@rookery/testkit/internal/runner/Leak"
+import { Leak } from "@rookery/testkit/runner/Leak"
 import { Effect } from "effect"
 import { InvariantViolation, violated } from "../../../oracle/Scenario.ts"
 import { rows } from "../../answers/Site.ts"

@@ -3,8 +3,8 @@
  * disturbed, a restriction is made behind it, and something follows that could overtake the restriction. Random acts of
  * other people come in between, and the faults end one by one.
  */
-import * as Replay from "@rookery/testkit/internal/Replay"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Replay from "@rookery/testkit/Replay"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, References } from "effect"
 import * as People from "../../People.ts"
 import * as Cells from "../Cells.ts"

@@ -1,6 +1,6 @@
 /** Requests about the accounts of an app that spreads them over the cells of its site. */
-import { PostDraft } from "@rookery/domain/internal/posts/Post"
-import { kinds } from "@rookery/store/internal/imports/Staging"
+import { PostDraft } from "@rookery/domain/posts/Post"
+import { kinds } from "@rookery/store/imports/Staging"
 import { Schema } from "effect"
 import { Account, kind, Post } from "../JsonMessage.ts"
 

@@ -2,7 +2,7 @@
  * Requests between the fronts of two datacenters, about usernames, client apps, e-mail addresses and profiles. Requests
  * and answers are JSON.
  */
-import { mailKinds } from "@rookery/domain/internal/words/Words"
+import { mailKinds } from "@rookery/domain/words/Words"
 import { Schema } from "effect"
 import { Id } from "../JsonMessage.ts"
 

@@ -1,8 +1,8 @@
 /**
  * Requests between fronts about second factors, passkeys and single sign-on. Only an account's datacenter has those.
  */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import { resetResults } from "@rookery/store/internal/logIn/LogInStore"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import { resetResults } from "@rookery/store/logIn/LogInStore"
 import { Schema } from "effect"
 import { Account, frontRead, kind } from "../JsonMessage.ts"
 

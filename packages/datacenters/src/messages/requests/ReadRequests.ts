@@ -1,6 +1,6 @@
 /** Requests with which a sparse datacenter reads what it has no rows for. The owner of the posts or accounts answers. */
-import { ReactionCounts } from "@rookery/domain/internal/posts/Post"
-import * as Replies from "@rookery/domain/internal/posts/Replies"
+import { ReactionCounts } from "@rookery/domain/posts/Post"
+import * as Replies from "@rookery/domain/posts/Replies"
 import { Schema } from "effect"
 import { Account, Post, runnerRead } from "../JsonMessage.ts"
 import * as ReplyList from "./ReplyList.ts"

@@ -1,6 +1,6 @@
 /** Replies in an answer. As JSON objects, a full read of them would exceed the size of a message. */
-import { PostId } from "@rookery/domain/internal/ids/Ids"
-import { readMax, type Reply } from "@rookery/domain/internal/posts/Replies"
+import { PostId } from "@rookery/domain/ids/Ids"
+import { readMax, type Reply } from "@rookery/domain/posts/Replies"
 import { Schema } from "effect"
 
 /** The id, the parent, and whether the author wrote it. */

@@ -1,5 +1,5 @@
 /** Messages about votes in polls of another datacenter, which counts them. */
-import * as Tolerant from "@rookery/protocol/internal/Tolerant"
+import * as Tolerant from "@rookery/protocol/Tolerant"
 import { Schema } from "effect"
 import { Id, type RequestKind } from "../JsonMessage.ts"
 

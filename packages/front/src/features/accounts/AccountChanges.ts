@@ -1,6 +1,6 @@
 /** What changes of accounts invalidate: at this front before the answer, and at all others by a message. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
 import * as Invalidations from "../../cache/Invalidations.ts"
 import { Propagation } from "../../datacenters/Propagation.ts"

@@ -1,8 +1,8 @@
 /** Profiles, the directory, and what people do with their own account. */
-import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
-import { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
-import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
-import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
+import { RateLimits } from "@rookery/store/admission/RateLimits"
+import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type * as AuthFeature from "../auth/AuthFeature.ts"

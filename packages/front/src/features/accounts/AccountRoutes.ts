@@ -1,5 +1,5 @@
 /** Reads accounts by id or name. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"

@@ -1,6 +1,6 @@
 /** Describes the entities of AccountJson.ts, and those about one's own account. */
-import { visibilities } from "@rookery/domain/internal/posts/Post"
-import { quotePolicies } from "@rookery/domain/internal/quotes/QuotePolicy"
+import { visibilities } from "@rookery/domain/posts/Post"
+import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
 import {
   about,
   Anything,

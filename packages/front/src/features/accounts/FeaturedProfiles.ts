@@ -2,10 +2,10 @@
  * What people feature on their profiles: hashtags, other people, and pinned posts. Datacenters do not replicate it,
  * since it is rarely read. They ask the owner of the account instead.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { FeaturedTag, FeaturedTagStore } from "@rookery/store/internal/hashtags/FeaturedTagStore"
-import type { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { FeaturedTag, FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
+import type { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { ApiError } from "../../http/Errors.ts"
 

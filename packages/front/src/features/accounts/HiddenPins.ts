@@ -1,7 +1,7 @@
 /** A pin that nobody sees cannot be found to be removed, so it gives way to a new one. Until then it stays. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Account } from "../auth/Identity.ts"

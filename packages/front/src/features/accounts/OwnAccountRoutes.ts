@@ -2,10 +2,10 @@
  * What people can do with their own account: change the password, end log-ins, delete everything. These are Rookery's
  * own additions to the API.
  */
-import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
-import type { Login, OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { MailStore } from "@rookery/store/internal/mail/MailStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { RateLimits } from "@rookery/store/admission/RateLimits"
+import type { Login, OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { MailStore } from "@rookery/store/mail/MailStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"

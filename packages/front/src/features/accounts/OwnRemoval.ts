@@ -1,8 +1,8 @@
 /** Deletes an account at the wish of its owner, who has confirmed who they are. */
-import type { Credentials } from "@rookery/store/internal/accounts/AccountStore"
-import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { Credentials } from "@rookery/store/accounts/AccountStore"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"

@@ -1,6 +1,6 @@
 /** Pages of people with cursors, such as followers. Hidden people take no place in them (I7). */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"

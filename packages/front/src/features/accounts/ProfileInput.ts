@@ -1,8 +1,8 @@
 /** Parses and checks changes to a person's own account. */
-import * as Limits from "@rookery/domain/internal/Limits"
-import { quotePolicies } from "@rookery/domain/internal/quotes/QuotePolicy"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
-import type { ProfileChange, ProfileField } from "@rookery/store/internal/accounts/AccountStore"
+import * as Limits from "@rookery/domain/Limits"
+import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
+import * as TextLength from "@rookery/domain/text/TextLength"
+import type { ProfileChange, ProfileField } from "@rookery/store/accounts/AccountStore"
 import { Effect, Schema } from "effect"
 import { type ApiError, invalid, textTooLarge, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"

@@ -2,7 +2,7 @@
  * A name in a profile is a link only while its account exists. The change log has no usernames, but one of 4,096
  * buckets for each, which `cached_username_changed` computes in the same way.
  */
-import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { hash } from "node:crypto"
 
 /** Returns the buckets of all that may be usernames in a profile. Undefined for most profiles, which have none. */

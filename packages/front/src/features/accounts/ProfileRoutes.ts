@@ -1,8 +1,8 @@
 /** Reads and changes the caller's own account and preferences. */
-import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
-import type { AttachmentStore, ProfilePicture } from "@rookery/store/internal/media/AttachmentStore"
-import type { RelationStore } from "@rookery/store/internal/relations/RelationStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { AttachmentStore, ProfilePicture } from "@rookery/store/media/AttachmentStore"
+import type { RelationStore } from "@rookery/store/relations/RelationStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

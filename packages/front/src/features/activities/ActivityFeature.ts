@@ -1,5 +1,5 @@
 /** Changes the custom fields of a post without an edit. */
-import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { notFound } from "../../http/Errors.ts"

@@ -1,5 +1,5 @@
 /** The paging parameters of a timeline that can be filtered by `activity_type`. */
-import { ActivityType } from "@rookery/domain/internal/posts/ActivityTypes"
+import { ActivityType } from "@rookery/domain/posts/ActivityTypes"
 import { Schema } from "effect"
 import * as Input from "../../http/input/Input.ts"
 import type { TimelineQuery } from "../../read/Reader.ts"

@@ -1,7 +1,7 @@
 /** The parameter `custom`: an object, or in a form its JSON. */
-import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import * as CustomFields from "@rookery/domain/posts/CustomFields"
+import * as Parts from "@rookery/domain/posts/Parts"
+import type { Post } from "@rookery/domain/posts/Post"
 import { Effect, Result, Schema } from "effect"
 import { type ApiError, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"

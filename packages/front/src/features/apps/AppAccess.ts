@@ -1,5 +1,5 @@
 /** Which routes take server keys and signed tokens. */
-import type { App } from "@rookery/store/internal/apps/AppStore"
+import type { App } from "@rookery/store/apps/AppStore"
 import { Effect } from "effect"
 import { forbidden } from "../../http/Errors.ts"
 import type { Handler, Operation, Request, Route } from "../../http/Route.ts"

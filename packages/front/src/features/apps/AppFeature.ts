@@ -1,8 +1,8 @@
 /** Apps with accounts of their own. Their tokens are part of `deps.tokens` (AppTokens.ts). */
-import { AppStore } from "@rookery/store/internal/apps/AppStore"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
-import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
-import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import { AppStore } from "@rookery/store/apps/AppStore"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

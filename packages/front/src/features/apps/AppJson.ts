@@ -1,6 +1,6 @@
 /** Apps and keys as the owner sees them, with their descriptions. */
-import * as Apps from "@rookery/domain/internal/apps/Apps"
-import type { App, AppKey } from "@rookery/store/internal/apps/AppStore"
+import * as Apps from "@rookery/domain/apps/Apps"
+import type { App, AppKey } from "@rookery/store/apps/AppStore"
 import * as Output from "../../http/Output.ts"
 
 export const key = ({ createdAt, expiresAt, id, kind, requestsPerMinute, scopes }: AppKey) => ({

@@ -2,7 +2,7 @@
  * Sends the requests of an app that spreads its accounts to the cell of the account. A token names only the app's cell,
  * so this front checks it and looks the id up first. Whatever it cannot place goes to the app's cell, which says why.
  */
-import * as Apps from "@rookery/domain/internal/apps/Apps"
+import * as Apps from "@rookery/domain/apps/Apps"
 import { type Context, Effect, Option, Schedule, Schema } from "effect"
 import type { IncomingMessage } from "node:http"
 import { tokenOf } from "../../http/Authorize.ts"

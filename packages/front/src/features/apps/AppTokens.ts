@@ -2,10 +2,10 @@
  * Adds server keys and signed tokens to the tokens that a front accepts. The key and the time are checked for each
  * request. The account comes from a cache like that of other tokens.
  */
-import * as Apps from "@rookery/domain/internal/apps/Apps"
-import { type ActedFor, AppStore } from "@rookery/store/internal/apps/AppStore"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Apps from "@rookery/domain/apps/Apps"
+import { type ActedFor, AppStore } from "@rookery/store/apps/AppStore"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"

@@ -1,6 +1,6 @@
 /** Checks server keys and signed tokens. That needs only the keys, so every datacenter can do it. */
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { ApiError } from "../../http/Errors.ts"
 import type { FrontSettings } from "../../Settings.ts"

@@ -1,7 +1,7 @@
 /** The owner's routes for apps and their keys. */
-import * as Apps from "@rookery/domain/internal/apps/Apps"
-import type { AppStore } from "@rookery/store/internal/apps/AppStore"
-import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import * as Apps from "@rookery/domain/apps/Apps"
+import type { AppStore } from "@rookery/store/apps/AppStore"
+import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

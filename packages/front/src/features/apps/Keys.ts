@@ -1,7 +1,7 @@
 /** The keys of all apps, in the memory of a front. */
-import type { KeyKind } from "@rookery/domain/internal/apps/Apps"
-import type { App, AppKey, AppStore } from "@rookery/store/internal/apps/AppStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { KeyKind } from "@rookery/domain/apps/Apps"
+import type { App, AppKey, AppStore } from "@rookery/store/apps/AppStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"
 

@@ -1,5 +1,5 @@
 /** Checks the JWTs that an app's server signs for its users. */
-import * as Apps from "@rookery/domain/internal/apps/Apps"
+import * as Apps from "@rookery/domain/apps/Apps"
 import { Effect } from "effect"
 import { errors, type JWTPayload, jwtVerify } from "jose"
 import { createPublicKey } from "node:crypto"

@@ -1,6 +1,6 @@
 /** Registers client apps. */
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
-import type { OAuthApp, OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
+import * as TextLength from "@rookery/domain/text/TextLength"
+import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

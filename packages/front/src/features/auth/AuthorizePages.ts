@@ -1,5 +1,5 @@
 /** Pages on which a person decides whether a program may use their account. */
-import { english, type Words } from "@rookery/domain/internal/words/Words"
+import { english, type Words } from "@rookery/domain/words/Words"
 import type { Answer } from "../../http/Answer.ts"
 import { type BrowserSession, csrfField, csrfToken } from "../logIn/BrowserSession.ts"
 import { html, inSentence, type Markup, type Page, page } from "../pages/Html.ts"

@@ -1,6 +1,6 @@
 /** Reads and checks a program's request to use an account, from the authorize page (RFC 6749 and 7636). */
-import type { OAuthApp } from "@rookery/store/internal/auth/OAuthStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { OAuthApp } from "@rookery/store/auth/OAuthStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"

@@ -3,7 +3,7 @@
  * relations, followees and interactions are missing too. One query fills all these caches. The last two outlast a
  * token, so they are left out for people who were here a moment ago.
  */
-import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Effect } from "effect"
 import type * as Interactions from "../../read/Interactions.ts"
 import type * as RenderedAccounts from "../../read/RenderedAccounts.ts"

@@ -1,6 +1,6 @@
 /** Client programs: which one calls, and which scopes it may get. */
-import type { OAuthApp } from "@rookery/store/internal/auth/OAuthStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { OAuthApp } from "@rookery/store/auth/OAuthStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { timingSafeEqual } from "node:crypto"
 import { unescape } from "node:querystring"

@@ -1,7 +1,7 @@
 /** The caller of a request, as the token proves it. */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import type { Visited } from "@rookery/domain/internal/posts/VisibilityRules"
-import type { WaitsFor } from "@rookery/domain/internal/signUp/SignUp"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { Visited } from "@rookery/domain/posts/VisibilityRules"
+import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
 import type { Key } from "../apps/Keys.ts"
 import type { Quirks } from "../phoneApps/Quirks.ts"
 

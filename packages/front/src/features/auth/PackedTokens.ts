@@ -1,5 +1,5 @@
 /** The packed form of a cached token. As objects, the tokens of a large server would be most of its heap. */
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import { hash } from "node:crypto"
 import type * as PackedValues from "../../cache/PackedValues.ts"
 import type { Quirk } from "../phoneApps/Quirks.ts"

@@ -1,12 +1,12 @@
 /** Port: reserves usernames and finds apps across datacenters. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { AccountRow, AccountStore, NewAccount, TakenField } from "@rookery/store/internal/accounts/AccountStore"
-import type { App } from "@rookery/store/internal/apps/AppStore"
-import type { OAuthApp, OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { Pending, Reset, ResetResult } from "@rookery/store/internal/logIn/LogInStore"
-import type { NewMail } from "@rookery/store/internal/mail/MailStore"
-import type { InvitationUse } from "@rookery/store/internal/signUp/SignUpStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountRow, AccountStore, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
+import type { App } from "@rookery/store/apps/AppStore"
+import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { Pending, Reset, ResetResult } from "@rookery/store/logIn/LogInStore"
+import type { NewMail } from "@rookery/store/mail/MailStore"
+import type { InvitationUse } from "@rookery/store/signUp/SignUpStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema, type Scope } from "effect"
 
 /** Another datacenter did not answer. It may still have done what it was asked to do. */

@@ -1,7 +1,7 @@
 /** Identities by the hashes of their tokens. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as IdIndex from "@rookery/domain/internal/structures/IdIndex"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as IdIndex from "@rookery/domain/structures/IdIndex"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as CacheEntries from "../../cache/CacheEntries.ts"
 import * as SideLoads from "../../cache/SideLoads.ts"

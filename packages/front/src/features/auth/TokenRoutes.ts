@@ -2,9 +2,9 @@
  * Issues and revokes tokens. A client gets a token for a code, for its own secret or, if the settings allow it, for a
  * person's password.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { OAuthApp, OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect, Schema } from "effect"
 import { createHash } from "node:crypto"
 import type { FairQueue } from "../../admission/FairQueue.ts"

@@ -1,6 +1,6 @@
 /** Records the first use of tokens on each day in the background, so that no read waits for a commit. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
+import * as Jobs from "@rookery/observe/Jobs"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Effect, type Scope } from "effect"
 
 type MarkUsed = OAuthStore["Service"]["markUsed"]

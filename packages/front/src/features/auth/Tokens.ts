@@ -1,7 +1,7 @@
 /** Finds the owner of a token, and caches it until the token or its account changes, or the UTC day ends. */
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import type { OAuthStore, TokenInUse } from "@rookery/store/internal/auth/OAuthStore"
-import { StoreError } from "@rookery/store/internal/StoreError"
+import * as Batcher from "@rookery/protocol/Batcher"
+import type { OAuthStore, TokenInUse } from "@rookery/store/auth/OAuthStore"
+import { StoreError } from "@rookery/store/StoreError"
 import { Effect, FiberSet, type Scope } from "effect"
 import * as CacheEntries from "../../cache/CacheEntries.ts"
 import * as Comparison from "../../cache/Comparison.ts"

@@ -1,5 +1,5 @@
 /** Asks every cell the same question at once, and says of each whether it has answered. */
-import type { Health } from "@rookery/domain/internal/cluster/ClusterView"
+import type { Health } from "@rookery/domain/cluster/ClusterView"
 import { Effect, type Scope } from "effect"
 import { Cells } from "../../datacenters/Cells.ts"
 import { type Question, ScatterGather } from "../../datacenters/ScatterGather.ts"

@@ -1,8 +1,8 @@
 /** The page for the cluster: its cells, processes and shards, and the way of a post. It works only on request. */
-import * as ClusterView from "@rookery/domain/internal/cluster/ClusterView"
-import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
-import { ClusterStore } from "@rookery/store/internal/cluster/ClusterStore"
-import { SnapshotStore } from "@rookery/store/internal/timelines/SnapshotStore"
+import * as ClusterView from "@rookery/domain/cluster/ClusterView"
+import { AuthorStore } from "@rookery/store/author/AuthorStore"
+import { ClusterStore } from "@rookery/store/cluster/ClusterStore"
+import { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
 import { Effect, Option, Schema, type Scope } from "effect"
 import { Cells } from "../../datacenters/Cells.ts"
 import type { Deps } from "../../Deps.ts"

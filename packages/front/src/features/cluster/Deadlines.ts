@@ -1,5 +1,5 @@
 /** The page matters most while something hangs, so it waits for nothing longer than this. In milliseconds. */
-import { hardTimeout } from "@rookery/observe/internal/HardTimeout"
+import { hardTimeout } from "@rookery/observe/HardTimeout"
 import { Effect } from "effect"
 
 /** For the answer of another cell. */

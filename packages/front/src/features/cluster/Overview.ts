@@ -1,6 +1,6 @@
 /** Describes the whole cluster: a summary of each cell, and the details of one. */
-import * as Advice from "@rookery/domain/internal/cluster/Advice"
-import { type Cluster, Details, type Link, Summary } from "@rookery/domain/internal/cluster/ClusterView"
+import * as Advice from "@rookery/domain/cluster/Advice"
+import { type Cluster, Details, type Link, Summary } from "@rookery/domain/cluster/ClusterView"
 import { Cache, Effect, Schema, type Scope } from "effect"
 import { Cells, type Link as LinkState } from "../../datacenters/Cells.ts"
 import * as AllCells from "./AllCells.ts"

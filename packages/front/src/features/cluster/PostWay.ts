@@ -2,12 +2,12 @@
  * Works out how a public post reaches its readers, from today's followers, modes and shards. Nothing records the way that
  * a post took.
  */
-import { Delivery, type Way } from "@rookery/domain/internal/cluster/ClusterView"
-import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
-import type { AuthorRow, AuthorStore } from "@rookery/store/internal/author/AuthorStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { Delivery, type Way } from "@rookery/domain/cluster/ClusterView"
+import { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Audience from "@rookery/domain/posts/Audience"
+import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
+import type { AuthorRow, AuthorStore } from "@rookery/store/author/AuthorStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema, type Scope } from "effect"
 import { Cells } from "../../datacenters/Cells.ts"
 import type { Deps } from "../../Deps.ts"

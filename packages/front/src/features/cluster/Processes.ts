@@ -1,6 +1,6 @@
 /** Puts together what Postgres says about the members of a cluster, and what they say themselves. */
-import type { Health, Process } from "@rookery/domain/internal/cluster/ClusterView"
-import type { Member } from "@rookery/store/internal/cluster/ClusterStore"
+import type { Health, Process } from "@rookery/domain/cluster/ClusterView"
+import type { Member } from "@rookery/store/cluster/ClusterStore"
 import type { Report } from "./Reports.ts"
 
 /** The row of a killed member stays until another one leaves. It is shown for this long. */

@@ -2,11 +2,11 @@
  * Asks all processes of a cluster how they are, over the bus. Releases before 0.6 do not subscribe to these subjects, so
  * they never see the question.
  */
-import type { Bus, BusError } from "@rookery/bus/internal/Bus"
-import * as ClusterView from "@rookery/domain/internal/cluster/ClusterView"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Vitals from "@rookery/observe/internal/Vitals"
-import type { ShardDirectory } from "@rookery/protocol/internal/ShardDirectory"
+import type { Bus, BusError } from "@rookery/bus/Bus"
+import * as ClusterView from "@rookery/domain/cluster/ClusterView"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Vitals from "@rookery/observe/Vitals"
+import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
 import { Effect, Option, Schema, type Scope, Stream } from "effect"
 import { randomUUID } from "node:crypto"
 

@@ -1,8 +1,8 @@
 /** Finds out, on request, how the processes and servers of this cell are. */
-import type { Process, Server } from "@rookery/domain/internal/cluster/ClusterView"
-import * as Outages from "@rookery/observe/internal/Outages"
-import type { ClusterStore, Member } from "@rookery/store/internal/cluster/ClusterStore"
-import type { SnapshotStore } from "@rookery/store/internal/timelines/SnapshotStore"
+import type { Process, Server } from "@rookery/domain/cluster/ClusterView"
+import * as Outages from "@rookery/observe/Outages"
+import type { ClusterStore, Member } from "@rookery/store/cluster/ClusterStore"
+import type { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
 import { Effect, Latch } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { inTime, partMillis } from "./Deadlines.ts"

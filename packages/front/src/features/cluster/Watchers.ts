@@ -2,8 +2,8 @@
  * Checks that somebody is an admin, also while Postgres hangs: the page must be able to show just that. Postgres is asked
  * for each request. Only if it gives no answer does its last one count, for as long as that of a token does.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import { Effect, Fiber } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { ApiError, unavailable } from "../../http/Errors.ts"

@@ -1,6 +1,6 @@
 /** Admins write announcements. */
-import { type Announcement, announcementsMax, textMax } from "@rookery/domain/internal/community/Announcements"
-import type { AnnouncementDraft, AnnouncementStore } from "@rookery/store/internal/community/AnnouncementStore"
+import { type Announcement, announcementsMax, textMax } from "@rookery/domain/community/Announcements"
+import type { AnnouncementDraft, AnnouncementStore } from "@rookery/store/community/AnnouncementStore"
 import { Clock, Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

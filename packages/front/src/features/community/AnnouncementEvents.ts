@@ -2,7 +2,7 @@
  * Tells open streams about announcements. Each front compares what is shown once a second. So starts and ends need no
  * job, and however many people react, a stream gets one event a second for each reaction.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Effect, type Scope } from "effect"
 import type { Addresses } from "../../http/Addresses.ts"
 import * as Frames from "../streaming/Frames.ts"

@@ -2,7 +2,7 @@
  * Converts the Markdown of an announcement. It keeps what plain announcements have: line breaks stay, and addresses
  * and hashtags become links.
  */
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import { namesOf } from "../posts/StatusJson.ts"
 import * as TextHtml from "../posts/TextHtml.ts"

@@ -1,7 +1,7 @@
 /** Members read announcements, dismiss them and react to them. */
-import { reactionsMax } from "@rookery/domain/internal/community/Announcements"
-import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
-import type { AnnouncementStore } from "@rookery/store/internal/community/AnnouncementStore"
+import { reactionsMax } from "@rookery/domain/community/Announcements"
+import * as Reactions from "@rookery/domain/reactions/Reactions"
+import type { AnnouncementStore } from "@rookery/store/community/AnnouncementStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

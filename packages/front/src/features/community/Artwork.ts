@@ -1,5 +1,5 @@
 /** Turns the staff's uploads into the pictures of the logo and of emoji, one at a time. */
-import * as Disk from "@rookery/observe/internal/Disk"
+import * as Disk from "@rookery/observe/Disk"
 import { Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import * as FairQueue from "../../admission/FairQueue.ts"

@@ -2,12 +2,12 @@
  * Keeps in memory what the server says about itself. Other features read it through the front's settings, so it loads
  * before them.
  */
-import type { Version } from "@rookery/domain/internal/community/Documents"
-import type { Rule } from "@rookery/domain/internal/community/Rules"
-import { AnnouncementStore } from "@rookery/store/internal/community/AnnouncementStore"
-import { ArtworkStore, type LogoFile } from "@rookery/store/internal/community/ArtworkStore"
-import { DocumentStore } from "@rookery/store/internal/community/DocumentStore"
-import { RuleStore } from "@rookery/store/internal/community/RuleStore"
+import type { Version } from "@rookery/domain/community/Documents"
+import type { Rule } from "@rookery/domain/community/Rules"
+import { AnnouncementStore } from "@rookery/store/community/AnnouncementStore"
+import { ArtworkStore, type LogoFile } from "@rookery/store/community/ArtworkStore"
+import { DocumentStore } from "@rookery/store/community/DocumentStore"
+import { RuleStore } from "@rookery/store/community/RuleStore"
 import { Effect } from "effect"
 import type { Watched, WatchedTables } from "../../cache/WatchedTables.ts"
 import type { FrontSettings } from "../../Settings.ts"

@@ -1,8 +1,8 @@
 /** What the staff tells the members: rules, documents, the logo and colour, announcements and custom emoji. */
-import { AnnouncementStore } from "@rookery/store/internal/community/AnnouncementStore"
-import { ArtworkStore } from "@rookery/store/internal/community/ArtworkStore"
-import { DocumentStore } from "@rookery/store/internal/community/DocumentStore"
-import { RuleStore } from "@rookery/store/internal/community/RuleStore"
+import { AnnouncementStore } from "@rookery/store/community/AnnouncementStore"
+import { ArtworkStore } from "@rookery/store/community/ArtworkStore"
+import { DocumentStore } from "@rookery/store/community/DocumentStore"
+import { RuleStore } from "@rookery/store/community/RuleStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { dropRenderings } from "../../read/Hydration.ts"

@@ -1,5 +1,5 @@
 /** The pages of the privacy policy and the terms. They need no scripts, no log-in and no web app. */
-import { paths, type Version } from "@rookery/domain/internal/community/Documents"
+import { paths, type Version } from "@rookery/domain/community/Documents"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"

@@ -1,6 +1,6 @@
 /** The privacy policy and the terms in the API, and the routes with which admins write all documents. */
-import { dayOf, kinds, textMax, type Version, versionsMax } from "@rookery/domain/internal/community/Documents"
-import type { DocumentStore } from "@rookery/store/internal/community/DocumentStore"
+import { dayOf, kinds, textMax, type Version, versionsMax } from "@rookery/domain/community/Documents"
+import type { DocumentStore } from "@rookery/store/community/DocumentStore"
 import { Clock, Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

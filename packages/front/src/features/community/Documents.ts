@@ -1,5 +1,5 @@
 /** The server's documents, as a front has them in memory. */
-import { applying, dayOf, type Kind, paths, type Version } from "@rookery/domain/internal/community/Documents"
+import { applying, dayOf, type Kind, paths, type Version } from "@rookery/domain/community/Documents"
 import type { FrontSettings } from "../../Settings.ts"
 
 type Settings = Pick<FrontSettings, "documents" | "publicUrl">

@@ -1,5 +1,5 @@
 /** The server's custom emoji, as a front has them in memory and renders them. */
-import { type CustomEmoji, usedIn } from "@rookery/domain/internal/community/CustomEmoji"
+import { type CustomEmoji, usedIn } from "@rookery/domain/community/CustomEmoji"
 import type { Addresses } from "../../http/Addresses.ts"
 
 /** The `CustomEmoji` entity. */

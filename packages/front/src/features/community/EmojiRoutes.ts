@@ -5,9 +5,9 @@ import {
   emojiMax,
   isShortcode,
   shortcodeMax
-} from "@rookery/domain/internal/community/CustomEmoji"
-import * as Media from "@rookery/domain/internal/media/Media"
-import type { ArtworkStore, EmojiPictures, EmojiSettings } from "@rookery/store/internal/community/ArtworkStore"
+} from "@rookery/domain/community/CustomEmoji"
+import * as Media from "@rookery/domain/media/Media"
+import type { ArtworkStore, EmojiPictures, EmojiSettings } from "@rookery/store/community/ArtworkStore"
 import { Effect, Schema } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Deps } from "../../Deps.ts"

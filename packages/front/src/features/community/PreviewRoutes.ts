@@ -1,6 +1,6 @@
 /** Shows admins their Markdown as members will see it. */
-import * as Announcements from "@rookery/domain/internal/community/Announcements"
-import * as Documents from "@rookery/domain/internal/community/Documents"
+import * as Announcements from "@rookery/domain/community/Announcements"
+import * as Documents from "@rookery/domain/community/Documents"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,6 +1,6 @@
 /** Everybody reads the rules, and admins write them. */
-import { hintMax, type Rule, rulesMax, textMax } from "@rookery/domain/internal/community/Rules"
-import type { RuleStore } from "@rookery/store/internal/community/RuleStore"
+import { hintMax, type Rule, rulesMax, textMax } from "@rookery/domain/community/Rules"
+import type { RuleStore } from "@rookery/store/community/RuleStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

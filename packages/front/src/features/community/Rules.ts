@@ -1,5 +1,5 @@
 /** The server's rules, as a front has them in memory. Any feature reads them from the front's settings. */
-import type { Rule } from "@rookery/domain/internal/community/Rules"
+import type { Rule } from "@rookery/domain/community/Rules"
 import type { FrontSettings } from "../../Settings.ts"
 
 type Settings = Pick<FrontSettings, "rules">

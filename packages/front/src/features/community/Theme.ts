@@ -2,7 +2,7 @@
  * The owner's logo and accent colour. A style sheet applies them to every page, since the Content-Security-Policy
  * allows no styles inside the pages of the web app.
  */
-import { shadesOf } from "@rookery/domain/internal/community/Accent"
+import { shadesOf } from "@rookery/domain/community/Accent"
 import { type FrontSettings, optionsOf } from "../../Settings.ts"
 
 type Settings = Pick<FrontSettings, "logoKey" | "options" | "publicUrl">

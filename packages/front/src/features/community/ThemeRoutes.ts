@@ -1,6 +1,6 @@
 /** Serves the logo and the style sheet with the accent colour, and lets the owner change the logo. */
-import * as Media from "@rookery/domain/internal/media/Media"
-import type { ArtworkStore, LogoFile } from "@rookery/store/internal/community/ArtworkStore"
+import * as Media from "@rookery/domain/media/Media"
+import type { ArtworkStore, LogoFile } from "@rookery/store/community/ArtworkStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

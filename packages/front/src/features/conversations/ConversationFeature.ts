@@ -1,5 +1,5 @@
 /** Conversations of direct posts. */
-import { ConversationStore } from "@rookery/store/internal/conversations/ConversationStore"
+import { ConversationStore } from "@rookery/store/conversations/ConversationStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,5 +1,5 @@
 /** Renders conversations for one of their participants. */
-import type { Conversation } from "@rookery/store/internal/conversations/ConversationStore"
+import type { Conversation } from "@rookery/store/conversations/ConversationStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"

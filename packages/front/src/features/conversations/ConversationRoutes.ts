@@ -1,7 +1,7 @@
 /** Direct posts, grouped into conversations. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { mentionsMax } from "@rookery/domain/internal/text/TextTokens"
-import type { ConversationStore, WithPeople } from "@rookery/store/internal/conversations/ConversationStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { mentionsMax } from "@rookery/domain/text/TextTokens"
+import type { ConversationStore, WithPeople } from "@rookery/store/conversations/ConversationStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

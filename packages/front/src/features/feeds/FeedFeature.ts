@@ -1,6 +1,6 @@
 /** An app's feeds for things. They are built on followed hashtags (domain/feeds/Feeds.ts). */
-import { FollowedTagStore } from "@rookery/store/internal/hashtags/FollowedTagStore"
-import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import { FollowedTagStore } from "@rookery/store/hashtags/FollowedTagStore"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,7 +1,7 @@
 /** Following an app's feeds. timelines/PublicTimelineRoutes.ts reads their posts. */
-import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
-import * as Limits from "@rookery/domain/internal/Limits"
-import type { FollowedTagStore } from "@rookery/store/internal/hashtags/FollowedTagStore"
+import * as Feeds from "@rookery/domain/feeds/Feeds"
+import * as Limits from "@rookery/domain/Limits"
+import type { FollowedTagStore } from "@rookery/store/hashtags/FollowedTagStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

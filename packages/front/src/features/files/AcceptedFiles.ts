@@ -1,5 +1,5 @@
 /** Which files the server takes now. */
-import * as FileFormats from "@rookery/domain/internal/files/FileFormats"
+import * as FileFormats from "@rookery/domain/files/FileFormats"
 import { type FrontSettings, optionsOf } from "../../Settings.ts"
 
 type Settings = Pick<FrontSettings, "limits" | "options">

@@ -1,7 +1,7 @@
 /** How an attached file is sent: as a download, which a browser neither shows nor runs. */
-import * as FileFormats from "@rookery/domain/internal/files/FileFormats"
-import * as FileName from "@rookery/domain/internal/files/FileName"
-import type * as Media from "@rookery/domain/internal/media/Media"
+import * as FileFormats from "@rookery/domain/files/FileFormats"
+import * as FileName from "@rookery/domain/files/FileName"
+import type * as Media from "@rookery/domain/media/Media"
 
 export type Named = Pick<Media.File, "format" | "name">
 

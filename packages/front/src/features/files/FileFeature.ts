@@ -1,6 +1,6 @@
 /** Attached files. Their routes are those of pictures, in the folder `media`. */
-import { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
-import { MediaStore } from "@rookery/store/internal/media/MediaStore"
+import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -2,7 +2,7 @@
  * Recognises the format of a file by its content. Nothing is unpacked or decrypted, so the work is linear in the size.
  * The name only chooses among formats that the content allows.
  */
-import * as FileFormats from "@rookery/domain/internal/files/FileFormats"
+import * as FileFormats from "@rookery/domain/files/FileFormats"
 import * as FileKind from "../media/FileKind.ts"
 
 type Formats = ReadonlyArray<FileFormats.Format>

@@ -1,6 +1,6 @@
 /** Filters for keywords and single posts. */
-import { FilterStore } from "@rookery/store/internal/filters/FilterStore"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
+import { FilterStore } from "@rookery/store/filters/FilterStore"
+import { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

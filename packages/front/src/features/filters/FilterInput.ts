@@ -1,7 +1,7 @@
 /** Parses what clients send about filters, and applies it to a filter. */
-import type { Filter, FilterKeyword } from "@rookery/domain/internal/filters/Filters"
-import * as Filters from "@rookery/domain/internal/filters/Filters"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import type { Filter, FilterKeyword } from "@rookery/domain/filters/Filters"
+import * as Filters from "@rookery/domain/filters/Filters"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import { Clock, Effect, Schema } from "effect"
 import { type ApiError, invalid, notFound, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"

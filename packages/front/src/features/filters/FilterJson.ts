@@ -1,5 +1,5 @@
 /** Filters as clients see them, in both versions of the API. */
-import type { Filter, FilteredPost, FilterKeyword, FilterMatch } from "@rookery/domain/internal/filters/Filters"
+import type { Filter, FilteredPost, FilterKeyword, FilterMatch } from "@rookery/domain/filters/Filters"
 
 const expiry = ({ expiresAt }: Filter): string | null => expiresAt === null ? null : new Date(expiresAt).toISOString()
 

@@ -2,10 +2,10 @@
  * Filters, in both versions of the API. In version 1 each keyword is a filter of its own. Every change rewrites the
  * account's whole list. If another request changes the list meanwhile, the change is tried again.
  */
-import type { Filter } from "@rookery/domain/internal/filters/Filters"
-import type { FilterStore } from "@rookery/store/internal/filters/FilterStore"
-import type { IdSource } from "@rookery/store/internal/ids/IdSource"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { Filter } from "@rookery/domain/filters/Filters"
+import type { FilterStore } from "@rookery/store/filters/FilterStore"
+import type { IdSource } from "@rookery/store/ids/IdSource"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,5 +1,5 @@
 /** Describes the entities of FilterJson.ts. */
-import { filterActions, filterContexts } from "@rookery/domain/internal/filters/Filters"
+import { filterActions, filterContexts } from "@rookery/domain/filters/Filters"
 import { about, entity, Flag, Id, list, object, oneOf, orNull, Text, Time } from "../../http/Output.ts"
 
 export const FilterKeyword = entity("FilterKeyword", "A word or a phrase of a filter", () => ({

@@ -6,14 +6,14 @@
  * `filtered` and expect this of `irreversible` filters. An edit is sent even if the post now matches: the client may
  * show the old text, and `filtered` tells it to hide the post.
  */
-import * as FileName from "@rookery/domain/internal/files/FileName"
-import * as Filters from "@rookery/domain/internal/filters/Filters"
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import * as Limits from "@rookery/domain/internal/Limits"
-import * as Links from "@rookery/domain/internal/links/Links"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import type { DisplayContext } from "@rookery/domain/internal/posts/VisibilityRules"
+import * as FileName from "@rookery/domain/files/FileName"
+import * as Filters from "@rookery/domain/filters/Filters"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import * as Limits from "@rookery/domain/Limits"
+import * as Links from "@rookery/domain/links/Links"
+import * as Parts from "@rookery/domain/posts/Parts"
+import type { Post } from "@rookery/domain/posts/Post"
+import type { DisplayContext } from "@rookery/domain/posts/VisibilityRules"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 

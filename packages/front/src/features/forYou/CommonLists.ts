@@ -1,7 +1,7 @@
 /** The lists of "For you" that are the same for everybody. One front loads them for all. */
-import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
-import type { ForYouStore } from "@rookery/store/internal/forYou/ForYouStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Tuning from "@rookery/domain/forYou/Tuning"
+import type { ForYouStore } from "@rookery/store/forYou/ForYouStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import * as SharedCache from "../../cache/SharedCache.ts"
 import type { Hydration } from "../../read/Hydration.ts"

@@ -1,8 +1,8 @@
 /** The entries of a ranked list: how they are stored, and what a reader may learn about them. */
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Invisible from "@rookery/domain/internal/text/Invisible"
-import type { Engager } from "@rookery/store/internal/forYou/ForYouStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Invisible from "@rookery/domain/text/Invisible"
+import type { Engager } from "@rookery/store/forYou/ForYouStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"

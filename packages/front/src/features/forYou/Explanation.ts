@@ -1,6 +1,6 @@
 /** Explains why a post is in a reader's "For you", or why it is not. */
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Score from "@rookery/domain/forYou/Score"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { type ApiError, unavailable } from "../../http/Errors.ts"
 import type { Hydrated } from "../../read/Hydration.ts"

@@ -1,7 +1,7 @@
 /** The ranked timeline "For you". */
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import { SharedResults } from "@rookery/store/internal/cache/SharedResults"
-import { ForYouStore } from "@rookery/store/internal/forYou/ForYouStore"
+import * as Score from "@rookery/domain/forYou/Score"
+import { SharedResults } from "@rookery/store/cache/SharedResults"
+import { ForYouStore } from "@rookery/store/forYou/ForYouStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,5 +1,5 @@
 /** The "For you" timeline, why it has a post, and the reader's controls. */
-import * as Controls from "@rookery/domain/internal/forYou/Controls"
+import * as Controls from "@rookery/domain/forYou/Controls"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

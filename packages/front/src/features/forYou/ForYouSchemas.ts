@@ -1,5 +1,5 @@
 /** Describes the answers about "For you". */
-import { sources } from "@rookery/domain/internal/forYou/Score"
+import { sources } from "@rookery/domain/forYou/Score"
 import {
   about,
   Count,

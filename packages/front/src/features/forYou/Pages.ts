@@ -2,12 +2,12 @@
  * Cuts "For you" into pages. A personal list is stored in Postgres, and its cursor is a position in it. The cursor of
  * the popular list names the remaining posts, so it needs no write. Either works on any front.
  */
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import { decodeIds, encodeIds } from "@rookery/protocol/internal/Recommendations"
-import { lostEntries, type StoredList } from "@rookery/store/internal/forYou/ForYouStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Metrics from "@rookery/observe/Metrics"
+import { decodeIds, encodeIds } from "@rookery/protocol/Recommendations"
+import { lostEntries, type StoredList } from "@rookery/store/forYou/ForYouStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { ApiError, invalid, unavailable } from "../../http/Errors.ts"

@@ -2,10 +2,10 @@
  * Turns a reader's candidates (Sources.ts) into a list: filters, score and variety. Loading a post costs more than all
  * other steps. So a list is ordered by estimates, and each page loads only the posts that are about to get a place.
  */
-import * as Controls from "@rookery/domain/internal/forYou/Controls"
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Variety from "@rookery/domain/internal/forYou/Variety"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Controls from "@rookery/domain/forYou/Controls"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Variety from "@rookery/domain/forYou/Variety"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"

@@ -1,7 +1,7 @@
 /** Tells the owner what "For you" has learned, and how well it does. */
-import * as RelatedPosts from "@rookery/domain/internal/forYou/RelatedPosts"
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
+import * as RelatedPosts from "@rookery/domain/forYou/RelatedPosts"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Tuning from "@rookery/domain/forYou/Tuning"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

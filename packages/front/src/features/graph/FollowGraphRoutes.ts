@@ -1,5 +1,5 @@
 /** Common follows, and the chain of follows between two people. Both are Rookery's own additions to the API. */
-import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

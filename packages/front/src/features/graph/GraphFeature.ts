@@ -1,6 +1,6 @@
 /** Queries over the follow graph, and suggestions. */
-import { GraphStore } from "@rookery/store/internal/graph/GraphStore"
-import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
+import { GraphStore } from "@rookery/store/graph/GraphStore"
+import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,6 +1,6 @@
 /** Renders groups: their account, with what only groups have, and what the viewer is to them. */
-import type { Group, Membership, Unread } from "@rookery/store/internal/groups/GroupStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { Group, Membership, Unread } from "@rookery/store/groups/GroupStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,8 +1,8 @@
 /** The part of groups that other features share: finding a group, and reaching the datacenter that owns it. */
-import type { Command, People } from "@rookery/domain/internal/groups/Commands"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { Group, GroupStore, NamedGroup } from "@rookery/store/internal/groups/GroupStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { Command, People } from "@rookery/domain/groups/Commands"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Group, GroupStore, NamedGroup } from "@rookery/store/groups/GroupStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import type { ApiError } from "../../http/Errors.ts"
 import type { Account } from "../auth/Identity.ts"

@@ -1,7 +1,7 @@
 /** Makes the front's `GroupLookup`. */
-import { GroupStore } from "@rookery/store/internal/groups/GroupStore"
-import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
-import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
+import { GroupStore } from "@rookery/store/groups/GroupStore"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as ViewerContext from "../../read/ViewerContext.ts"

@@ -2,10 +2,10 @@
  * Protects the pictures and clips of private groups. Apps load files without their token, so each viewer gets URLs with
  * a ticket that names them. Whether they are still a member is checked whenever a file is loaded.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Audience from "@rookery/domain/posts/Audience"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Addresses } from "../../http/Addresses.ts"

@@ -1,7 +1,7 @@
 /** The timeline of a group, and what its moderators do with posts and with reports about them. */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,6 +1,6 @@
 /** Describes groups, their members and their reports. */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import { categories } from "@rookery/domain/internal/moderation/Moderation"
+import * as Groups from "@rookery/domain/groups/Groups"
+import { categories } from "@rookery/domain/moderation/Moderation"
 import { about, Count, entity, Flag, Id, list, object, oneOf, optional, orNull, Text, Time } from "../../http/Output.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"

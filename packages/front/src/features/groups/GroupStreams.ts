@@ -2,9 +2,9 @@
  * Streams of groups. A group's `Author` announces new, edited and deleted posts to every front, as a person's does for
  * the streams of lists. If an announcement may be lost, the streams are closed.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { notFound } from "../../http/Errors.ts"

@@ -2,11 +2,11 @@
  * The text of a group's post for an app that will send it again: after "delete and redraft", in an edit, or in place of a
  * scheduled post. Most apps know no groups, so only the group's name at the beginning leads it back there.
  */
-import * as Formats from "@rookery/domain/internal/formatting/Formats"
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import * as Addressing from "@rookery/domain/internal/groups/Addressing"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import type { Post, Visibility } from "@rookery/domain/internal/posts/Post"
+import * as Formats from "@rookery/domain/formatting/Formats"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import * as Addressing from "@rookery/domain/groups/Addressing"
+import * as Audience from "@rookery/domain/posts/Audience"
+import type { Post, Visibility } from "@rookery/domain/posts/Post"
 import { hostOf } from "../../http/Addresses.ts"
 
 interface Source {

@@ -1,7 +1,7 @@
 /** Important posts: moderators mark them, members acknowledge them, and moderators see who has not. */
-import { membersMax, perDayMax } from "@rookery/domain/internal/groups/ImportantPosts"
-import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import { membersMax, perDayMax } from "@rookery/domain/groups/ImportantPosts"
+import { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema, type Scope } from "effect"
 import * as ScatterGather from "../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../Deps.ts"

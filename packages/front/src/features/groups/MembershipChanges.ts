@@ -1,6 +1,6 @@
 /** Joining and leaving, so that the person's next read shows it also if another datacenter owns the group. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { Propagation } from "../../datacenters/Propagation.ts"
 import * as Waiting from "../../datacenters/Waiting.ts"

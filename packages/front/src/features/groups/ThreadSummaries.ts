@@ -1,6 +1,6 @@
 /** The replies of the threads on a group's page, by the rules of each thread's own page (ThreadPages.ts). */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { GroupReply } from "@rookery/store/internal/groups/GroupStore"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { GroupReply } from "@rookery/store/groups/GroupStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Hydrated } from "../../read/Hydration.ts"

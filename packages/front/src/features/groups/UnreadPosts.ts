@@ -1,7 +1,7 @@
 /** The number of unread posts in a member's groups, by the rules of the groups' timelines. */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { Unread } from "@rookery/store/internal/groups/GroupStore"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Unread } from "@rookery/store/groups/GroupStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { visiting } from "../../read/Relationships.ts"

@@ -1,6 +1,6 @@
 /** Which posts hashtags and feeds may bring to people who do not follow their authors. */
-import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
+import * as Feeds from "@rookery/domain/feeds/Feeds"
+import * as Audience from "@rookery/domain/posts/Audience"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import type { Bits } from "../../read/ViewerContext.ts"
 

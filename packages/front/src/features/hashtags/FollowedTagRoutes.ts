@@ -1,7 +1,7 @@
 /** Following hashtags. Their public posts are in the follower's home timeline. */
-import * as Limits from "@rookery/domain/internal/Limits"
-import type { FeaturedTagStore } from "@rookery/store/internal/hashtags/FeaturedTagStore"
-import type { FollowedTagStore } from "@rookery/store/internal/hashtags/FollowedTagStore"
+import * as Limits from "@rookery/domain/Limits"
+import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
+import type { FollowedTagStore } from "@rookery/store/hashtags/FollowedTagStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,8 +1,8 @@
 /** Followed and featured hashtags. */
-import { FeaturedTagStore } from "@rookery/store/internal/hashtags/FeaturedTagStore"
-import { FollowedTagStore } from "@rookery/store/internal/hashtags/FollowedTagStore"
-import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
-import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
+import { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
+import { FollowedTagStore } from "@rookery/store/hashtags/FollowedTagStore"
+import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
+import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

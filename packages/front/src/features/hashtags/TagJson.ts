@@ -1,5 +1,5 @@
 /** Renders hashtags as JSON entities of the client API. */
-import type { TagUsageDay } from "@rookery/store/internal/timelines/PublicTimelineStore"
+import type { TagUsageDay } from "@rookery/store/timelines/PublicTimelineStore"
 import * as TextHtml from "../posts/TextHtml.ts"
 
 /** The `Tag` entity for people who neither follow nor feature the tag. Days are in seconds since 1970. */

@@ -1,5 +1,5 @@
 /** The figures behind the staff's charts. */
-import { InsightStore } from "@rookery/store/internal/insights/InsightStore"
+import { InsightStore } from "@rookery/store/insights/InsightStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,6 +1,6 @@
 /** Reads what the routes for measures, dimensions and retention have in common. */
-import { dayMillis, type Question } from "@rookery/domain/internal/insights/Insights"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
+import { dayMillis, type Question } from "@rookery/domain/insights/Insights"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Clock, Effect, Schema } from "effect"
 import { type ApiError, invalid } from "../../http/Errors.ts"
 import type { Fields } from "../../http/input/Fields.ts"

@@ -1,7 +1,7 @@
 /** Mastodon's admin routes for measures, dimensions and retention. Like Mastodon, they leave out unknown keys. */
-import * as Insights from "@rookery/domain/internal/insights/Insights"
-import type { InsightStore } from "@rookery/store/internal/insights/InsightStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Insights from "@rookery/domain/insights/Insights"
+import type { InsightStore } from "@rookery/store/insights/InsightStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

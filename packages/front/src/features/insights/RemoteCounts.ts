@@ -1,5 +1,5 @@
 /** Port: what other datacenters count for their accounts. */
-import type { Counts, Question } from "@rookery/domain/internal/insights/Insights"
+import type { Counts, Question } from "@rookery/domain/insights/Insights"
 import { Effect } from "effect"
 import type { ApiError } from "../../http/Errors.ts"
 

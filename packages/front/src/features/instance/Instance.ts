@@ -3,13 +3,13 @@
  * that is set wins, then what the owner has saved, then the default. Each front reads the saved values regularly, so a
  * change needs no restart and no message that could get lost.
  */
-import type * as InstanceSettings from "@rookery/domain/internal/instance/InstanceSettings"
-import * as Options from "@rookery/domain/internal/instance/Options"
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import type { InstanceStore, SavedSettings } from "@rookery/store/internal/instance/InstanceStore"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import * as Options from "@rookery/domain/instance/Options"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import * as Jobs from "@rookery/observe/Jobs"
+import type { InstanceStore, SavedSettings } from "@rookery/store/instance/InstanceStore"
+import * as PendingWork from "@rookery/store/PendingWork"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"

@@ -1,7 +1,7 @@
 /** What the server says about itself, its set-up, and its owner's settings. */
-import { SharedResults } from "@rookery/store/internal/cache/SharedResults"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
-import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import { SharedResults } from "@rookery/store/cache/SharedResults"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type * as AuthFeature from "../auth/AuthFeature.ts"

@@ -1,5 +1,5 @@
 /** Describes the entities of InstanceJson.ts, and the server's settings. */
-import * as Options from "@rookery/domain/internal/instance/Options"
+import * as Options from "@rookery/domain/instance/Options"
 import { Schema } from "effect"
 import type { Reader } from "../../http/input/Input.ts"
 import {

@@ -1,5 +1,5 @@
 /** Port: what other datacenters know about the server's owner and settings. */
-import type { SavedSettings } from "@rookery/store/internal/instance/InstanceStore"
+import type { SavedSettings } from "@rookery/store/instance/InstanceStore"
 import { Effect } from "effect"
 
 export interface InstanceState {

@@ -1,6 +1,6 @@
 /** Reads and checks the server's settings, from the set-up page and from the API. */
-import * as InstanceSettings from "@rookery/domain/internal/instance/InstanceSettings"
-import * as Options from "@rookery/domain/internal/instance/Options"
+import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import * as Options from "@rookery/domain/instance/Options"
 import { Schema } from "effect"
 import type { Fields } from "../../http/input/Fields.ts"
 import { blank, type Detail } from "../logIn/passwords/NewPassword.ts"

@@ -1,7 +1,7 @@
 /**
  * Links with which a server without an owner gets one. Only their hashes are stored, so each start prints a new one.
  */
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Secrets from "../auth/Secrets.ts"
 import type { Instance } from "./Instance.ts"

@@ -1,7 +1,7 @@
 /** The pages of a set-up link. They work without scripts. */
-import { type InstanceSettings, lengthMax, type Name } from "@rookery/domain/internal/instance/InstanceSettings"
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
-import type { Words } from "@rookery/domain/internal/words/Words"
+import { type InstanceSettings, lengthMax, type Name } from "@rookery/domain/instance/InstanceSettings"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { Words } from "@rookery/domain/words/Words"
 import type { Answer } from "../../http/Answer.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import * as AuthorizePages from "../auth/AuthorizePages.ts"

@@ -2,14 +2,14 @@
  * The page of a set-up link. It gives the server its owner, name, description and contact address, and asks who may join
  * and who may read. The link's key is the only proof that the form needs: other sites do not know it.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as InstanceSettings from "@rookery/domain/internal/instance/InstanceSettings"
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
-import type { Words } from "@rookery/domain/internal/words/Words"
-import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { IdSource } from "@rookery/store/internal/ids/IdSource"
-import type { SetupChoices } from "@rookery/store/internal/instance/InstanceStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { Words } from "@rookery/domain/words/Words"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { IdSource } from "@rookery/store/ids/IdSource"
+import type { SetupChoices } from "@rookery/store/instance/InstanceStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"

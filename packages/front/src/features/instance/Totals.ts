@@ -1,6 +1,6 @@
 /** Numbers that describe the whole server. Counting reads large tables, so they are cached. */
-import type { AccountStore, WeekActivity } from "@rookery/store/internal/accounts/AccountStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountStore, WeekActivity } from "@rookery/store/accounts/AccountStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import * as SharedCache from "../../cache/SharedCache.ts"
 import type * as InstanceJson from "./InstanceJson.ts"

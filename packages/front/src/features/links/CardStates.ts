@@ -2,10 +2,10 @@
  * Adds to the viewer states the cards that show a post or an account of this server. Nothing of these is stored or
  * cached with the linking post, so they pass the rules for each viewer, and follow edits, deletions and suspensions.
  */
-import * as Filters from "@rookery/domain/internal/filters/Filters"
-import type { LocalNo } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import type { AccountRow, AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import * as Filters from "@rookery/domain/filters/Filters"
+import type { LocalNo } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import type { AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"

@@ -2,7 +2,7 @@
  * Sites treat our server as a new visitor: they send it to a consent or log-in page, or put a session into the address.
  * Neither belongs on a card. No standard marks these, so the rules here go by what such sites have in common.
  */
-import * as Links from "@rookery/domain/internal/links/Links"
+import * as Links from "@rookery/domain/links/Links"
 import type { Hop } from "../../outgoing/GuardedClient.ts"
 import type { PageTags } from "./PageTags.ts"
 

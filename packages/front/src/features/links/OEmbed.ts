@@ -1,5 +1,5 @@
 /** Reads an oEmbed document, in JSON or XML. Its `html` is never used, since that would load from other sites. */
-import { lengthsMax } from "@rookery/domain/internal/links/Card"
+import { lengthsMax } from "@rookery/domain/links/Card"
 import { Option, Schema } from "effect"
 import * as PageEncoding from "./PageEncoding.ts"
 import { lineOf, type PageTags } from "./PageTags.ts"

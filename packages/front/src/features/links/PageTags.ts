@@ -1,5 +1,5 @@
 /** Reads what an HTML page says about itself, from Open Graph and from plain HTML. */
-import { lengthsMax, type Preview } from "@rookery/domain/internal/links/Card"
+import { lengthsMax, type Preview } from "@rookery/domain/links/Card"
 import { setImmediate } from "node:timers/promises"
 import * as PageEncoding from "./PageEncoding.ts"
 

@@ -3,13 +3,13 @@
  * their members. New posts come from the announcements that every front gets (RecentPosts.ts). Later steps remove
  * deleted posts and posts hidden from the viewer. Older pages come from the database.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as TimelinePage from "@rookery/domain/internal/timelines/TimelinePage"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import type { List, ListStore, ListWithMembers } from "@rookery/store/internal/lists/ListStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as TimelinePage from "@rookery/domain/timelines/TimelinePage"
+import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
+import * as Metrics from "@rookery/observe/Metrics"
+import type { List, ListStore, ListWithMembers } from "@rookery/store/lists/ListStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { SkeletonRead } from "../../read/Reader.ts"

@@ -1,5 +1,5 @@
 /** Lists of people, and their timelines. */
-import { ListStore } from "@rookery/store/internal/lists/ListStore"
+import { ListStore } from "@rookery/store/lists/ListStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

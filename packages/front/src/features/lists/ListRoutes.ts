@@ -1,8 +1,8 @@
 /** Lists of accounts: making, changing and deleting them, and their members. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Lists from "@rookery/domain/internal/lists/Lists"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
-import type { List, ListSettings, ListStore, ListWritten, MemberRefusal } from "@rookery/store/internal/lists/ListStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Lists from "@rookery/domain/lists/Lists"
+import * as TextLength from "@rookery/domain/text/TextLength"
+import type { List, ListSettings, ListStore, ListWritten, MemberRefusal } from "@rookery/store/lists/ListStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

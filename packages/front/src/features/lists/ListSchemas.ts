@@ -1,5 +1,5 @@
 /** Describes lists. */
-import { repliesPolicies } from "@rookery/domain/internal/lists/Lists"
+import { repliesPolicies } from "@rookery/domain/lists/Lists"
 import { about, entity, Flag, Id, oneOf, Text } from "../../http/Output.ts"
 
 export const List = entity("List", "A list of accounts, with a timeline of its own", () => ({

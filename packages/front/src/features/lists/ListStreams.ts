@@ -3,9 +3,9 @@
  * sends posts that belong in a list to the streams of the list's owner. If an announcement may be lost, the streams
  * are closed.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"

@@ -1,6 +1,6 @@
 /** Reads list timelines. The rules are those of home timelines, except that the list decides about replies. */
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Audience from "@rookery/domain/posts/Audience"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"

@@ -2,7 +2,7 @@
  * Remembers which accounts posted last, in the order of the announcements on the bus. Cached lists catch up with it
  * when they are read. So an announcement costs the same, however many lists there are.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 
 /**
  * Number of posts that are remembered. Each takes 20 bytes. A list that was read before the oldest of them is loaded

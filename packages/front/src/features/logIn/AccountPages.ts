@@ -1,5 +1,5 @@
 /** Pages to log in to the web app and to sign up. They work without scripts. */
-import type { Words } from "@rookery/domain/internal/words/Words"
+import type { Words } from "@rookery/domain/words/Words"
 import type { Answer } from "../../http/Answer.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import * as AuthorizePages from "../auth/AuthorizePages.ts"

@@ -3,9 +3,9 @@
  * that only our own pages can send them. The other lasts for months, and only shows that somebody has logged in with
  * this browser before. A third one marks the browser in which a pending account was made.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { knownPlaceDays, type OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { knownPlaceDays, type OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
 import type { Deps } from "../../Deps.ts"

@@ -1,6 +1,6 @@
 /** Second factors, passkeys and single sign-on (docs/community/log-in.md). */
-import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
+import { RateLimits } from "@rookery/store/admission/RateLimits"
+import { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type * as AuthFeature from "../auth/AuthFeature.ts"

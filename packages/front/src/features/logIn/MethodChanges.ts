@@ -1,7 +1,7 @@
 /** What goes with every change that people make to their ways to log in. The store queues its mail. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Logs from "@rookery/observe/internal/Logs"
-import type { Limiter, RateLimits } from "@rookery/store/internal/admission/RateLimits"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Logs from "@rookery/observe/Logs"
+import type { Limiter, RateLimits } from "@rookery/store/admission/RateLimits"
 import { Effect } from "effect"
 import { type ApiError, tooMany } from "../../http/Errors.ts"
 import type { Request } from "../../http/Route.ts"

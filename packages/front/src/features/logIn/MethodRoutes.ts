@@ -1,12 +1,12 @@
 /** Lets people add and remove their own second factors and passkeys. */
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import {
   type Method,
   type NewMethod,
   passkeysMax,
   pendingMinutes,
   type Provider
-} from "@rookery/store/internal/logIn/LogInStore"
+} from "@rookery/store/logIn/LogInStore"
 import { Effect, Schema } from "effect"
 import type { Watched } from "../../cache/WatchedTables.ts"
 import type { Deps } from "../../Deps.ts"

@@ -1,5 +1,5 @@
 /** The links of a log-in page to the ways that need no password. */
-import type { Provider } from "@rookery/store/internal/logIn/LogInStore"
+import type { Provider } from "@rookery/store/logIn/LogInStore"
 import type { Watched } from "../../cache/WatchedTables.ts"
 import type { Deps } from "../../Deps.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"

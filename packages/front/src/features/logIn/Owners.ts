@@ -1,8 +1,8 @@
 /** Reaches the log-in methods of an account in whichever datacenter has it. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { Pending, Reset, ResetResult } from "@rookery/store/internal/logIn/LogInStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { Pending, Reset, ResetResult } from "@rookery/store/logIn/LogInStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"

@@ -1,5 +1,5 @@
 /** Hashes of the devices and networks that an account has used. `LoginThrottle.ts` counts their guesses separately. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { networkOf } from "../../http/ClientAddress.ts"
 import * as Secrets from "../auth/Secrets.ts"
 

@@ -1,5 +1,5 @@
 /** The pages of a log-in that follow the password, or replace it. Only passkeys need a script. */
-import type { Words } from "@rookery/domain/internal/words/Words"
+import type { Words } from "@rookery/domain/words/Words"
 import type { Answer } from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import type { FrontSettings } from "../../Settings.ts"

@@ -1,5 +1,5 @@
 /** The page that asks for the second factor, and the one that logs in with a passkey alone. */
-import { isSecondFactor } from "@rookery/store/internal/logIn/LogInStore"
+import { isSecondFactor } from "@rookery/store/logIn/LogInStore"
 import { Effect } from "effect"
 import * as Proofs from "../../admission/Proofs.ts"
 import { notFound } from "../../http/Errors.ts"

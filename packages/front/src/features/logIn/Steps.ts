@@ -2,9 +2,9 @@
  * What is remembered between two steps. Any front may serve the next one, so it is in the database. A key works only
  * for its step and for the browser or token that got it, so it may stand in a URL, and forms need no other proof.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { Pending, PendingLogins } from "@rookery/store/internal/logIn/LogInStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Pending, PendingLogins } from "@rookery/store/logIn/LogInStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Secrets from "../auth/Secrets.ts"

@@ -2,9 +2,9 @@
  * Log-in, sign-up and log-out for the web app. The two pages leave a cookie in the browser. The app exchanges it for a
  * token, and then uses the public API like any other client.
  */
-import { type OAuthStore, webAppClientId } from "@rookery/store/internal/auth/OAuthStore"
-import type { IdSource } from "@rookery/store/internal/ids/IdSource"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { type OAuthStore, webAppClientId } from "@rookery/store/auth/OAuthStore"
+import type { IdSource } from "@rookery/store/ids/IdSource"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
 import * as Proofs from "../../admission/Proofs.ts"

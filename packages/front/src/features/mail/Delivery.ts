@@ -3,8 +3,8 @@
  * as sent unless the server refuses it or hangs up: servers that stay silent have usually taken it, and would take each
  * repetition.
  */
-import * as Logs from "@rookery/observe/internal/Logs"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Logs from "@rookery/observe/Logs"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { MailFailed, withoutRecipient } from "./MailFailed.ts"
 import type { Mail, MailSettings } from "./Smtp.ts"

@@ -2,11 +2,11 @@
  * Sends the mails that wait in the database. Every front does this; each mail is claimed by one. If a front dies,
  * another one sends its mails when their claims expire. Only then may a mail come twice.
  */
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
-import { type DueMail, type MailStore, urgentKinds } from "@rookery/store/internal/mail/MailStore"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Logs from "@rookery/observe/Logs"
+import * as QueueWorker from "@rookery/observe/QueueWorker"
+import { type DueMail, type MailStore, urgentKinds } from "@rookery/store/mail/MailStore"
+import * as PendingWork from "@rookery/store/PendingWork"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect, type Scope } from "effect"
 import * as Delivery from "./Delivery.ts"
 import * as Mails from "./Mails.ts"

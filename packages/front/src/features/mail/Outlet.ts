@@ -6,9 +6,9 @@
  * A refusal may only read like a throttle (Suspects.ts). Once the server has taken another mail, the refusals of that
  * recipient or domain count as ordinary failures.
  */
-import * as Logs from "@rookery/observe/internal/Logs"
-import { type MailStore, type Pause, urgentKinds } from "@rookery/store/internal/mail/MailStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Logs from "@rookery/observe/Logs"
+import { type MailStore, type Pause, urgentKinds } from "@rookery/store/mail/MailStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Data, Effect, type Scope, Semaphore } from "effect"
 import { scrypt } from "node:crypto"
 import * as Delivery from "./Delivery.ts"

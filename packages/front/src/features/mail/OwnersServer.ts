@@ -1,5 +1,5 @@
 /** The rule for the mail server that the owner sets up, and the settings with which mails go through it. */
-import type { MailServer } from "@rookery/store/internal/instance/InstanceStore"
+import type { MailServer } from "@rookery/store/instance/InstanceStore"
 import { isIP } from "node:net"
 import * as AddressRule from "../../outgoing/AddressRule.ts"
 import { noOtherSite } from "../../outgoing/GuardedClient.ts"

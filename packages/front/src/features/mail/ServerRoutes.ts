@@ -1,8 +1,8 @@
 /** Lets the owner set up the mail server, and try it. No answer contains its password. */
-import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
-import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
-import { encryptedMark, type MailServerChange } from "@rookery/store/internal/instance/InstanceStore"
-import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
+import type { RateLimits } from "@rookery/store/admission/RateLimits"
+import { encryptedMark, type MailServerChange } from "@rookery/store/instance/InstanceStore"
+import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import { isIP } from "node:net"
 import { domainToASCII } from "node:url"

@@ -1,5 +1,5 @@
 /** Sends mails to a mail server over SMTP. */
-import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
+import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import { Effect, Exit } from "effect"
 import { Readable } from "node:stream"
 import { createTransport } from "nodemailer"

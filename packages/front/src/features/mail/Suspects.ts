@@ -3,8 +3,8 @@
  * suspects until the server takes a mail with the same trait. After a pause, the mail that is least like the refused
  * ones tries first.
  */
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import { urgentKinds } from "@rookery/store/internal/mail/MailStore"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import { urgentKinds } from "@rookery/store/mail/MailStore"
 import { createHash } from "node:crypto"
 
 export interface Traits {

@@ -6,10 +6,10 @@
  * An owner in the key would save the look-up, but tell everybody whose picture it is. A refusal is a 404 with
  * `no-store`, since a suspension can end. It precedes `If-None-Match`, so that revalidating caches notice it.
  */
-import type { AccountId, MediaId } from "@rookery/domain/internal/ids/Ids"
-import * as Media from "@rookery/domain/internal/media/Media"
-import { type Access, type AttachmentStore, noOwner } from "@rookery/store/internal/media/AttachmentStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId, MediaId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
+import { type Access, type AttachmentStore, noOwner } from "@rookery/store/media/AttachmentStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Listener } from "../../cache/Invalidations.ts"
 import * as LoadingCache from "../../cache/LoadingCache.ts"

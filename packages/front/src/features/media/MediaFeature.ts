@@ -1,8 +1,8 @@
 /** Media uploads and media access. */
-import type { MediaId } from "@rookery/domain/internal/ids/Ids"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
-import { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
-import { MediaStore } from "@rookery/store/internal/media/MediaStore"
+import type { MediaId } from "@rookery/domain/ids/Ids"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { optionsOf } from "../../Settings.ts"

@@ -4,10 +4,10 @@
  * private groups need a ticket (GroupMedia.ts). Attached files are downloads, and need a signature unless their post
  * is open.
  */
-import type { MediaId } from "@rookery/domain/internal/ids/Ids"
-import * as Media from "@rookery/domain/internal/media/Media"
-import type { ByteRange, MediaObject, MediaStore, Suffix } from "@rookery/store/internal/media/MediaStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { MediaId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
+import type { ByteRange, MediaObject, MediaStore, Suffix } from "@rookery/store/media/MediaStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"

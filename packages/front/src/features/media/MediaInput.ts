@@ -1,8 +1,8 @@
 /** Parses what clients send about pictures. */
-import { MediaId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
-import type { Focus, MediaEdit } from "@rookery/domain/internal/media/Media"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import { MediaId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import type { Focus, MediaEdit } from "@rookery/domain/media/Media"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import { Effect, Schema } from "effect"
 import { type ApiError, invalid, withCode } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"

@@ -1,6 +1,6 @@
 /** Renders pictures, clips and files as JSON entities of the client API. */
-import * as FileFormats from "@rookery/domain/internal/files/FileFormats"
-import * as Media from "@rookery/domain/internal/media/Media"
+import * as FileFormats from "@rookery/domain/files/FileFormats"
+import * as Media from "@rookery/domain/media/Media"
 import type { Addresses } from "../../http/Addresses.ts"
 
 const detail = ({ height, width }: Media.Size) => ({

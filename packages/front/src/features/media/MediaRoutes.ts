@@ -1,7 +1,7 @@
 /** Uploads, reads, describes and deletes pictures, clips and files before they are posted. */
-import { MediaId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { AttachmentStore, OwnMedia } from "@rookery/store/internal/media/AttachmentStore"
+import { MediaId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { AttachmentStore, OwnMedia } from "@rookery/store/media/AttachmentStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

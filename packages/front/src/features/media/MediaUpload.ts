@@ -2,18 +2,18 @@
  * Accepts picture uploads. It checks and encodes a limited number at a time. It stores the row before the objects, so
  * that the sweep finds objects of uploads that failed.
  */
-import type { AccountId, MediaId } from "@rookery/domain/internal/ids/Ids"
-import * as Media from "@rookery/domain/internal/media/Media"
-import * as SpaceRefusals from "@rookery/domain/internal/media/SpaceRefusals"
-import type { IdSource } from "@rookery/store/internal/ids/IdSource"
+import type { AccountId, MediaId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
+import * as SpaceRefusals from "@rookery/domain/media/SpaceRefusals"
+import type { IdSource } from "@rookery/store/ids/IdSource"
 import {
   type AttachmentStore,
   type NewMedia,
   type ProfilePicture,
   unattachedMax
-} from "@rookery/store/internal/media/AttachmentStore"
-import type { MediaStore } from "@rookery/store/internal/media/MediaStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+} from "@rookery/store/media/AttachmentStore"
+import type { MediaStore } from "@rookery/store/media/MediaStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import * as FairQueue from "../../admission/FairQueue.ts"

@@ -1,5 +1,5 @@
 /** Cached posts and accounts can outlive the signed URLs in their JSON, so the JSON goes when the signatures change. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Effect, type Scope } from "effect"
 import { dropRenderings, type Hydration } from "../../read/Hydration.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"

@@ -2,7 +2,7 @@
  * Signs the URLs of media for a members-only server, and of the files of posts that are not open. Apps load them without
  * their token, so the URL itself must prove that a reader got it.
  */
-import type { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
+import type { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Effect } from "effect"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"
 import type { Fields } from "../../http/input/Fields.ts"

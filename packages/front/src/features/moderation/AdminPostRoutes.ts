@@ -1,6 +1,6 @@
 /** Public and unlisted posts for the staff. No block, mute, filter or sanction hides them here. */
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import * as Audience from "@rookery/domain/posts/Audience"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,5 +1,5 @@
 /** What moderators do to accounts and posts. */
-import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,5 +1,5 @@
 /** Describes accounts as the staff sees them, sanctions, and the log. */
-import * as Sanctions from "@rookery/domain/internal/moderation/Sanctions"
+import * as Sanctions from "@rookery/domain/moderation/Sanctions"
 import {
   about,
   Count,

@@ -2,10 +2,10 @@
  * Lets the staff's stores reach what only the owner of an account or post has. E-mail addresses travel only between the
  * cells of a site.
  */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
-import { StaffStore, statuses } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { StaffStore, statuses } from "@rookery/store/moderation/sanctions/StaffStore"
 import { Context, Effect, Schema } from "effect"
 import * as Pages from "../../datacenters/Pages.ts"
 import { Propagation } from "../../datacenters/Propagation.ts"

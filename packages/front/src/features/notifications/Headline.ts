@@ -1,7 +1,7 @@
 /** A notification as one sentence and the page that it leads to: for push, mail, and apps that do not know its kind. */
-import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
-import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
-import type { Words } from "@rookery/domain/internal/words/Words"
+import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import * as Reactions from "@rookery/domain/reactions/Reactions"
+import type { Words } from "@rookery/domain/words/Words"
 import * as PlainText from "../posts/PlainText.ts"
 
 /** Parts of the `Notification` entity. */

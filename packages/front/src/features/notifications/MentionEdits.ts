@@ -3,9 +3,9 @@
  * notifications. Fan-out reaches only those who have the post in their home timeline. Every front hears of every edit,
  * also of remote posts (`StreamChanges.ts`).
  */
-import { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import type { NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
+import { PostId } from "@rookery/domain/ids/Ids"
+import * as Audience from "@rookery/domain/posts/Audience"
+import type { NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import { Effect, Option, Schedule, Semaphore } from "effect"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"

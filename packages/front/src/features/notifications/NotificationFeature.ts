@@ -1,7 +1,7 @@
 /** Notifications, their groups, and the notification policy. */
-import { NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
-import { NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
-import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
+import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

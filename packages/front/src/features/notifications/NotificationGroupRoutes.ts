@@ -1,14 +1,10 @@
 /** Grouped notifications, as newer clients show them. */
-import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { groupable, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
-import type {
-  GroupCounts,
-  NotificationGroup,
-  NotificationStore
-} from "@rookery/store/internal/notifications/NotificationStore"
-import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { FilterContext } from "@rookery/domain/filters/Filters"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { groupable, type NotificationKind } from "@rookery/domain/notifications/Notification"
+import type { GroupCounts, NotificationGroup, NotificationStore } from "@rookery/store/notifications/NotificationStore"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,8 +1,8 @@
 /** Loads new notifications for open streams. Each shard has few at a time, so one query reads those of all shards. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import type { NotificationRow, NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
-import { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Batcher from "@rookery/protocol/Batcher"
+import type { NotificationRow, NotificationStore } from "@rookery/store/notifications/NotificationStore"
+import { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 
 export interface Pair {

@@ -1,10 +1,10 @@
 /** The notification policy, and the notifications that it filtered out. */
-import { policyActions } from "@rookery/domain/internal/notifications/Notification"
+import { policyActions } from "@rookery/domain/notifications/Notification"
 import type {
   NotificationPolicy,
   NotificationPolicyStore,
   NotificationRequest
-} from "@rookery/store/internal/notifications/NotificationPolicyStore"
+} from "@rookery/store/notifications/NotificationPolicyStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

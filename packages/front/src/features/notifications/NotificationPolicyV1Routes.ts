@@ -1,5 +1,5 @@
 /** Version 1 of the notification policy, which Mastodon's own apps use. It has flags instead of actions. */
-import type { NotificationPolicy } from "@rookery/store/internal/notifications/NotificationPolicyStore"
+import type { NotificationPolicy } from "@rookery/store/notifications/NotificationPolicyStore"
 import { Effect, Record, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"

@@ -3,8 +3,8 @@ import {
   type NotificationPolicyStore,
   type NotificationRequest,
   summaryMax
-} from "@rookery/store/internal/notifications/NotificationPolicyStore"
-import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
+} from "@rookery/store/notifications/NotificationPolicyStore"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as CursorPages from "../../read/CursorPages.ts"

@@ -1,8 +1,8 @@
 /** Single notifications, without groups. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { kinds as allKinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
-import type { NotificationFilter, NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { kinds as allKinds, type NotificationKind } from "@rookery/domain/notifications/Notification"
+import type { NotificationFilter, NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import { Effect, Exit, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

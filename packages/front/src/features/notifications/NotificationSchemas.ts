@@ -1,5 +1,5 @@
 /** Describes notifications, their groups, and the policy that filters them. */
-import { kinds, policyActions } from "@rookery/domain/internal/notifications/Notification"
+import { kinds, policyActions } from "@rookery/domain/notifications/Notification"
 import {
   about,
   Anything,

@@ -1,6 +1,6 @@
 /** The entities in notifications that are not about a post. The feature that owns such an entity provides it. */
-import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Addresses } from "../../http/Addresses.ts"
 import * as ReactionJson from "../posts/reactions/ReactionJson.ts"

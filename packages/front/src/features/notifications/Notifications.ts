@@ -2,15 +2,15 @@
  * Notifications as clients see them, each with its sender. Where a notification has a post, it appears as the viewer
  * may see it.
  */
-import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
+import type { FilterContext } from "@rookery/domain/filters/Filters"
 import type {
   NotificationFilter,
   NotificationRow,
   NotificationStore,
   PageQuery
-} from "@rookery/store/internal/notifications/NotificationStore"
-import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+} from "@rookery/store/notifications/NotificationStore"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as CursorPages from "../../read/CursorPages.ts"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"

@@ -1,6 +1,6 @@
 /** Which clients get the kinds of notifications that Mastodon lacks. It follows Mastodon's `supported_types`. */
-import { isOwn, type NotificationKind, type OwnKind } from "@rookery/domain/internal/notifications/Notification"
-import { wordsIn } from "@rookery/domain/internal/words/Words"
+import { isOwn, type NotificationKind, type OwnKind } from "@rookery/domain/notifications/Notification"
+import { wordsIn } from "@rookery/domain/words/Words"
 import { Option, Schema } from "effect"
 import type { Fields } from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"

@@ -1,7 +1,7 @@
 /** A member's means against a pile-on: safety mode, and blocking the senders of many notification requests. */
-import * as SafetyMode from "@rookery/domain/internal/notifications/SafetyMode"
-import type { NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
-import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import * as SafetyMode from "@rookery/domain/notifications/SafetyMode"
+import type { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
+import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import { Propagation } from "../../datacenters/Propagation.ts"
 import type { Deps } from "../../Deps.ts"

@@ -2,9 +2,9 @@
  * Live figures of this front, for a page that operators keep open. `/metrics` on the operators' port has all metrics of
  * every process.
  */
-import * as Counters from "@rookery/observe/internal/Counters"
-import { awayIn, type State } from "@rookery/observe/internal/Dependencies"
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as Counters from "@rookery/observe/Counters"
+import { awayIn, type State } from "@rookery/observe/Dependencies"
+import * as Metrics from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 import { performance } from "node:perf_hooks"
 import type { Deps } from "../../Deps.ts"

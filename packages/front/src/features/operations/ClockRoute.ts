@@ -1,5 +1,5 @@
 /** The owner says what time it is, which ends the pause of deletion after a jump of the clock. */
-import { ClockStore } from "@rookery/store/internal/clock/ClockStore"
+import { ClockStore } from "@rookery/store/clock/ClockStore"
 import { Effect, Schema, type Scope } from "effect"
 import * as ScatterGather from "../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../Deps.ts"

@@ -1,5 +1,5 @@
 /** Tells `rookery doctor` how its request arrived. Everybody else gets 404. */
-import * as RoundTrip from "@rookery/domain/internal/instance/RoundTrip"
+import * as RoundTrip from "@rookery/domain/instance/RoundTrip"
 import { Effect } from "effect"
 import { statSync } from "node:fs"
 import type { Deps } from "../../Deps.ts"

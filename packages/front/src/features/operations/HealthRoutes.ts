@@ -2,9 +2,9 @@
  * `/health` and `/ready` for load balancers. The operators' port serves the same and the metrics
  * (`cluster/src/telemetry/OpsServer.ts`).
  */
-import * as Dependencies from "@rookery/observe/internal/Dependencies"
-import { warnOnce } from "@rookery/observe/internal/OldNames"
-import * as Prometheus from "@rookery/observe/internal/Prometheus"
+import * as Dependencies from "@rookery/observe/Dependencies"
+import { warnOnce } from "@rookery/observe/OldNames"
+import * as Prometheus from "@rookery/observe/Prometheus"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,6 +1,6 @@
 /** Health checks, the server's status, figures for administrators, and the route for `rookery doctor`. */
-import type { State } from "@rookery/observe/internal/Dependencies"
-import type { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
+import type { State } from "@rookery/observe/Dependencies"
+import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

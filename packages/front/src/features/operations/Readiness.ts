@@ -1,8 +1,8 @@
 /** The state that `/ready` of a front shows: whether it should get requests, and which dependencies are unavailable. */
-import * as Dependencies from "@rookery/observe/internal/Dependencies"
-import { hardTimeout } from "@rookery/observe/internal/HardTimeout"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as PageBatch from "@rookery/protocol/internal/PageBatch"
+import * as Dependencies from "@rookery/observe/Dependencies"
+import { hardTimeout } from "@rookery/observe/HardTimeout"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as PageBatch from "@rookery/protocol/PageBatch"
 import { Clock, Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 

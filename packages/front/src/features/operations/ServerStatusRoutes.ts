@@ -1,5 +1,5 @@
 /** Tells everybody whether the server is overloaded, has a full disk, or lacks a datacenter. */
-import * as Disk from "@rookery/observe/internal/Disk"
+import * as Disk from "@rookery/observe/Disk"
 import { levels, meanings } from "../../admission/Levels.ts"
 import { Availability } from "../../datacenters/Availability.ts"
 import type { Deps } from "../../Deps.ts"

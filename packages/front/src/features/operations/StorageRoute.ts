@@ -1,6 +1,6 @@
 /** What uses the server's space, and how much is left. */
-import * as Disk from "@rookery/observe/internal/Disk"
-import { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
+import * as Disk from "@rookery/observe/Disk"
+import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import { Effect, Schema, type Scope } from "effect"
 import * as ScatterGather from "../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../Deps.ts"

@@ -1,6 +1,6 @@
 /** Says in the reader's language why a page or a form was refused, and how long to wait. */
-import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
-import { type Words, wordsIn } from "@rookery/domain/internal/words/Words"
+import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
+import { type Words, wordsIn } from "@rookery/domain/words/Words"
 import type { IncomingMessage } from "node:http"
 import { Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Answer } from "../../http/Answer.ts"

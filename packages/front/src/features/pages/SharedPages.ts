@@ -3,7 +3,7 @@
  * a rendering of the same answers. So a deletion, an edit or a sanction needs no invalidation: it shows as soon as it
  * does in the API. Only counters may be older.
  */
-import * as ClockCache from "@rookery/domain/internal/structures/ClockCache"
+import * as ClockCache from "@rookery/domain/structures/ClockCache"
 import type { PublicAnswer, ReadPublic } from "./WebApp.ts"
 
 const sharedMillis = 5_000

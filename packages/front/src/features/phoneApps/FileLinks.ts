@@ -1,5 +1,5 @@
 /** Links to a post's files, for apps that show no such attachments. */
-import type { Media } from "@rookery/domain/internal/media/Media"
+import type { Media } from "@rookery/domain/media/Media"
 import * as TextHtml from "../posts/TextHtml.ts"
 
 /** The needed fields of a `MediaAttachment`. */

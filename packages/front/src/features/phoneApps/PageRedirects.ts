@@ -1,6 +1,6 @@
 /** Phone apps link to pages of Mastodon's website. These routes lead to our pages with the same purpose. */
-import { paths } from "@rookery/domain/internal/community/Documents"
-import { statusPath } from "@rookery/domain/internal/moderation/Sanctions"
+import { paths } from "@rookery/domain/community/Documents"
+import { statusPath } from "@rookery/domain/moderation/Sanctions"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Output from "../../http/Output.ts"

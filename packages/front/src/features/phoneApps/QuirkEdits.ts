@@ -1,5 +1,5 @@
 /** Translates a phone app's new post, or its edit of a post, into the documented request with the same meaning. */
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { Post } from "@rookery/domain/posts/Post"
 import * as Input from "../../http/input/Input.ts"
 import type { StatusInput } from "../posts/StatusInput.ts"
 import * as FileLinks from "./FileLinks.ts"

@@ -1,7 +1,7 @@
 /** Tells what the author changed in a poll from what a phone app's editor left out or filled in. */
-import type { Poll } from "@rookery/domain/internal/polls/Poll"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { Poll } from "@rookery/domain/polls/Poll"
+import * as Parts from "@rookery/domain/posts/Parts"
+import type { Post } from "@rookery/domain/posts/Post"
 import * as PollInput from "../polls/PollInput.ts"
 import type { StatusInput } from "../posts/StatusInput.ts"
 import type { Quirks } from "./Quirks.ts"

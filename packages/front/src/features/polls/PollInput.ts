@@ -1,7 +1,7 @@
 /** Parses and checks the poll of a new or edited status. */
-import * as Limits from "@rookery/domain/internal/Limits"
-import type { Poll, PollDraft } from "@rookery/domain/internal/polls/Poll"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import * as Limits from "@rookery/domain/Limits"
+import type { Poll, PollDraft } from "@rookery/domain/polls/Poll"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import { Effect, Schema } from "effect"
 import { type ApiError, invalid } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"

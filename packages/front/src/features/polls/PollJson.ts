@@ -2,8 +2,8 @@
  * Renders polls. Unlike the rest of a status, a poll depends on the viewer and on the time, so it is rendered for each
  * answer.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Poll } from "@rookery/domain/internal/polls/Poll"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Poll } from "@rookery/domain/polls/Poll"
 import type * as Emoji from "../community/Emoji.ts"
 
 /**

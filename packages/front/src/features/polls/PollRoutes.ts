@@ -1,6 +1,6 @@
 /** Shows polls, and counts votes. A poll has the id of its post. */
-import * as Limits from "@rookery/domain/internal/Limits"
-import { choicesSum } from "@rookery/domain/internal/polls/Poll"
+import * as Limits from "@rookery/domain/Limits"
+import { choicesSum } from "@rookery/domain/polls/Poll"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -3,8 +3,8 @@
  * only from the owner's answer, so it asks again with a vote without choices. Every release refuses such a vote, and
  * answers with what the account has chosen (datacenters/src/posts/Votes.ts).
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Effect, type Scope } from "effect"
 import { commitMillis } from "../../cache/Revalidation.ts"
 import { Availability } from "../../datacenters/Availability.ts"

@@ -1,8 +1,8 @@
 /** Refuses a text that would reach other people than it seems to name. */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import { isVisibleToAnyone, type Visibility } from "@rookery/domain/internal/posts/Post"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import { isVisibleToAnyone, type Visibility } from "@rookery/domain/posts/Post"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"

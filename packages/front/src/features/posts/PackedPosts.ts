@@ -1,7 +1,7 @@
 /** The packed form of a cached post has no JSON, which is five times as large. A read renders the post again. */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { LocalNo } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { LocalNo } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
 import type * as PackedValues from "../../cache/PackedValues.ts"
 import type { Addresses } from "../../http/Addresses.ts"
 import * as StatusJson from "./StatusJson.ts"

@@ -2,10 +2,10 @@
  * Turns request parameters into the optional content of a new, scheduled or edited post
  * (docs/development/post-parts.md).
  */
-import { ActivityType } from "@rookery/domain/internal/posts/ActivityTypes"
-import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
-import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import { ActivityType } from "@rookery/domain/posts/ActivityTypes"
+import * as CustomFields from "@rookery/domain/posts/CustomFields"
+import * as Parts from "@rookery/domain/posts/Parts"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Effect, Result, Schema } from "effect"
 import { type ApiError, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"

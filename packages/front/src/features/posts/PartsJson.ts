@@ -2,11 +2,11 @@
  * Turns the optional content of a post into keys of the client API (docs/development/post-parts.md). All viewers get
  * the same JSON. Keys whose value is undefined are left out.
  */
-import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
-import * as Formats from "@rookery/domain/internal/formatting/Formats"
-import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
-import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
+import * as Feeds from "@rookery/domain/feeds/Feeds"
+import * as Formats from "@rookery/domain/formatting/Formats"
+import * as CustomFields from "@rookery/domain/posts/CustomFields"
+import * as Parts from "@rookery/domain/posts/Parts"
+import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import type { Addresses } from "../../http/Addresses.ts"
 
 /** One line for each field: what a status, a version in its history and the `params` of a scheduled status show. */

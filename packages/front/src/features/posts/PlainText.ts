@@ -1,7 +1,7 @@
 /** Posts and names as short plain text, for push messages and mails. */
-import { withoutEmoji } from "@rookery/domain/internal/community/CustomEmoji"
-import { flattened } from "@rookery/domain/internal/formatting/FlatHtml"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import { withoutEmoji } from "@rookery/domain/community/CustomEmoji"
+import { flattened } from "@rookery/domain/formatting/FlatHtml"
+import * as TextLength from "@rookery/domain/text/TextLength"
 
 /** Parts of the `Account` entity. */
 export interface Person {

@@ -1,9 +1,9 @@
 /**
  * Finds the post that somebody likes or votes on. Caches it for a second, since many people may do so at the same time.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"

@@ -1,7 +1,7 @@
 /** Adds to the viewer's own posts which app sent them. Nobody else sees that. Apps never change, so they are cached. */
-import type { AppId } from "@rookery/domain/internal/ids/Ids"
-import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AppId } from "@rookery/domain/ids/Ids"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Hydrated } from "../../read/Hydration.ts"

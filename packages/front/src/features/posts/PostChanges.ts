@@ -2,11 +2,11 @@
  * What changes of posts invalidate. This front drops its copies before it answers, so that people see their own writes.
  * If the write went through an actor, the actor tells the other fronts.
  */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { MediaId, PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"

@@ -1,6 +1,6 @@
 /** Reads many posts at once for edge caches, and view counts. Both are Rookery's own additions to the API. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

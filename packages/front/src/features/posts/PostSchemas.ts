@@ -1,8 +1,8 @@
 /** Describes posts as StatusJson.ts and the modules around it render them. */
-import { policies } from "@rookery/domain/internal/posts/Policies"
-import { visibilities } from "@rookery/domain/internal/posts/Post"
-import { quotePolicies } from "@rookery/domain/internal/quotes/QuotePolicy"
-import type { QuoteState } from "@rookery/domain/internal/quotes/Quotes"
+import { policies } from "@rookery/domain/posts/Policies"
+import { visibilities } from "@rookery/domain/posts/Post"
+import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
+import type { QuoteState } from "@rookery/domain/quotes/Quotes"
 import {
   about,
   Anything,

@@ -1,7 +1,7 @@
 /** Likes, reactions and reposts. On a repost, they act on the reposted post. */
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import type { LikedPost } from "@rookery/protocol/internal/likes/LikeEnvelopes"
-import type { PostStore } from "@rookery/store/internal/posts/PostStore"
+import * as Audience from "@rookery/domain/posts/Audience"
+import type { LikedPost } from "@rookery/protocol/likes/LikeEnvelopes"
+import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

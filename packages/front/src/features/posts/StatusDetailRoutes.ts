@@ -1,7 +1,7 @@
 /** Details of a status: its thread, its earlier versions, and who liked and reposted it. */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import * as Replies from "@rookery/domain/internal/posts/Replies"
-import type { PostEdit } from "@rookery/store/internal/posts/PostStore"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import * as Replies from "@rookery/domain/posts/Replies"
+import type { PostEdit } from "@rookery/store/posts/PostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Addresses } from "../../http/Addresses.ts"

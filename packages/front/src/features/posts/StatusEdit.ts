@@ -2,14 +2,14 @@
  * Edits a post. An edit with `status` replaces it, since Mastodon's apps remove a poll or a content warning by leaving
  * it out. Language, media and quote stay. An edit without `status` changes only what it names.
  */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
-import { editedMeanwhile } from "@rookery/protocol/internal/PostOwner"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
+import { editedMeanwhile } from "@rookery/protocol/PostOwner"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"

@@ -2,9 +2,9 @@
  * Converts plain text to the HTML that clients show. It escapes text, makes paragraphs, and links URLs, people and
  * hashtags.
  */
-import * as Reading from "@rookery/domain/internal/formatting/Reading"
-import * as HashtagScanner from "@rookery/domain/internal/text/HashtagScanner"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
+import * as Reading from "@rookery/domain/formatting/Reading"
+import * as HashtagScanner from "@rookery/domain/text/HashtagScanner"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 
 export const escape: (text: string) => string = Reading.escape
 

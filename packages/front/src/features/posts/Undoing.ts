@@ -2,10 +2,10 @@
  * Undoes likes, reposts, bookmarks and mutes. This always works, even after a block or if the person may not see the
  * post any more. Otherwise their like would stay for ever.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import type { PostStore, ViewerStateRow } from "@rookery/store/internal/posts/PostStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import type { PostStore, ViewerStateRow } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"

@@ -2,9 +2,9 @@
  * Counts views of posts in memory and writes them in batches. The counts are approximate: views before a crash, and
  * views that an edge cache answers, are missing.
  */
-import { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import type { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
+import { PostId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
+import type { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
 import { Effect, Schema, type Scope } from "effect"
 import { everywhere } from "../../datacenters/ScatterGather.ts"
 

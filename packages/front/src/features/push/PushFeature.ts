@@ -1,8 +1,8 @@
 /** Web Push: subscriptions, and the delivery of notifications to them. */
-import * as RateWindows from "@rookery/domain/internal/structures/RateWindows"
-import { NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
-import { PushStore } from "@rookery/store/internal/push/PushStore"
-import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import * as RateWindows from "@rookery/domain/structures/RateWindows"
+import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
+import { PushStore } from "@rookery/store/push/PushStore"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as GuardedClient from "../../outgoing/GuardedClient.ts"

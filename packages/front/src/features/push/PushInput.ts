@@ -1,6 +1,6 @@
 /** Reads and checks what a client sends about its push subscription. Nothing here contacts the endpoint. */
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
-import * as WebPush from "@rookery/domain/internal/push/WebPush"
+import * as Notification from "@rookery/domain/notifications/Notification"
+import * as WebPush from "@rookery/domain/push/WebPush"
 import { Effect, Schema } from "effect"
 import { ECDH } from "node:crypto"
 import { isIP } from "node:net"

@@ -1,6 +1,6 @@
 /** The content of a push message: Mastodon's fields, two for the web app, and the link of an app's message. */
-import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
-import { wordsIn } from "@rookery/domain/internal/words/Words"
+import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import { wordsIn } from "@rookery/domain/words/Words"
 import * as Headline from "../notifications/Headline.ts"
 import * as PlainText from "../posts/PlainText.ts"
 

@@ -1,7 +1,7 @@
 /** Encrypts and signs a message for a push service (RFC 8030, 8291 and 8292, or their drafts). */
-import * as WebPush from "@rookery/domain/internal/push/WebPush"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import type { Subscription } from "@rookery/store/internal/push/PushStore"
+import * as WebPush from "@rookery/domain/push/WebPush"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import type { Subscription } from "@rookery/store/push/PushStore"
 import { Clock, Effect } from "effect"
 import type { Request } from "../../outgoing/Exchange.ts"
 import type { ServerKey } from "./ServerKeys.ts"

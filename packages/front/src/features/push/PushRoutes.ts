@@ -1,7 +1,7 @@
 /** The Web Push subscription of the caller's token, or of a device of an app's user. */
-import * as Notification from "@rookery/domain/internal/notifications/Notification"
-import { deviceName, type PushStore, type Subscription } from "@rookery/store/internal/push/PushStore"
-import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import * as Notification from "@rookery/domain/notifications/Notification"
+import { deviceName, type PushStore, type Subscription } from "@rookery/store/push/PushStore"
+import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, type Redacted } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

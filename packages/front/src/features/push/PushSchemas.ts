@@ -1,6 +1,6 @@
 /** Describes Web Push subscriptions. */
-import { kinds } from "@rookery/domain/internal/notifications/Notification"
-import { policies } from "@rookery/domain/internal/push/WebPush"
+import { kinds } from "@rookery/domain/notifications/Notification"
+import { policies } from "@rookery/domain/push/WebPush"
 import { about, Count, each, either, entity, Flag, Id, object, oneOf, Text } from "../../http/Output.ts"
 
 export const PushSubscription = entity("PushSubscription", "Where the notifications of a token are pushed to", () => ({

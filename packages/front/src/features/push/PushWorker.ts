@@ -2,11 +2,11 @@
  * Sends the messages in the queue. Every front takes part, unless it is overloaded. The claim of a front that dies
  * expires, so a message can arrive twice.
  */
-import * as WebPush from "@rookery/domain/internal/push/WebPush"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
-import type { Message } from "@rookery/store/internal/push/PushStore"
+import * as WebPush from "@rookery/domain/push/WebPush"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as QueueWorker from "@rookery/observe/QueueWorker"
+import * as PendingWork from "@rookery/store/PendingWork"
+import type { Message } from "@rookery/store/push/PushStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as PushDelivery from "./PushDelivery.ts"

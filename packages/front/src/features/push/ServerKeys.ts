@@ -1,5 +1,5 @@
 /** The key pairs with which the server signs its requests to push services (VAPID, RFC 8292). */
-import type { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
+import type { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Effect } from "effect"
 import { createECDH } from "node:crypto"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"

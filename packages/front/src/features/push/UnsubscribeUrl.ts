@@ -2,7 +2,7 @@
  * The URL with which a push service ends one subscription. Relays for iOS accept a message before they ask Apple, and
  * can report a removed app only in this way.
  */
-import type { Subscription } from "@rookery/store/internal/push/PushStore"
+import type { Subscription } from "@rookery/store/push/PushStore"
 import { createHmac } from "node:crypto"
 import type { FrontSettings } from "../../Settings.ts"
 

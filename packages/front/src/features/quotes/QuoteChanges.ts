@@ -1,7 +1,7 @@
 /**
  * What changes of quotes invalidate. Their triggers also write outbox rows, which repeat this within about a second.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"

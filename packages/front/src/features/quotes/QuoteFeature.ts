@@ -1,6 +1,6 @@
 /** Quotes: their list, revocation, and the policy of a post. Posting and reading them is part of posts. */
-import { PostStore } from "@rookery/store/internal/posts/PostStore"
-import { QuoteStore } from "@rookery/store/internal/quotes/QuoteStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import { QuoteStore } from "@rookery/store/quotes/QuoteStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,6 +1,6 @@
 /** The keys `quote_approval` and `quote` of a status. They depend on the viewer, and end its tail (StatusJson.ts). */
-import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
-import type { QuoteState } from "@rookery/domain/internal/quotes/Quotes"
+import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
+import type { QuoteState } from "@rookery/domain/quotes/Quotes"
 import * as Slots from "../../read/json/Slots.ts"
 
 /** Both have the same length, so one can overwrite the other. JSON allows the spaces. */

@@ -2,9 +2,9 @@
  * Adds to the viewer states whether the viewer may quote each post, and what they see of the posts that it quotes. A
  * cached post has only the id of its quoted post, which passes the rules here, for each viewer and after every cache.
  */
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Audience from "@rookery/domain/posts/Audience"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { audienceOf, type Hydrated, type Hydration } from "../../read/Hydration.ts"
 import * as Presentation from "../../read/Presentation.ts"

@@ -1,5 +1,5 @@
 /** What changes of follows, blocks and mutes invalidate. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"

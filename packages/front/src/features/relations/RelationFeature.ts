@@ -1,6 +1,6 @@
 /** Follows, blocks and mutes. */
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -2,14 +2,14 @@
  * Reads and changes relations between the caller and others: follows and their flags, blocks, mutes, notes,
  * endorsements.
  */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
-import { languagesMax } from "@rookery/protocol/internal/UserTimeline"
-import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
-import type { FullRelation, RelationStore } from "@rookery/store/internal/relations/RelationStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Groups from "@rookery/domain/groups/Groups"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import * as TextLength from "@rookery/domain/text/TextLength"
+import { languagesMax } from "@rookery/protocol/UserTimeline"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { FullRelation, RelationStore } from "@rookery/store/relations/RelationStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import { Propagation } from "../../datacenters/Propagation.ts"
 import type { Deps } from "../../Deps.ts"

@@ -1,6 +1,6 @@
 /** A datacenter stores only the follows in which one of its accounts takes part. The owner of an account has all of its. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { FollowStore } from "@rookery/store/internal/relations/FollowStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import type { FollowStore } from "@rookery/store/relations/FollowStore"
 import { Effect, Schema } from "effect"
 import * as Pages from "../../datacenters/Pages.ts"
 import { ScatterGather } from "../../datacenters/ScatterGather.ts"

@@ -2,8 +2,8 @@
  * Tells a person before they write that a block or a safety mode would refuse the post. No status says so, since that
  * would cost every read a statement. The response names no reason.
  */
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import type { Barriers, ThreadStore } from "@rookery/store/internal/replies/ThreadStore"
+import * as Audience from "@rookery/domain/posts/Audience"
+import type { Barriers, ThreadStore } from "@rookery/store/replies/ThreadStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

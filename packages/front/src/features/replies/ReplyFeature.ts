@@ -1,5 +1,5 @@
 /** Hidden replies and locked threads. What other features need of them is in Threads.ts, a part of the reader. */
-import { ThreadStore } from "@rookery/store/internal/replies/ThreadStore"
+import { ThreadStore } from "@rookery/store/replies/ThreadStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,5 +1,5 @@
 /** Describes the keys that ReplyStates.ts adds to a status. */
-import { refusals } from "@rookery/domain/internal/replies/Refusals"
+import { refusals } from "@rookery/domain/replies/Refusals"
 import { about, type Fields, Flag, Id, list, oneOf, optional } from "../../http/Output.ts"
 
 export const ofStatus = (): Fields => ({

@@ -2,9 +2,9 @@
  * Adds to the viewer states what the rules of a thread mean for the viewer. A first post has its rules with it. A reply
  * tells them only where a route has looked its thread up, so that timelines never do.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Audience from "@rookery/domain/posts/Audience"
+import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import { Effect } from "effect"
 import { audienceOf, type Hydrated, type Hydration } from "../../read/Hydration.ts"
 import type { Relations } from "../../read/Relationships.ts"

@@ -1,8 +1,8 @@
 /** The part of the rules for replies that reads and other features share. ThreadsLive.ts makes it. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { PostDraft } from "@rookery/domain/internal/posts/Post"
-import type { Locks } from "@rookery/store/internal/replies/ThreadStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { PostDraft } from "@rookery/domain/posts/Post"
+import type { Locks } from "@rookery/store/replies/ThreadStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { ApiError } from "../../http/Errors.ts"
 import type { Hydrated } from "../../read/Hydration.ts"

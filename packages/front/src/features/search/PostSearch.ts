@@ -2,10 +2,10 @@
  * Finds pages of posts. A page ends when it is full, when all posts are searched, or when its time is up. After a
  * timeout the search is not complete, and `reached` says where to continue.
  */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
-import type { PostSearch as StoreSearch, SearchStore } from "@rookery/store/internal/search/SearchStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { Condition } from "@rookery/domain/search/SearchQuery"
+import type { PostSearch as StoreSearch, SearchStore } from "@rookery/store/search/SearchStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Reader } from "../../read/Reader.ts"

@@ -2,8 +2,8 @@
  * Searches people by name. The exact username comes first, then exact display names, then followed accounts, then all
  * others. Each group is sorted by followers.
  */
-import * as SearchText from "@rookery/domain/internal/search/SearchText"
-import type { SearchStore } from "@rookery/store/internal/search/SearchStore"
+import * as SearchText from "@rookery/domain/search/SearchText"
+import type { SearchStore } from "@rookery/store/search/SearchStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"

@@ -4,12 +4,12 @@
  * caches have size limits. Visibility is decided later, for each viewer, so that old results show nothing that was
  * deleted or hidden meanwhile.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { AccountStore, DirectoryOrder } from "@rookery/store/internal/accounts/AccountStore"
-import type { SearchStore, SpelledTag } from "@rookery/store/internal/search/SearchStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import type { PublicTimelineStore, TagUsageDay } from "@rookery/store/internal/timelines/PublicTimelineStore"
-import type { TrendStore } from "@rookery/store/internal/trends/TrendStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountStore, DirectoryOrder } from "@rookery/store/accounts/AccountStore"
+import type { SearchStore, SpelledTag } from "@rookery/store/search/SearchStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { PublicTimelineStore, TagUsageDay } from "@rookery/store/timelines/PublicTimelineStore"
+import type { TrendStore } from "@rookery/store/trends/TrendStore"
 import { Effect, Schema } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import * as SharedCache from "../../cache/SharedCache.ts"

@@ -2,10 +2,10 @@
  * Searches hashtags by their beginning. Results have the spelling with which people wrote them, since clients offer
  * them for completion.
  */
-import * as HashtagScanner from "@rookery/domain/internal/text/HashtagScanner"
-import * as Letters from "@rookery/domain/internal/text/Letters"
-import type { FeaturedTagStore } from "@rookery/store/internal/hashtags/FeaturedTagStore"
-import type { SpelledTag } from "@rookery/store/internal/search/SearchStore"
+import * as HashtagScanner from "@rookery/domain/text/HashtagScanner"
+import * as Letters from "@rookery/domain/text/Letters"
+import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
+import type { SpelledTag } from "@rookery/store/search/SearchStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Account } from "../auth/Identity.ts"

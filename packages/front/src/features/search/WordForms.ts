@@ -1,9 +1,9 @@
 /** Tells a client which words of a page to mark besides those of the query, since it has no stemmer. */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import * as SearchQuery from "@rookery/domain/internal/search/SearchQuery"
-import * as Stems from "@rookery/domain/internal/search/Stems"
-import type { SearchStore } from "@rookery/store/internal/search/SearchStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import * as SearchQuery from "@rookery/domain/search/SearchQuery"
+import * as Stems from "@rookery/domain/search/Stems"
+import type { SearchStore } from "@rookery/store/search/SearchStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Hydrated } from "../../read/Hydration.ts"
 

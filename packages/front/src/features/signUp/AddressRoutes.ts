@@ -1,5 +1,5 @@
 /** The API for confirming and changing one's e-mail address. */
-import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
+import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import { forbidden } from "../../http/Errors.ts"

@@ -1,5 +1,5 @@
 /** The queue of applications, and the moderators' decisions about them. */
-import type { Application } from "@rookery/store/internal/signUp/SignUpStore"
+import type { Application } from "@rookery/store/signUp/SignUpStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,6 +1,6 @@
 /** Finds the block of an address in memory. */
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
-import type { NewIpBlock } from "@rookery/store/internal/signUp/SignUpStore"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { NewIpBlock } from "@rookery/store/signUp/SignUpStore"
 import { isIP } from "node:net"
 import { isAmong, unmapIpv4 } from "../../http/ClientAddress.ts"
 

@@ -2,11 +2,11 @@
  * Creates an account in the cell that should own it (docs/operations/cells.md): `newAccountId`, then `createAccount`,
  * then `welcome` for its first secret. Without a site, all of that happens in this datacenter.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { NewAccount, TakenField } from "@rookery/store/internal/accounts/AccountStore"
-import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { IdSource } from "@rookery/store/internal/ids/IdSource"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import type { NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { IdSource } from "@rookery/store/ids/IdSource"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import { Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"

@@ -1,6 +1,6 @@
 /** The forms in which blocks compare addresses and domains. */
-import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
-import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
+import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
+import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
 import { domainToASCII } from "node:url"
 import * as Secrets from "../auth/Secrets.ts"
 

@@ -1,6 +1,6 @@
 /** Lets the staff hold open sign-ups for approval. A hold only adds to the owner's mode of sign-up. */
-import type { Role } from "@rookery/domain/internal/accounts/Roles"
-import { holdHours, holdHoursMax } from "@rookery/domain/internal/signUp/Surges"
+import type { Role } from "@rookery/domain/accounts/Roles"
+import { holdHours, holdHoursMax } from "@rookery/domain/signUp/Surges"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,7 +1,7 @@
 /** Steps that the lists of invitations, applications and blocks share. */
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
-import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

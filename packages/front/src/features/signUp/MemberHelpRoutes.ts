@@ -1,8 +1,8 @@
 /** Lets admins confirm a new account, and have a link for a new password mailed. They never see a link. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { type HelpResult, helpResults } from "@rookery/domain/internal/signUp/MemberHelp"
-import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { type HelpResult, helpResults } from "@rookery/domain/signUp/MemberHelp"
+import type { RateLimits } from "@rookery/store/admission/RateLimits"
 import { Effect, Schema, type Scope } from "effect"
 import { Propagation } from "../../datacenters/Propagation.ts"
 import { ScatterGather } from "../../datacenters/ScatterGather.ts"

@@ -2,8 +2,8 @@
  * Keeps networks with the block `no_access` out. Owners get through, so that no admin can lock them out: by their token
  * or their browser's log-in, and the pages that give them one stay open.
  */
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import { StoreError } from "@rookery/store/internal/StoreError"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { StoreError } from "@rookery/store/StoreError"
 import { Effect, FiberSet, type Scope } from "effect"
 import type { IncomingMessage } from "node:http"
 import type { Deps } from "../../Deps.ts"

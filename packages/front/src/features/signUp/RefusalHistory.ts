@@ -1,5 +1,5 @@
 /** Each datacenter counts the sign-ups that it has refused for a blocked domain. The staff sees the sum. */
-import type { BlockList, DomainBlock } from "@rookery/store/internal/signUp/SignUpStore"
+import type { BlockList, DomainBlock } from "@rookery/store/signUp/SignUpStore"
 import { Effect, Schema } from "effect"
 import * as Pages from "../../datacenters/Pages.ts"
 import { ScatterGather } from "../../datacenters/ScatterGather.ts"

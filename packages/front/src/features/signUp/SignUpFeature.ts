@@ -1,7 +1,7 @@
 /** Approval, invitations, e-mail addresses and blocks. The sign-up itself is in SignUpRoutes.ts. */
-import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
-import { StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
-import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import { RateLimits } from "@rookery/store/admission/RateLimits"
+import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type * as AuthFeature from "../auth/AuthFeature.ts"

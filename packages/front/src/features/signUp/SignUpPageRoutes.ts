@@ -1,8 +1,8 @@
 /** The sign-up page, in each mode. */
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
-import type { Words } from "@rookery/domain/internal/words/Words"
-import type { InvitedGroup } from "@rookery/store/internal/signUp/SignUpStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { Words } from "@rookery/domain/words/Words"
+import type { InvitedGroup } from "@rookery/store/signUp/SignUpStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Proofs from "../../admission/Proofs.ts"
 import type { Answer } from "../../http/Answer.ts"

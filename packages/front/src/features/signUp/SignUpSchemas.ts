@@ -1,6 +1,6 @@
 /** Describes invitations, applications, addresses and blocks. */
-import { problems } from "@rookery/domain/internal/signUp/PersonalInvitations"
-import { severities } from "@rookery/domain/internal/signUp/SignUp"
+import { problems } from "@rookery/domain/signUp/PersonalInvitations"
+import { severities } from "@rookery/domain/signUp/SignUp"
 import {
   about,
   Count,

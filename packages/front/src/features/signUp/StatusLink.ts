@@ -1,8 +1,8 @@
 /** The link to the page that tells a new person what their account waits for. Its key logs nobody in by itself. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { WaitsFor } from "@rookery/domain/internal/signUp/SignUp"
-import type { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
+import type { SignUpStore } from "@rookery/store/signUp/SignUpStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { ApiError, forbidden, withCode } from "../../http/Errors.ts"
 import * as Secrets from "../auth/Secrets.ts"

@@ -1,6 +1,6 @@
 /** Pages for people who wait, and for the links in their mails. They work without scripts. */
-import type { Words } from "@rookery/domain/internal/words/Words"
-import type { AddressState } from "@rookery/store/internal/signUp/SignUpStore"
+import type { Words } from "@rookery/domain/words/Words"
+import type { AddressState } from "@rookery/store/signUp/SignUpStore"
 import type { Answer } from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import type { FrontSettings } from "../../Settings.ts"

@@ -2,9 +2,9 @@
  * The status page of a new account, and the links that confirm addresses. A link's key is all that a form needs.
  * Only the browser in which the account was made is logged in by it: the address may be a stranger's.
  */
-import { isSecondFactor } from "@rookery/store/internal/logIn/LogInStore"
-import type { AddressState } from "@rookery/store/internal/signUp/SignUpStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { isSecondFactor } from "@rookery/store/logIn/LogInStore"
+import type { AddressState } from "@rookery/store/signUp/SignUpStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Proofs from "../../admission/Proofs.ts"
 import type { Answer } from "../../http/Answer.ts"

@@ -2,8 +2,8 @@
  * One open stream, as a WebSocket or as server-sent events: its account, and what it listens to. It is small, since
  * there are tens of thousands.
  */
-import type { OwnKind } from "@rookery/domain/internal/notifications/Notification"
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import type { OwnKind } from "@rookery/domain/notifications/Notification"
+import * as Metrics from "@rookery/observe/Metrics"
 import type { ServerResponse } from "node:http"
 import type { Duplex } from "node:stream"
 import type { WebSocket } from "ws"

@@ -4,11 +4,7 @@
  * stores the cursor as one text, so any front can continue. Later versions may add fields after a `~`, and pending
  * events of other kinds. Both are ignored.
  */
-import {
-  type Position,
-  type StreamEventKind,
-  streamEventKinds
-} from "@rookery/store/internal/streaming/StreamEventStore"
+import { type Position, type StreamEventKind, streamEventKinds } from "@rookery/store/streaming/StreamEventStore"
 
 export interface PendingEvent {
   readonly kind: StreamEventKind

@@ -1,6 +1,6 @@
 /** Sends live events to the streams of the people who should get them. */
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Array as Arr, Effect } from "effect"
 import * as Client from "./Client.ts"
 import * as Frames from "./Frames.ts"

@@ -3,8 +3,8 @@
  * datacenter is unavailable, waits here while later events go ahead. Only ids wait: each attempt loads the content and
  * applies the rules again. Beyond the limits, the event's streams are closed, so that their clients reload.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
 import { Clock, Effect, Iterable as Iterables, type Scope } from "effect"
 import type { Hydration } from "../../read/Hydration.ts"
 import * as VersionGuard from "./channels/VersionGuard.ts"

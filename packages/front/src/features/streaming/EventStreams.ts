@@ -1,6 +1,6 @@
 /** Server-sent events: the streams of the client API, and Rookery's own resumable stream. */
-import * as Slices from "@rookery/domain/internal/structures/Slices"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Slices from "@rookery/domain/structures/Slices"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Cause, Effect, Exit, Schema } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import * as Cors from "../../http/Cors.ts"

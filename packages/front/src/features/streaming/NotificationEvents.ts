@@ -1,7 +1,7 @@
 /** Sends notifications to the streams of the people who are connected here, as their rules allow. */
-import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
-import type * as EventBatch from "@rookery/protocol/internal/EventBatch"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import type * as EventBatch from "@rookery/protocol/EventBatch"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
 import * as Notifications from "../notifications/Notifications.ts"

@@ -2,9 +2,9 @@
  * Sends new, edited and deleted posts to home streams. Most people get the same frame and need no query, so a plain
  * loop serves them. The others follow, each with their events in order. Retries go through `PostSender.ts`.
  */
-import * as Slices from "@rookery/domain/internal/structures/Slices"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Slices from "@rookery/domain/structures/Slices"
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Array as Arr, Effect } from "effect"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { ViewerStateByPost } from "../../read/ViewerState.ts"

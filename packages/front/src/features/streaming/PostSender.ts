@@ -3,8 +3,8 @@
  * person's viewer state, and checks the version just before each write. Only the first attempts of home streams
  * (`PostEvents.ts`) and resumable streams go another way.
  */
-import * as Slices from "@rookery/domain/internal/structures/Slices"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Slices from "@rookery/domain/structures/Slices"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"

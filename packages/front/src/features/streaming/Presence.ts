@@ -1,8 +1,8 @@
 /** Finds out which of the accounts that somebody follows are online. Only an account's own datacenter knows. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as WordCodec from "@rookery/protocol/internal/WordCodec"
-import type { NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as WordCodec from "@rookery/protocol/WordCodec"
+import type { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { Availability } from "../../datacenters/Availability.ts"
 import { Cells } from "../../datacenters/Cells.ts"

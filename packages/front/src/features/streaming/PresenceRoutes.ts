@@ -1,5 +1,5 @@
 /** Shows which followed accounts are online. This is Rookery's own addition to the API. */
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import { ApiError, invalid } from "../../http/Errors.ts"

@@ -3,9 +3,9 @@
  * each event is the cursor after it. The stream reads events from the store (StreamEventStore); live events only say
  * when to read. If the content of an event is not available yet, the event is sent later.
  */
-import type { OwnKind } from "@rookery/domain/internal/notifications/Notification"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import type { StreamEventPage, StreamEventStore } from "@rookery/store/internal/streaming/StreamEventStore"
+import type { OwnKind } from "@rookery/domain/notifications/Notification"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { StreamEventPage, StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
 import { Effect, Latch } from "effect"
 import type { ServerResponse } from "node:http"
 import { ApiError, badRequest } from "../../http/Errors.ts"

@@ -3,12 +3,12 @@
  * tag: `hashtag:#cats`. Those of list streams and group streams have an id: `list:12`. Those of reactions have the ids
  * of their posts: `reactions:12,34`. Those of feeds have their tag, after `forApp`: `feed:F12:recipe:42`.
  */
-import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
-import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
+import * as Feeds from "@rookery/domain/feeds/Feeds"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Reactions from "@rookery/domain/reactions/Reactions"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
 
 /** Streams of one person, with the scope that each needs. */
 const personal: ReadonlyMap<string, string> = new Map([

@@ -1,5 +1,5 @@
 /** Describes the streams of the client API, which have no routes. */
-import { watchedMax } from "@rookery/domain/internal/reactions/Reactions"
+import { watchedMax } from "@rookery/domain/reactions/Reactions"
 import * as Output from "../../http/Output.ts"
 import { type Access, open, type Operation, person, type RouteDoc } from "../../http/Route.ts"
 import * as StreamNames from "./StreamNames.ts"

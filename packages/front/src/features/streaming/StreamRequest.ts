@@ -1,8 +1,8 @@
 /** Checks requests that open a stream, as a WebSocket or as server-sent events: path, token and stream name. */
-import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
-import type { OwnKind } from "@rookery/domain/internal/notifications/Notification"
-import { watchedMax } from "@rookery/domain/internal/reactions/Reactions"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Feeds from "@rookery/domain/feeds/Feeds"
+import type { OwnKind } from "@rookery/domain/notifications/Notification"
+import { watchedMax } from "@rookery/domain/reactions/Reactions"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
 import { tokenOf } from "../../http/Authorize.ts"

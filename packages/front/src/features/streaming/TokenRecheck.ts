@@ -1,7 +1,7 @@
 /**
  * Checks the tokens of open streams again when they may have changed. Closes a stream if its token is no longer valid.
  */
-import * as Slices from "@rookery/domain/internal/structures/Slices"
+import * as Slices from "@rookery/domain/structures/Slices"
 import { Array as Arrays, Effect } from "effect"
 import * as KeyFormat from "../apps/KeyFormat.ts"
 import type { Tokens } from "../auth/Tokens.ts"

@@ -1,7 +1,7 @@
 /** WebSocket streams: upgrade, messages and close. */
-import * as RoundTrip from "@rookery/domain/internal/instance/RoundTrip"
-import * as Slices from "@rookery/domain/internal/structures/Slices"
-import type { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
+import * as RoundTrip from "@rookery/domain/instance/RoundTrip"
+import * as Slices from "@rookery/domain/structures/Slices"
+import type { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Cause, Effect, Exit } from "effect"
 import type { IncomingMessage } from "node:http"
 import type { Duplex } from "node:stream"

@@ -3,11 +3,11 @@
  * until a front or the bus announces a new post. Later steps remove deleted posts and posts hidden from the viewer.
  * Older pages come from the database, many readers in one query.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import { StoreError } from "@rookery/store/internal/StoreError"
-import type { AuthorPageRequest, AuthorQuery, TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { StoreError } from "@rookery/store/StoreError"
+import type { AuthorPageRequest, AuthorQuery, TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 

@@ -2,11 +2,11 @@
  * Caches each person's markers. Clients save a marker in nearly every visit, so a write must not cost a reload: the bus
  * carries the new marker, and the change log names its version.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { markerTimelines } from "@rookery/domain/internal/notifications/Notification"
-import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
-import type { MarkersSaved } from "@rookery/protocol/internal/BusMessages"
-import type { Marker, NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { markerTimelines } from "@rookery/domain/notifications/Notification"
+import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
+import type { MarkersSaved } from "@rookery/protocol/BusMessages"
+import type { Marker, NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
 import { Effect } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import * as ChangeLog from "../../cache/ChangeLog.ts"

@@ -3,11 +3,11 @@
  * timelines in memory are right. Differences count only if they last, since new posts and changes take a moment to
  * arrive everywhere.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import * as Metrics from "@rookery/observe/Metrics"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Cause, Clock, Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { SkeletonRead } from "../../read/Reader.ts"

@@ -1,8 +1,8 @@
 /** Reads the ids of a person's home timeline. */
-import type { Entry } from "@rookery/domain/internal/timelines/TimelinePage"
-import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import type { HomeQuery, TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import type { Entry } from "@rookery/domain/timelines/TimelinePage"
+import * as ClusterHealth from "@rookery/observe/ClusterHealth"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { HomeQuery, TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 import * as FairQueue from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"

@@ -1,6 +1,6 @@
 /** Markers: how far people have read their timelines. */
-import { markerTimelines } from "@rookery/domain/internal/notifications/Notification"
-import type { Marker, NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
+import { markerTimelines } from "@rookery/domain/notifications/Notification"
+import type { Marker, NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"

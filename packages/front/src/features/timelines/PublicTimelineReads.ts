@@ -2,11 +2,11 @@
  * Step one of reading a public or hashtag timeline: gets ids from the shard that holds it. Waiting reads of one shard
  * share a message.
  */
-import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
-import * as Batcher from "@rookery/protocol/internal/Batcher"
-import type { ShardDirectory } from "@rookery/protocol/internal/ShardDirectory"
-import type { PublicTimelineQuery } from "@rookery/protocol/internal/TimelineShard"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import * as Batcher from "@rookery/protocol/Batcher"
+import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
+import type { PublicTimelineQuery } from "@rookery/protocol/TimelineShard"
 import { Effect, type Scope } from "effect"
 import type { ActorCalls } from "../../ActorCalls.ts"
 import { type ApiError, unavailable } from "../../http/Errors.ts"

@@ -1,15 +1,12 @@
 /** The public timeline, hashtag timelines, the posts of apps' feeds, and hashtags. */
-import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import * as Letters from "@rookery/domain/internal/text/Letters"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
-import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
-import type { FeaturedTagStore } from "@rookery/store/internal/hashtags/FeaturedTagStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import type {
-  PublicTimelinePageQuery,
-  PublicTimelineStore
-} from "@rookery/store/internal/timelines/PublicTimelineStore"
+import * as Feeds from "@rookery/domain/feeds/Feeds"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import * as Letters from "@rookery/domain/text/Letters"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { PublicTimelinePageQuery, PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

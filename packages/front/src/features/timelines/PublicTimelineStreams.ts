@@ -2,19 +2,19 @@
  * Streams of public timelines, hashtags and conversations. Events from the bus become frames for the clients that
  * listen here. If the bus may have lost an event, their streams are closed.
  */
-import type { Bus } from "@rookery/bus/internal/Bus"
-import { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
-import * as Slices from "@rookery/domain/internal/structures/Slices"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
+import type { Bus } from "@rookery/bus/Bus"
+import { PostId } from "@rookery/domain/ids/Ids"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import * as Slices from "@rookery/domain/structures/Slices"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
 import {
   decodePublicTimelineEvent,
   type PublicTimelineEvent,
   publicTimelineSubject
-} from "@rookery/protocol/internal/BusMessages"
-import type { ConversationStore } from "@rookery/store/internal/conversations/ConversationStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+} from "@rookery/protocol/BusMessages"
+import type { ConversationStore } from "@rookery/store/conversations/ConversationStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope, Stream } from "effect"
 import * as Rules from "../../read/Rules.ts"
 import * as ConversationJson from "../conversations/ConversationJson.ts"

@@ -1,5 +1,5 @@
 /** What changes the cached pages of an account's posts, and the cached markers. */
-import type { MarkersSaved } from "@rookery/protocol/internal/BusMessages"
+import type { MarkersSaved } from "@rookery/protocol/BusMessages"
 import type { Effect } from "effect"
 import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"

@@ -1,5 +1,5 @@
 /** Describes markers, and the explanation of the home timeline. */
-import { markerTimelines } from "@rookery/domain/internal/notifications/Notification"
+import { markerTimelines } from "@rookery/domain/notifications/Notification"
 import { about, Count, each, entity, Flag, Id, optional, orNull, Text, Time } from "../../http/Output.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 

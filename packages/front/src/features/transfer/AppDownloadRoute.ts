@@ -1,5 +1,5 @@
 /** An app's server gets the data of one of its people. There is no link, since that would outlive the key. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
+import * as Roles from "@rookery/domain/accounts/Roles"
 import { Effect } from "effect"
 import { tooMany, unavailable } from "../../http/Errors.ts"
 import * as Output from "../../http/Output.ts"

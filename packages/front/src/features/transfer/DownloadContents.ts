@@ -6,7 +6,7 @@
  * stored, so there is no queue or clean-up, but an interrupted download starts again. The number of pictures is limited
  * because ZIP lists all files at its end.
  */
-import type { RecordKind } from "@rookery/store/internal/transfer/OwnRecords"
+import type { RecordKind } from "@rookery/store/transfer/OwnRecords"
 import { Readable } from "node:stream"
 import * as DownloadDocuments from "./DownloadDocuments.ts"
 import type { Sources } from "./DownloadSources.ts"

@@ -1,7 +1,7 @@
 /** The JSON files of the download. Those that show pictures add their keys to `pictures`. */
-import * as FileName from "@rookery/domain/internal/files/FileName"
-import * as Media from "@rookery/domain/internal/media/Media"
-import type { RecordKind } from "@rookery/store/internal/transfer/OwnRecords"
+import * as FileName from "@rookery/domain/files/FileName"
+import * as Media from "@rookery/domain/media/Media"
+import type { RecordKind } from "@rookery/store/transfer/OwnRecords"
 import type { Named } from "../files/FileDownload.ts"
 import { addressOf, pagesOf, type Person, relatedPages, type Sources, textPagesOf, valueOf } from "./DownloadSources.ts"
 

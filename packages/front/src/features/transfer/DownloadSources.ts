@@ -1,6 +1,6 @@
 /** What the download of a person's data is made from, and how to read it page by page. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { OwnRecord, RecordKind } from "@rookery/store/internal/transfer/OwnRecords"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { OwnRecord, RecordKind } from "@rookery/store/transfer/OwnRecords"
 import { setTimeout } from "node:timers/promises"
 import type { PublicAnswer, ReadPublic } from "../pages/WebApp.ts"
 

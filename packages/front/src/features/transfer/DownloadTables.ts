@@ -1,7 +1,7 @@
 /**
  * The CSV files of the download. They have the formats of Mastodon's exports, so that other servers can import them.
  */
-import { type Cell, lineOf } from "@rookery/domain/internal/tables/CsvWriter"
+import { type Cell, lineOf } from "@rookery/domain/tables/CsvWriter"
 import {
   addressOf,
   pagesOf,

@@ -1,6 +1,6 @@
 /** Trending hashtags and posts. */
-import { FeaturedTagStore } from "@rookery/store/internal/hashtags/FeaturedTagStore"
-import { TrendReviewStore } from "@rookery/store/internal/trends/TrendReviewStore"
+import { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
+import { TrendReviewStore } from "@rookery/store/trends/TrendReviewStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,6 +1,6 @@
 /** Mastodon's admin routes for trends: moderators see what would trend, and approve or reject it. */
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import type { Candidate, TrendKind, TrendReviewStore } from "@rookery/store/internal/trends/TrendReviewStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { Candidate, TrendKind, TrendReviewStore } from "@rookery/store/trends/TrendReviewStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,5 +1,5 @@
 /** Trending hashtags and posts. */
-import type { FeaturedTagStore } from "@rookery/store/internal/hashtags/FeaturedTagStore"
+import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,8 +1,8 @@
 /** Accepts video and audio: checks the file, makes its preview, stores both, and adds the job that converts it. */
-import type { AccountId, MediaId } from "@rookery/domain/internal/ids/Ids"
-import * as Media from "@rookery/domain/internal/media/Media"
-import type { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId, MediaId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
+import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { open, stat } from "node:fs/promises"
 import * as FairQueue from "../../admission/FairQueue.ts"

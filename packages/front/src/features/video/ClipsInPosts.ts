@@ -1,8 +1,8 @@
 /** What posts may do with their clips. */
-import type { AccountId, MediaId } from "@rookery/domain/internal/ids/Ids"
-import type { MediaEdit } from "@rookery/domain/internal/media/Media"
-import type { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId, MediaId } from "@rookery/domain/ids/Ids"
+import type { MediaEdit } from "@rookery/domain/media/Media"
+import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { type ApiError, invalid } from "../../http/Errors.ts"
 import type { ClipUpload } from "./ClipUpload.ts"

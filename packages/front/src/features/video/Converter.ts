@@ -1,5 +1,5 @@
 /** What the two converters, Ffmpeg.ts and Remux.ts, have in common: their interface, and the limits of clips. */
-import type { Clip } from "@rookery/domain/internal/media/Media"
+import type { Clip } from "@rookery/domain/media/Media"
 import type { Effect } from "effect"
 import { type Format, framesPerSecondMax } from "./Formats.ts"
 

@@ -1,5 +1,5 @@
 /** The preview of a clip without a picture: audio without a cover, and video on a server without ffmpeg. */
-import type { Size } from "@rookery/domain/internal/media/Media"
+import type { Size } from "@rookery/domain/media/Media"
 import { crc32, deflateSync } from "node:zlib"
 
 const longSide = 640

@@ -1,7 +1,7 @@
 /** Video and audio. Their routes are those of pictures, in the folder `media`. */
-import { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
-import { MediaStore } from "@rookery/store/internal/media/MediaStore"
-import { ConversionStore } from "@rookery/store/internal/video/ConversionStore"
+import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import { MediaStore } from "@rookery/store/media/MediaStore"
+import { ConversionStore } from "@rookery/store/video/ConversionStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,6 +1,6 @@
 /** Temporary files of uploads and conversions. Several processes may share the folder. */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
+import * as Jobs from "@rookery/observe/Jobs"
+import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Clock, Effect, type Scope } from "effect"
 import { randomUUID } from "node:crypto"
 import { opendir, rm, stat, writeFile } from "node:fs/promises"

@@ -1,7 +1,7 @@
 /** Each datacenter stores the deliveries that it sends. The owner sees and repeats those of all. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
-import type { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
+import type { WebhookStore } from "@rookery/store/webhooks/WebhookStore"
 import { Effect, Schema } from "effect"
 import * as Pages from "../../datacenters/Pages.ts"
 import { everywhere } from "../../datacenters/ScatterGather.ts"

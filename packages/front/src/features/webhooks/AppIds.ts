@@ -1,8 +1,8 @@
 /** Adds an app's own ids to the `data` of an event. Those of accounts go only to private hooks. */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
-import type { AppStore } from "@rookery/store/internal/apps/AppStore"
-import type { Delivery, Hook } from "@rookery/store/internal/webhooks/WebhookStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Parts from "@rookery/domain/posts/Parts"
+import type { AppStore } from "@rookery/store/apps/AppStore"
+import type { Delivery, Hook } from "@rookery/store/webhooks/WebhookStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 

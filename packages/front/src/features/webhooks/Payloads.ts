@@ -2,14 +2,14 @@
  * Renders the `data` of an event, from what is stored now. So nothing deleted is sent. A hook that is not private gets
  * only what a visitor may see.
  */
-import * as FollowVisibility from "@rookery/domain/internal/graph/FollowVisibility"
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
-import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
-import type { PostStore } from "@rookery/store/internal/posts/PostStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import type { Delivery, Hook } from "@rookery/store/internal/webhooks/WebhookStore"
+import * as FollowVisibility from "@rookery/domain/graph/FollowVisibility"
+import * as Groups from "@rookery/domain/groups/Groups"
+import { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type * as Webhooks from "@rookery/domain/webhooks/Webhooks"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { PostStore } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { Delivery, Hook } from "@rookery/store/webhooks/WebhookStore"
 import { Data, Effect } from "effect"
 import { optionsOf } from "../../Settings.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"

@@ -1,7 +1,7 @@
 /** One attempt to deliver an event. */
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import type { Delivery, Outcome, Receiver, WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { Delivery, Outcome, Receiver, WebhookStore } from "@rookery/store/webhooks/WebhookStore"
 import { Clock, Effect, Random } from "effect"
 import type { GuardedClient } from "../../outgoing/GuardedClient.ts"
 import * as RetryAfter from "../../outgoing/RetryAfter.ts"

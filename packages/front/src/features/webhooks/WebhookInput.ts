@@ -1,7 +1,7 @@
 /** Checks what the owner enters for a hook, in a request or in a command. */
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
-import type { Choices } from "@rookery/store/internal/webhooks/WebhookStore"
+import * as TextLength from "@rookery/domain/text/TextLength"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
+import type { Choices } from "@rookery/store/webhooks/WebhookStore"
 import { isIP } from "node:net"
 import * as AddressRule from "../../outgoing/AddressRule.ts"
 import { notAllowedHint } from "../../outgoing/OwnersHosts.ts"

@@ -1,6 +1,6 @@
 /** Lets the owner manage webhooks and see their deliveries. */
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
-import type { Choices, Delivery, Hook, WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
+import type { Choices, Delivery, Hook, WebhookStore } from "@rookery/store/webhooks/WebhookStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

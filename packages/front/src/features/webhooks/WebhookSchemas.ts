@@ -1,5 +1,5 @@
 /** Describes webhooks and their deliveries. */
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
 import { Schema } from "effect"
 import {
   about,

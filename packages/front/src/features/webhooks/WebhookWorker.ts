@@ -2,12 +2,12 @@
  * Sends the deliveries in the queue. Every front takes part, unless it is overloaded. Each hook has its own places, so
  * a receiver that hangs delays no other. The claims of a front that dies expire, so an event can arrive twice.
  */
-import * as RateWindows from "@rookery/domain/internal/structures/RateWindows"
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
-import type { Delivery, Receiver } from "@rookery/store/internal/webhooks/WebhookStore"
+import * as RateWindows from "@rookery/domain/structures/RateWindows"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as QueueWorker from "@rookery/observe/QueueWorker"
+import * as PendingWork from "@rookery/store/PendingWork"
+import type { Delivery, Receiver } from "@rookery/store/webhooks/WebhookStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as WebhookDelivery from "./WebhookDelivery.ts"

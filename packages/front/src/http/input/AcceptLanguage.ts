@@ -1,4 +1,4 @@
-import { type Words, wordsIn } from "@rookery/domain/internal/words/Words"
+import { type Words, wordsIn } from "@rookery/domain/words/Words"
 import type { Request } from "../Route.ts"
 
 /** Returns the texts in the language that a request asks for. */

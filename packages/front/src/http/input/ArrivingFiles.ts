@@ -2,7 +2,7 @@
  * Keeps uploaded files on disk until their request is complete and there is memory for them, so that a slow client holds
  * nothing that others wait for. Each file is unlinked as soon as it is open: a crash frees its space.
  */
-import * as Disk from "@rookery/observe/internal/Disk"
+import * as Disk from "@rookery/observe/Disk"
 import { Effect } from "effect"
 import { randomUUID } from "node:crypto"
 import { type FileHandle, open, rm, statfs } from "node:fs/promises"

@@ -1,6 +1,6 @@
 /** Checks of input that fail with 422, in Mastodon's words. */
-import type { Code } from "@rookery/domain/internal/errors/ErrorCodes"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import type { Code } from "@rookery/domain/errors/ErrorCodes"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import { Effect } from "effect"
 import { type ApiError, invalid, withCode } from "../Errors.ts"
 

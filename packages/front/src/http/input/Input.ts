@@ -1,8 +1,8 @@
 /** Schemas and decoders for request parameters. They accept all forms that clients send, and no others. */
-import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Limits from "@rookery/domain/internal/Limits"
-import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
+import { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import { Effect, Exit, Schema, SchemaIssue, SchemaTransformation } from "effect"
 import { type ApiError, invalid, notFound } from "../Errors.ts"
 import { type Fields, placeholders, without } from "./Fields.ts"

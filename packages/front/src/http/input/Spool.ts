@@ -1,5 +1,5 @@
 /** Writes an uploaded file to disk while it arrives, for files that are too large for memory. */
-import * as Disk from "@rookery/observe/internal/Disk"
+import * as Disk from "@rookery/observe/Disk"
 import { createWriteStream } from "node:fs"
 import { dirname } from "node:path"
 import { PassThrough, type Readable } from "node:stream"

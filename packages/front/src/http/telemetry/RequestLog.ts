@@ -2,8 +2,8 @@
  * Records requests in the access log and in traces. Both name the route and never the URL: queries carry tokens and
  * searches, and the path of a picture is all that protects it. With both off, a request only gets its id.
  */
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Tracing from "@rookery/observe/internal/Tracing"
+import * as Logs from "@rookery/observe/Logs"
+import * as Tracing from "@rookery/observe/Tracing"
 import { Effect, Exit } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import type { WebSocketServer } from "ws"

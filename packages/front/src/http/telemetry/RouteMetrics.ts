@@ -1,6 +1,6 @@
 /** Counts requests and measures latencies by route. Costs two lookups for each request. */
-import type { Counter, Histogram } from "@rookery/observe/internal/Counters"
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import type { Counter, Histogram } from "@rookery/observe/Counters"
+import * as Metrics from "@rookery/observe/Metrics"
 
 export interface RouteMetrics {
   readonly record: (route: string, status: number, millis: number) => void

@@ -1,6 +1,6 @@
 /** A request before it is sent. It follows its schema at first. Then `mutate` puts errors into it. */
-import * as SchemaValues from "@rookery/testkit/internal/SchemaValues"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import * as SchemaValues from "@rookery/testkit/SchemaValues"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { contract } from "../../fixtures/ContractFile.ts"
 import type { Target } from "./Targets.ts"
 

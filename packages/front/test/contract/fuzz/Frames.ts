@@ -1,6 +1,6 @@
 /** Makes random WebSocket upgrades, and messages for them. */
-import { hostile } from "@rookery/testkit/internal/SchemaValues"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import { hostile } from "@rookery/testkit/SchemaValues"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import type { Draft } from "./Draft.ts"
 
 const opcodes = { text: 1, binary: 2, ping: 9 } as const

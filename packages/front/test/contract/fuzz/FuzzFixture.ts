@@ -2,11 +2,11 @@
  * Makes records for the random requests: people, a program and an administrator, valid and invalid tokens, and some of
  * each kind of record.
  */
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import { IdSource } from "@rookery/store/internal/ids/IdSource"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect } from "effect"
 import * as Scopes from "../../../src/features/auth/Scopes.ts"
 import * as Secrets from "../../../src/features/auth/Secrets.ts"

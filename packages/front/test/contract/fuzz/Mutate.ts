@@ -1,6 +1,6 @@
 /** Puts random errors into requests. */
-import { hostile, hostileNames, hostileTexts } from "@rookery/testkit/internal/SchemaValues"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import { hostile, hostileNames, hostileTexts } from "@rookery/testkit/SchemaValues"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import type { Draft } from "./Draft.ts"
 
 type Mutation = (random: Seeded, draft: Draft) => void

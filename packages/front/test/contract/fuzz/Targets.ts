@@ -1,5 +1,5 @@
 /** All operations to test: those of the contract, of the served OpenAPI description, and all other routes. */
-import type { JsonSchema } from "@rookery/testkit/internal/SchemaValues"
+import type { JsonSchema } from "@rookery/testkit/SchemaValues"
 import { Effect } from "effect"
 import type { Parameter } from "../../fixtures/ContractFile.ts"
 import { isAnswered, isStream, operations, routed } from "../../fixtures/ContractPaths.ts"

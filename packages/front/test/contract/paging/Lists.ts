@@ -1,5 +1,5 @@
 /** Every list of the API, each with at least five items. */
-import * as PendingWork from "@rookery/store/internal/PendingWork"
+import * as PendingWork from "@rookery/store/PendingWork"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Apps from "../../fixtures/Apps.ts"

@@ -1,5 +1,5 @@
 /** How to call the operations for announcements and documents, and the records that their answers need. */
-import { dayOf } from "@rookery/domain/internal/community/Documents"
+import { dayOf } from "@rookery/domain/community/Documents"
 import { Effect } from "effect"
 import type { Client } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"

@@ -1,7 +1,7 @@
 /** Tests what people do with their own account: passwords, log-ins, download and deletion. */
 import { assert, describe, it } from "@effect/vitest"
-import { MailStore } from "@rookery/store/internal/mail/MailStore"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { MailStore } from "@rookery/store/mail/MailStore"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { changesPerHour } from "../../../src/features/accounts/OwnAccountRoutes.ts"
 import { downloadsPerDay } from "../../../src/features/transfer/DownloadRoutes.ts"

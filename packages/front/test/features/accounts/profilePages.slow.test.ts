@@ -2,8 +2,8 @@
  * Tests what others see of a profile: texts with links, featured hashtags and people, hidden lists, and the directory.
  */
 import { assert, describe, it } from "@effect/vitest"
-import * as Limits from "@rookery/domain/internal/Limits"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import * as Limits from "@rookery/domain/Limits"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
 import { problems } from "../../fixtures/Contract.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"

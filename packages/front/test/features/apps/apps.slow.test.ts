@@ -1,7 +1,7 @@
 /** Tests server keys and signed tokens as an app uses them. `everyRoute.slow.test.ts` has the wrong ones. */
 import { assert, it } from "@effect/vitest"
-import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Apps from "../../fixtures/Apps.ts"

@@ -1,7 +1,7 @@
 /** Tests an app's feeds for things. test/apps/feeds.test.ts has several cells, and the paging contract their pages. */
 import { assert, it } from "@effect/vitest"
-import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as Feeds from "@rookery/domain/feeds/Feeds"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Apps from "../../fixtures/Apps.ts"

@@ -1,7 +1,7 @@
 /** Tests an app's own notifications, and Web Push for its users. */
 import { assert, it } from "@effect/vitest"
-import { perAccountMax } from "@rookery/domain/internal/apps/AppMessages"
-import { sweep } from "@rookery/store/internal/db/Sweep"
+import { perAccountMax } from "@rookery/domain/apps/AppMessages"
+import { sweep } from "@rookery/store/db/Sweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Secrets from "../../../src/features/auth/Secrets.ts"

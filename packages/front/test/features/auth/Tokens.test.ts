@@ -1,7 +1,7 @@
 /** Tests how tokens are loaded and cached, for many requests at once and when a token is dropped. */
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import type { TokenInUse } from "@rookery/store/internal/auth/OAuthStore"
+import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { TokenInUse } from "@rookery/store/auth/OAuthStore"
 import { Deferred, Effect, Fiber } from "effect"
 import * as Renewal from "../../../src/cache/Renewal.ts"
 import * as Secrets from "../../../src/features/auth/Secrets.ts"

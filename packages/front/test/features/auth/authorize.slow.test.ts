@@ -1,6 +1,6 @@
 /** Tests the authorize page: with a person in a browser, with the program behind it, and with attackers. */
 import { assert, describe, it } from "@effect/vitest"
-import { formOf, makeBrowser, type Page, pkce } from "@rookery/testkit/internal/Browser"
+import { formOf, makeBrowser, type Page, pkce } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { problems } from "../../fixtures/Contract.ts"
 import { type Client, withFront } from "../../fixtures/FrontFixture.ts"

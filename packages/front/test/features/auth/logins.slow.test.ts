@@ -1,7 +1,7 @@
 /** Tests that guessing passwords is limited, and does not keep others from logging in. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as RateLimitsRedis from "@rookery/store/internal/admission/RateLimitsRedis"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import * as RateLimitsRedis from "@rookery/store/admission/RateLimitsRedis"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect, Fiber, Redacted } from "effect"
 import { randomBytes } from "node:crypto"
 import { type Client, type Options, type Reply, withFront, withFronts } from "../../fixtures/FrontFixture.ts"

@@ -1,7 +1,7 @@
 /** Tests which redirect URIs are allowed, and how the pages show them. */
 import { assert, describe, it } from "@effect/vitest"
-import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import * as RedirectUri from "../../../src/features/auth/RedirectUri.ts"
 import { type Client, withFront } from "../../fixtures/FrontFixture.ts"

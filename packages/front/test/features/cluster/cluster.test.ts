@@ -1,6 +1,6 @@
 /** Tests the routes of the page for the cluster with one process. test/cluster/clusterPage.release.test.ts has several. */
 import { assert, it } from "@effect/vitest"
-import { StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { explainMode } from "../../../src/features/cluster/PostWay.ts"

@@ -1,9 +1,9 @@
 /** Tests rules, documents, the logo and colour, announcements and custom emoji. One front writes, and another reads. */
 import { assert, it } from "@effect/vitest"
-import { dayOf } from "@rookery/domain/internal/community/Documents"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import { RuleStore } from "@rookery/store/internal/community/RuleStore"
+import { dayOf } from "@rookery/domain/community/Documents"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { RuleStore } from "@rookery/store/community/RuleStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { randomBytes } from "node:crypto"

@@ -1,8 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as FileFormats from "@rookery/domain/internal/files/FileFormats"
-import * as FileName from "@rookery/domain/internal/files/FileName"
-import { awkwardName, compound, openDocument, openXml, pdf, zip } from "@rookery/testkit/internal/files/Documents"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as FileFormats from "@rookery/domain/files/FileFormats"
+import * as FileName from "@rookery/domain/files/FileName"
+import { awkwardName, compound, openDocument, openXml, pdf, zip } from "@rookery/testkit/files/Documents"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { dispositionOf } from "../../../src/features/files/FileDownload.ts"
 import { formatOf } from "../../../src/features/files/Recognition.ts"
 

@@ -1,8 +1,8 @@
 /** Tests that each way of deleting ends the addresses of a picture and a file, also on a front that has served them. */
 import { assert, it } from "@effect/vitest"
-import { removeAccount } from "@rookery/store/internal/accounts/AccountRemoval"
-import { sweepGroups } from "@rookery/store/internal/groups/GroupSweep"
-import { pdf } from "@rookery/testkit/internal/files/Documents"
+import { removeAccount } from "@rookery/store/accounts/AccountRemoval"
+import { sweepGroups } from "@rookery/store/groups/GroupSweep"
+import { pdf } from "@rookery/testkit/files/Documents"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { TestClock } from "effect/testing"

@@ -1,7 +1,7 @@
 /** Tests attached files over HTTP: who gets them, in which form, and where they meet other features. */
 import { assert, it } from "@effect/vitest"
-import { sweepMedia } from "@rookery/store/internal/media/MediaSweep"
-import { awkwardName, compound, openDocument, pdf, zip } from "@rookery/testkit/internal/files/Documents"
+import { sweepMedia } from "@rookery/store/media/MediaSweep"
+import { awkwardName, compound, openDocument, pdf, zip } from "@rookery/testkit/files/Documents"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Apps from "../../fixtures/Apps.ts"

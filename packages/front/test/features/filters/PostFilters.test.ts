@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Filters from "@rookery/domain/internal/filters/Filters"
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as Filters from "@rookery/domain/filters/Filters"
+import * as Limits from "@rookery/domain/Limits"
 import type { Account } from "../../../src/features/auth/Identity.ts"
 import * as PostFilters from "../../../src/features/filters/PostFilters.ts"
 import type { Hydrated } from "../../../src/read/Hydration.ts"

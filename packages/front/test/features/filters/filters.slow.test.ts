@@ -1,7 +1,7 @@
 /** Tests filters: both versions of the API, and what they hide or mark in pages, streams and notifications. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Oracle from "@rookery/testkit/Oracle"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { problems } from "../../fixtures/Contract.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"

@@ -1,9 +1,9 @@
 /** Compares "For you" with the reference model while people act at random, also between two pages of a list. */
 import { assert, inject, it } from "@effect/vitest"
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import * as Replay from "@rookery/testkit/internal/Replay"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Oracle from "@rookery/testkit/Oracle"
+import * as Replay from "@rookery/testkit/Replay"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { firstPage, nextOf, options, people, type Ranked } from "../../fixtures/ForYou.ts"

@@ -1,8 +1,8 @@
 /** Tests the "For you" timeline as clients see it. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Score from "@rookery/domain/internal/forYou/Score"
-import * as TuningJob from "@rookery/graph/internal/forYou/TuningJob"
-import * as Sweep from "@rookery/store/internal/db/Sweep"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as TuningJob from "@rookery/graph/forYou/TuningJob"
+import * as Sweep from "@rookery/store/db/Sweep"
 import { Effect, Queue, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Level } from "../../../src/admission/Levels.ts"

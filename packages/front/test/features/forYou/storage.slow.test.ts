@@ -1,7 +1,7 @@
 /** Tests how "For you" stores its lists, and what readers have seen. */
 import { assert, it } from "@effect/vitest"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as ForYouStore from "@rookery/store/internal/forYou/ForYouStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as ForYouStore from "@rookery/store/forYou/ForYouStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { callsOf, firstPage, nextOf, options, path, people, rest } from "../../fixtures/ForYou.ts"

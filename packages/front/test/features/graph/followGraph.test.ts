@@ -1,6 +1,6 @@
 /** Tests suggestions, common follows and chains over HTTP. packages/graph/test compares the answers with a model. */
 import { assert, describe, it } from "@effect/vitest"
-import { graphLists } from "@rookery/observe/internal/Metrics"
+import { graphLists } from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 import { problems } from "../../fixtures/Contract.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"

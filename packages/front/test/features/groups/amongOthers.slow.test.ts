@@ -1,9 +1,9 @@
 /** In other features, a group's post is a post, and a group is no person. */
 import { assert, it } from "@effect/vitest"
-import { InsightStore } from "@rookery/store/internal/insights/InsightStore"
-import { activityOf } from "@rookery/store/internal/instance/Activity"
-import { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
-import * as CountCheck from "@rookery/testkit/internal/CountCheck"
+import { InsightStore } from "@rookery/store/insights/InsightStore"
+import { activityOf } from "@rookery/store/instance/Activity"
+import { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import * as CountCheck from "@rookery/testkit/CountCheck"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as ForYou from "../../fixtures/ForYou.ts"

@@ -1,6 +1,6 @@
 /** Groups as their members, their moderators and the staff use them. leaks.slow.test.ts is about outsiders. */
 import { assert, it } from "@effect/vitest"
-import { sweepGroups } from "@rookery/store/internal/groups/GroupSweep"
+import { sweepGroups } from "@rookery/store/groups/GroupSweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { TestClock } from "effect/testing"

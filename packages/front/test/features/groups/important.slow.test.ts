@@ -1,9 +1,9 @@
 /** Important posts: who is notified, who acknowledges, the limits, and what ends a marking. */
 import { assert, it } from "@effect/vitest"
-import { membersMax, perDayMax, refusals } from "@rookery/domain/internal/groups/ImportantPosts"
-import { sweep } from "@rookery/store/internal/db/Sweep"
-import { sweepGroups } from "@rookery/store/internal/groups/GroupSweep"
-import { ownRecords } from "@rookery/store/internal/transfer/OwnRecordsPostgres"
+import { membersMax, perDayMax, refusals } from "@rookery/domain/groups/ImportantPosts"
+import { sweep } from "@rookery/store/db/Sweep"
+import { sweepGroups } from "@rookery/store/groups/GroupSweep"
+import { ownRecords } from "@rookery/store/transfer/OwnRecordsPostgres"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { TestClock } from "effect/testing"

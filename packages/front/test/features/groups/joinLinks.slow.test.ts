@@ -1,7 +1,7 @@
 /** A group's join link, and the way from an invitation into the group. test/web/school.release.test.ts has it in a browser. */
 import { assert, it } from "@effect/vitest"
-import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
-import { filledIn, makeBrowser, type Page } from "@rookery/testkit/internal/Browser"
+import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
+import { filledIn, makeBrowser, type Page } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, eventually, noPages, type Someone, withFront } from "../../fixtures/FrontFixture.ts"

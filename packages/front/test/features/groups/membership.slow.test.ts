@@ -1,6 +1,6 @@
 /** Outsiders never learn who is in a private group (I19). */
 import { assert, it } from "@effect/vitest"
-import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
+import { checkCounters } from "@rookery/store/db/CounterRepair"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"

@@ -1,7 +1,7 @@
 /** Where groups meet blocks, mutes and bans. */
 import { assert, it } from "@effect/vitest"
-import { SearchStore } from "@rookery/store/internal/search/SearchStore"
-import { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import { SearchStore } from "@rookery/store/search/SearchStore"
+import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"

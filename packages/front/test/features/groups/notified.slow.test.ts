@@ -1,7 +1,7 @@
 /** Notifications of groups and of decided reports: in lists, counts, streams and push. */
 import { assert, it } from "@effect/vitest"
-import { kinds, ownKinds } from "@rookery/domain/internal/notifications/Notification"
-import { sweep } from "@rookery/store/internal/db/Sweep"
+import { kinds, ownKinds } from "@rookery/domain/notifications/Notification"
+import { sweep } from "@rookery/store/db/Sweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"

@@ -1,6 +1,6 @@
 /** A group is made whole or not at all, and keeps an owner who can act. */
 import { assert, it } from "@effect/vitest"
-import { sweepGroups } from "@rookery/store/internal/groups/GroupSweep"
+import { sweepGroups } from "@rookery/store/groups/GroupSweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"

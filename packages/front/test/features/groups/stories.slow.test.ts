@@ -3,11 +3,11 @@
  * whom its author did not choose (I20), outsiders learn of no private membership (I19), and counts equal their lists (I10).
  */
 import { assert, inject, it } from "@effect/vitest"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import * as Groups from "@rookery/testkit/internal/oracle/Groups"
-import * as Replay from "@rookery/testkit/internal/Replay"
-import { Leak } from "@rookery/testkit/internal/runner/Leak"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Oracle from "@rookery/testkit/Oracle"
+import * as Groups from "@rookery/testkit/oracle/Groups"
+import * as Replay from "@rookery/testkit/Replay"
+import { Leak } from "@rookery/testkit/runner/Leak"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Cause, Effect, Record, References, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { drain } from "../../fixtures/Background.ts"

@@ -1,6 +1,6 @@
 /** Text that is meant for a private group reaches it or is refused, however it is written (I20). */
 import { assert, it } from "@effect/vitest"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"

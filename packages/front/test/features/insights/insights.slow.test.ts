@@ -1,7 +1,7 @@
 /** Tests the figures for the staff's charts, and the review of trends, through the calls of masto. */
 import { assert, it } from "@effect/vitest"
-import * as PastIds from "@rookery/domain/internal/ids/PastIds"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as PastIds from "@rookery/domain/ids/PastIds"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { createRestAPIClient } from "masto"

@@ -1,6 +1,6 @@
 import { assert, it, vi } from "@effect/vitest"
-import { SharedResults } from "@rookery/store/internal/cache/SharedResults"
-import * as SharedResultsAlone from "@rookery/store/internal/cache/SharedResultsAlone"
+import { SharedResults } from "@rookery/store/cache/SharedResults"
+import * as SharedResultsAlone from "@rookery/store/cache/SharedResultsAlone"
 import { Effect } from "effect"
 import * as Totals from "../../../src/features/instance/Totals.ts"
 

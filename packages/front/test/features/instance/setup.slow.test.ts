@@ -1,9 +1,9 @@
 /** Tests set-up links, the owner's settings, and roles. */
 import { assert, describe, it } from "@effect/vitest"
-import type { Role } from "@rookery/domain/internal/accounts/Roles"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { defaults as defaultOptions } from "@rookery/domain/internal/instance/Options"
-import { StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import type { Role } from "@rookery/domain/accounts/Roles"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { defaults as defaultOptions } from "@rookery/domain/instance/Options"
+import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Front from "../../../src/Front.ts"

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import * as Links from "@rookery/domain/internal/links/Links"
+import * as Links from "@rookery/domain/links/Links"
 import * as PageTags from "../../../src/features/links/PageTags.ts"
 
 const read = (page: string | Buffer, type = "text/html") =>

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId, type PostId } from "@rookery/domain/internal/ids/Ids"
-import type * as TimelinePage from "@rookery/domain/internal/timelines/TimelinePage"
-import type { ListStore, ListWithMembers } from "@rookery/store/internal/lists/ListStore"
+import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
+import type * as TimelinePage from "@rookery/domain/timelines/TimelinePage"
+import type { ListStore, ListWithMembers } from "@rookery/store/lists/ListStore"
 import { Deferred, Effect, Fiber } from "effect"
 import * as ListCache from "../../../src/features/lists/ListCache.ts"
 

@@ -1,8 +1,8 @@
 /** Steps that the tests of second factors and single sign-on share. */
 import { assert } from "@effect/vitest"
-import { makeBrowser, type Page } from "@rookery/testkit/internal/Browser"
-import { makePasskey } from "@rookery/testkit/internal/SoftPasskey"
-import { codeOf } from "@rookery/testkit/internal/Totp"
+import { makeBrowser, type Page } from "@rookery/testkit/Browser"
+import { makePasskey } from "@rookery/testkit/SoftPasskey"
+import { codeOf } from "@rookery/testkit/Totp"
 import { Effect } from "effect"
 import type { Client, Someone } from "../../fixtures/FrontFixture.ts"
 

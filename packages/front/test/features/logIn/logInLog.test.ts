@@ -1,7 +1,7 @@
 /** Tests the log messages about successful and failed log-ins. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import * as Logs from "@rookery/observe/Logs"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { withFront } from "../../fixtures/FrontFixture.ts"
 import { withLog } from "../../fixtures/WithLog.ts"

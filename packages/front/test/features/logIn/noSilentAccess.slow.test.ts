@@ -1,6 +1,6 @@
 /** Tests that people learn of every change of their ways in, and that a new password can end the others. */
 import { assert, it } from "@effect/vitest"
-import { models, startModel } from "@rookery/testkit/internal/servers/ProviderModels"
+import { models, startModel } from "@rookery/testkit/servers/ProviderModels"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { forgotPath } from "../../../src/features/auth/AuthorizePages.ts"

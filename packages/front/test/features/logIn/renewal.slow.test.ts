@@ -1,8 +1,8 @@
 /** The cookie from which the web app gets its token back. */
 import { assert, it } from "@effect/vitest"
-import { markersIn } from "@rookery/domain/internal/accounts/LoginMarkers"
-import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { markersIn } from "@rookery/domain/accounts/LoginMarkers"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually, noPages, withFront } from "../../fixtures/FrontFixture.ts"

@@ -1,6 +1,6 @@
 /** Each outlet stands for a front. They share a real database and a real SMTP server. */
 import { assert, it } from "@effect/vitest"
-import { MailStore, sweepMails } from "@rookery/store/internal/mail/MailStore"
+import { MailStore, sweepMails } from "@rookery/store/mail/MailStore"
 import { Effect, Logger } from "effect"
 import { SqlClient } from "effect/sql"
 import { TestClock } from "effect/testing"

@@ -1,6 +1,6 @@
 /** Runs fronts beside a mail provider, with tools that queue mails and let time pass. */
 import { assert, it } from "@effect/vitest"
-import * as JobStates from "@rookery/observe/internal/JobStates"
+import * as JobStates from "@rookery/observe/JobStates"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { drain } from "../../fixtures/Background.ts"

@@ -1,6 +1,6 @@
 /** Reads the mails that arrive at a mail server with a real parser. */
 import { assert, describe, it } from "@effect/vitest"
-import { wordsIn } from "@rookery/domain/internal/words/Words"
+import { wordsIn } from "@rookery/domain/words/Words"
 import { Effect } from "effect"
 import PostalMime from "postal-mime"
 import * as Smtp from "../../../src/features/mail/Smtp.ts"

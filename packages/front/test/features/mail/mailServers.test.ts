@@ -1,6 +1,6 @@
 /** Sends mails to a real SMTP server that behaves as those of operators do. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Certificates from "@rookery/testkit/internal/Certificates"
+import * as Certificates from "@rookery/testkit/Certificates"
 import { Effect, Fiber, Queue } from "effect"
 import { TestClock } from "effect/testing"
 import type { SMTPServerOptions, SMTPServerSession } from "smtp-server"

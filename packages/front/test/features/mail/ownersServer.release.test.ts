@@ -1,6 +1,6 @@
 /** The owner sets up mail while the server runs. Every mail server here is the test's own, on loopback. */
 import { assert, it } from "@effect/vitest"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually, withFront, withFronts } from "../../fixtures/FrontFixture.ts"

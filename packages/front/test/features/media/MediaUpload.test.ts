@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import * as MediaUpload from "../../../src/features/media/MediaUpload.ts"
 import { defaultLimits } from "../../../src/Settings.ts"

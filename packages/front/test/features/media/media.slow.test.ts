@@ -1,6 +1,6 @@
 /** Tests pictures over HTTP: upload, checks, download, description and deletion. */
 import { assert, describe, it } from "@effect/vitest"
-import { sweepMedia } from "@rookery/store/internal/media/MediaSweep"
+import { sweepMedia } from "@rookery/store/media/MediaSweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { connect } from "node:net"

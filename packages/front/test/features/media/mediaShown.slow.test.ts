@@ -1,6 +1,6 @@
 /** Tests pictures in statuses and profiles, and what the server announces about them. */
 import { assert, describe, it } from "@effect/vitest"
-import { sweepMedia } from "@rookery/store/internal/media/MediaSweep"
+import { sweepMedia } from "@rookery/store/media/MediaSweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { problems } from "../../fixtures/Contract.ts"

@@ -1,6 +1,6 @@
 /** The owner sees who uses the space, and limits it. */
 import { assert, it } from "@effect/vitest"
-import * as MediaSizes from "@rookery/store/internal/media/MediaSizes"
+import * as MediaSizes from "@rookery/store/media/MediaSizes"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"

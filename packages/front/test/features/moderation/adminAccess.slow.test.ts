@@ -1,7 +1,7 @@
 /** Calls every route of the staff with every role and scope. */
 import { assert, it } from "@effect/vitest"
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import { StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
 import { Effect } from "effect"
 import * as Scopes from "../../../src/features/auth/Scopes.ts"
 import type { Route } from "../../../src/http/Route.ts"

@@ -1,6 +1,6 @@
 /** Finding accounts, and suspending them as a batch. */
 import { assert, it } from "@effect/vitest"
-import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { drain } from "../../fixtures/Background.ts"

@@ -1,7 +1,7 @@
 /** Tests reports and moderation: who may do it, what it changes, and what is logged. */
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { Effect } from "effect"
 import { problems } from "../../fixtures/Contract.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"

@@ -3,7 +3,7 @@
  * time.
  */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { type Client, eventually, type Someone, withFronts } from "../../fixtures/FrontFixture.ts"
 import * as Streams from "../../fixtures/Streams.ts"

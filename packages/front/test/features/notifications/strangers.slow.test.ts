@@ -1,7 +1,7 @@
 /** Whom strangers reach: under a notification policy, in safety mode, and as newcomers. */
 import { assert, it } from "@effect/vitest"
-import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
-import { PostStore } from "@rookery/store/internal/posts/PostStore"
+import { AuthorStore } from "@rookery/store/author/AuthorStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { withFront } from "../../fixtures/FrontFixture.ts"

@@ -1,8 +1,8 @@
 /** Tests the routes behind the overview, the editor for announcements, and the posts of a warning. */
 import { assert, it } from "@effect/vitest"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as LastBackup from "@rookery/store/internal/backup/LastBackup"
-import { StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as LastBackup from "@rookery/store/backup/LastBackup"
+import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"

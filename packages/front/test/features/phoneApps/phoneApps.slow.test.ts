@@ -1,7 +1,7 @@
 /** Five phone apps from login to logout, with requests spelled as their source spells them. */
 import { assert, it } from "@effect/vitest"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
-import { pdf } from "@rookery/testkit/internal/files/Documents"
+import { makeBrowser } from "@rookery/testkit/Browser"
+import { pdf } from "@rookery/testkit/files/Documents"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as QuirkEdits from "../../../src/features/phoneApps/QuirkEdits.ts"

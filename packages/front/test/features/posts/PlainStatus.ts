@@ -2,9 +2,9 @@
  * Renders a status in the simplest way, with `JSON.stringify` and line by line. Tests compare the fast rendering with
  * it.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import * as MediaJson from "../../../src/features/media/MediaJson.ts"
 import type { Addresses } from "../../../src/http/Addresses.ts"
 

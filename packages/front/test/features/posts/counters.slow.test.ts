@@ -1,7 +1,7 @@
 /** I10: counters equal the sets that they count, whatever people and moderators do at the same time. */
 import { assert, describe, inject, it } from "@effect/vitest"
-import * as CountCheck from "@rookery/testkit/internal/CountCheck"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as CountCheck from "@rookery/testkit/CountCheck"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"

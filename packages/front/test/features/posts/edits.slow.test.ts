@@ -1,6 +1,6 @@
 /** Tests that changes keep what the client did not send, and that limits count characters as people do. */
 import { assert, describe, it } from "@effect/vitest"
-import { longestEmoji } from "@rookery/testkit/internal/AwkwardText"
+import { longestEmoji } from "@rookery/testkit/AwkwardText"
 import { Effect } from "effect"
 import { createRestAPIClient } from "masto"
 import { type Client, type Someone, withFront, withFronts } from "../../fixtures/FrontFixture.ts"

@@ -1,7 +1,7 @@
 /** Tests an app's custom fields and ids on posts. */
 import { assert, it } from "@effect/vitest"
-import * as PastIds from "@rookery/domain/internal/ids/PastIds"
-import * as Sweep from "@rookery/store/internal/db/Sweep"
+import * as PastIds from "@rookery/domain/ids/PastIds"
+import * as Sweep from "@rookery/store/db/Sweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"

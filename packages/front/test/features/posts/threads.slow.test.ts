@@ -1,8 +1,8 @@
 /** The order of replies, and pages of long threads. */
 import { assert, it } from "@effect/vitest"
-import * as Replies from "@rookery/domain/internal/posts/Replies"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as ManyReplies from "@rookery/testkit/internal/ManyReplies"
+import * as Replies from "@rookery/domain/posts/Replies"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as ManyReplies from "@rookery/testkit/ManyReplies"
 import { Effect } from "effect"
 import { loneReadersMax } from "../../../src/features/posts/threads/SharedReads.ts"
 import * as ThreadPages from "../../../src/features/posts/threads/ThreadPages.ts"

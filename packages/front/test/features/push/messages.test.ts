@@ -1,6 +1,6 @@
 /** The parts of push messages that need no server. */
 import { assert, it } from "@effect/vitest"
-import * as WebPush from "@rookery/domain/internal/push/WebPush"
+import * as WebPush from "@rookery/domain/push/WebPush"
 import { Redacted } from "effect"
 import { payloadOf, type Shown } from "../../../src/features/push/PushPayload.ts"
 import * as SealedTokens from "../../../src/features/push/SealedTokens.ts"

@@ -1,7 +1,7 @@
 /** Web Push, from the subscription to the decrypted message at a push service on loopback. */
 import { assert, it } from "@effect/vitest"
-import * as WebPush from "@rookery/domain/internal/push/WebPush"
-import { PushStore } from "@rookery/store/internal/push/PushStore"
+import * as WebPush from "@rookery/domain/push/WebPush"
+import { PushStore } from "@rookery/store/push/PushStore"
 import { Effect, Queue, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import type { IncomingHttpHeaders } from "node:http"

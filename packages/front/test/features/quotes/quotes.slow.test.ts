@@ -2,8 +2,8 @@
  * Tests quotes over HTTP. The random tests in `test/oracle` compare their states and counts with the reference model.
  */
 import { assert, it } from "@effect/vitest"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import * as CountCheck from "@rookery/testkit/internal/CountCheck"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import * as CountCheck from "@rookery/testkit/CountCheck"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { problems } from "../../fixtures/Contract.ts"

@@ -1,5 +1,5 @@
 import { assert, it } from "@effect/vitest"
-import { followerCacheLoads } from "@rookery/observe/internal/Metrics"
+import { followerCacheLoads } from "@rookery/observe/Metrics"
 import { Array as Arrays, Effect } from "effect"
 import { SqlClient, Statement } from "effect/sql"
 import { drain } from "../../fixtures/Background.ts"

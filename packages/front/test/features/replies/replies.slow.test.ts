@@ -1,8 +1,8 @@
 /** Who may reply: policies, hidden replies, locks, and groups in which only moderators start threads. */
 import { assert, it } from "@effect/vitest"
-import * as GroupRefusals from "@rookery/domain/internal/groups/Refusals"
-import { blocked, texts } from "@rookery/domain/internal/replies/Refusals"
-import { hiddenMax } from "@rookery/domain/internal/replies/ReplyRules"
+import * as GroupRefusals from "@rookery/domain/groups/Refusals"
+import { blocked, texts } from "@rookery/domain/replies/Refusals"
+import { hiddenMax } from "@rookery/domain/replies/ReplyRules"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Apps from "../../fixtures/Apps.ts"

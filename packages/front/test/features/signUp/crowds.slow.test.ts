@@ -1,7 +1,7 @@
 /** Whom a class, a launch and a wave of newcomers reach, and what the staff's vouching changes. */
 import { assert, it } from "@effect/vitest"
-import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
-import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
+import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually, noPages, withFront } from "../../fixtures/FrontFixture.ts"

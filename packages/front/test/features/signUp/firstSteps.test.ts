@@ -1,6 +1,6 @@
 /** Tests following the inviter, the accounts that are suggested first, and the owner's checklist. */
 import { assert, it } from "@effect/vitest"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { isPublicAddress } from "../../../src/features/instance/ChecklistRoutes.ts"

@@ -1,7 +1,7 @@
 /** Tests personal invitations, and how admins help people who cannot get in. */
 import { assert, it } from "@effect/vitest"
-import { sweep } from "@rookery/store/internal/db/Sweep"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { sweep } from "@rookery/store/db/Sweep"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, eventually, withFront } from "../../fixtures/FrontFixture.ts"

@@ -1,6 +1,6 @@
 /** The hold on sign-ups, and decisions about many applications. */
 import { assert, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"

@@ -1,8 +1,8 @@
 /** Work for 10,000 streams reaches each of them once, and leaves turns to requests. */
 import { assert, it } from "@effect/vitest"
-import * as Slices from "@rookery/domain/internal/structures/Slices"
-import { largestStep } from "@rookery/testkit/internal/runner/Steps"
-import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import * as Slices from "@rookery/domain/structures/Slices"
+import { largestStep } from "@rookery/testkit/runner/Steps"
+import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Effect, Stream } from "effect"
 import * as Frames from "../../../src/features/streaming/Frames.ts"
 import * as PostSender from "../../../src/features/streaming/PostSender.ts"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { streamEventKinds } from "@rookery/store/internal/streaming/StreamEventStore"
+import { streamEventKinds } from "@rookery/store/streaming/StreamEventStore"
 import * as Cursor from "../../../src/features/streaming/Cursor.ts"
 
 const position = {

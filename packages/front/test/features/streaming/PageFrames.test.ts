@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { streamEventKinds } from "@rookery/store/internal/streaming/StreamEventStore"
+import { streamEventKinds } from "@rookery/store/streaming/StreamEventStore"
 import { Effect } from "effect"
 import * as NotificationSubjects from "../../../src/features/notifications/NotificationSubjects.ts"
 import * as Frames from "../../../src/features/streaming/Frames.ts"

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import { largestStep } from "@rookery/testkit/internal/runner/Steps"
-import { eventually } from "@rookery/testkit/internal/runner/Waiting"
+import { largestStep } from "@rookery/testkit/runner/Steps"
+import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Effect, Fiber } from "effect"
 import type { Account } from "../../../src/features/auth/Identity.ts"
 import type { Client } from "../../../src/features/streaming/Client.ts"

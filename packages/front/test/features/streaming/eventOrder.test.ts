@@ -1,6 +1,6 @@
 /** Catch-ups, retries and the events of lists and groups run concurrently, so a later event can finish first. */
 import { assert, describe, it } from "@effect/vitest"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Effect, Fiber, Latch } from "effect"
 import { TestClock } from "effect/testing"
 import * as NotificationSubjects from "../../../src/features/notifications/NotificationSubjects.ts"

@@ -1,6 +1,6 @@
 /** Tests which new posts each person gets live, as a table of visibilities and relations to the author. */
 import { assert, describe, it } from "@effect/vitest"
-import { visibilities, type Visibility } from "@rookery/domain/internal/posts/Post"
+import { visibilities, type Visibility } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import { eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"

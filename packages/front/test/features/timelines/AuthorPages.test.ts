@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId, type PostId } from "@rookery/domain/internal/ids/Ids"
-import type { AuthorPageRequest, AuthorQuery, TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
+import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
+import type { AuthorPageRequest, AuthorQuery, TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 import * as AuthorPages from "../../../src/features/timelines/AuthorPages.ts"
 

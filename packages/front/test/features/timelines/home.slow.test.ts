@@ -2,7 +2,7 @@
  * Tests which posts are in the home timeline: on pages from memory, on pages from the database, and on open streams.
  */
 import { assert, describe, it } from "@effect/vitest"
-import * as Limits from "@rookery/domain/internal/Limits"
+import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { atOnce, type Client, eventually, type Reply, type Someone, withFronts } from "../../fixtures/FrontFixture.ts"

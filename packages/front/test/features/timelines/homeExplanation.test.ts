@@ -1,7 +1,7 @@
 /** Tests why a post is in the home timeline or not, and the comparison of timelines with the database. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as Logs from "@rookery/observe/Logs"
+import * as Metrics from "@rookery/observe/Metrics"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"

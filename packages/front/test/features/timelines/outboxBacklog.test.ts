@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
-import * as ClientRequests from "@rookery/store/internal/admission/ClientRequests"
-import { taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
+import * as ClientRequests from "@rookery/store/admission/ClientRequests"
+import { taskKinds } from "@rookery/store/outbox/OutboxTask"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { drain } from "../../fixtures/Background.ts"

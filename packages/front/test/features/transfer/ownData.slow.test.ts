@@ -1,9 +1,9 @@
 /** Tests what a person takes with them, and what remains when they leave. */
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
-import * as Catalog from "@rookery/testkit/internal/tables/Catalog"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import * as Catalog from "@rookery/testkit/tables/Catalog"
 import { parse } from "csv-parse/sync"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"

@@ -1,7 +1,7 @@
 /** Uploads files from real encoders whose first bytes mislead: padded and cut sound, and animated AVIF. */
 import { assert, it } from "@effect/vitest"
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
-import * as Clips from "@rookery/testkit/internal/Clips"
+import { requireServer } from "@rookery/cluster/servers/Debian"
+import * as Clips from "@rookery/testkit/Clips"
 import { Effect } from "effect"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import { fetched, upload } from "../../fixtures/Pictures.ts"

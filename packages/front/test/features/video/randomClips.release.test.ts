@@ -3,8 +3,8 @@
  * once ffmpeg calls it cut off. `ROOKERY_CLIPS` sets their number.
  */
 import { assert, it } from "@effect/vitest"
-import * as Replay from "@rookery/testkit/internal/Replay"
-import * as Seeded from "@rookery/testkit/internal/Seeded"
+import * as Replay from "@rookery/testkit/Replay"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"

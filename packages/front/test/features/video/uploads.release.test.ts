@@ -1,8 +1,8 @@
 /** Uploads real video and audio files to a front, with and without ffmpeg, and inspects what it serves. */
 import { assert, describe, it } from "@effect/vitest"
-import { requireServer } from "@rookery/cluster/internal/servers/Debian"
-import { MediaStore } from "@rookery/store/internal/media/MediaStore"
-import * as Clips from "@rookery/testkit/internal/Clips"
+import { requireServer } from "@rookery/cluster/servers/Debian"
+import { MediaStore } from "@rookery/store/media/MediaStore"
+import * as Clips from "@rookery/testkit/Clips"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { createRestAPIClient } from "masto"

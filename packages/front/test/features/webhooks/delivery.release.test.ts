@@ -1,8 +1,8 @@
 /** How deliveries fare with receivers that hang, fail or are not allowed. */
 import { assert, it } from "@effect/vitest"
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
-import * as WebhookSweep from "@rookery/store/internal/webhooks/WebhookSweep"
-import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
+import * as WebhookSweep from "@rookery/store/webhooks/WebhookSweep"
+import * as WebhookReceiver from "@rookery/testkit/servers/WebhookReceiver"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { failuresInRowMax, perHook } from "../../../src/features/webhooks/WebhookWorker.ts"

@@ -1,8 +1,8 @@
 /** Which events webhooks get, and what they contain. */
 import { assert, it } from "@effect/vitest"
-import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
-import { removeAccount } from "@rookery/store/internal/accounts/AccountRemoval"
-import { withoutWebhooks } from "@rookery/store/internal/webhooks/Silence"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
+import { removeAccount } from "@rookery/store/accounts/AccountRemoval"
+import { withoutWebhooks } from "@rookery/store/webhooks/Silence"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { WebhookEvent } from "../../../src/features/webhooks/WebhookSchemas.ts"

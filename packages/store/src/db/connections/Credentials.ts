@@ -2,8 +2,8 @@
  * Reads the files that a URL names, or libpq's default files. It does so for each connection, so that renewed
  * certificates and passwords need no restart.
  */
-import type { Host, PostgresUrl, Tls } from "@rookery/domain/internal/servers/PostgresUrl"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import type { Host, PostgresUrl, Tls } from "@rookery/domain/servers/PostgresUrl"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { readFile, stat } from "node:fs/promises"
 import { homedir } from "node:os"
 import { join } from "node:path"

@@ -1,6 +1,6 @@
 /** Chooses among the hosts of a URL, and among the addresses of each host. */
-import { describeHost, type Host, type Target } from "@rookery/domain/internal/servers/PostgresUrl"
-import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { describeHost, type Host, type Target } from "@rookery/domain/servers/PostgresUrl"
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Deferred, Effect, Exit, Random, Scope } from "effect"
 import type { SqlError } from "effect/sql"
 import { lookup } from "node:dns/promises"

@@ -3,7 +3,7 @@
  * there was a failover, and all sessions on the earlier one are closed. They are also closed when a new session finds
  * that their server has become read-only.
  */
-import type { Host } from "@rookery/domain/internal/servers/PostgresUrl"
+import type { Host } from "@rookery/domain/servers/PostgresUrl"
 import { Deferred, Effect, Latch, type Scope } from "effect"
 import type { SqlError } from "effect/sql"
 import * as Hosts from "./Hosts.ts"

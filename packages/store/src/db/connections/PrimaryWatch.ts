@@ -2,9 +2,9 @@
  * Checks on a connection of its own that the primary takes writes, and looks for another one as soon as it does not
  * answer. It closes sessions only on evidence, never for slowness: that would cost a busy cluster all its shard locks.
  */
-import * as Limits from "@rookery/domain/internal/Limits"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Outages from "@rookery/observe/internal/Outages"
+import * as Limits from "@rookery/domain/Limits"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Outages from "@rookery/observe/Outages"
 import { Effect, type Scope } from "effect"
 import * as Durability from "./Durability.ts"
 import * as Hosts from "./Hosts.ts"

@@ -1,6 +1,6 @@
 /** One connection to one address of a Postgres server. */
 import { PgConnection } from "@effect/sql-pg"
-import type { PostgresUrl } from "@rookery/domain/internal/servers/PostgresUrl"
+import type { PostgresUrl } from "@rookery/domain/servers/PostgresUrl"
 import { Deferred, Effect, Fiber, Predicate, Redacted, type Scope } from "effect"
 import { SqlError } from "effect/sql"
 import { userInfo } from "node:os"

@@ -1,5 +1,5 @@
 /** Opens the socket to one address of a Postgres server. The driver's own TLS knows few of libpq's settings. */
-import type { Host, Tls } from "@rookery/domain/internal/servers/PostgresUrl"
+import type { Host, Tls } from "@rookery/domain/servers/PostgresUrl"
 import { once } from "node:events"
 import { connect, isIP, type Socket } from "node:net"
 import { connect as connectTls } from "node:tls"

@@ -1,8 +1,8 @@
 /** What each action of a batch does to a slice of its accounts. Run it in a transaction. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type * as Batches from "@rookery/domain/internal/moderation/Batches"
-import { vouchingDays } from "@rookery/domain/internal/signUp/SignUp"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type * as Batches from "@rookery/domain/moderation/Batches"
+import { vouchingDays } from "@rookery/domain/signUp/SignUp"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { hasRow } from "../../db/Lookups.ts"

@@ -2,9 +2,9 @@
  * Batches of all datacenters. The datacenter that made a batch carries out all its actions, so an undo cannot overtake
  * the suspension. A new action gets a new `revision`, and begins again at the first account.
  */
-import type { Role } from "@rookery/domain/internal/accounts/Roles"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Batches from "@rookery/domain/internal/moderation/Batches"
+import type { Role } from "@rookery/domain/accounts/Roles"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Batches from "@rookery/domain/moderation/Batches"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { type CursorQuery, newestFirst, pageBy } from "../../db/Paging.ts"

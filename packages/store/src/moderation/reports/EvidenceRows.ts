@@ -1,7 +1,7 @@
 /** Writes and reads the kept content of reports. EvidenceSweep.ts erases it. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { graceMinutes } from "@rookery/domain/internal/moderation/Reports"
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { graceMinutes } from "@rookery/domain/moderation/Reports"
+import type { Post } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { byteas, int2s, int8s, operation, type Stored, texts } from "../../db/Statement.ts"

@@ -2,7 +2,7 @@
  * The end of kept content. A reported media object is deleted like any other, so that its URL dies everywhere, also at
  * a CDN that reads the bucket. The media sweep first copies it to a key that nobody is told.
  */
-import * as Options from "@rookery/domain/internal/instance/Options"
+import * as Options from "@rookery/domain/instance/Options"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { inSlice } from "../../db/Slices.ts"

@@ -3,11 +3,11 @@
  * transaction that wrote them, up to the oldest open one, as streams do. So publishing does nothing for it, and it also
  * covers scheduled posts and earlier versions.
  */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Limits from "@rookery/domain/internal/Limits"
-import { flaggedMax, flaggedPerAccountMax } from "@rookery/domain/internal/moderation/Reports"
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
+import { flaggedMax, flaggedPerAccountMax } from "@rookery/domain/moderation/Reports"
+import type { Post } from "@rookery/domain/posts/Post"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as IdLead from "../../clock/IdLead.ts"

@@ -1,6 +1,6 @@
 /** Reads reports, and resolves them. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Moderation from "@rookery/domain/internal/moderation/Moderation"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Moderation from "@rookery/domain/moderation/Moderation"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { int8s, storable } from "../../db/Statement.ts"

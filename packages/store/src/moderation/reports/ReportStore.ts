@@ -2,9 +2,9 @@
  * Reports and their kept content. Every datacenter has all of them. These functions are a part of `ModerationStore`.
  * The caller checks who may read and act. A trigger notifies the staff (`0061_reports`).
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Moderation from "@rookery/domain/internal/moderation/Moderation"
-import * as Reports from "@rookery/domain/internal/moderation/Reports"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Moderation from "@rookery/domain/moderation/Moderation"
+import * as Reports from "@rookery/domain/moderation/Reports"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { newestFirst, pageBy } from "../../db/Paging.ts"

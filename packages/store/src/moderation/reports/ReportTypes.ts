@@ -1,6 +1,6 @@
 /** Reports and their evidence, as the store takes and returns them. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { ReportCategory } from "@rookery/domain/internal/moderation/Moderation"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { ReportCategory } from "@rookery/domain/moderation/Moderation"
 
 /** The item of the evidence that has the profile. The other items are posts. */
 export const profileItem = 0n

@@ -1,6 +1,6 @@
 /** The statements that read and change roles. Triggers copy a change to the account's row (0062_sanctions.ts). */
-import type { Role } from "@rookery/domain/internal/accounts/Roles"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { Role } from "@rookery/domain/accounts/Roles"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as ModerationLog from "../ModerationLog.ts"

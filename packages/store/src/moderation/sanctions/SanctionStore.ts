@@ -2,9 +2,9 @@
  * Sanctions and appeals, for accounts of any datacenter. Triggers apply a sanction in each datacenter that it reaches
  * (0062_sanctions.ts), and leave an outbox row that informs the fronts. Every action is logged in its transaction.
  */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { AppealState, Restriction } from "@rookery/domain/internal/moderation/Sanctions"
-import * as Sanctions from "@rookery/domain/internal/moderation/Sanctions"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { AppealState, Restriction } from "@rookery/domain/moderation/Sanctions"
+import * as Sanctions from "@rookery/domain/moderation/Sanctions"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../../db/Paging.ts"

@@ -1,6 +1,6 @@
 /** The statements that impose and lift sanctions. Run each function in a transaction. */
-import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Sanctions from "@rookery/domain/internal/moderation/Sanctions"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Sanctions from "@rookery/domain/moderation/Sanctions"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s, storable, texts } from "../../db/Statement.ts"

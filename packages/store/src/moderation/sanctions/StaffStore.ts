@@ -1,7 +1,7 @@
 /** Accounts of all datacenters as the staff sees them, and their roles. */
-import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
-import type { Role } from "@rookery/domain/internal/accounts/Roles"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
+import type { Role } from "@rookery/domain/accounts/Roles"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../../db/Paging.ts"

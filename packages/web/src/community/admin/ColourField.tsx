@@ -1,5 +1,5 @@
 /** Chooses the accent colour from a palette or by its code, and shows it in both themes. */
-import { shadesOf } from "@rookery/domain/internal/community/Accent"
+import { shadesOf } from "@rookery/domain/community/Accent"
 import { type CSSProperties, type ReactNode, useId, useState } from "react"
 import { useTexts } from "../../words/Areas.ts"
 import { admin } from "../../words/en/admin.ts"

@@ -1,5 +1,5 @@
 /** Admins write the about page, the privacy policy and the terms. */
-import { dayOf, type Kind, kinds, paths } from "@rookery/domain/internal/community/Documents"
+import { dayOf, type Kind, kinds, paths } from "@rookery/domain/community/Documents"
 import type { ReactNode } from "react"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { useNow } from "../../parts/Time.tsx"

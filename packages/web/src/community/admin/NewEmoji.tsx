@@ -1,5 +1,5 @@
 /** Adds many emoji at once. Those that the server refuses stay in the list, with the reason. */
-import { isShortcode, shortcodeMax } from "@rookery/domain/internal/community/CustomEmoji"
+import { isShortcode, shortcodeMax } from "@rookery/domain/community/CustomEmoji"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"
 import { FilePicture, PictureField } from "../../media/PictureDrop.tsx"

@@ -1,5 +1,5 @@
 /** Names new emoji after their files. */
-import { shortcodeMax } from "@rookery/domain/internal/community/CustomEmoji"
+import { shortcodeMax } from "@rookery/domain/community/CustomEmoji"
 
 /** Leaves room for a number. */
 const stemMax = shortcodeMax - 5

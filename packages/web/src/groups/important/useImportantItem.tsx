@@ -1,5 +1,5 @@
 /** The line in a post's menu with which a moderator marks it as important, or takes that back. */
-import { perDayMax } from "@rookery/domain/internal/groups/ImportantPosts"
+import { perDayMax } from "@rookery/domain/groups/ImportantPosts"
 import { useQueryClient } from "@tanstack/react-query"
 import { useAdmin } from "../../api/Admin.ts"
 import type { Post } from "../../api/Api.ts"

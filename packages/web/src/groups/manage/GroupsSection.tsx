@@ -1,5 +1,5 @@
 /** All groups for the server's staff, and who may create one. With `read`, the posts of one group. */
-import { creators } from "@rookery/domain/internal/groups/Groups"
+import { creators } from "@rookery/domain/groups/Groups"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { listQuery, useAdmin } from "../../api/Admin.ts"

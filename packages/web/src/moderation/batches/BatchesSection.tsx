@@ -1,6 +1,6 @@
 /** The staff's batches, with their progress. A suspension can be undone, or followed by deletion. */
 import "../../styles/batches.css"
-import { type LaterAction, mayFollow } from "@rookery/domain/internal/moderation/Batches"
+import { type LaterAction, mayFollow } from "@rookery/domain/moderation/Batches"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect } from "react"
 import { Paged } from "../../admin/Table.tsx"

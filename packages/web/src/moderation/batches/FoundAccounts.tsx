@@ -1,6 +1,6 @@
 /** The accounts that match a filter, and the selection of them that becomes a batch. */
 import "../../styles/batches.css"
-import { accountsMax, type FirstAction } from "@rookery/domain/internal/moderation/Batches"
+import { accountsMax, type FirstAction } from "@rookery/domain/moderation/Batches"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import { type ReactNode, useState } from "react"

@@ -1,5 +1,5 @@
 /** The API that finds accounts and decides about many at once. */
-import type { Action } from "@rookery/domain/internal/moderation/Batches"
+import type { Action } from "@rookery/domain/moderation/Batches"
 import type { mastodon } from "masto"
 import { type CallAdmin, listQuery } from "../../api/Admin.ts"
 import type { Account } from "../../api/Api.ts"

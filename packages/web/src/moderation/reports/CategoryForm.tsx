@@ -1,5 +1,5 @@
 /** Changes the category of a report, and the rules that it cites. */
-import { categories } from "@rookery/domain/internal/moderation/Moderation"
+import { categories } from "@rookery/domain/moderation/Moderation"
 import { useQuery } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { ModeratedReport } from "../../api/Admin.ts"

@@ -1,5 +1,5 @@
 /** The keyword rules, and for the owner how long reported content is kept. */
-import { keywordMax } from "@rookery/domain/internal/filters/Filters"
+import { keywordMax } from "@rookery/domain/filters/Filters"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { Split } from "../../admin/Panel.tsx"

@@ -1,5 +1,5 @@
 /** What moderators tell each other about a report. */
-import { commentMax } from "@rookery/domain/internal/moderation/Moderation"
+import { commentMax } from "@rookery/domain/moderation/Moderation"
 import { useQuery } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import { type ModeratedReport, useAdmin } from "../../api/Admin.ts"

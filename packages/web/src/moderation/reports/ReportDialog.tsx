@@ -1,5 +1,5 @@
 /** Reports a person to the moderators, in three short steps: why, which posts, and a comment. */
-import { commentMax } from "@rookery/domain/internal/moderation/Moderation"
+import { commentMax } from "@rookery/domain/moderation/Moderation"
 import { useQuery } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { Post } from "../../api/Api.ts"

@@ -1,5 +1,5 @@
 /** The open or the resolved reports. Open ones can be resolved together. */
-import { resolvedAtOnceMax } from "@rookery/domain/internal/moderation/Reports"
+import { resolvedAtOnceMax } from "@rookery/domain/moderation/Reports"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
 import { EmptyQueue } from "../../admin/EmptyQueue.tsx"

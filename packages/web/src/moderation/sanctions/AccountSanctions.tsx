@@ -1,5 +1,5 @@
 /** The part of the staff's page about an account that lifts its sanctions, lists them, and sets its role. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
+import * as Roles from "@rookery/domain/accounts/Roles"
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import type { ReactNode } from "react"

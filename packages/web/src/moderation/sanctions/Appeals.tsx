@@ -1,5 +1,5 @@
 /** The appeals that wait for the staff's decision. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
+import * as Roles from "@rookery/domain/accounts/Roles"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { EmptyQueue } from "../../admin/EmptyQueue.tsx"

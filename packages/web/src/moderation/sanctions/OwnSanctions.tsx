@@ -1,5 +1,5 @@
 /** The section of the settings in which people read their sanctions and appeal. For locked-out people it is the only page. */
-import { textMax } from "@rookery/domain/internal/moderation/Sanctions"
+import { textMax } from "@rookery/domain/moderation/Sanctions"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useId, useState } from "react"
 import { DeleteAccount } from "../../settings/account/DeleteAccount.tsx"

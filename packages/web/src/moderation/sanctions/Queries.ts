@@ -1,5 +1,5 @@
 /** The API of roles, sanctions and appeals. */
-import type { AppealState, SanctionKind } from "@rookery/domain/internal/moderation/Sanctions"
+import type { AppealState, SanctionKind } from "@rookery/domain/moderation/Sanctions"
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { type CallAdmin, listQuery } from "../../api/Admin.ts"

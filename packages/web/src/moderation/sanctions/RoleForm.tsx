@@ -1,5 +1,5 @@
 /** Changes the role of an account, for those whose role allows it. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
+import * as Roles from "@rookery/domain/accounts/Roles"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useId, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"

@@ -1,5 +1,5 @@
 /** Opens the form for a sanction, for those whose role allows it. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
+import * as Roles from "@rookery/domain/accounts/Roles"
 import type { ReactNode } from "react"
 import type { Account } from "../../api/Api.ts"
 import { roleOf } from "../../auth/Roles.ts"

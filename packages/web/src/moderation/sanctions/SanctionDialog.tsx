@@ -1,6 +1,6 @@
 /** The form with which the staff warns or restricts somebody. */
 import "../../styles/sanctions.css"
-import { kinds, type SanctionKind, textMax } from "@rookery/domain/internal/moderation/Sanctions"
+import { kinds, type SanctionKind, textMax } from "@rookery/domain/moderation/Sanctions"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { Account } from "../../api/Api.ts"

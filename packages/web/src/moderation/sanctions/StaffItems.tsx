@@ -1,5 +1,5 @@
 /** What the staff can do from the menu of a post or a profile. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
+import * as Roles from "@rookery/domain/accounts/Roles"
 import { useQueryClient } from "@tanstack/react-query"
 import { lazy } from "react"
 import type { Account, Post } from "../../api/Api.ts"

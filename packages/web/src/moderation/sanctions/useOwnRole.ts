@@ -1,5 +1,5 @@
 /** The viewer's role. The server checks each request, too. */
-import type { Role } from "@rookery/domain/internal/accounts/Roles"
+import type { Role } from "@rookery/domain/accounts/Roles"
 import { useQuery } from "@tanstack/react-query"
 import { useApi } from "../../api/ApiContext.ts"
 import { ownAccountQuery } from "../../api/PeopleQueries.ts"

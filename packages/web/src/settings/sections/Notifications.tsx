@@ -1,5 +1,5 @@
 /** Which notifications from people whom one may not know appear, and which are pushed to this device. */
-import { policyActions } from "@rookery/domain/internal/notifications/Notification"
+import { policyActions } from "@rookery/domain/notifications/Notification"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import type { ReactNode } from "react"

@@ -1,5 +1,5 @@
 /** What others see of the person: name, text, pictures, fields and hashtags. */
-import { profileFieldsMax } from "@rookery/domain/internal/Limits"
+import { profileFieldsMax } from "@rookery/domain/Limits"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import { FeaturedTags } from "../../hashtags/FeaturedTags.tsx"
 import { explainFailure } from "../../parts/ExplainFailure.ts"

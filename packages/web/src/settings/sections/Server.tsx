@@ -1,5 +1,5 @@
 /** The server's name, description, contact address and who may read it, for its owner. */
-import { lengthMax } from "@rookery/domain/internal/instance/InstanceSettings"
+import { lengthMax } from "@rookery/domain/instance/InstanceSettings"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import { Panel } from "../../admin/Panel.tsx"

@@ -1,6 +1,6 @@
 /** What an admin decides about a whole list: the meaning of its columns, and the groups for everybody. */
-import { type Meaning, meanings } from "@rookery/domain/internal/signUp/list/Headings"
-import type { Column } from "@rookery/domain/internal/signUp/list/PeopleList"
+import { type Meaning, meanings } from "@rookery/domain/signUp/list/Headings"
+import type { Column } from "@rookery/domain/signUp/list/PeopleList"
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import { type ReactNode, useId, useState } from "react"
 import { useApi } from "../../api/ApiContext.ts"

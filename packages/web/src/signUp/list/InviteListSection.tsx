@@ -1,8 +1,8 @@
 /** Invites the people of a list: paste or choose it, check each row, and send. */
-import type { Meaning } from "@rookery/domain/internal/signUp/list/Headings"
-import * as PeopleList from "@rookery/domain/internal/signUp/list/PeopleList"
-import * as Personal from "@rookery/domain/internal/signUp/PersonalInvitations"
-import { TableError } from "@rookery/domain/internal/tables/Records"
+import type { Meaning } from "@rookery/domain/signUp/list/Headings"
+import * as PeopleList from "@rookery/domain/signUp/list/PeopleList"
+import * as Personal from "@rookery/domain/signUp/PersonalInvitations"
+import { TableError } from "@rookery/domain/tables/Records"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useRef, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"

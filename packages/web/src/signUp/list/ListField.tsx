@@ -1,5 +1,5 @@
 /** The text of a list of people. A file is put into the field, where its mistakes can be corrected. */
-import { NotText, unicodeText } from "@rookery/domain/internal/tables/Encoding"
+import { NotText, unicodeText } from "@rookery/domain/tables/Encoding"
 import { type ReactNode, useId, useState } from "react"
 import { EncodingField, usualEncoding } from "../../transfer/EncodingField.tsx"
 import { useTransferTexts } from "../../transfer/Texts.ts"

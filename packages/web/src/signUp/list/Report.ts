@@ -1,7 +1,7 @@
 /** What the server says about a list of people, and the file of their links. */
-import type { PeopleList } from "@rookery/domain/internal/signUp/list/PeopleList"
-import type { Problem } from "@rookery/domain/internal/signUp/PersonalInvitations"
-import { lineOf } from "@rookery/domain/internal/tables/CsvWriter"
+import type { PeopleList } from "@rookery/domain/signUp/list/PeopleList"
+import type { Problem } from "@rookery/domain/signUp/PersonalInvitations"
+import { lineOf } from "@rookery/domain/tables/CsvWriter"
 
 export const path = "personal_invitations"
 

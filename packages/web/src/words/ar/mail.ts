@@ -1,5 +1,5 @@
 /** Texts about emails for notifications, and digests. */
-import { isolated } from "@rookery/domain/internal/words/Languages"
+import { isolated } from "@rookery/domain/words/Languages"
 
 export const mail = {
   title: "البريد الإلكتروني",

@@ -1,5 +1,5 @@
 /** Texts about roles, sanctions and appeals. */
-import { sanctions as shared } from "@rookery/domain/internal/words/ar"
+import { sanctions as shared } from "@rookery/domain/words/ar"
 
 export const sanctions = {
   ...shared,

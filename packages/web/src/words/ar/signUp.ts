@@ -1,5 +1,5 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
-import { signUpModes } from "@rookery/domain/internal/words/ar"
+import { signUpModes } from "@rookery/domain/words/ar"
 import { counted, isolated } from "../Grammar.ts"
 
 export const signUp = {

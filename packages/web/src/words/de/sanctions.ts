@@ -1,5 +1,5 @@
 /** Texts about roles, sanctions and appeals. */
-import { sanctions as shared } from "@rookery/domain/internal/words/de"
+import { sanctions as shared } from "@rookery/domain/words/de"
 
 export const sanctions = {
   ...shared,

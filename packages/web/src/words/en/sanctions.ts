@@ -1,5 +1,5 @@
 /** Texts about roles, sanctions and appeals. */
-import { sanctions as shared } from "@rookery/domain/internal/words/en"
+import { sanctions as shared } from "@rookery/domain/words/en"
 
 export const sanctions = {
   ...shared,

@@ -1,5 +1,5 @@
 /** Texts of the administration area. */
-import { readers } from "@rookery/domain/internal/words/es"
+import { readers } from "@rookery/domain/words/es"
 import { apps } from "./admin/apps.ts"
 import { batches } from "./admin/batches.ts"
 import { files } from "./admin/files.ts"

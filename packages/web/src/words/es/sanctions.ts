@@ -1,5 +1,5 @@
 /** Texts about roles, sanctions and appeals. */
-import { sanctions as shared } from "@rookery/domain/internal/words/es"
+import { sanctions as shared } from "@rookery/domain/words/es"
 
 export const sanctions = {
   ...shared,

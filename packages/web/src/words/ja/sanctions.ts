@@ -1,5 +1,5 @@
 /** Texts about roles, sanctions and appeals. */
-import { sanctions as shared } from "@rookery/domain/internal/words/ja"
+import { sanctions as shared } from "@rookery/domain/words/ja"
 
 export const sanctions = {
   ...shared,

@@ -1,5 +1,5 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
-import { signUpModes } from "@rookery/domain/internal/words/ja"
+import { signUpModes } from "@rookery/domain/words/ja"
 import { counted } from "../Grammar.ts"
 
 export const signUp = {

@@ -1,5 +1,5 @@
 /** Texts about roles, sanctions and appeals. */
-import { sanctions as shared } from "@rookery/domain/internal/words/zh"
+import { sanctions as shared } from "@rookery/domain/words/zh"
 
 export const sanctions = {
   ...shared,

@@ -1,5 +1,5 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
-import { signUpModes } from "@rookery/domain/internal/words/zh"
+import { signUpModes } from "@rookery/domain/words/zh"
 import { counted } from "../Grammar.ts"
 
 export const signUp = {

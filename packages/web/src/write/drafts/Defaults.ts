@@ -1,5 +1,5 @@
 /** What a draft gets where its author has chosen nothing. */
-import { contentTypes } from "@rookery/domain/internal/formatting/Formats"
+import { contentTypes } from "@rookery/domain/formatting/Formats"
 import { useQuery } from "@tanstack/react-query"
 import type { Post } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"

@@ -1,6 +1,6 @@
 /** What somebody is writing, and how it is sent to the API. */
-import * as Formats from "@rookery/domain/internal/formatting/Formats"
-import type { Policy } from "@rookery/domain/internal/posts/Policies"
+import * as Formats from "@rookery/domain/formatting/Formats"
+import type { Policy } from "@rookery/domain/posts/Policies"
 import type { mastodon } from "masto"
 import type { Post } from "../../api/Api.ts"
 import { type AttachedFile, fileOf } from "../../files/Attached.ts"

@@ -1,6 +1,6 @@
 /** Finds the name, hashtag or shortcode that somebody is typing, and completes it. */
-import * as HashtagScanner from "@rookery/domain/internal/text/HashtagScanner"
-import * as PostParts from "@rookery/domain/internal/text/TextTokens"
+import * as HashtagScanner from "@rookery/domain/text/HashtagScanner"
+import * as PostParts from "@rookery/domain/text/TextTokens"
 
 export interface Typed {
   readonly kind: "emoji" | "mention" | "tag"

@@ -1,6 +1,6 @@
 /** An app names posts and accounts by its own ids. */
-import { AppStore } from "@rookery/store/internal/apps/AppStore"
-import { PostStore } from "@rookery/store/internal/posts/PostStore"
+import { AppStore } from "@rookery/store/apps/AppStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { Feature } from "../../Feature.ts"

@@ -1,7 +1,7 @@
 /** Finds an app's posts by its own ids, and acts on them as their authors, in whichever cell those are. */
-import { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { App, AppStore, Found, Wanted } from "@rookery/store/internal/apps/AppStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { PostId } from "@rookery/domain/ids/Ids"
+import type { App, AppStore, Found, Wanted } from "@rookery/store/apps/AppStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Predicate, Schema, type Scope } from "effect"
 import { ScatterGather } from "../../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../../Deps.ts"

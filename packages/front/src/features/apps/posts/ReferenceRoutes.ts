@@ -2,13 +2,13 @@
  * Lets routes take an app's own ids (`References.ts` in `domain`). A reference is replaced by our id before the handler
  * runs, so it allows nothing that our id would not.
  */
-import * as Apps from "@rookery/domain/internal/apps/Apps"
-import * as References from "@rookery/domain/internal/apps/References"
-import { AppId } from "@rookery/domain/internal/ids/Ids"
-import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
-import type { AppStore } from "@rookery/store/internal/apps/AppStore"
-import type { PostStore } from "@rookery/store/internal/posts/PostStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Apps from "@rookery/domain/apps/Apps"
+import * as References from "@rookery/domain/apps/References"
+import { AppId } from "@rookery/domain/ids/Ids"
+import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
+import type { AppStore } from "@rookery/store/apps/AppStore"
+import type { PostStore } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { type ApiError, forbidden, invalid } from "../../../http/Errors.ts"
 import * as Fields from "../../../http/input/Fields.ts"

@@ -1,7 +1,7 @@
 /** Codes that people type: those of an authenticator app (TOTP, RFC 6238), and recovery codes. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { LoginMethods } from "@rookery/store/internal/logIn/LogInStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { LoginMethods } from "@rookery/store/logIn/LogInStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect } from "effect"
 import { randomInt } from "node:crypto"
 import { type ApiError, tooMany } from "../../../http/Errors.ts"

@@ -1,12 +1,7 @@
 /** Registers and checks passkeys (WebAuthn). */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import {
-  type LoginMethods,
-  type Method,
-  type NewMethod,
-  pendingMinutes
-} from "@rookery/store/internal/logIn/LogInStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { type LoginMethods, type Method, type NewMethod, pendingMinutes } from "@rookery/store/logIn/LogInStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import type { AuthenticationResponseJSON, RegistrationResponseJSON } from "@simplewebauthn/server"
 import { Effect, Option, Schema } from "effect"
 import { isIP } from "node:net"

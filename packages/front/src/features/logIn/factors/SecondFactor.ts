@@ -1,7 +1,7 @@
 /** Keeps a password from being enough for an account that has a second factor. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { isSecondFactor, type LoginMethods } from "@rookery/store/internal/logIn/LogInStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { isSecondFactor, type LoginMethods } from "@rookery/store/logIn/LogInStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { ApiError } from "../../../http/Errors.ts"
 import * as Codes from "./Codes.ts"

@@ -1,7 +1,7 @@
 /** Asks people to prove who they are before they change their account. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { Credentials } from "@rookery/store/internal/accounts/AccountStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Credentials } from "@rookery/store/accounts/AccountStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { type ApiError, invalid } from "../../../http/Errors.ts"
 import type { Request } from "../../../http/Route.ts"

@@ -3,7 +3,7 @@
  * that an attacker elsewhere cannot lock out the owner (docs/operations/security.md). Names that do not exist are
  * counted too.
  */
-import type { Limiter, RateLimits, Usage } from "@rookery/store/internal/admission/RateLimits"
+import type { Limiter, RateLimits, Usage } from "@rookery/store/admission/RateLimits"
 import { Effect } from "effect"
 import { type ApiError, tooMany } from "../../../http/Errors.ts"
 import type { FrontLimits } from "../../../Settings.ts"

@@ -1,5 +1,5 @@
 /** Checks and hashes new passwords. */
-import type { Credentials } from "@rookery/store/internal/accounts/AccountStore"
+import type { Credentials } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
 import type { FairQueue } from "../../../admission/FairQueue.ts"
 import type { Deps } from "../../../Deps.ts"

@@ -1,6 +1,6 @@
 /** Shows people who choose a new password what else opens their account. Whoever knew the old one may have added it. */
-import type { Words } from "@rookery/domain/internal/words/Words"
-import { type Method, opensAlone, type Provider } from "@rookery/store/internal/logIn/LogInStore"
+import type { Words } from "@rookery/domain/words/Words"
+import { type Method, opensAlone, type Provider } from "@rookery/store/logIn/LogInStore"
 import type { Fields } from "../../../http/input/Fields.ts"
 import * as Input from "../../../http/input/Input.ts"
 import * as SanctionTexts from "../../moderation/sanctions/SanctionTexts.ts"

@@ -1,12 +1,12 @@
 /**
  * Lets people choose a new password when they forgot theirs, with a link that they get by e-mail or from an operator.
  */
-import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
-import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { Provider } from "@rookery/store/internal/logIn/LogInStore"
-import type { MailStore } from "@rookery/store/internal/mail/MailStore"
+import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { RateLimits } from "@rookery/store/admission/RateLimits"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { Provider } from "@rookery/store/logIn/LogInStore"
+import type { MailStore } from "@rookery/store/mail/MailStore"
 import { Effect } from "effect"
 import type { FairQueue } from "../../../admission/FairQueue.ts"
 import type { Watched } from "../../../cache/WatchedTables.ts"

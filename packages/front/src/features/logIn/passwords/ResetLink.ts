@@ -1,7 +1,7 @@
 /** Links for choosing a new password without knowing the old one. Each works once. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect } from "effect"
 import type { FrontSettings } from "../../../Settings.ts"
 import * as Secrets from "../../auth/Secrets.ts"

@@ -7,9 +7,9 @@
  * set such a cookie too. It therefore counts only with its binding: a `__Host-` cookie with a hash of the token.
  * Release 0.8 knows only the unbound cookie, which holds the token for all paths.
  */
-import * as LoginMarkers from "@rookery/domain/internal/accounts/LoginMarkers"
-import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as LoginMarkers from "@rookery/domain/accounts/LoginMarkers"
+import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
 import type { Deps } from "../../../Deps.ts"

@@ -1,5 +1,5 @@
 /** Sets, uses and deletes the cookies of `RenewalCookies.ts`. No other route reads them. */
-import { type OAuthStore, webAppClientId } from "@rookery/store/internal/auth/OAuthStore"
+import { type OAuthStore, webAppClientId } from "@rookery/store/auth/OAuthStore"
 import { Effect, Schema } from "effect"
 import * as Proofs from "../../../admission/Proofs.ts"
 import type { Deps } from "../../../Deps.ts"

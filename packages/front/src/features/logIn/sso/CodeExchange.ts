@@ -1,5 +1,5 @@
 /** Exchanges an authorization code for tokens, with providers that read the standards differently. */
-import type { Provider } from "@rookery/store/internal/logIn/LogInStore"
+import type { Provider } from "@rookery/store/logIn/LogInStore"
 import type * as Client from "openid-client"
 import * as Discovery from "./Discovery.ts"
 import * as Issuers from "./Issuers.ts"

@@ -1,5 +1,5 @@
 /** Asks a provider for its addresses. Errors say what the owner can do. */
-import type { Provider } from "@rookery/store/internal/logIn/LogInStore"
+import type { Provider } from "@rookery/store/logIn/LogInStore"
 import type * as Client from "openid-client"
 import * as Issuers from "./Issuers.ts"
 

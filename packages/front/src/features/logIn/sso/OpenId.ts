@@ -1,5 +1,5 @@
 /** Talks to the OpenID provider: the authorization code flow, with PKCE. */
-import type { Provider } from "@rookery/store/internal/logIn/LogInStore"
+import type { Provider } from "@rookery/store/logIn/LogInStore"
 import { Clock, Effect } from "effect"
 import { hash } from "node:crypto"
 import type * as Client from "openid-client"

@@ -1,5 +1,5 @@
 /** Reads what a provider says about a person. */
-import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
+import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
 
 /** Texts that the provider left out are empty. */
 export interface Profile {

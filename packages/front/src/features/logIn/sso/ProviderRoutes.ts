@@ -1,6 +1,6 @@
 /** Lets the owner choose the provider for single sign-on. No answer contains the client secret. */
-import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import type { Provider } from "@rookery/store/internal/logIn/LogInStore"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { Provider } from "@rookery/store/logIn/LogInStore"
 import { Effect, Schema } from "effect"
 import type { Watched } from "../../../cache/WatchedTables.ts"
 import type { Deps } from "../../../Deps.ts"

@@ -1,6 +1,6 @@
 /** Sends people to the provider and takes them back: to log in, to link their account, or to confirm who they are. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { Provider } from "@rookery/store/internal/logIn/LogInStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Provider } from "@rookery/store/logIn/LogInStore"
 import { Effect } from "effect"
 import * as Proofs from "../../../admission/Proofs.ts"
 import * as Answer from "../../../http/Answer.ts"

@@ -2,13 +2,13 @@
  * Sends mails about activity. Every front takes part, unless it is overloaded. A mail is written when it is sent, by
  * the rules of that moment. After a crash, a mail about notifications may come twice, and a digest not at all.
  */
-import type { List } from "@rookery/domain/internal/mail/MailChoices"
-import { wordsIn } from "@rookery/domain/internal/words/Words"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as Metrics from "@rookery/observe/internal/Metrics"
-import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
-import type { ActivityMailStore, DueMember, Recipient } from "@rookery/store/internal/mail/ActivityMailStore"
+import type { List } from "@rookery/domain/mail/MailChoices"
+import { wordsIn } from "@rookery/domain/words/Words"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as QueueWorker from "@rookery/observe/QueueWorker"
+import type { ActivityMailStore, DueMember, Recipient } from "@rookery/store/mail/ActivityMailStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as AddressRule from "../../../outgoing/AddressRule.ts"

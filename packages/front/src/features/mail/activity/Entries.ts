@@ -1,8 +1,8 @@
 /** What a mail says of one post or notification. It starts from the JSON that the member's own app would get. */
-import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
-import { directionOf, ofFirstLetter } from "@rookery/domain/internal/text/Direction"
-import type { Words } from "@rookery/domain/internal/words/Words"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { FilterContext } from "@rookery/domain/filters/Filters"
+import { directionOf, ofFirstLetter } from "@rookery/domain/text/Direction"
+import type { Words } from "@rookery/domain/words/Words"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Hydration } from "../../../read/Hydration.ts"
 import * as JsonBytes from "../../../read/json/JsonBytes.ts"

@@ -1,7 +1,7 @@
 /** A mail about activity as plain text and as HTML. It loads nothing, so it tells nobody that it was opened. */
-import { ofFirstLetter } from "@rookery/domain/internal/text/Direction"
-import { isolated } from "@rookery/domain/internal/words/Languages"
-import type { Words } from "@rookery/domain/internal/words/Words"
+import { ofFirstLetter } from "@rookery/domain/text/Direction"
+import { isolated } from "@rookery/domain/words/Languages"
+import type { Words } from "@rookery/domain/words/Words"
 import { html, inSentence, type Markup } from "../../pages/Html.ts"
 import type { Entry } from "./Entries.ts"
 import type { Line, Run } from "./PostLines.ts"

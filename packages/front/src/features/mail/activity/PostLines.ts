@@ -1,7 +1,7 @@
 /** The text of a post in a mail. It has the links and the directions that it has in the web app. */
-import { flattened } from "@rookery/domain/internal/formatting/FlatHtml"
-import { type Direction, directionOf, ofWords } from "@rookery/domain/internal/text/Direction"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import { flattened } from "@rookery/domain/formatting/FlatHtml"
+import { type Direction, directionOf, ofWords } from "@rookery/domain/text/Direction"
+import * as TextLength from "@rookery/domain/text/TextLength"
 import * as PlainText from "../../posts/PlainText.ts"
 
 /** Plain text, or one link, mention or hashtag. The text of a link is its whole address, or its name and its host. */

@@ -1,7 +1,7 @@
 /** The link that ends one list for one member, without a login. It is signed, and does not expire. */
-import type { List } from "@rookery/domain/internal/mail/MailChoices"
-import type { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { List } from "@rookery/domain/mail/MailChoices"
+import type { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { createHmac } from "node:crypto"
 import type { Deps } from "../../../Deps.ts"

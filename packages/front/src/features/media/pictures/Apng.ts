@@ -3,7 +3,7 @@
  * the frames are drawn on top of each other. Source: the APNG part of "Portable Network Graphics Specification (Third
  * Edition)", W3C.
  */
-import type { Size } from "@rookery/domain/internal/media/Media"
+import type { Size } from "@rookery/domain/media/Media"
 import sharp from "sharp"
 import { type Chunk, chunksOf, fileOf } from "./Png.ts"
 

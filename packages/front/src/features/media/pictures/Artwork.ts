@@ -1,6 +1,6 @@
 /** Makes the stored forms of the server's logo and of custom emoji. Each must fit into a row of the database. */
-import type { Size } from "@rookery/domain/internal/media/Media"
-import { type EmojiPictures, rowBytesMax } from "@rookery/store/internal/community/ArtworkStore"
+import type { Size } from "@rookery/domain/media/Media"
+import { type EmojiPictures, rowBytesMax } from "@rookery/store/community/ArtworkStore"
 import type { Sharp, WebpOptions } from "sharp"
 import { decode, open, type Pixels } from "./Decoding.ts"
 import { bytesOf, firstFrameOf, suitsLossless } from "./Encoding.ts"

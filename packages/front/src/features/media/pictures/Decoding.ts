@@ -1,7 +1,7 @@
 /**
  * Turns an uploaded file into upright sRGB pixels of a bounded size. The content decides its format, never its name.
  */
-import type { Size } from "@rookery/domain/internal/media/Media"
+import type { Size } from "@rookery/domain/media/Media"
 import sharp, { type Metadata, type Sharp } from "sharp"
 import * as FileKind from "../FileKind.ts"
 import * as Apng from "./Apng.ts"

@@ -2,7 +2,7 @@
  * Tells drawings, such as charts, screenshots and pixel art, from photos. Lossy WebP and JPEG store one colour for 2×2
  * pixels, which turns a thin red line on blue purple. Lossless WebP keeps the line, but makes a photo five times as large.
  */
-import type { Size } from "@rookery/domain/internal/media/Media"
+import type { Size } from "@rookery/domain/media/Media"
 
 /** One or more frames of the given size, one below the other, with one byte for each channel. */
 export interface Raster extends Size {

@@ -1,5 +1,5 @@
 /** Makes the stored forms of a picture from its pixels, so no metadata such as place, camera or author is kept. */
-import type { Size } from "@rookery/domain/internal/media/Media"
+import type { Size } from "@rookery/domain/media/Media"
 import { encode as blurhashOf } from "blurhash"
 import type { Region, Sharp, WebpOptions } from "sharp"
 import { decode, differ, open, orRefuse, type Pixels } from "./Decoding.ts"

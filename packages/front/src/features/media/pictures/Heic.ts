@@ -2,7 +2,7 @@
  * Decodes HEIC, which sharp cannot. The decoder is WebAssembly and takes seconds, so each picture gets a thread. Its
  * memory never shrinks, and is returned when the thread ends.
  */
-import type { Size } from "@rookery/domain/internal/media/Media"
+import type { Size } from "@rookery/domain/media/Media"
 import { Worker } from "node:worker_threads"
 import { damaged, NotAPicture, secondsMax, tooSlow } from "./PictureLimits.ts"
 

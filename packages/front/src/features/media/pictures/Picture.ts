@@ -1,5 +1,5 @@
 /** Converts uploaded pictures to the form that is stored. It decodes, rotates, scales and encodes them again. */
-import type { EmojiPictures } from "@rookery/store/internal/community/ArtworkStore"
+import type { EmojiPictures } from "@rookery/store/community/ArtworkStore"
 import { Effect } from "effect"
 import type { Logo } from "./Artwork.ts"
 import type * as Encoding from "./Encoding.ts"

@@ -2,7 +2,7 @@
  * Which pictures are accepted, and the sizes in which they are stored. Together these limits bound the memory of one
  * upload.
  */
-import type { Size } from "@rookery/domain/internal/media/Media"
+import type { Size } from "@rookery/domain/media/Media"
 import { Schema } from "effect"
 
 /** The file is not a picture of a supported format, or it exceeds a limit. `reason` is shown to people. */

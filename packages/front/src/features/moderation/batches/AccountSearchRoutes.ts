@@ -1,8 +1,8 @@
 /** Finds the accounts for a batch: page by page to look at them, and all their ids to select them. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import { accountsMax } from "@rookery/domain/internal/moderation/Batches"
-import { unquoted } from "@rookery/domain/internal/search/Punctuation"
-import { type Filter, searchStatuses, type Standing } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import { accountsMax } from "@rookery/domain/moderation/Batches"
+import { unquoted } from "@rookery/domain/search/Punctuation"
+import { type Filter, searchStatuses, type Standing } from "@rookery/store/moderation/sanctions/StaffStore"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../../http/Answer.ts"
 import * as Input from "../../../http/input/Input.ts"

@@ -1,5 +1,5 @@
 /** Describes found accounts and batches. */
-import * as Batches from "@rookery/domain/internal/moderation/Batches"
+import * as Batches from "@rookery/domain/moderation/Batches"
 import { about, Count, entity, Flag, Id, list, object, oneOf, orNull, Text, Time } from "../../../http/Output.ts"
 import * as ModerationSchemas from "../ModerationSchemas.ts"
 

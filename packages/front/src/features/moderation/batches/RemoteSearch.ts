@@ -1,7 +1,7 @@
 /** Extends the staff's search to what only an account's own datacenter has: its e-mail address and its posts. */
-import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { accountsMax } from "@rookery/domain/internal/moderation/Batches"
-import { searchStatuses, type StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { accountsMax } from "@rookery/domain/moderation/Batches"
+import { searchStatuses, type StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
 import { Effect, Schema, type Scope } from "effect"
 import * as Pages from "../../../datacenters/Pages.ts"
 import { ScatterGather } from "../../../datacenters/ScatterGather.ts"

@@ -1,8 +1,8 @@
 /** Renders the `Admin::Report` entity of Mastodon's admin API. */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import { type AccountRow, usualSettings } from "@rookery/store/internal/accounts/AccountStore"
-import type { Report } from "@rookery/store/internal/moderation/reports/ReportStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import { type AccountRow, usualSettings } from "@rookery/store/accounts/AccountStore"
+import type { Report } from "@rookery/store/moderation/reports/ReportStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as AccountJson from "../../accounts/AccountJson.ts"
 import * as AdminAccountJson from "../sanctions/AdminAccountJson.ts"

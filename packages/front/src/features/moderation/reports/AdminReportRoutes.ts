@@ -1,7 +1,7 @@
 /** Admin routes for reports and for the log of admin actions. They are Rookery's own addition to the API. */
-import type { Role } from "@rookery/domain/internal/accounts/Roles"
-import type { LogEntry, ModerationStore, Report } from "@rookery/store/internal/moderation/ModerationStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { Role } from "@rookery/domain/accounts/Roles"
+import type { LogEntry, ModerationStore, Report } from "@rookery/store/moderation/ModerationStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"

@@ -3,12 +3,12 @@
  * datacenter. URLs of files are stored as the keys of their objects. What a post shows of another post or profile is
  * not copied: nobody has reported that, and its author may still delete it.
  */
-import * as Media from "@rookery/domain/internal/media/Media"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
-import { type Evidence, type KeptEvidence, profileItem } from "@rookery/store/internal/moderation/reports/ReportStore"
-import type { PostStore } from "@rookery/store/internal/posts/PostStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Media from "@rookery/domain/media/Media"
+import type { Post } from "@rookery/domain/posts/Post"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import { type Evidence, type KeptEvidence, profileItem } from "@rookery/store/moderation/reports/ReportStore"
+import type { PostStore } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { Addresses } from "../../../http/Addresses.ts"

@@ -1,6 +1,6 @@
 /** Moderators read and write the keyword rules. They have the limits of one person's filters. */
-import * as Filters from "@rookery/domain/internal/filters/Filters"
-import type { KeywordRule, KeywordStore } from "@rookery/store/internal/moderation/reports/KeywordStore"
+import * as Filters from "@rookery/domain/filters/Filters"
+import type { KeywordRule, KeywordStore } from "@rookery/store/moderation/reports/KeywordStore"
 import { Effect, Schema } from "effect"
 import type { Watched } from "../../../cache/WatchedTables.ts"
 import type { Deps } from "../../../Deps.ts"

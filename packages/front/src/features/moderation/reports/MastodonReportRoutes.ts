@@ -1,6 +1,6 @@
 /** Reports in Mastodon's admin API. */
-import type { Report } from "@rookery/store/internal/moderation/reports/ReportStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { Report } from "@rookery/store/moderation/reports/ReportStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Answer from "../../../http/Answer.ts"
 import * as Output from "../../../http/Output.ts"

@@ -1,8 +1,8 @@
 /** Which reports a member of the staff may read, and act on. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { Report, ReportStore } from "@rookery/store/internal/moderation/reports/ReportStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import type { Report, ReportStore } from "@rookery/store/moderation/reports/ReportStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import { type ApiError, notFound } from "../../../http/Errors.ts"

@@ -1,8 +1,8 @@
 /** What a moderator does to the report in a request's path. Mastodon's admin API and our own share these. */
-import type { Role } from "@rookery/domain/internal/accounts/Roles"
-import type { AuditInfo } from "@rookery/store/internal/moderation/ModerationStore"
-import type { Report } from "@rookery/store/internal/moderation/reports/ReportStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { Role } from "@rookery/domain/accounts/Roles"
+import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
+import type { Report } from "@rookery/store/moderation/reports/ReportStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { ApiError } from "../../../http/Errors.ts"

@@ -1,7 +1,7 @@
 /** The category of a report, and the rules that it cites. */
-import * as Moderation from "@rookery/domain/internal/moderation/Moderation"
-import { citedRulesMax } from "@rookery/domain/internal/moderation/Reports"
-import type { Classification } from "@rookery/store/internal/moderation/reports/ReportStore"
+import * as Moderation from "@rookery/domain/moderation/Moderation"
+import { citedRulesMax } from "@rookery/domain/moderation/Reports"
+import type { Classification } from "@rookery/store/moderation/reports/ReportStore"
 import { Effect, Schema } from "effect"
 import type { ApiError } from "../../../http/Errors.ts"
 import { refuse } from "../../../http/input/Checks.ts"

@@ -1,7 +1,7 @@
 /** Rookery's own routes for the work on reports. Reading and resolving one is in AdminReportRoutes.ts. */
-import { commentMax } from "@rookery/domain/internal/moderation/Moderation"
-import { notesMax, resolvedAtOnceMax } from "@rookery/domain/internal/moderation/Reports"
-import type { Note } from "@rookery/store/internal/moderation/reports/ReportStore"
+import { commentMax } from "@rookery/domain/moderation/Moderation"
+import { notesMax, resolvedAtOnceMax } from "@rookery/domain/moderation/Reports"
+import type { Note } from "@rookery/store/moderation/reports/ReportStore"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../../http/Answer.ts"
 import { notFound } from "../../../http/Errors.ts"

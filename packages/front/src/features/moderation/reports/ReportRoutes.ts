@@ -1,8 +1,8 @@
 /** Reports people and their posts to moderators. */
-import { AccountId, type PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Moderation from "@rookery/domain/internal/moderation/Moderation"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
-import type { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
+import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
+import * as Moderation from "@rookery/domain/moderation/Moderation"
+import * as TextLength from "@rookery/domain/text/TextLength"
+import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"

@@ -1,5 +1,5 @@
 /** Describes reports, and what belongs to them. */
-import { categories } from "@rookery/domain/internal/moderation/Moderation"
+import { categories } from "@rookery/domain/moderation/Moderation"
 import {
   about,
   Count,

@@ -1,8 +1,8 @@
 /** What the staff does to accounts: sanctions and deletion as in Mastodon's admin API, and roles. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { Restriction } from "@rookery/domain/internal/moderation/Sanctions"
-import type { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { Restriction } from "@rookery/domain/moderation/Sanctions"
+import type { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"

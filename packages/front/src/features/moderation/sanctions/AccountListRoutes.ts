@@ -1,7 +1,7 @@
 /** Mastodon's admin API for reading accounts. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { type AccountFilter, statuses } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { type AccountFilter, statuses } from "@rookery/store/moderation/sanctions/StaffStore"
 import { Effect, Schema } from "effect"
 import { isIP } from "node:net"
 import * as Answer from "../../../http/Answer.ts"

@@ -1,8 +1,8 @@
 /** Renders the `Admin::Account` entity of Mastodon's admin API. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
-import type { AccountDetails, StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { AccountDetails, StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { Addresses } from "../../../http/Addresses.ts"

@@ -1,7 +1,7 @@
 /** Renders sanctions. The person who has one learns neither who imposed it nor who reported them. */
-import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
-import type { Sanction } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { Sanction } from "@rookery/store/moderation/sanctions/SanctionStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { Addresses } from "../../../http/Addresses.ts"

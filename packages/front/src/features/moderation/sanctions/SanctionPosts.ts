@@ -1,10 +1,10 @@
 /** The posts that sanctions name. A suspended or frozen person can read them in no other way. */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as PastIds from "@rookery/domain/internal/ids/PastIds"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
-import type { Sanction } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as PastIds from "@rookery/domain/ids/PastIds"
+import * as Audience from "@rookery/domain/posts/Audience"
+import type { Sanction } from "@rookery/store/moderation/sanctions/SanctionStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 

@@ -1,7 +1,7 @@
 /** What a person reads about their sanctions, on their page and in mails. */
-import { statusPath } from "@rookery/domain/internal/moderation/Sanctions"
-import type { Words } from "@rookery/domain/internal/words/Words"
-import type { Sanction } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import { statusPath } from "@rookery/domain/moderation/Sanctions"
+import type { Words } from "@rookery/domain/words/Words"
+import type { Sanction } from "@rookery/store/moderation/sanctions/SanctionStore"
 
 /** The server does not know the person's time zone. */
 export const timeOf = (millis: number, words: Words): string => {

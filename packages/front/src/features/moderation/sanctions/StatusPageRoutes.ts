@@ -2,11 +2,11 @@
  * The page on which people read their sanctions, appeal, or leave. It needs only the browser's log-in, which a suspended or
  * frozen person can use for nothing else, and works without scripts and without the web app.
  */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { statusPath, textMax } from "@rookery/domain/internal/moderation/Sanctions"
-import type { Words } from "@rookery/domain/internal/words/Words"
-import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
-import type { Sanction } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { statusPath, textMax } from "@rookery/domain/moderation/Sanctions"
+import type { Words } from "@rookery/domain/words/Words"
+import type { RateLimits } from "@rookery/store/admission/RateLimits"
+import type { Sanction } from "@rookery/store/moderation/sanctions/SanctionStore"
 import { Effect } from "effect"
 import { wordsFor } from "../../../http/input/AcceptLanguage.ts"
 import * as Input from "../../../http/input/Input.ts"

@@ -1,8 +1,8 @@
 /** Decides the format of a new, scheduled or edited post. */
-import * as Formats from "@rookery/domain/internal/formatting/Formats"
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
-import type * as Parts from "@rookery/domain/internal/posts/Parts"
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import * as Formats from "@rookery/domain/formatting/Formats"
+import * as PostText from "@rookery/domain/formatting/PostText"
+import type * as Parts from "@rookery/domain/posts/Parts"
+import type { Post } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { ApiError } from "../../../http/Errors.ts"
 import { refuse } from "../../../http/input/Checks.ts"

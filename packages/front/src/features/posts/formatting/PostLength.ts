@@ -1,5 +1,5 @@
 /** The length of posts. `POST_TEXT_MAX` wins if it is set, then what the owner has saved, then the default. */
-import type { Options } from "@rookery/domain/internal/instance/Options"
+import type { Options } from "@rookery/domain/instance/Options"
 import { defaultLimits, type FrontLimits, type FrontSettings } from "../../../Settings.ts"
 
 export const inForce = (

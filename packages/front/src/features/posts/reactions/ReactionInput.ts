@@ -1,8 +1,8 @@
 /** Reads the emoji of a request, and decides whether a post takes it. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
-import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as Reactions from "@rookery/domain/reactions/Reactions"
+import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { Addresses } from "../../../http/Addresses.ts"

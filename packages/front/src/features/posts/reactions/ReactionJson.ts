@@ -1,6 +1,6 @@
 /** Renders reactions. Those of a post are in its prefix, which all viewers share. A viewer's own fills a slot. */
-import { isShortcode } from "@rookery/domain/internal/community/CustomEmoji"
-import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
+import { isShortcode } from "@rookery/domain/community/CustomEmoji"
+import * as Reactions from "@rookery/domain/reactions/Reactions"
 import type { Addresses } from "../../../http/Addresses.ts"
 import * as JsonBytes from "../../../read/json/JsonBytes.ts"
 import * as Emoji from "../../community/Emoji.ts"

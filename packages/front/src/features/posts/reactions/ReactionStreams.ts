@@ -2,8 +2,8 @@
  * The stream `reactions`: a client names the posts that it shows, and gets their reactions when these change. Changed
  * posts are read once a second. So a like costs nearly nothing here, however many people react or watch.
  */
-import * as Slices from "@rookery/domain/internal/structures/Slices"
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Slices from "@rookery/domain/structures/Slices"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { Hydrated } from "../../../read/Hydration.ts"

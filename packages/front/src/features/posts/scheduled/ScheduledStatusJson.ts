@@ -1,8 +1,8 @@
 /** Scheduled posts as clients see them. */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { PostDraft } from "@rookery/domain/internal/posts/Post"
-import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
-import type { ScheduledPost } from "@rookery/store/internal/posts/ScheduledPostStore"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { PostDraft } from "@rookery/domain/posts/Post"
+import * as Quotes from "@rookery/domain/quotes/Quotes"
+import type { ScheduledPost } from "@rookery/store/posts/ScheduledPostStore"
 import type { Addresses } from "../../../http/Addresses.ts"
 import * as HandedBack from "../../groups/HandedBack.ts"
 import * as MediaJson from "../../media/MediaJson.ts"

@@ -2,15 +2,11 @@
  * Scheduled posts. `POST /api/v1/statuses` creates them, and the runners publish them
  * (entities/posts/ScheduledPosts.ts).
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Limits from "@rookery/domain/internal/Limits"
-import { unusable } from "@rookery/domain/internal/media/Media"
-import type { PostDraft } from "@rookery/domain/internal/posts/Post"
-import type {
-  ScheduledPost,
-  ScheduledPostStore,
-  ScheduleRefusal
-} from "@rookery/store/internal/posts/ScheduledPostStore"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
+import { unusable } from "@rookery/domain/media/Media"
+import type { PostDraft } from "@rookery/domain/posts/Post"
+import type { ScheduledPost, ScheduledPostStore, ScheduleRefusal } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"

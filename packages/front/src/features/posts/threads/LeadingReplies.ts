@@ -1,8 +1,8 @@
 /** Chooses the replies with which `order=top` begins for one viewer. domain/replies/TopOrder.ts has the rules. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import * as TopOrder from "@rookery/domain/internal/replies/TopOrder"
-import type { PostStore } from "@rookery/store/internal/posts/PostStore"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as TopOrder from "@rookery/domain/replies/TopOrder"
+import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import { optionsOf } from "../../../Settings.ts"

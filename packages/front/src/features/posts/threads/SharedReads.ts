@@ -3,13 +3,13 @@
  * hidden replies are filtered afterwards for each viewer. The cache has no invalidation, since a busy thread changes
  * all the time.
  */
-import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import type * as Replies from "@rookery/domain/internal/posts/Replies"
-import * as TopOrder from "@rookery/domain/internal/replies/TopOrder"
-import * as ClockCache from "@rookery/domain/internal/structures/ClockCache"
-import type { PostStore } from "@rookery/store/internal/posts/PostStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import type * as Replies from "@rookery/domain/posts/Replies"
+import * as TopOrder from "@rookery/domain/replies/TopOrder"
+import * as ClockCache from "@rookery/domain/structures/ClockCache"
+import type { PostStore } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema, type Scope } from "effect"
 import * as LoadingCache from "../../../cache/LoadingCache.ts"
 import { ScatterGather } from "../../../datacenters/ScatterGather.ts"

@@ -1,7 +1,7 @@
 /** Where a page of a thread begins. As a text: `FROM[-AFTER][.LEADING]`. */
-import { PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as TopOrder from "@rookery/domain/internal/replies/TopOrder"
+import { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as TopOrder from "@rookery/domain/replies/TopOrder"
 
 /** A page begins in the branch `from`, behind the reply `after` if there is one. */
 export interface Cursor {

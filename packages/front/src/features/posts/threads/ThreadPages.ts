@@ -1,8 +1,8 @@
 /** One page of the thread of a post, as a viewer sees it. domain/posts/Replies.ts has the order of the replies. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Post } from "@rookery/domain/internal/posts/Post"
-import * as Replies from "@rookery/domain/internal/posts/Replies"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as Replies from "@rookery/domain/posts/Replies"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Array as Arrays, Effect } from "effect"
 import type { Hydrated } from "../../../read/Hydration.ts"
 import type { Thread } from "../../../read/Owners.ts"

@@ -1,7 +1,7 @@
 /** Whose a personal invitation is. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Invitation } from "@rookery/store/signUp/SignUpStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import { type ApiError, forbidden, withCode } from "../../../http/Errors.ts"

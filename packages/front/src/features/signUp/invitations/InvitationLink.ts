@@ -1,6 +1,6 @@
 /** The link of an invitation, and the pages to which it leads. */
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
-import type { InvitedGroup } from "@rookery/store/internal/signUp/SignUpStore"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { InvitedGroup } from "@rookery/store/signUp/SignUpStore"
 import { randomBytes } from "node:crypto"
 import { invalid, withCode } from "../../../http/Errors.ts"
 import type { FrontSettings } from "../../../Settings.ts"

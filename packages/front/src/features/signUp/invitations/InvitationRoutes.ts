@@ -1,7 +1,7 @@
 /** Makes, lists and revokes invitation links. Mastodon has no API for them. */
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
-import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
+import * as Roles from "@rookery/domain/accounts/Roles"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { Invitation } from "@rookery/store/signUp/SignUpStore"
 import { Effect, Schema } from "effect"
 import * as Proofs from "../../../admission/Proofs.ts"
 import type { Deps } from "../../../Deps.ts"

@@ -1,7 +1,7 @@
 /** What the pages for signing up say about an invitation: who sent it, and its groups. */
-import type { Words } from "@rookery/domain/internal/words/Words"
-import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
-import type { InvitedGroup } from "@rookery/store/internal/signUp/SignUpStore"
+import type { Words } from "@rookery/domain/words/Words"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { InvitedGroup } from "@rookery/store/signUp/SignUpStore"
 import * as Input from "../../../http/input/Input.ts"
 import type { Request } from "../../../http/Route.ts"
 import { checkbox } from "../../logIn/AccountPages.ts"

@@ -1,7 +1,7 @@
 /** Makes new members follow the person who invited them, as soon as their account is open. */
-import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
-import * as PendingWork from "@rookery/store/internal/PendingWork"
-import type { InviterFollow, SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
+import * as QueueWorker from "@rookery/observe/QueueWorker"
+import * as PendingWork from "@rookery/store/PendingWork"
+import type { InviterFollow, SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as RelationChanges from "../../relations/RelationChanges.ts"

@@ -1,7 +1,7 @@
 /** Finds out who on a list has an account. Only its own cell knows an account's address. */
-import { keyOf } from "@rookery/domain/internal/accounts/EmailSpellings"
-import * as ListedMembers from "@rookery/domain/internal/signUp/ListedMembers"
-import type { StoreError } from "@rookery/store/internal/StoreError"
+import { keyOf } from "@rookery/domain/accounts/EmailSpellings"
+import * as ListedMembers from "@rookery/domain/signUp/ListedMembers"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Array as Arrays, Effect, Schema, type Scope } from "effect"
 import { type Asker, ScatterGather } from "../../../datacenters/ScatterGather.ts"
 import type { ApiError } from "../../../http/Errors.ts"

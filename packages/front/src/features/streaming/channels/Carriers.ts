@@ -2,7 +2,7 @@
  * Finds out whether live events were lost when the channel of one shard took over from another as the carrier of a
  * runner's events (decision 173).
  */
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import * as EventBatch from "@rookery/protocol/EventBatch"
 
 interface Progress {
   readonly channel: bigint

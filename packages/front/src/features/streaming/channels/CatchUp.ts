@@ -3,12 +3,12 @@
  * or died (decision 173). When the shard knows them again, the front reads their recent events from Postgres, and sends those
  * that it has not sent yet.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { type ClosedStream, closedStreamEventsMax } from "@rookery/protocol/internal/BusMessages"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
-import type { StoreError } from "@rookery/store/internal/StoreError"
-import type { StreamEventStore } from "@rookery/store/internal/streaming/StreamEventStore"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import { type ClosedStream, closedStreamEventsMax } from "@rookery/protocol/BusMessages"
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
 import { Array as Arr, Effect, Schedule, type Scope } from "effect"
 import * as People from "../People.ts"
 import type { EventsByShard } from "./EventQueues.ts"

@@ -2,7 +2,7 @@
  * Keeps the live events of each shard in order. The events of all shards that are not busy are sent together, so that
  * a post is loaded and encoded once. A slow dispatch delays only the shards that are in it.
  */
-import type * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import type * as EventBatch from "@rookery/protocol/EventBatch"
 import { Effect } from "effect"
 import type * as People from "../People.ts"
 

@@ -3,10 +3,10 @@
  * events, its channel. When a channel ends, the front opens it again, and reports from its own table who is connected.
  * `CatchUp` sends what they missed. A runner sends the events of all its shards through one of their channels.
  */
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
-import type { StreamEventStore } from "@rookery/store/internal/streaming/StreamEventStore"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import * as EventBatch from "@rookery/protocol/EventBatch"
+import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
 import { Effect, FiberMap, FiberSet, Schedule, type Scope, Stream } from "effect"
 import { randomUUID } from "node:crypto"
 import type { Deps } from "../../../Deps.ts"

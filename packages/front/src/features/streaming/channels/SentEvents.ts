@@ -2,8 +2,8 @@
  * Remembers which live events the people of one shard got recently, so that a catch-up repeats none. Every event is
  * added, but few are looked up. So it is one typed array without an index.
  */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import type * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type * as EventBatch from "@rookery/protocol/EventBatch"
 
 export interface SentEvents {
   /** Each entry has the id's low word, its high word, the kind, the person's local number, and the time. */

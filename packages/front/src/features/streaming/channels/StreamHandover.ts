@@ -3,15 +3,15 @@
  * the others how far each person has come; for one that died, the runners do. The front that the person reconnects to
  * sends the rest (decision 173).
  */
-import type { Bus } from "@rookery/bus/internal/Bus"
-import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as Logs from "@rookery/observe/internal/Logs"
+import type { Bus } from "@rookery/bus/Bus"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
 import {
   type ClosedStream,
   closedStreamsPerMessage,
   StreamMoves,
   streamMovesSubject
-} from "@rookery/protocol/internal/BusMessages"
+} from "@rookery/protocol/BusMessages"
 import { Array as Arr, Clock, Effect, Schema, type Scope, Stream } from "effect"
 import type * as People from "../People.ts"
 import type { CatchUp } from "./CatchUp.ts"

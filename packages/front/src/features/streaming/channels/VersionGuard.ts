@@ -3,7 +3,7 @@
  * the events of lists and groups load their posts concurrently, so a later event can finish first. All streams of the
  * front share one guard.
  */
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import type { Hydrated } from "../../../read/Hydration.ts"
 
 /** The posts that a frame shows. */

@@ -1,6 +1,6 @@
 /** Work that visits every open stream of a front. It runs in slices, since 10,000 writes take a fifth of a second. */
-import * as Slices from "@rookery/domain/internal/structures/Slices"
-import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Slices from "@rookery/domain/structures/Slices"
+import * as Jobs from "@rookery/observe/Jobs"
 import { Duration, Effect, type Scope } from "effect"
 import * as Client from "../Client.ts"
 import type { Frame } from "../Frames.ts"

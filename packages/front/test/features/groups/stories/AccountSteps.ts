@@ -1,7 +1,7 @@
 /** The steps of a story that change accounts, groups, and the relations between them. */
-import { sweepGroups } from "@rookery/store/internal/groups/GroupSweep"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import * as Groups from "@rookery/testkit/internal/oracle/Groups"
+import { sweepGroups } from "@rookery/store/groups/GroupSweep"
+import * as Oracle from "@rookery/testkit/Oracle"
+import * as Groups from "@rookery/testkit/oracle/Groups"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { TestClock } from "effect/testing"

@@ -1,9 +1,9 @@
 /** The steps of a story that write posts, or act on them. */
 import { assert } from "@effect/vitest"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import * as Groups from "@rookery/testkit/internal/oracle/Groups"
-import * as Threads from "@rookery/testkit/internal/oracle/Threads"
-import * as Writing from "@rookery/testkit/internal/oracle/Writing"
+import * as Oracle from "@rookery/testkit/Oracle"
+import * as Groups from "@rookery/testkit/oracle/Groups"
+import * as Threads from "@rookery/testkit/oracle/Threads"
+import * as Writing from "@rookery/testkit/oracle/Writing"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually } from "../../../fixtures/FrontFixture.ts"

@@ -3,10 +3,10 @@
  * the visitor reads here.
  */
 import { assert } from "@effect/vitest"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import * as Groups from "@rookery/testkit/internal/oracle/Groups"
-import * as Threads from "@rookery/testkit/internal/oracle/Threads"
-import { Leak } from "@rookery/testkit/internal/runner/Leak"
+import * as Oracle from "@rookery/testkit/Oracle"
+import * as Groups from "@rookery/testkit/oracle/Groups"
+import * as Threads from "@rookery/testkit/oracle/Threads"
+import { Leak } from "@rookery/testkit/runner/Leak"
 import { Effect } from "effect"
 import { count, nameOf, type Story, topic, type Viewer, wordsIn } from "./Story.ts"
 

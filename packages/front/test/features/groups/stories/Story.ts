@@ -1,8 +1,8 @@
 /** What a random story has: its people, the model, and the log of its requests. */
 import { assert } from "@effect/vitest"
-import * as Groups from "@rookery/testkit/internal/oracle/Groups"
-import type * as Writing from "@rookery/testkit/internal/oracle/Writing"
-import type { Seeded } from "@rookery/testkit/internal/Seeded"
+import * as Groups from "@rookery/testkit/oracle/Groups"
+import type * as Writing from "@rookery/testkit/oracle/Writing"
+import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import type { Client } from "../../../fixtures/FrontFixture.ts"
 import type { Reader } from "../../../fixtures/Streams.ts"

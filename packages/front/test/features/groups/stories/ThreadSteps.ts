@@ -1,8 +1,8 @@
 /** The steps of a story that decide who may reply, and which replies a thread shows. */
-import { policies } from "@rookery/domain/internal/posts/Policies"
-import * as Oracle from "@rookery/testkit/internal/Oracle"
-import * as Groups from "@rookery/testkit/internal/oracle/Groups"
-import * as Threads from "@rookery/testkit/internal/oracle/Threads"
+import { policies } from "@rookery/domain/posts/Policies"
+import * as Oracle from "@rookery/testkit/Oracle"
+import * as Groups from "@rookery/testkit/oracle/Groups"
+import * as Threads from "@rookery/testkit/oracle/Threads"
 import { Effect } from "effect"
 import { mostly, ownPost, postsOf } from "./PostSteps.ts"
 import { activePeople, send, type Story, type Viewer } from "./Story.ts"

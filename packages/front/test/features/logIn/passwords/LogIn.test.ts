@@ -1,7 +1,7 @@
 /** Tests which log-in attempts count as guesses. */
 import { assert, describe, it } from "@effect/vitest"
-import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
-import * as RateLimitsMemory from "@rookery/store/internal/admission/RateLimitsMemory"
+import { RateLimits } from "@rookery/store/admission/RateLimits"
+import * as RateLimitsMemory from "@rookery/store/admission/RateLimitsMemory"
 import { Effect, Exit } from "effect"
 import * as FairQueue from "../../../../src/admission/FairQueue.ts"
 import { logIn } from "../../../../src/features/logIn/passwords/LogIn.ts"

@@ -1,7 +1,7 @@
 /** Tests single sign-on against models of the providers that people use, on a server without mail. */
 import { assert, it } from "@effect/vitest"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { models, startModel } from "@rookery/testkit/internal/servers/ProviderModels"
+import * as Logs from "@rookery/observe/Logs"
+import { models, startModel } from "@rookery/testkit/servers/ProviderModels"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Issuers from "../../../../src/features/logIn/sso/Issuers.ts"

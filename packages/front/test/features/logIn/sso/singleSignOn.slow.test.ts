@@ -1,7 +1,7 @@
 /** Tests single sign-on against a real provider, and log-ins that arrive in another datacenter than their account's. */
 import { assert, it } from "@effect/vitest"
-import * as Logs from "@rookery/observe/internal/Logs"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import * as Logs from "@rookery/observe/Logs"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { cutOff, heal, withDatacenters } from "../../../fixtures/DatacentersFixture.ts"

@@ -1,6 +1,6 @@
 /** Tests roles, and Mastodon's admin API for accounts. */
 import { assert, it } from "@effect/vitest"
-import { sweep } from "@rookery/store/internal/db/Sweep"
+import { sweep } from "@rookery/store/db/Sweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { createRestAPIClient } from "masto"

@@ -1,6 +1,6 @@
 /** Tests what each sanction does, how it ends, and how the person learns of it and appeals. */
 import { assert, it } from "@effect/vitest"
-import { makeBrowser } from "@rookery/testkit/internal/Browser"
+import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { problems } from "../../../fixtures/Contract.ts"

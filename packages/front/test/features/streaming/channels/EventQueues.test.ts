@@ -1,7 +1,7 @@
 /** Tests the order and the limit of live events that wait at a front. */
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import { kinds } from "@rookery/protocol/internal/EventBatch"
+import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import { kinds } from "@rookery/protocol/EventBatch"
 import { Effect } from "effect"
 import * as EventQueues from "../../../../src/features/streaming/channels/EventQueues.ts"
 import * as People from "../../../../src/features/streaming/People.ts"

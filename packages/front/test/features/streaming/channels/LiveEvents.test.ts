@@ -1,8 +1,8 @@
 /** Tests the live events of a front when shards move, and when sockets do not read. */
 import { assert, describe, it } from "@effect/vitest"
-import { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import { Unavailable } from "@rookery/protocol/internal/Errors"
-import * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import { Unavailable } from "@rookery/protocol/Errors"
+import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Effect, Logger, Queue, Stream } from "effect"
 import { TestClock } from "effect/testing"
 import type { WebSocket } from "ws"

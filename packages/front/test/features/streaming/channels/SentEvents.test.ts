@@ -1,6 +1,6 @@
 /** Tests the record of sent live events. */
 import { assert, describe, it } from "@effect/vitest"
-import { kinds } from "@rookery/protocol/internal/EventBatch"
+import { kinds } from "@rookery/protocol/EventBatch"
 import * as SentEvents from "../../../../src/features/streaming/channels/SentEvents.ts"
 
 const update = (n: number, people: ReadonlyArray<number>) => ({
