@@ -226,10 +226,6 @@ export const httpActive = gauge(
   "rookery_http_requests_active",
   "HTTP requests that have arrived and have no answer yet"
 )
-export const httpWaiting = gauge(
-  "rookery_http_requests_waiting",
-  "Always 0, since requests start at once. See rookery_http_reads_queued"
-)
 export const httpQueued = gauge(
   "rookery_http_reads_queued",
   "Reads that wait for earlier reads of the same client, or for the end of its pause"

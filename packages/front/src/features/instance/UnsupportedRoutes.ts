@@ -28,15 +28,6 @@ const emptyList = ([pattern, access]: (typeof lists)[number]): Route =>
     answer: Output.list(Output.Anything)
   })
 
-/** For released/AllRoutes.ts, which lacks features/community and features/links. */
-export const withoutCommunity: ReadonlyArray<Route> = [
-  emptyList(["/api/v1/announcements", optional()]),
-  emptyList(["/api/v1/custom_emojis", open]),
-  emptyList(["/api/v1/instance/rules", open]),
-  emptyList(["/api/v1/timelines/link", optional("read:statuses")]),
-  emptyList(["/api/v1/trends/links", open])
-]
-
 /** The lists are `core`. Apps ask for them when they start, and a refusal would cost as much as the answer. */
 export const routes: ReadonlyArray<Route> = [
   ...lists.map(emptyList),
