@@ -131,7 +131,7 @@ describe("a cell that is opened later", () => {
     }), LIMIT_MS)
 
   it.live(
-    "in a copy of the example of 0.9, the manual's steps open it and keep the backups",
+    "in a copy of the example of 0.9, the changelog's steps open it and keep the backups",
     (context) =>
       Effect.gen(function*() {
         skipWithoutPrograms(context)
@@ -155,7 +155,7 @@ describe("a cell that is opened later", () => {
         const claim = yield* claimOfAdmin
         assert.isUndefined(claim.ownerReferences)
 
-        const page = Manual.open(CELLS)
+        const page = Manual.open("CHANGELOG.md")
         const heading = "If `kubectl apply` refuses the admin pod"
         open(plane)
         assert.include(yield* terminal.run(`! ${apply}`), page.inline("updates to statefulset spec").split(" …")[0])
