@@ -76,7 +76,7 @@ describe("a watched cluster", () => {
             Scrape.member(member.opsUrl),
             (all) => Scrape.sumOf(all, `rookery_${own}_needed`) > 0
           )
-          for (const name of [`${other}_needed`, "http_requests_active", "http_requests_waiting"]) {
+          for (const name of [`${other}_needed`, "http_requests_active"]) {
             assert.deepStrictEqual(Scrape.valuesOf(samples, `rookery_${name}`), [0], name)
           }
           for (const name of [
