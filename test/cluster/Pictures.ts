@@ -1,12 +1,18 @@
 /** Uploads and fetches pictures over HTTP. */
 import { assert } from "@effect/vitest"
 import { Effect } from "effect"
+import sharp from "sharp"
 
 /** A PNG with one pixel. */
 export const png = Buffer.from(
   "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==",
   "base64"
 )
+
+/** A PNG of 800 by 400 pixels, whose left half is red and whose right half is blue. */
+export const twoColours = () =>
+  sharp({ create: { width: 400, height: 400, channels: 3, background: "red" } })
+    .extend({ right: 400, background: "blue" }).png().toBuffer()
 
 interface Picture {
   readonly id: string

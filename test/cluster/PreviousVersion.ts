@@ -1,4 +1,4 @@
-/** Unpacks the previous version of Rookery from the git history, so that tests can run it beside this one. */
+/** Unpacks a release of Rookery from the git history, so that tests can run it. */
 import { Effect } from "effect"
 import { execFile } from "node:child_process"
 import { cp, mkdir, readdir, realpath, symlink, writeFile } from "node:fs/promises"
@@ -6,11 +6,8 @@ import { basename, dirname, join, relative } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 import * as ReleasedEffect from "../releases/ReleasedEffect.ts"
-import { isAtLeast, type Release, releases } from "../releases/Releases.ts"
+import { isAtLeast, type Release } from "../releases/Releases.ts"
 import { sharedFolder } from "./Templates.ts"
-
-/** The releases whose processes and datacenters may run beside those of this version. */
-export const runningBeside = releases.filter(({ version }) => isAtLeast(version, "0.2"))
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
 const run = (file: string, ...args: ReadonlyArray<string>) => promisify(execFile)(file, args, { cwd: root })

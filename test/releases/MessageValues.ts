@@ -65,8 +65,8 @@ export const makeValues = () => {
       pictures: flag()
     }
   }
-  /** One of each kind that the first release has. */
-  const firstChanges = (): Array<ReplicatedChange> => [
+  /** One of each kind. */
+  const changes = (): Array<ReplicatedChange> => [
     account(),
     post(),
     {
@@ -89,10 +89,7 @@ export const makeValues = () => {
     },
     { _tag: "Block", account: north(), target: south(), version: count(), active: flag() },
     { _tag: "Like", account: north(), post: south(), version: count(), active: flag() },
-    { _tag: "Counts", post: south(), version: count(), likes: count(), reposts: count(), replies: count() }
-  ]
-  const changes = (): Array<ReplicatedChange> => [
-    ...firstChanges(),
+    { _tag: "Counts", post: south(), version: count(), likes: count(), reposts: count(), replies: count() },
     { ...account(), settings: { ...usualSettings, indexable: flag(), showMedia: flag(), avatarDescription: text() } },
     {
       _tag: "Poll",
@@ -138,5 +135,5 @@ export const makeValues = () => {
     poll: maybe([text()])
   })
 
-  return { random, count, many, north, south, account, post, firstChanges, changes, content, revision }
+  return { random, count, many, north, south, account, post, changes, content, revision }
 }

@@ -1,15 +1,22 @@
-/** Loads the modules of a released commit into the test's process, beside the current ones. */
+/** Loads the modules of a release into the test's process, beside the current ones. */
 import { Effect, Exit, Scope } from "effect"
 import { createRequire } from "node:module"
 import { join } from "node:path"
 import { afterAll, beforeAll, beforeEach } from "vitest"
 import { checkoutOf, hasCommit } from "../cluster/PreviousVersion.ts"
+import { previous } from "./Releases.ts"
 
-/** Returns a module by the specifier that it has in the release. The type is that of its current form. */
+/** Returns a module by the specifier that it has today. The type is that of its current form. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the specifier is known only at run time
 export type Load = <Module>(specifier: string) => Module
 
 export const current: Load = createRequire(import.meta.url)
+
+/** The packages of 0.10 export their files under `internal/`. */
+const inRelease = (specifier: string): string => {
+  const [scope, name, ...path] = specifier.split("/")
+  return [scope, name, "internal", ...path].join("/")
+}
 
 /** Call it in a suite. Its tests are skipped if git does not have the commit. */
 export const released = (commit: string): Load => {
@@ -24,5 +31,6 @@ export const released = (commit: string): Load => {
     skip(folder === undefined, `NOT tested: git does not have commit ${commit}. Use a full clone`)
   )
   afterAll(() => Effect.runPromise(Scope.close(scope, Exit.void)))
-  return (specifier) => createRequire(join(folder!, "package.json"))(specifier)
+  return (specifier) =>
+    createRequire(join(folder!, "package.json"))(commit === previous.commit ? inRelease(specifier) : specifier)
 }

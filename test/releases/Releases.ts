@@ -25,6 +25,9 @@ export const releases = [
 
 export type Release = typeof releases[number]
 
+/** The only release whose processes and datacenters may run beside those of this version. */
+export const previous: Release = releases.at(-1)!
+
 export type Version = Release["version"]
 
 const indexOf = (version: Version) => releases.findIndex((release) => release.version === version)

@@ -1,31 +1,24 @@
-/** Each release and the current code read each other's messages. Repeat a failure with `ROOKERY_SEED=…`. */
+/** The previous release and the current code read each other's messages. Repeat a failure with `ROOKERY_SEED=…`. */
 import { assert, describe, inject, it } from "@effect/vitest"
 import type * as Envelope from "@rookery/bus/nats/Envelope"
 import type * as Datacenters from "@rookery/datacenters/Datacenters"
 import type * as Gossip from "@rookery/datacenters/messages/GossipMessage"
 import type * as Contents from "@rookery/datacenters/messages/PostContentCodec"
 import type * as Histories from "@rookery/datacenters/messages/PostHistoryCodec"
-import type { ReplicatedChange } from "@rookery/datacenters/messages/ReplicatedChange"
-import * as RemotePostCache from "@rookery/datacenters/posts/RemotePostCache"
-import type * as CopiesRedis from "@rookery/datacenters/redis/RemotePostCacheRedis"
-import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { entryBytes } from "@rookery/domain/timelines/EntryBytes"
 import type * as Cursor from "@rookery/front/features/streaming/Cursor"
 import type * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
 import type * as EventBatch from "@rookery/protocol/EventBatch"
 import type * as PageBatch from "@rookery/protocol/PageBatch"
 import * as WordCodec from "@rookery/protocol/WordCodec"
-import { usualSettings } from "@rookery/store/accounts/AccountStore"
 import { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
 import type * as SnapshotStoreRedis from "@rookery/store/timelines/SnapshotStoreRedis"
-import { longestEmoji } from "@rookery/testkit/AwkwardText"
 import { Arbitrary, Effect, Redacted, Result, Schema } from "effect"
 import type { Entity } from "effect/cluster"
 import { type Rpc, RpcSchema } from "effect/rpc"
-import { runningBeside } from "../cluster/PreviousVersion.ts"
 import { blocks, makeValues, seed } from "./MessageValues.ts"
 import { current, type Load, released } from "./MessageVersions.ts"
-import { commitOf } from "./Releases.ts"
+import { previous } from "./Releases.ts"
 
 const rounds = 50
 
@@ -104,9 +97,21 @@ function* batches(from: Load, to: Load): Generator<readonly [unknown, unknown]> 
 }
 
 const jsonFiles = [
-  ...["Follow", "Identity", "Move", "Rejoin", "Replication", "Vote"].map((name) =>
-    `@rookery/datacenters/messages/${name}Requests`
-  ),
+  ...[
+    "App",
+    "Discovery",
+    "Follow",
+    "Identity",
+    "LogIn",
+    "Move",
+    "Peer",
+    "Read",
+    "Rejoin",
+    "Replication",
+    "Site",
+    "Table",
+    "Vote"
+  ].map((name) => `@rookery/datacenters/messages/requests/${name}Requests`),
   ...["Author", "BusMessages", "PostOwner", "Relationships", "Session", "TimelineShard", "UserTimeline"].map((name) =>
     `@rookery/protocol/${name}`
   ),
@@ -146,8 +151,8 @@ const carry = (sender: Schema.Codec<unknown, unknown>, receiver: Schema.Codec<un
   return Result.getOrElse(Schema.decodeUnknownResult(Schema.toCodecJson(receiver))(sent), String)
 }
 
-describe.each(runningBeside)(`$version and the current code (seed ${seed})`, ({ commit }) => {
-  const old = released(commit)
+describe(`${previous.version} and the current code (seed ${seed})`, () => {
+  const old = released(previous.commit)
 
   describe.each([["to the release", current, old], ["from the release", old, current]] as const)(
     "%s",
@@ -159,7 +164,7 @@ describe.each(runningBeside)(`$version and the current code (seed ${seed})`, ({ 
           const sent = changes()
           assert.deepStrictEqual(received(to, sender.gossip.pack("north", sent)), sent)
           const wants = many(5, () => ({ id: north(), version: count() }))
-          assert.deepStrictEqual(receiver.contents.decodeWants(sender.contents.encodeWants(wants)), wants)
+          assert.deepStrictEqual(receiver.contents.decodeRequest(sender.contents.encodeWants(wants)).wants, wants)
           const answer = { contents: many(3, content), later: many(2, north) }
           assert.deepStrictEqual(
             receiver.contents.decodeOwnerAnswer(
@@ -181,7 +186,9 @@ describe.each(runningBeside)(`$version and the current code (seed ${seed})`, ({ 
 
       it("cursors of streams", () => {
         const { count, many, north, random } = makeValues()
-        const [sender, receiver] = [from, to].map((load) => load<typeof Cursor>("@rookery/front/live/Cursor"))
+        const [sender, receiver] = [from, to].map((load) =>
+          load<typeof Cursor>("@rookery/front/features/streaming/Cursor")
+        )
         const event = () => ({ kind: random.pick([1, 2, 3, 4] as const), id: north() })
         for (let round = 0; round < rounds; round++) {
           const cursor = {
@@ -201,7 +208,7 @@ describe.each(runningBeside)(`$version and the current code (seed ${seed})`, ({ 
             ttlSeconds: 60
           }
           const storeOf = (load: Load) =>
-            load<typeof SnapshotStoreRedis>("@rookery/store/redis/SnapshotStoreRedis").layer(settings)
+            load<typeof SnapshotStoreRedis>("@rookery/store/timelines/SnapshotStoreRedis").layer(settings)
           const entries = Buffer.from(Array.from({ length: 3 * entryBytes }, count))
           const [reader, snapshot] = [north(), {
             followVersion: count(),
@@ -233,122 +240,4 @@ describe.each(runningBeside)(`$version and the current code (seed ${seed})`, ({ 
         }))
     }
   )
-})
-
-describe(`release 0.2, which has lower limits and no parts (seed ${seed})`, () => {
-  const old = released(commitOf("0.2"))
-
-  it("the release reads the longest profile, and the changes beside it", () => {
-    const { account, post } = makeValues()
-    const emoji = (count: number) => longestEmoji.repeat(count)
-    const long = { ...account(), note: emoji(500) }
-    const longest = {
-      ...long,
-      fields: Array.from({ length: 4 }, () => ({ name: emoji(255), value: emoji(255) })),
-      settings: { ...usualSettings, avatarDescription: emoji(1_500), headerDescription: emoji(1_500) }
-    }
-    for (const profile of [long, longest]) {
-      const [before, after] = [post(), post()]
-      const [first, read, last] = received(old, codecsOf(current).gossip.pack("north", [before, profile, after]))
-      assert.deepStrictEqual([first, last], [before, after])
-      assert.strictEqual(
-        read?._tag === "Account" && read.note.replace(emoji(100), "").replaceAll(longestEmoji, ""),
-        "…"
-      )
-    }
-  })
-
-  it("the release gets posts without their parts, and the current code gets them with", () => {
-    const { content, revision } = makeValues()
-    const { contents, histories } = codecsOf(current)
-    const parts = PartsBlob.ofJson({ later: "🐦" })!
-    const [first, second] = [content(), content()]
-    const sent = [first, { ...second, parts }]
-    for (const [asker, expected] of [[codecsOf(old), [first, second]], [codecsOf(current), sent]] as const) {
-      const { readsLongTexts, readsParts } = contents.decodeRequest(asker.contents.encodeWants(sent))
-      const bytes = contents.encodeAnswer({ contents: sent, later: [] }, readsLongTexts, readsParts)
-      assert.deepStrictEqual(asker.contents.decodeAnswer(bytes).contents, expected)
-    }
-    const [version, released] = [revision(), codecsOf(old).histories]
-    const answer = histories.encodeAnswer(
-      [{ ...version, parts }],
-      histories.asksForParts(released.encodeRequest(first.id))
-    )
-    assert.deepStrictEqual(released.decodeAnswer(answer), [version])
-    // So the asker must repeat its request without the flag.
-    assert.throws(() => released.decodeRequest(histories.encodeRequest(first.id, true)), RangeError)
-  })
-
-  it.live("the release reads copies with parts in Redis", () =>
-    Effect.gen(function*() {
-      const settings = {
-        ...RemotePostCache.defaults,
-        url: Redacted.make(inject("redisUrl")),
-        keyPrefix: `${crypto.randomUUID()}:`
-      }
-      const cacheOf = (load: Load) =>
-        load<typeof CopiesRedis>("@rookery/datacenters/redis/RemotePostCacheRedis").layer(settings)
-      const content = makeValues().content()
-      const withParts = { ...content, parts: PartsBlob.ofJson({ later: 1 })! }
-      yield* Effect.provide(RemotePostCache.RemotePostCache.use((cache) => cache.put([withParts])), cacheOf(current))
-      const read = yield* Effect.provide(
-        RemotePostCache.RemotePostCache.use((cache) => cache.get([content.id])),
-        cacheOf(old)
-      )
-      assert.deepStrictEqual(read.get(content.id), content)
-    }))
-
-  it("the release gets the longest post shortened, and the current code gets it whole", () => {
-    const { content, revision } = makeValues()
-    const { contents, histories } = codecsOf(current)
-    const [text, cut] = [longestEmoji.repeat(8_000), `${longestEmoji.repeat(1_872)}…`]
-    const [long, other] = [{ ...content(), text }, content()]
-    for (const [asker, expected] of [[codecsOf(old), cut], [codecsOf(current), text]] as const) {
-      const { readsLongTexts } = contents.decodeRequest(asker.contents.encodeWants([long, other]))
-      const bytes = contents.encodeAnswer({ contents: [long, other], later: [] }, readsLongTexts)
-      assert.deepStrictEqual(asker.contents.decodeAnswer(bytes).contents, [{ ...long, text: expected }, other])
-    }
-    assert.strictEqual(
-      codecsOf(old).histories.decodeAnswer(histories.encodeAnswer([{ ...revision(), text }]))[0]!.text,
-      cut
-    )
-  })
-})
-
-describe(`release 0.1 and the current code (seed ${seed})`, () => {
-  const old = released(commitOf("0.1"))
-
-  it("word batches and envelopes", () => {
-    for (const [read, sent] of [...batches(old, current), ...batches(current, old)]) assert.deepStrictEqual(read, sent)
-  })
-
-  it("gossip, contents and histories, without polls and settings of profiles", () => {
-    const { content, count, firstChanges, many, north, revision } = makeValues()
-    const now = codecsOf(current)
-    const south = old<typeof Datacenters>("@rookery/domain/Datacenters").make(blocks, "south")
-    type Facts = { readonly facts: ReadonlyArray<ReplicatedChange> }
-    const gossip = old<typeof Gossip>("@rookery/protocol/Gossip")
-    const contents = old<typeof Contents>("@rookery/protocol/Contents")
-    const histories = old<typeof Histories>("@rookery/protocol/Histories")
-    for (let round = 0; round < rounds; round++) {
-      const sent = firstChanges()
-      assert.deepStrictEqual(received(current, gossip.pack("north", sent)), sent)
-      assert.deepStrictEqual(
-        (gossip.decode(south, 0, now.gossip.encode("north", sent)) as unknown as Facts).facts,
-        sent
-      )
-      const wants = many(5, () => ({ id: north(), version: count() }))
-      const answer = { contents: many(3, content), later: many(2, north) }
-      for (const [from, to] of [[contents, now.contents], [now.contents, contents]] as const) {
-        assert.deepStrictEqual(to.decodeWants(from.encodeWants(wants)), wants)
-        assert.deepStrictEqual(to.decodeAnswer(from.encodeAnswer(answer)), answer)
-      }
-      const revisions = many(3, () => ({ ...revision(), poll: null }))
-      assert.deepStrictEqual(now.histories.decodeAnswer(histories.encodeAnswer(revisions)), revisions)
-      assert.deepStrictEqual(
-        histories.decodeAnswer(now.histories.encodeAnswer(revisions)).map((one) => ({ ...one, poll: null })),
-        revisions
-      )
-    }
-  })
 })

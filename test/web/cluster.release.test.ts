@@ -1,17 +1,14 @@
 /** An admin watches the page for the cluster, while real runners come and go and a cell is cut off. */
 import { assert, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
-import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
 import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import { Effect } from "effect"
 import { join } from "node:path"
-import { ask, makeToken } from "../cluster/One.ts"
-import * as PreviousVersion from "../cluster/PreviousVersion.ts"
+import { makeToken } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
 import { preparePostgres } from "../cluster/Templates.ts"
 import * as People from "../datacenters/People.ts"
-import { releases } from "../releases/Releases.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { logIn, startTestBrowser } from "./Browser.ts"
 import { password } from "./Seed.ts"
@@ -122,43 +119,6 @@ it.live(
       yield* shows(inWest, onMap, (all) => all.includes(inWest))
       yield* says(".cluster-runner", /runner 1\s+Healthy/)
       assert.deepStrictEqual(problems, [])
-    })),
-  600_000
-)
-
-it.live(
-  "processes and cells of 0.5 go on working, and are shown as not reporting",
-  () =>
-    Effect.scoped(Effect.gen(function*() {
-      const checkout = yield* PreviousVersion.programsOf(releases.find(({ version }) => version === "0.5"))
-      const { east, folder, west } = yield* startCells({ env: { WEB_APP: "false" }, checkoutOf: () => checkout })
-      const earlier = [...east.cluster().members(), ...west.cluster().members()]
-      const upgraded = yield* LocalCluster.make({ folder, servers: east.cluster(), env: east.env() })
-      const front = yield* upgraded.startFront()
-      const token = yield* makeToken(east.env(), "mona", "--admin")
-      const read = (path) => Effect.map(ask(`${front.url}/api/x/admin/cluster${path}`, token), ({ body }) => body)
-      const post = yield* People.soon("a post", People.at({ frontsUrl: east.frontsUrl, token }).post("Hello"))
-      const statesOf = ({ cells }) => cells.map(({ health }) => health).join()
-      const logs = earlier.map((member) => member.logs())
-
-      const { details } = yield* People.until(
-        "west is old",
-        read(""),
-        (all) => statesOf(all) === "healthy,not_reporting" && all.details.processes.length === 3
-      )
-      assert.sameMembers(details.processes.map(({ health, kind, shards }) => `${kind} ${health} ${shards.length}`), [
-        "front healthy 0",
-        "front not_reporting 0",
-        "runner not_reporting 127"
-      ])
-      assert.isNull((yield* read("?cell=west")).details)
-      assert.strictEqual(statesOf(yield* read(`/posts/${post.id}`)), "healthy,not_reporting")
-
-      yield* People.soon(
-        "west reads the post",
-        People.at({ frontsUrl: west.frontsUrl, token }).api(`/statuses/${post.id}`)
-      )
-      assert.deepStrictEqual(earlier.map((member) => member.logs()), logs)
     })),
   600_000
 )

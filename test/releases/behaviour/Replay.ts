@@ -5,7 +5,6 @@ import { pathIn, type ReceivedMail } from "@rookery/testkit/servers/SmtpSink"
 import { Effect } from "effect"
 import { allScopes, makeOwner } from "../Credentials.ts"
 import type { Receiver } from "../Receiver.ts"
-import { isAtLeast, type Version } from "../Releases.ts"
 
 /** Sends "METHOD path", and records the answer as `step`. Without a step, the request only prepares another. */
 // oxlint-disable-next-line typescript/no-explicit-any -- an answer of any release
@@ -29,7 +28,6 @@ interface Session extends Surroundings {
   readonly ada: Send
   readonly bob: Send
   readonly nobody: Send
-  /** A member before release 0.3, which brought the role. */
   readonly owner: Send
   readonly as: (token: string) => Send
   /** Makes one more member, whose name and address begin with `word`. A redirect URI selects a phone app. */
@@ -40,11 +38,7 @@ interface Session extends Surroundings {
   readonly record: (step: string, json: string) => void
 }
 
-export interface Scenario {
-  /** The first release that could do it. */
-  readonly since: Version
-  readonly run: (session: Session) => Promise<unknown>
-}
+export type Scenario = (session: Session) => Promise<unknown>
 
 /** Counters follow in the background. */
 const isUnsteady = (key: string) => key.endsWith("_count") && !key.startsWith("vote") || key === "last_status_at"
@@ -67,10 +61,9 @@ const normalised = (text: string, word: string): unknown =>
     return /^\d{4}-\d\d-\d\dT/.test(value) ? "TIME" : value.replaceAll(/\d{10,20}/g, "ID")
   })
 
-/** Runs the scenarios that `release` could do, and returns the answers by "scenario/step". */
+/** Runs the scenarios, and returns the answers by "scenario/step". */
 export const replay = async (
   server: Server,
-  release: Version,
   scenarios: Readonly<Record<string, Scenario>>
 ): Promise<Record<string, unknown>> => {
   const { databaseUrl, mails, url, word } = server
@@ -96,8 +89,7 @@ export const replay = async (
     return JSON.parse(text)
   }
 
-  const hasOwner = isAtLeast(release, "0.3")
-  const scope = hasOwner ? allScopes : "read write follow"
+  const scope = allScopes
   const registerApp = async (redirect_uris: string) => {
     const app = { client_name: "test", redirect_uris, scopes: scope }
     const { client_id, client_secret } = await as()(undefined, "POST v1/apps", app)
@@ -125,11 +117,11 @@ export const replay = async (
   }
   const [ada, bob] = [await signUp("ada"), await signUp("bob")]
   const record = (step: string, json: string) => void (answers[`${scenario}/${step}`] = normalised(json, word))
-  const owner = hasOwner ? await signUp("owner") : ada
+  const owner = await signUp("owner")
   const session = { ...server, ada, bob, nobody: as(), owner, as, signUp, mailedPath, record }
-  for (const [name, { run, since }] of Object.entries(scenarios)) {
+  for (const [name, run] of Object.entries(scenarios)) {
     scenario = name
-    if (isAtLeast(release, since)) await run(session)
+    await run(session)
   }
   return answers
 }
