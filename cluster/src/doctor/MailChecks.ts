@@ -1,6 +1,5 @@
 /** Checks the mail server without sending a mail: that of `SMTP_URL`, or else the one that the owner has set up. */
 import type { Configuration } from "@rookery/config/Load"
-import { isThrottling } from "@rookery/front/features/mail/MailFailed"
 import * as OwnersServer from "@rookery/front/features/mail/OwnersServer"
 import * as Smtp from "@rookery/front/features/mail/Smtp"
 import * as MailServerRows from "@rookery/store/mail/MailServerRows"
@@ -49,21 +48,27 @@ const adviceFor = ({ ports, server }: Places) => (reason: string): string => {
   return whatToDo(reason, "the mail server", server)
 }
 
+/** `5.4.5` means congestion (RFC 3463). At the recipient, Postfix also refuses to relay with a temporary code. */
+const isTemporary = ({ of, response }: NonNullable<Smtp.Rehearsal["refusal"]>): boolean =>
+  response.startsWith(of === "sender" ? "4" : "421") || response.startsWith("5.4.5 ", "550 ".length)
+
+const ifLimited = "if the answer names a limit, wait, and try again"
+
 const relayOf = (places: Places, sender: string, { refusal }: Smtp.Rehearsal): Finding => {
   if (refusal === undefined) return ok(`takes mails from ${sender} for other domains; none was sent`)
   if (takesNoPasswords(refusal.response)) return failure(`refuses mails: ${refusal.response}`, useRelay(places.server))
-  if (isThrottling(refusal.response)) {
+  if (isTemporary(refusal)) {
     return failure(`refuses mails: ${refusal.response}`, "wait, and try again, or ask the provider for a higher limit")
   }
   const logIn = `add a user and a password to ${places.server}`
   return refusal.of === "sender"
     ? failure(
       `refuses the sender ${sender}: ${refusal.response}`,
-      `${logIn}, or set ${places.sender} to an address that this user may send from`
+      `${logIn}, or set ${places.sender} to an address that this user may send from; ${ifLimited}`
     )
     : failure(
       `refuses mails from ${sender} for other domains: ${refusal.response}`,
-      `${logIn}, correct ${places.sender}, or let the mail server relay for this machine`
+      `${logIn}, correct ${places.sender}, or let the mail server relay for this machine; ${ifLimited}`
     )
 }
 

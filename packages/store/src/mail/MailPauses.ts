@@ -7,9 +7,9 @@ import type { SqlClient, Statement } from "effect/sql"
 import { operations, type Sql } from "../db/Statement.ts"
 
 /**
- * - `paused`: no mail is sent, except the trial that a front may have under way.
+ * - `paused`: only urgent mails are sent, and the trial that a front may have under way.
  * - `trial`: the pause is over, and one mail may try the server.
- * - `recovering`: the server has recently taken a trial.
+ * - `recovering`: the server has taken a mail since the pause.
  */
 export type State = "normal" | "paused" | "trial" | "recovering"
 
@@ -21,8 +21,6 @@ export interface Pause {
   readonly resumedAt: number
   /** In the state `trial`, how long ago the pause ended. */
   readonly overMillis: number
-  /** Fingerprints of what the latest refusals may be due to, such as a recipient. The newest come first. */
-  readonly suspects: ReadonlyArray<string>
 }
 
 /** The pause doubles with each refused trial. */
@@ -32,7 +30,6 @@ const recoveryMillis = 600_000
 /** After this time, another front may begin a trial. */
 const trialMillis = 120_000
 const unusedMillis = 86_400_000
-const suspectsMax = 200
 
 const prefix = "mailPause:"
 
@@ -43,12 +40,9 @@ export const make = (sql: SqlClient.SqlClient) => {
   const until = sql.literal("(s.value::jsonb ->> 'until')::bigint")
   /** A time that is too far ahead was written before the clock was set back. */
   const isOver = sql`(${until} NOT BETWEEN ${now} + 1 AND ${now} + ${2 * recoveryMillis}::int)`
-  const suspects: Statement.Fragment = sql.literal("coalesce(s.value::jsonb -> 'suspects', '[]')")
   const nextMillis = sql`least(${firstMillis}::int * 2 ^ least(${refusals}, 10), ${pauseMillisMax}::int)::int`
-  const valueOf = (count: Statement.Fragment | number, millis: Statement.Fragment | number, list = suspects) =>
-    sql`jsonb_build_object('refusals', ${count}::int, 'until', ${now} + ${millis}::int, 'suspects', ${list})::text`
-  const suspectsWithout = (some: ReadonlyArray<string>) =>
-    sql`(${suspects} - ARRAY(SELECT jsonb_array_elements_text(${JSON.stringify(some)}::text::jsonb)))`
+  const valueOf = (count: Statement.Fragment | number, millis: Statement.Fragment | number) =>
+    sql`jsonb_build_object('refusals', ${count}::int, 'until', ${now} + ${millis}::int)::text`
   const isRowOf = (server: string) => sql`s.name = ${prefix + server}`
 
   return operations("MailStore.pauses", {
@@ -56,41 +50,32 @@ export const make = (sql: SqlClient.SqlClient) => {
       Effect.map(
         sql<Omit<Pause, "resumedAt" | "state"> & { isRefused: boolean; isOver: boolean }>`
           SELECT ${refusals} > 0 AS "isRefused", ${isOver} AS "isOver", ${until}::float8 AS until,
-            abs(${now} - ${until})::float8 AS "overMillis",
-            ARRAY(SELECT jsonb_array_elements_text(${suspects})) AS suspects
+            abs(${now} - ${until})::float8 AS "overMillis"
           FROM cluster_settings s WHERE ${isRowOf(server)}`,
         ([row]): Pause => {
-          if (row === undefined) return { state: "normal", until: 0, resumedAt: 0, overMillis: 0, suspects: [] }
+          if (row === undefined) return { state: "normal", until: 0, resumedAt: 0, overMillis: 0 }
           const state = row.isRefused ? (row.isOver ? "trial" : "paused") : (row.isOver ? "normal" : "recovering")
           const resumedAt = row.isRefused ? row.until : row.until - recoveryMillis
-          return { state, until: row.until, resumedAt, overMillis: row.overMillis, suspects: row.suspects }
+          return { state, until: row.until, resumedAt, overMillis: row.overMillis }
         }
       ),
     /**
      * Begins a pause, or the next one after a refused trial. Other mails that were under way change no running pause.
      * Returns the seconds of a new pause.
      */
-    begin: (server: string, wasTrial: boolean, newSuspects: ReadonlyArray<string>): Sql<number | undefined> => {
-      const added = sql`${JSON.stringify(newSuspects)}::text::jsonb`
-      const first = `$[0 to ${suspectsMax - 1}]`
-      const latest = sql`jsonb_path_query_array(${added} || ${suspectsWithout(newSuspects)}, ${first}::text::jsonpath)`
-      return Effect.map(
+    begin: (server: string, wasTrial: boolean): Sql<number | undefined> =>
+      Effect.map(
         sql<{ seconds: number }>`
           WITH unused AS (
             DELETE FROM cluster_settings s WHERE CASE WHEN starts_with(s.name, ${prefix}) AND NOT ${isRowOf(server)}
               THEN ${until} < ${now} - ${unusedMillis}::int END
           )
-          INSERT INTO cluster_settings AS s (name, value) VALUES (${prefix + server}, ${valueOf(1, firstMillis, added)})
-          ON CONFLICT (name) DO UPDATE SET value = ${valueOf(sql`(${refusals} + 1)`, nextMillis, latest)}
+          INSERT INTO cluster_settings AS s (name, value) VALUES (${prefix + server}, ${valueOf(1, firstMillis)})
+          ON CONFLICT (name) DO UPDATE SET value = ${valueOf(sql`(${refusals} + 1)`, nextMillis)}
           WHERE ${wasTrial} OR ${refusals} = 0
           RETURNING ((${until} - ${now}) / 1000)::int AS seconds`,
         ([row]) => row?.seconds
-      )
-    },
-    clearSuspects: (server: string, cleared: ReadonlyArray<string>) =>
-      Effect.asVoid(sql`
-        UPDATE cluster_settings s SET value = jsonb_set(s.value::jsonb, '{suspects}', ${suspectsWithout(cleared)})::text
-        WHERE ${isRowOf(server)}`),
+      ),
     /** Returns a token for `returnTrial`, unless another front was faster. */
     takeTrial: (server: string): Sql<string | undefined> =>
       Effect.map(

@@ -50,8 +50,16 @@ const drop = (sql: SqlClient.SqlClient, condition: Statement.Fragment): Sql<Read
 /** Somebody waits for the link in these mails. */
 export const urgentKinds: ReadonlyArray<string> = ["recovery", "staff-recovery", "confirm-address"]
 
-/** Invitations come by the hundred. */
-const urgentFirst = `kind NOT IN ('${urgentKinds.join("', '")}'), kind = 'invitation', attempt_at`
+/** Invitations are `bulk`: they come by the hundred. */
+export type Urgency = "urgent" | "normal" | "bulk"
+/** In the order of sending. */
+export const everyUrgency: ReadonlyArray<Urgency> = ["urgent", "normal", "bulk"]
+
+/** A mail's index in `everyUrgency`. */
+const rank = `CASE WHEN kind IN ('${urgentKinds.join("', '")}') THEN 0 WHEN kind = 'invitation' THEN 2 ELSE 1 END`
+
+const isAmong = (sql: SqlClient.SqlClient, urgencies: ReadonlyArray<Urgency>): Statement.Fragment =>
+  sql.literal(`${rank} IN (${urgencies.map((urgency) => everyUrgency.indexOf(urgency)).join(", ")})`)
 
 const queueOf = (sql: SqlClient.SqlClient) => operations("MailStore", {
   /** Returns false if `mailsMax` mails wait already. */
@@ -63,20 +71,25 @@ const queueOf = (sql: SqlClient.SqlClient) => operations("MailStore", {
       (rows) => rows.length > 0
     ),
   /** Returns mails that are due: the urgent ones first, and then the oldest. Nobody else gets them for `claimMillis`. */
-  claim: (limit: number, claimMillis: number): Sql<ReadonlyArray<DueMail>> =>
+  claim: (limit: number, claimMillis: number, urgencies: ReadonlyArray<Urgency>): Sql<ReadonlyArray<DueMail>> =>
     Effect.map(
       Claims.claim<Omit<DueMail, "createdAt"> & { createdAt: Date }>(sql, {
         table: "mails",
         key: "id",
         due: "attempt_at",
-        order: urgentFirst,
+        where: isAmong(sql, urgencies),
+        order: `${rank}, attempt_at`,
         limit,
         millis: claimMillis,
         returning: `id, kind, login, recipient, about, language, created_at AS "createdAt"`
       }),
       (rows) => rows.map((row) => ({ ...row, createdAt: row.createdAt.getTime() }))
     ),
-  hasDue: Effect.map(sql`SELECT FROM mails WHERE attempt_at <= now() LIMIT 1`, (rows) => rows.length > 0),
+  hasDue: (urgencies: ReadonlyArray<Urgency>) =>
+    Effect.map(
+      sql`SELECT FROM mails WHERE attempt_at <= now() AND ${isAmong(sql, urgencies)} LIMIT 1`,
+      (rows) => rows.length > 0
+    ),
   /** Makes a mail due again after `delayMillis`. */
   retry: (id: bigint, delayMillis: number) =>
     Effect.asVoid(sql`UPDATE mails SET attempt_at = ${Claims.after(sql, delayMillis)} WHERE id = ${id}`),

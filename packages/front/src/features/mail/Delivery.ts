@@ -33,11 +33,10 @@ const orLogged = (write: Effect.Effect<void, StoreError>): Effect.Effect<void> =
   Effect.catch(write, (error) => Effect.logWarning("the state of a mail could not be saved; it may come twice", error))
 
 const forLogs = ({ to }: Mail) => (failure: MailFailed): MailFailed => {
-  const { concernsAll = false, isFinal, isGuess = false, mayHaveArrived = false, reason, response } = failure
+  const { isFinal, mayHaveArrived = false, reason, response, step } = failure
   return new MailFailed({
-    concernsAll,
     isFinal,
-    isGuess,
+    step,
     mayHaveArrived,
     reason: withoutRecipient(reason, to),
     ...response === undefined ? {} : { response: withoutRecipient(response, to) }

@@ -7,10 +7,11 @@ export class MailFailed extends Schema.TaggedError<MailFailed>()("MailFailed", {
   isFinal: Schema.Boolean,
   /** Whether the mail server got the whole mail and gave no answer in time, so that it has probably taken it. */
   mayHaveArrived: Schema.optionalKey(Schema.Boolean),
-  /** Whether other mails would fail too: the server refuses the connection, the login or the sender, or throttles. */
-  concernsAll: Schema.optionalKey(Schema.Boolean),
-  /** Whether `concernsAll` rests on the words of an answer to `RCPT TO` or `DATA`, which may mean one recipient. */
-  isGuess: Schema.optionalKey(Schema.Boolean),
+  /**
+   * The step that failed, if the cause may concern other mails too. `session` is the connection, the login or the sender,
+   * which all mails share. `message` follows after the server has accepted the recipient.
+   */
+  step: Schema.optional(Schema.Literals(["session", "recipient", "message"])),
   /** The mail server's own words, if it has refused something. */
   response: Schema.optionalKey(Schema.String)
 }) {}
@@ -46,27 +47,21 @@ export const withoutRecipient = (text: string, to: string): string => {
   })
 }
 
-/** No status code means "slow down", so these are the words of Amazon, Google, Microsoft, Postfix and others. */
-const throttling = [
-  /^4[0-9]{2}[ -]4\.3\.2 |throttl|slow down|concurrent connections|SubmissionQuotaExceeded/i,
-  /(rate|relay|sending|submission|daily message) ?(limit|quota|rate)/i,
-  /too (many|much) (connections|e?-?mail|messages|recipients from)/i
-]
+/** Enhanced status codes about one address, its full mailbox, or the DNS of its domain (RFC 3463). */
+const aboutAddress = /^[0-9]{3}[ -][45]\.(1\.(1|2|3|6|10)|2\.2|4\.4) /
 
-/** Whether an answer of the mail server reads like a request to slow down. */
-export const isThrottling = (response: string): boolean =>
-  response.startsWith("421") || throttling.some((words) => words.test(response))
+/** Whether a refusal says itself that it concerns only its recipient. */
+export const blamesAddress = (error: SmtpError): boolean => isFinal(error) || aboutAddress.test(error.response ?? "")
 
-/** Limits of the recipient's mailbox or domain, also where a server passes on another server's answer. */
-const aboutRecipient =
-  /^[0-9]{3}[ -][45]\.2\.2 |mailbox|RCPT domain|(unverified|undeliverable) address|trying to contact/i
+/** The library's codes for a failure of the mail, and not of the connection. */
+const mailCodes: ReadonlyArray<string | undefined> = ["EENVELOPE", "EMESSAGE", "ESTREAM"]
 
-/** For a mail that has failed after the login. Members choose their addresses, so no word of `to` may decide. */
-export const concernsAll = (error: SmtpError, to: string): boolean => {
-  // The library has refused the mail, or the connection has ended. The mail may be the cause.
-  if (error.response === undefined) return false
-  if (error.command === "MAIL FROM") return true
-  const domain = to.slice(to.lastIndexOf("@") + 1).toLowerCase()
-  const text = withoutRecipient(error.response, to).toLowerCase().replaceAll(domain, "")
-  return !isFinal(error) && !aboutRecipient.test(text) && isThrottling(text)
+export const stepOf = (error: SmtpError, isHandedOver: boolean): MailFailed["step"] => {
+  // If the connection ends after the whole mail, the mail may be the cause.
+  if (!mailCodes.includes(error.code)) return isHandedOver ? undefined : "session"
+  // The library itself has refused the mail.
+  if (error.response === undefined) return undefined
+  if (error.command === "MAIL FROM") return "session"
+  if (blamesAddress(error)) return undefined
+  return error.command === "RCPT TO" ? "recipient" : "message"
 }

@@ -29,8 +29,6 @@ const mailsAtOnce = 2
 const connectionsMax = 32
 const pollMillis = 5_000
 const retryMillis = 30_000
-/** An urgent mail that has left the trial to another mail follows soon after it. */
-const urgentPutBackMillisMax = 10_000
 /** Invitations come by the hundred. */
 const invitationRetryMillis = 600_000
 /** How long a mail is retried, in milliseconds. Later, the person has given up or asked again. */
@@ -58,7 +56,7 @@ const deliver = (deps: Needs, send: Outlet.Send, mail: DueMail) =>
     if (write === undefined) return yield* Effect.fail({ _tag: "UnknownKind", reason: "unknown kind" } as const)
     const written = yield* write(deps, mail)
     const claim = { renew: deps.mails.retry(mail.id, Delivery.claimMillis), settle: deps.mails.complete(mail.id) }
-    yield* written === undefined ? deps.mails.giveUp(mail.id) : send(written, claim, mail.kind)
+    yield* written === undefined ? deps.mails.giveUp(mail.id) : send(written, claim)
   })
 
 const process = (deps: Needs, send: Outlet.Send, mail: DueMail, resumedAt: number): Effect.Effect<void, StoreError> =>
@@ -66,7 +64,7 @@ const process = (deps: Needs, send: Outlet.Send, mail: DueMail, resumedAt: numbe
     Effect.flatMap(Clock.currentTimeMillis, (now) => {
       const kind: string = mail.kind
       if (error._tag === "MailPutBack") {
-        const millisMax = urgentKinds.includes(kind) ? urgentPutBackMillisMax : Infinity
+        const millisMax = urgentKinds.includes(kind) ? retryMillis : Infinity
         return deps.mails.retry(mail.id, Math.min(error.millis, millisMax))
       }
       const isLost = (error._tag === "MailFailed" && error.isFinal) || isTriedEnough(mail, resumedAt, now)
@@ -93,7 +91,12 @@ export const start = (
       claim: (free) => {
         const server = serverNow()
         if (server === undefined) return Effect.succeed([])
-        return deps.outlet.admit(server, "accounts", free, (limit) => deps.mails.claim(limit, Delivery.claimMillis))
+        return deps.outlet.admit(
+          server,
+          "accounts",
+          free,
+          (limit, urgencies) => deps.mails.claim(limit, Delivery.claimMillis, urgencies)
+        )
       },
       handle: ({ resumedAt, use }: Outlet.Admitted<DueMail>) =>
         use((mail, send) => process(deps, send, mail, resumedAt)),

@@ -1,28 +1,24 @@
 /**
- * The way from both queues of a front to the mail server. If the server refuses all mail, or asks to slow down, all
- * fronts pause. Then one mail tries the server. Once it has arrived, each front sends one mail at a time for a while.
- * A front that cannot reach the server pauses alone, since the cause may be its own network.
- *
- * A refusal may only read like a throttle (Suspects.ts). Once the server has taken another mail, the refusals of that
- * recipient or domain count as ordinary failures.
+ * The way from both queues of a front to the mail server. If the server refuses all mail (Refusals.ts), all fronts
+ * pause, except for urgent mails. Then one mail tries the server. Once a mail has arrived, each front sends one mail at a
+ * time for a while. A front that cannot reach the server pauses alone, since the cause may be its own network.
  */
 import * as Logs from "@rookery/observe/Logs"
-import { type MailStore, type Pause, urgentKinds } from "@rookery/store/mail/MailStore"
+import { everyUrgency, type MailStore, type Pause, type Urgency } from "@rookery/store/mail/MailStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Data, Effect, type Scope, Semaphore } from "effect"
 import { scrypt } from "node:crypto"
 import * as Delivery from "./Delivery.ts"
+import * as Refusals from "./Refusals.ts"
 import type { Mail, MailFailed, MailSettings } from "./Smtp.ts"
 import * as SmtpPool from "./SmtpPool.ts"
-import * as Suspects from "./Suspects.ts"
 
 /** The mail is not to blame for its failure, so the attempt does not count. The mail is due again after `millis`. */
 export class MailPutBack extends Data.TaggedError("MailPutBack")<{ readonly millis: number }> {}
 
 export type Send = (
   mail: Mail,
-  claim: Delivery.Claim,
-  kind: string
+  claim: Delivery.Claim
 ) => Effect.Effect<void, MailFailed | MailPutBack | StoreError>
 
 /** An item of a queue, with the permission to send its mails. */
@@ -39,14 +35,25 @@ export interface Outlet {
     server: MailSettings,
     queue: "accounts" | "activity",
     free: number,
-    claim: (limit: number) => Effect.Effect<ReadonlyArray<A>, StoreError>
+    claim: (limit: number, urgencies: ReadonlyArray<Urgency>) => Effect.Effect<ReadonlyArray<A>, StoreError>
   ) => Effect.Effect<ReadonlyArray<Admitted<A>>, StoreError>
   /** Ends a pause, since the server has taken a mail. */
   readonly resume: (server: MailSettings) => Effect.Effect<void>
 }
 
-/** A mail that has caused a pause is due again before the pause ends, so that it keeps its turn. */
+/** A mail whose session was refused is due again before the pause ends, so that it keeps its turn. */
 const putBackMillis = 10_000
+
+/**
+ * The server may object only to certain mails, which must not take every trial. So invitations leave the trial to others
+ * for this long after the pause. The queue of activity is read once a minute.
+ */
+const yieldMillis = 70_000
+/** For the same reason, a mail whose recipient or message was refused sits out the longest pause. */
+const sitOutMillis = 300_000 + yieldMillis
+
+/** How long a front tries no urgent mail after the refusal of one in a pause. Each attempt may cost a login. */
+const urgentGapMillis = 10_000
 
 /** A delivery that takes longer keeps no other mail waiting. Microsoft 365 delays mails until the next minute. */
 const stuckMillis = 90_000
@@ -78,10 +85,11 @@ export const make = Effect.fnUntraced(
     const pool = yield* SmtpPool.make
     const admission = Semaphore.makeUnsafe(1)
     const underWay = new Set<{ readonly since: number }>()
-    const rests = Suspects.makeRests()
+    const refusals = Refusals.make()
     let known = { text: "", hash: "" }
     let unreachable: { readonly id: string; readonly at: number } | undefined
     let resumedAloneAt = 0
+    let urgentRefusedAt = -Infinity
 
     const fingerprintOf = Effect.fnUntraced(function*({ from, host, smtpUrl }: MailSettings) {
       const text = JSON.stringify([smtpUrl, typeof from === "string" ? from : from.address, host])
@@ -89,10 +97,10 @@ export const make = Effect.fnUntraced(
       return known.hash
     })
 
-    const pauseAll = (id: string, wasTrial: boolean, reason: string, suspects: ReadonlyArray<string>) =>
+    const pauseAll = (id: string, wasTrial: boolean, reason: string) =>
       orLogged(
         Effect.flatMap(
-          pauses.begin(id, wasTrial, suspects),
+          pauses.begin(id, wasTrial),
           (seconds) => seconds === undefined ? Effect.void : logPause(seconds, reason)
         )
       )
@@ -119,48 +127,44 @@ export const make = Effect.fnUntraced(
     const admitted = <A>(
       server: MailSettings,
       id: string,
-      { overMillis, resumedAt, suspects, until }: Pause,
+      { resumedAt, state, until }: Pause,
       item: A,
       since: number,
       trial?: string
     ): Admitted<A> => {
       const delivery = { since }
       const isAlone = unreachable?.id === id
+      const isPaused = state === "paused" || state === "trial"
       underWay.add(delivery)
       const takeTrial = (): boolean => {
         const wasTrial = trial !== undefined
         trial = undefined
         return wasTrial
       }
-      const onTaken = Effect.fnUntraced(function*(traits: Suspects.Traits) {
-        rests.onTaken(traits)
-        if (takeTrial() || isAlone) yield* endPause(id)
-        const cleared = Object.values(traits).filter((trait) => suspects.includes(trait))
-        if (cleared.length > 0) yield* orLogged(pauses.clearSuspects(id, cleared))
+      const onTaken = Effect.fnUntraced(function*({ to }: Mail) {
+        refusals.onTaken(to)
+        if (takeTrial() || isPaused || isAlone) yield* endPause(id)
       })
-      const onFailed = Effect.fnUntraced(function*(traits: Suspects.Traits, error: MailFailed) {
-        const { concernsAll = false, isGuess = false, reason, response } = error
-        const isToBlame = concernsAll && isGuess && trial === undefined && Suspects.isToBlame(traits, suspects)
-        if (isToBlame && suspects.includes(traits.domain)) rests.onRefused(traits, yield* Clock.currentTimeMillis)
-        if (!concernsAll || isToBlame) return yield* Effect.fail(error)
-        if (response === undefined) yield* pauseAlone(id, reason)
-        else yield* pauseAll(id, takeTrial(), reason, isGuess ? Object.values(traits) : [])
-        return yield* Effect.fail(new MailPutBack({ millis: putBackMillis }))
+      const onFailed = Effect.fnUntraced(function*({ to }: Mail, error: MailFailed) {
+        if (!(yield* refusals.concernAll(server, to, error, isPaused))) {
+          // The server would take a good address. Otherwise each mistyped address would cost another probe.
+          if (isPaused && error.step === "recipient") yield* endPause(id)
+          return yield* Effect.fail(error)
+        }
+        if (error.response === undefined) {
+          yield* pauseAlone(id, error.reason)
+          return yield* Effect.fail(new MailPutBack({ millis: putBackMillis }))
+        }
+        if (isPaused && trial === undefined) urgentRefusedAt = yield* Clock.currentTimeMillis
+        yield* pauseAll(id, takeTrial(), error.reason)
+        const millis = error.step === "session" ? putBackMillis : sitOutMillis
+        return yield* Effect.fail(new MailPutBack({ millis }))
       })
-      const send: Send = Effect.fnUntraced(function*(mail, claim, kind) {
-        const traits = Suspects.traitsOf(kind, mail.to)
-        const millis = trial !== undefined
-          ? Suspects.waitMillisOf(traits, suspects, urgentKinds.includes(kind)) - overMillis
-          : suspects.includes(traits.domain)
-          ? rests.millisLeft(traits, yield* Clock.currentTimeMillis)
-          : 0
-        // Only a written mail has a recipient, so the claim cannot skip it. `finish` passes the trial on.
-        if (millis > 0) return yield* Effect.fail(new MailPutBack({ millis }))
-        yield* Delivery.send(pool, server, mail, claim).pipe(
-          Effect.tap(() => onTaken(traits)),
-          Effect.catchTag("MailFailed", (error) => onFailed(traits, error))
+      const send: Send = (mail, claim) =>
+        Delivery.send(pool, server, mail, claim).pipe(
+          Effect.tap(() => onTaken(mail)),
+          Effect.catchTag("MailFailed", (error) => onFailed(mail, error))
         )
-      })
       const finish = Effect.suspend(() => {
         underWay.delete(delivery)
         return trial === undefined ? Effect.void : orLogged(pauses.returnTrial(id, trial, until))
@@ -176,19 +180,22 @@ export const make = Effect.fnUntraced(
         const id = yield* fingerprintOf(server)
         const [pause, now] = [yield* pauses.of(id), yield* Clock.currentTimeMillis]
         const { state } = pause
-        const admitUpTo = (limit: number) =>
-          Effect.map(claim(limit), (all) => all.map((item) => admitted(server, id, pause, item, now)))
-        if (state === "normal" && unreachable?.id !== id) return yield* admitUpTo(free)
+        const admitUpTo = (limit: number, urgencies: ReadonlyArray<Urgency>) =>
+          Effect.map(claim(limit, urgencies), (all) => all.map((item) => admitted(server, id, pause, item, now)))
+        if (state === "normal" && unreachable?.id !== id) return yield* admitUpTo(free, everyUrgency)
+        if (pausesAlone(id, now) || [...underWay].some(({ since }) => now - since < stuckMillis)) return []
+        const forTrial: ReadonlyArray<Urgency> = pause.overMillis < yieldMillis ? ["normal"] : ["normal", "bulk"]
+        if (queue === "activity" && (yield* mails.hasDue(state === "trial" ? forTrial : everyUrgency))) return []
+        if (state === "normal" || state === "recovering") return yield* admitUpTo(1, everyUrgency)
         // The server may count idle connections too.
-        pool.shrinkTo(state === "paused" ? 0 : 1)
-        if (state === "paused" || pausesAlone(id, now)) return []
-        if ([...underWay].some(({ since }) => now - since < stuckMillis)) return []
-        if (queue === "activity" && (yield* mails.hasDue)) return []
-        if (state !== "trial") return yield* admitUpTo(1)
+        pool.close()
+        const mayTryUrgent = queue === "accounts" && Math.abs(now - urgentRefusedAt) >= urgentGapMillis
+        const urgent = mayTryUrgent ? yield* admitUpTo(1, ["urgent"]) : []
+        if (urgent.length > 0 || state === "paused") return urgent
         const trial = yield* pauses.takeTrial(id)
         if (trial === undefined) return []
         const returnTrial = pauses.returnTrial(id, trial, pause.until)
-        const items = yield* Effect.onError(claim(1), () => orLogged(returnTrial))
+        const items = yield* Effect.onError(claim(1, forTrial), () => orLogged(returnTrial))
         if (items.length === 0) yield* returnTrial
         return items.map((item) => admitted(server, id, pause, item, now, trial))
       }))

@@ -1,12 +1,12 @@
 /** Sends mails to a mail server over SMTP. */
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
-import { Effect, Exit } from "effect"
-import { Readable } from "node:stream"
-import { createTransport } from "nodemailer"
+import { Effect, type Scope } from "effect"
+import type { Socket } from "node:net"
+import { createTransport, type SendMailOptions } from "nodemailer"
 import SMTPConnection from "nodemailer/lib/smtp-connection"
-import { concernsAll, isFinal, MailFailed, type SmtpError } from "./MailFailed.ts"
+import { blamesAddress, MailFailed, type SmtpError, stepOf } from "./MailFailed.ts"
 import type { MailSettings } from "./MailSettings.ts"
-import { type Connection, failureOf, open, quoted, reach } from "./SmtpConnection.ts"
+import { failureOf, optionsOf, quoted, reach } from "./SmtpOptions.ts"
 import * as SmtpPool from "./SmtpPool.ts"
 
 export { MailFailed, type MailSettings }
@@ -58,6 +58,7 @@ export interface Rehearsal {
 
 const rehearseWith = (
   settings: MailSettings,
+  to: string,
   { auth, ...options }: Effect.Success<ReturnType<typeof reach>>
 ): Effect.Effect<Rehearsal, MailFailed> =>
   Effect.callback((resume, signal) => {
@@ -69,8 +70,8 @@ const rehearseWith = (
         ENVELOPE: async ({ sendCommand }) => {
           const sender = await sendCommand(`MAIL FROM:<${senderAddress(settings)}>`)
           if (!sender.response.startsWith("2")) return void (refusal = { of: "sender", response: sender.response })
-          const { response } = await sendCommand(`RCPT TO:<${outsider}>`)
-          const wouldRelay = response.startsWith("2") || isFinal({ command: "RCPT TO", response })
+          const { response } = await sendCommand(`RCPT TO:<${to}>`)
+          const wouldRelay = response.startsWith("2") || blamesAddress({ command: "RCPT TO", response })
           if (!wouldRelay) refusal = { of: "recipient", response }
         }
       }
@@ -97,8 +98,8 @@ const rehearseWith = (
  * Greets and logs in as for a mail, and asks whether the server would relay a mail of our sender. It stops before
  * `DATA`, so nothing is sent.
  */
-export const rehearse = (settings: MailSettings): Effect.Effect<Rehearsal, MailFailed> =>
-  Effect.scoped(Effect.flatMap(reach(settings), (options) => rehearseWith(settings, options)))
+export const rehearse = (settings: MailSettings, to: string = outsider): Effect.Effect<Rehearsal, MailFailed> =>
+  Effect.scoped(Effect.flatMap(reach(settings), (options) => rehearseWith(settings, to, options)))
 
 const headersOf = ({ language, listId, threadId, unsubscribeLink }: Mail) => ({
   "Auto-Submitted": "auto-generated",
@@ -115,26 +116,45 @@ const headersOf = ({ language, listId, threadId, unsubscribeLink }: Mail) => ({
 /** A closed connection counts as a temporary refusal instead (RFC 5321, 3.8). */
 const isTimeout = ({ code }: SmtpError): boolean => code === "ETIMEDOUT"
 
-/** Servers end connections after some time or some mails, and some refuse the next sender instead. */
-const mayBeWornOut = ({ command, response = "" }: SmtpError): boolean =>
-  command === "CONN" || command === "MAIL FROM" || response.startsWith("421")
+/**
+ * Servers end connections after some time or some mails, and some refuse the next sender instead. An error has no code if
+ * another mail has closed the pool just before this one got a connection.
+ */
+const mayBeWornOut = ({ code, command }: SmtpError): boolean =>
+  code === undefined || code === "ECONNECTION" || command === "MAIL FROM"
 
-/** Writes mails without sending them. */
-const composer = createTransport({
-  streamTransport: true,
-  buffer: true,
-  disableFileAccess: true,
-  disableUrlAccess: true
-})
+/** Servers should wait for five minutes (RFC 5321, 4.5.3.2.7). */
+const idleMillis = 60_000
+/** How long a used connection may take to ask for the message. A firewall may have dropped it without a word. */
+const silenceMillisMax = 60_000
 
-const compose = (settings: MailSettings, mail: Mail) => {
-  const [{ from }, { html, server, subject, text, to }] = [settings, mail]
-  const sender = senderOf(typeof from === "string" ? from : { ...from, name: server ?? from.name })
-  const message = { from: sender, to: { name: "", address: to }, subject, text, html, headers: headersOf(mail) }
-  return Effect.tryPromise({
-    try: () => composer.sendMail(message),
-    catch: (error) => failureOf(settings, error, { mayHaveArrived: false })
+type Message = SendMailOptions & { readonly onHandedOver: () => void }
+
+const transporterOf = (settings: MailSettings): SmtpPool.Connections["transporter"] =>
+  createTransport({
+    ...optionsOf(settings),
+    pool: true,
+    // The library must not repeat a mail that the server may have taken.
+    maxRequeues: 0,
+    // The queues limit the mails under way.
+    maxConnections: Infinity,
+    maxMessages: Infinity,
+    idleTimeout: idleMillis,
+    getSocket: (_: unknown, done: (error: Error | null, found?: false | { connection: Socket }) => void) =>
+      void Effect.runFork(Effect.match(Effect.scoped(reach(settings)), {
+        onFailure: done,
+        onSuccess: ({ connection }) => done(null, connection === undefined ? false : { connection })
+      }))
+  }).use("stream", ({ data, message }, done) => {
+    // The library reads the stream only after the answer to `DATA`.
+    message.processFunc((stream) => stream.once("end", (data as Message).onHandedOver))
+    done()
   })
+
+const messageOf = ({ from }: MailSettings, mail: Mail): SendMailOptions => {
+  const { html, server, subject, text, to } = mail
+  const sender = senderOf(typeof from === "string" ? from : { ...from, name: server ?? from.name })
+  return { from: sender, to: { name: "", address: to }, subject, text, html, headers: headersOf(mail) }
 }
 
 /** A connection serves only the settings that it was opened with, including their rule for addresses. */
@@ -149,53 +169,54 @@ export interface Attempt {
   readonly isHandedOver: () => boolean
 }
 
+const attemptOver = (
+  openPool: Effect.Effect<SmtpPool.SmtpPool, never, Scope.Scope>,
+  settings: MailSettings,
+  mail: Mail
+): Attempt => {
+  let isHandedOver = false
+  let isRetry = false
+  const message: Message = { ...messageOf(settings, mail), onHandedOver: () => void (isHandedOver = true) }
+  const silence = Effect.delay(
+    Effect.suspend(() => isHandedOver ? Effect.never : Effect.fail<SmtpError>({ code: "ECONNECTION" })),
+    silenceMillisMax
+  )
+  const sendOver = (pool: SmtpPool.SmtpPool): Effect.Effect<{ readonly response: string }, SmtpError> => {
+    const connections = pool.of(keyOf(settings), () => transporterOf(settings))
+    const { isUsed, transporter } = connections
+    const sending = Effect.tryPromise({
+      try: (signal) => transporter.sendMail({ ...message, signal }),
+      catch: (error) => error as SmtpError
+    })
+    return (isUsed ? Effect.raceFirst(sending, silence) : sending).pipe(
+      Effect.ensuring(Effect.sync(() => connections.isUsed = true)),
+      Effect.catch((error) => {
+        if (stepOf(error, isHandedOver) !== "session") return Effect.fail(error)
+        pool.close(connections)
+        const mayRetry = isUsed && !isRetry && mayBeWornOut(error)
+        isRetry = true
+        return mayRetry ? sendOver(pool) : Effect.fail(error)
+      })
+    )
+  }
+  const failure = (error: SmtpError): MailFailed =>
+    error instanceof MailFailed ? error : failureOf(settings, error, {
+      mayHaveArrived: isHandedOver && isTimeout(error),
+      step: stepOf(error, isHandedOver)
+    })
+  const run = Effect.mapBoth(Effect.scoped(Effect.flatMap(openPool, sendOver)), {
+    onFailure: failure,
+    onSuccess: ({ response }) => quoted(settings, response)
+  })
+  return { run: EmailAddress.isValid(mail.to) ? run : Effect.fail(badAddress), isHandedOver: () => isHandedOver }
+}
+
 /**
  * Uses an idle connection of the pool if there is one. If that fails before the mail is handed over, the server cannot
  * have taken the mail, and a new connection is tried.
  */
-export const attemptWith = (pool: SmtpPool.SmtpPool, settings: MailSettings, mail: Mail): Attempt => {
-  const key = keyOf(settings)
-  let isHandedOver = false
-  const failure = (error: SmtpError): MailFailed =>
-    failureOf(settings, error, {
-      mayHaveArrived: isHandedOver && isTimeout(error),
-      concernsAll: concernsAll(error, mail.to),
-      isGuess: error.command !== "MAIL FROM"
-    })
-  const run = Effect.gen(function*() {
-    if (!EmailAddress.isValid(mail.to)) return yield* Effect.fail(badAddress)
-    const { envelope, message } = yield* compose(settings, mail)
-    const sendOver = (connection: Connection): Effect.Effect<string, SmtpError> =>
-      connection.send(envelope, Readable.from([message]).once("end", () => isHandedOver = true)).pipe(
-        Effect.onExit((exit) =>
-          Effect.sync(() => {
-            const error = Exit.findErrorOption(exit)
-            // A refused recipient or mail must not cost a login.
-            const isUsable = error._tag === "Some"
-              ? error.value.response !== undefined && !mayBeWornOut(error.value)
-              : Exit.isSuccess(exit)
-            return isUsable ? pool.put(key, connection) : connection.close()
-          })
-        )
-      )
-    const overNew = Effect.flatMap(open(settings), (connection) => Effect.mapError(sendOver(connection), failure))
-    const idle = pool.take(key)
-    if (idle === undefined) return yield* overNew
-    if (!(yield* Effect.onInterrupt(idle.reset, () => Effect.sync(idle.close)))) {
-      idle.close()
-      return yield* overNew
-    }
-    return yield* Effect.catch(
-      sendOver(idle),
-      (error) => !isHandedOver && mayBeWornOut(error) ? overNew : Effect.fail(failure(error))
-    )
-  })
-  return { run: Effect.map(run, (response) => quoted(settings, response)), isHandedOver: () => isHandedOver }
-}
+export const attemptWith = (pool: SmtpPool.SmtpPool, settings: MailSettings, mail: Mail): Attempt =>
+  attemptOver(Effect.succeed(pool), settings, mail)
 
 /** Connects and logs in for this mail alone. */
-export const attempt = (settings: MailSettings, mail: Mail): Attempt => attemptWith(SmtpPool.none, settings, mail)
-
-/** @public Returns a function that sends one mail. */
-export const make = (settings: MailSettings) => (mail: Mail): Effect.Effect<void, MailFailed> =>
-  Effect.suspend(() => Effect.asVoid(attempt(settings, mail).run))
+export const attempt = (settings: MailSettings, mail: Mail): Attempt => attemptOver(SmtpPool.make, settings, mail)

@@ -1,58 +1,33 @@
-/** The idle connections of a front to the mail server. Providers limit logins, so mails share connections. */
+/** Keeps Nodemailer's pool of connections between mails. Providers limit logins, so mails share connections. */
 import { Effect, type Scope } from "effect"
-import type { Connection } from "./SmtpConnection.ts"
+import type { Transporter } from "nodemailer"
 
-export interface SmtpPool {
-  /** Removes the connection that was used last. The server may have closed it since. */
-  readonly take: (server: string) => Connection | undefined
-  /** Keeps a connection between two mails, or ends it. */
-  readonly put: (server: string, connection: Connection) => void
-  /** Ends the idle connections beyond this number. */
-  readonly shrinkTo: (count: number) => void
+export interface Connections {
+  readonly transporter: Transporter<{ readonly response: string }>
+  /** Whether an earlier mail may have left a connection open. */
+  isUsed: boolean
 }
 
-/** Each mail has a connection of its own. */
-export const none: SmtpPool = { take: () => undefined, put: (_, connection) => connection.quit(), shrinkTo: () => {} }
-
-/** As many as the queues normally use at once. */
-const idleMax = 3
-/** Servers should wait for five minutes (RFC 5321, 4.5.3.2.7). */
-const idleMillis = 60_000
-
-interface Idle {
-  readonly server: string
-  readonly connection: Connection
-  readonly timer: NodeJS.Timeout
+export interface SmtpPool {
+  /** Returns the connections for these settings, and closes those for other settings. */
+  readonly of: (settingsKey: string, create: () => Connections["transporter"]) => Connections
+  /** Closes idle connections now, and busy ones after their mail. With `only`, it spares connections that are newer. */
+  readonly close: (only?: Connections) => void
 }
 
 /** Keeps connections until the scope closes. */
 export const make: Effect.Effect<SmtpPool, never, Scope.Scope> = Effect.gen(function*() {
-  const idle: Array<Idle> = []
-  let isClosed = false
-  const remove = (one: Idle): Connection => {
-    clearTimeout(one.timer)
-    idle.splice(idle.indexOf(one), 1)
-    return one.connection
+  let current: (Connections & { readonly settingsKey: string }) | undefined
+  const close = (only: Connections | undefined = current): void => {
+    only?.transporter.close()
+    if (only === current) current = undefined
   }
-  const endAll = (some: ReadonlyArray<Idle>): void => some.forEach((one) => remove(one).quit())
-  const shrinkTo = (count: number): void => endAll(idle.slice(count))
-  yield* Effect.addFinalizer(() =>
-    Effect.sync(() => {
-      isClosed = true
-      shrinkTo(0)
-    })
-  )
+  yield* Effect.addFinalizer(() => Effect.sync(() => close()))
   return {
-    take: (server) => {
-      endAll(idle.filter((one) => one.server !== server))
-      const last = idle.at(-1)
-      return last && remove(last)
+    of: (settingsKey, create) => {
+      if (current?.settingsKey !== settingsKey) close()
+      return current ??= { settingsKey, transporter: create(), isUsed: false }
     },
-    put: (server, connection) => {
-      if (isClosed || idle.length === idleMax) return connection.quit()
-      const one: Idle = { server, connection, timer: setTimeout(() => remove(one).quit(), idleMillis) }
-      idle.push(one)
-    },
-    shrinkTo
+    close
   }
 })

@@ -12,12 +12,11 @@ const start = Effect.gen(function*() {
   const [provider, mails, sql] = [yield* startProvider(), yield* MailStore, yield* SqlClient.SqlClient]
   const startFront = (server = provider.mail) =>
     Effect.map(Outlet.make(mails), (outlet) => {
-      const admit = outlet.admit(server, "accounts", 2, (limit) => mails.claim(limit, 120_000))
+      const admit = outlet.admit(server, "accounts", 2, (limit, urgencies) => mails.claim(limit, 120_000, urgencies))
       const deliver = ({ id, kind }, send: Outlet.Send) =>
         send(
           { to: `${kind}@example.org`, subject: "s", text: "t" },
-          { renew: Effect.void, settle: mails.complete(id) },
-          kind
+          { renew: Effect.void, settle: mails.complete(id) }
         )
           .pipe(Effect.catch(() => mails.retry(id, 0)))
       /** Returns how many mails the front has tried. */
@@ -114,4 +113,25 @@ it.live("a pause stores only 16 bits about the password, and the sweep logs the 
       const [pause] = yield* sql<{ name: string }>`SELECT name FROM cluster_settings WHERE name LIKE 'mailPause:%'`
       assert.match(pause.name, /^mailPause:[0-9a-f]{4}$/)
     }))
+  ))
+
+it.live("urgent mails are tried during a pause of 0.10, ten seconds apart, and do not prolong it", () =>
+  withFront(() =>
+    Effect.scoped(Effect.gen(function*() {
+      const { got, queue, rules, sql, startFront } = yield* start
+      rules.sender = () => "550 Sender has exceeded hour limit"
+      yield* queue("approved")
+      const front = yield* startFront()
+      yield* front.round
+      const stored = sql`SELECT value FROM cluster_settings WHERE name LIKE 'mailPause:%'`
+      yield* sql`UPDATE cluster_settings SET value = value::jsonb || '{"suspects": ["a1b2c3"]}' WHERE name LIKE 'mailPause:%'`
+      const before = yield* stored
+      yield* queue("recovery", "confirm-address")
+      assert.deepStrictEqual(yield* Effect.all([front.round, front.round]), [1, 0])
+      assert.deepStrictEqual(yield* stored, before)
+      rules.sender = undefined
+      yield* TestClock.adjust("10 seconds")
+      assert.deepStrictEqual(yield* Effect.replicateEffect(front.round, 4), [1, 1, 1, 0])
+      assert.deepStrictEqual(got, ["confirm-address", "recovery", "approved"].map((kind) => `${kind}@example.org`))
+    })).pipe(Effect.provide(TestClock.layer()))
   ))

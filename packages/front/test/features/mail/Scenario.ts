@@ -63,19 +63,7 @@ const toolsFor = Effect.fnUntraced(function*(client) {
       UPDATE cluster_settings SET value = jsonb_set(
         value::jsonb, '{until}', to_jsonb((value::jsonb ->> 'until')::bigint - ${seconds * 1_000}::int))::text
       WHERE name LIKE 'mailPause:%'`,
-    /** Like `pass`, to so long after the end of a pause. It does nothing while a front has the trial, so repeat it. */
-    passBeyond: (seconds: number) => sql`
-      WITH pause AS (
-        SELECT name, (value::jsonb ->> 'until')::bigint - millis_of(now()) + ${seconds * 1_000}::int AS millis
-        FROM cluster_settings
-        WHERE CASE WHEN name LIKE 'mailPause:%' THEN (value::jsonb ->> 'until')::bigint < millis_of(now()) END FOR UPDATE
-      ), accounts AS (
-        UPDATE mails SET attempt_at = attempt_at - millis * interval '1 millisecond' FROM pause WHERE millis > 0
-      )
-      UPDATE cluster_settings s SET value = jsonb_set(
-        value::jsonb, '{until}', to_jsonb((value::jsonb ->> 'until')::bigint - millis))::text
-      FROM pause WHERE s.name = pause.name AND millis > 0`,
-    /** Also ends the wait of mails that resemble a refused one. */
+    /** Also ends the wait of invitations for the trial. */
     endPause: Effect.andThen(
       allDue,
       sql`

@@ -6,6 +6,8 @@ import PostalMime from "postal-mime"
 import * as Smtp from "../../../src/features/mail/Smtp.ts"
 import { nextMail, smtpSink } from "../../fixtures/SmtpSink.ts"
 
+const sender = (settings: Smtp.MailSettings) => (mail: Smtp.Mail) => Smtp.attempt(settings, mail).run
+
 const title = 'Tom & <Jerry> "鸦", x@y.z'
 
 describe("a mail", () => {
@@ -13,7 +15,7 @@ describe("a mail", () => {
     Effect.scoped(Effect.gen(function*() {
       const { mails, url } = yield* smtpSink
       const from = { name: title, address: "no-reply@rookery.example" }
-      const send = Smtp.make({ smtpUrl: url, from: { ...from, name: "The name at the start" } })
+      const send = sender({ smtpUrl: url, from: { ...from, name: "The name at the start" } })
       const facts = {
         server: title,
         username: "ann",
@@ -40,7 +42,7 @@ describe("a mail", () => {
     Effect.scoped(Effect.gen(function*() {
       const { mails, url } = yield* smtpSink
       for (const from of ["Birds, Inc. <hi@rookery.example>", '"Birds, Inc." <hi@rookery.example>']) {
-        yield* Smtp.make({ smtpUrl: url, from })({ to: "ann@example.org", subject: "s", text: "t" })
+        yield* sender({ smtpUrl: url, from })({ to: "ann@example.org", subject: "s", text: "t" })
         const { source } = yield* nextMail(mails)
         assert.deepStrictEqual((yield* Effect.promise(() => PostalMime.parse(source))).from, {
           name: "Birds, Inc.",
@@ -63,7 +65,7 @@ describe("a mail", () => {
       ]) {
         for (const form of forms) {
           const from = form.replace("%", address)
-          yield* Smtp.make({ smtpUrl: url, from })({ to: "ann@example.org", subject: "s", text: "t" })
+          yield* sender({ smtpUrl: url, from })({ to: "ann@example.org", subject: "s", text: "t" })
           const { source } = yield* nextMail(mails)
           const mail = yield* Effect.promise(() => PostalMime.parse(source))
           assert.deepStrictEqual([mail.from?.name, mail.from?.address], [name, address], from)
@@ -83,7 +85,7 @@ describe("a mail", () => {
           ['"B a@example.org"', '<"B a"@example.org>']
         ] as const
       ) {
-        yield* Smtp.make({ smtpUrl: url, from })({ to: "ann@example.org", subject: "s", text: "t" })
+        yield* sender({ smtpUrl: url, from })({ to: "ann@example.org", subject: "s", text: "t" })
         assert.include((yield* nextMail(mails)).source, `From: ${header}`)
       }
     })))
@@ -91,7 +93,7 @@ describe("a mail", () => {
   it.live("is not sent to a stored address that names somebody else", () =>
     Effect.scoped(Effect.gen(function*() {
       const { mails, url } = yield* smtpSink
-      const send = Smtp.make({ smtpUrl: url, from: "no-reply@rookery.example" })
+      const send = sender({ smtpUrl: url, from: "no-reply@rookery.example" })
       for (const to of ["x,victim@example.org", "x<victim@example.org>", "x:victim@example.org;"]) {
         assert.isTrue((yield* Effect.flip(send({ to, subject: "s", text: "t" }))).isFinal)
       }

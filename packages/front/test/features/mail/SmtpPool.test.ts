@@ -26,11 +26,13 @@ describe("a connection", () => {
       rules.mail = (to) => to.startsWith("spam") ? "554 5.7.1 Rejected" : undefined
       yield* Effect.scoped(Effect.gen(function*() {
         const pool = yield* SmtpPool.make
-        for (const to of at("ann", "gone", "bob", "spam", "cat")) {
+        for (const to of at("ann", "gone", "bob", "spam", "gone", "spam", "gone", "cat")) {
           yield* Effect.exit(Smtp.attemptWith(pool, mail, { to, subject: "s", text: "t" }).run)
         }
       }))
-      assert.deepStrictEqual([got, seen.logins], [at("ann", "bob", "cat"), 1])
+      assert.deepStrictEqual(got, at("ann", "bob", "cat"))
+      // While the library resets a connection after a refusal, the next mail takes another one.
+      assert.isAtMost(seen.logins, 2)
       yield* eventually(Effect.succeed(seen), ({ open }) => open === 0)
     }))
 
@@ -78,7 +80,8 @@ describe("a connection", () => {
       rules.mail = () => {
         hangUp()
       }
-      assert.include(yield* Effect.flip(send("cat")), { isFinal: false, concernsAll: false })
+      const failure = yield* Effect.flip(send("cat"))
+      assert.deepStrictEqual([failure.isFinal, failure.step], [false, undefined])
       assert.deepStrictEqual([got, seen.logins], [at("ann", "bob", "cat"), 2])
     }))
 
@@ -102,37 +105,32 @@ describe("a connection", () => {
     }))
 })
 
-it.live("a refusal concerns all mails unless it is about the recipient or the mail", () =>
+it.live("a refusal names its step, unless its code blames the address", () =>
   Effect.gen(function*() {
     const { mail, rules, sendTo } = yield* start
     const cases = [
-      ["connection", "421 4.7.0 Try again later, closing connection.", true],
-      ["connection", "554 5.7.1 Client host rejected", true],
-      ["login", "454 4.7.0 Too many login attempts, please try again later.", true],
-      ["login", "550 5.7.30 Basic authentication is not supported for Client Submission.", true],
-      ["sender", "450 4.7.1 Error: too much mail from 192.0.2.1", true],
-      ["recipient", "450 4.2.1 Peak SMTP relay limit exceeded for customer.", true],
-      ["recipient", "421 4.4.5 Server busy, try again later.", true],
-      ["mail", "550 5.4.5 Daily SMTP relay limit exceeded for user.", true],
-      ["mail", "550 5.4.5 Daily user sending quota exceeded.", true],
-      ["mail", "432 4.3.2 Concurrent connections limit exceeded.", true],
-      ["mail", "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException", true],
-      ["mail", "454 Throttling failure: Maximum sending rate exceeded", true],
-      ["recipient", "550 5.1.1 No such user", false],
-      ["recipient", "452 Too many messages in this mailbox", false],
-      ["recipient", "452 4.2.2 The email account that you tried to reach is over quota.", false],
-      ["recipient", "450 4.2.1 The user you are trying to contact is receiving mail too quickly.", false],
-      ["recipient", "421 4.7.0 TLS required for RCPT domain, closing connection.", false],
-      ["recipient", "450 4.1.1 Recipient address rejected: unverified address: host said: 450 rate limit", false],
-      ["recipient", "450 4.1.2 <Throttle@ratelimit.example>: Domain ratelimit.example not found", false],
-      ["mail", "554 Message rejected: Email address is not verified: throttle@ratelimit.example", false],
-      ["mail", "451 4.3.0 Mail server temporarily rejected message.", false]
+      ["connection", "421 4.7.0 Try again later, closing connection.", "session"],
+      ["connection", "554 5.7.1 Client host rejected", "session"],
+      ["login", "454 4.7.0 Too many login attempts, please try again later.", "session"],
+      ["login", "550 5.7.30 Basic authentication is not supported for Client Submission.", "session"],
+      ["sender", "450 4.7.1 Error: too much mail from 192.0.2.1", "session"],
+      ["recipient", "450 4.2.1 Peak SMTP relay limit exceeded for customer.", "recipient"],
+      ["recipient", "421 4.4.5 Server busy, try again later.", "recipient"],
+      ["mail", "550 5.4.5 Daily SMTP relay limit exceeded for user.", "message"],
+      ["mail", "421 4.7.0 Try again later", "message"],
+      ["mail", "432 4.3.2 Concurrent connections limit exceeded.", "message"],
+      ["mail", "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException", "message"],
+      ["recipient", "550 5.1.1 No such user", undefined],
+      ["recipient", "452 4.2.2 The email account that you tried to reach is over quota.", undefined],
+      ["recipient", "450 4.1.1 Recipient address rejected: unverified address: host said: 450 rate limit", undefined],
+      ["recipient", "450 4.1.2 <Throttle@ratelimit.example>: Domain ratelimit.example not found", undefined],
+      ["mail", "550 5.1.1 No such user", undefined]
     ] as const
-    for (const [n, [step, answer, concernsAll]] of cases.entries()) {
-      rules[step] = () => answer
+    for (const [n, [rule, answer, step]] of cases.entries()) {
+      rules[rule] = () => answer
       // Another greeting, for a new connection.
       const failure = yield* Effect.flip(sendTo("throttle@ratelimit.example", { ...mail, host: `front${n}.example` }))
-      assert.deepStrictEqual([failure.response, failure.concernsAll], [answer, concernsAll])
-      rules[step] = undefined
+      assert.deepStrictEqual([failure.response, failure.step], [answer, step])
+      rules[rule] = undefined
     }
   }), 60_000)

@@ -27,6 +27,8 @@ const serverWith = Effect.fnUntraced(function*(options: SMTPServerOptions = {}) 
   return { address: `127.0.0.1:${port}`, sessions }
 })
 
+const sender = (settings: Smtp.MailSettings) => (mail: Smtp.Mail) => Smtp.attempt(settings, mail).run
+
 const from = "no-reply@rookery.example"
 const mail = { to: "ann@example.org", subject: "s", text: "t" }
 
@@ -37,7 +39,7 @@ describe("a mail server on this machine", () => {
       for (
         const smtpUrl of [`smtp://${plain.address}`, `smtp://ann:p%40ss@${plain.address}`, `smtps://${secure.address}`]
       ) {
-        yield* Smtp.make({ smtpUrl, from })(mail)
+        yield* sender({ smtpUrl, from })(mail)
       }
       const seen = [...plain.sessions, ...secure.sessions].map((session) => [session.secure, Boolean(session.user)])
       assert.deepStrictEqual(seen, [[true, false], [true, true], [true, false]])
@@ -47,7 +49,7 @@ describe("a mail server on this machine", () => {
     Effect.scoped(Effect.gen(function*() {
       const { address, sessions } = yield* serverWith()
       for (const host of ["rookery.example", "192.0.2.1", "[2001:db8::1]"]) {
-        yield* Smtp.make({ smtpUrl: `smtp://${address}`, from, host })(mail)
+        yield* sender({ smtpUrl: `smtp://${address}`, from, host })(mail)
       }
       const names = sessions.map(({ hostNameAppearsAs }) => hostNameAppearsAs)
       assert.deepStrictEqual(names, ["rookery.example", "[192.0.2.1]", "[ipv6:2001:db8::1]"])
@@ -74,7 +76,7 @@ describe("a refused mail", () => {
         onMailFrom: (_, __, answer) => answer(answers.from === undefined ? null : refusal(answers.from)),
         onRcptTo: (_, __, answer) => answer(refusal(answers.to!))
       })
-      const send = Smtp.make({ smtpUrl: `smtp://${address}`, from })
+      const send = sender({ smtpUrl: `smtp://${address}`, from })
       const cases = [
         [{ from: "530 5.7.0 Authentication required" }, false],
         [{ from: "550 5.1.1 Unknown user" }, false],
@@ -97,7 +99,7 @@ describe("a refused mail", () => {
       answers = { to: "550 5.1.1 <Ann@Example.org>: cannot find ann... (rfc822;ann@mx.example.org)" }
       const claim = { renew: Effect.void, settle: Effect.void }
       const { reason } = yield* Effect.flip(
-        Delivery.send(SmtpPool.none, { smtpUrl: `smtp://${address}`, from }, mail, claim)
+        Delivery.send(yield* SmtpPool.make, { smtpUrl: `smtp://${address}`, from }, mail, claim)
       )
       assert.include(reason, "550 5.1.1 <[recipient]>: cannot find [recipient] (rfc822;[recipient])")
     })))
@@ -117,7 +119,7 @@ describe("the owner's mail server", () => {
       const { address, sessions } = yield* serverWith()
       const named = { ...settings, outgoing: { resolve: async () => ["127.0.0.1"] } }
       const server = { port: Number(address.split(":")[1]), username: "ann", password: "p@ss", sender: from }
-      const sendTo = (host: string) => Smtp.make(OwnersServer.settingsOf(named, { ...server, host }))(mail)
+      const sendTo = (host: string) => sender(OwnersServer.settingsOf(named, { ...server, host }))(mail)
       assert.include((yield* Effect.flip(sendTo("mail.rookery.test"))).reason, "certificate")
       yield* sendTo("localhost")
       assert.deepStrictEqual(sessions.map(({ secure, user }) => [secure, user]), [[true, "ann"]])
@@ -127,7 +129,7 @@ describe("the owner's mail server", () => {
 it.live("a mail is not sent if the server closes the connection after its 354", () =>
   Effect.scoped(Effect.gen(function*() {
     const server = yield* startMailServer({ hideSTARTTLS: true, onData: () => queueMicrotask(() => server.hangUp()) })
-    const failure = yield* Effect.flip(Smtp.make({ smtpUrl: server.url, from })(mail))
+    const failure = yield* Effect.flip(sender({ smtpUrl: server.url, from })(mail))
     assert.include(failure, { isFinal: false, mayHaveArrived: false })
   })))
 
@@ -143,7 +145,7 @@ describe("a mail whose final dot gets no answer yet", () => {
       renew: Effect.sync(() => void row.renewals++),
       settle: Effect.sync(() => void (row.isSettled = true))
     }
-    const fiber = yield* Effect.forkChild(Delivery.send(SmtpPool.none, { smtpUrl: url, from }, mail, claim))
+    const fiber = yield* Effect.forkChild(Delivery.send(yield* SmtpPool.make, { smtpUrl: url, from }, mail, claim))
     return { answer: yield* Queue.take(dots), fiber, hangUp, row }
   })
 

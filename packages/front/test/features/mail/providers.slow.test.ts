@@ -20,15 +20,13 @@ scenario("200 invitations need three logins, and three connections", { fronts: 1
   assert.isAtMost(t.seen.openMax, 3)
 })
 
-scenario("a refused login pauses all fronts, one mail tries again, and a password mail goes first", {}, function*(t) {
-  yield* t.client.signUp("ann")
+scenario("a refused login pauses all fronts, and one mail tries again", {}, function*(t) {
   t.rules.login = () => tooManyLogins
   yield* t.invite(pupils(30))
   assert.closeTo(yield* t.paused(1), 25, 5)
   const { logins } = t.seen
   assert.isAtMost(logins, 6)
   yield* t.queue("approved", "bob")
-  yield* t.queue("recovery", "ann")
   yield* t.tempt
   assert.strictEqual(t.seen.logins, logins)
 
@@ -42,8 +40,8 @@ scenario("a refused login pauses all fronts, one mail tries again, and a passwor
   t.rules.login = undefined
   yield* t.endPause
   yield* t.drained
-  assert.strictEqual(t.got[0], ann)
-  assert.sameMembers(t.got, [ann, "bob@rookery.example", ...pupils(30)])
+  assert.strictEqual(t.got[0], "bob@rookery.example")
+  assert.sameMembers(t.got, ["bob@rookery.example", ...pupils(30)])
 })
 
 scenario("fronts that together exceed the limit of connections go on with one each", {}, function*(t) {
@@ -76,7 +74,8 @@ const mentionAnn = Effect.fnUntraced(function*(t) {
 scenario("a refused mail is tried for an hour, which begins anew after a pause", {}, function*(t) {
   const waiting = Effect.map(t.sql`SELECT login FROM mails ORDER BY login`, (rows) => rows.map(({ login }) => login))
   const refused = []
-  t.rules.recipient = (to) => (refused.push(to), "451 4.3.0 Temporary lookup failure")
+  t.rules.recipient = (to) =>
+    to.startsWith("postmaster@") ? undefined : (refused.push(to), "451 4.3.0 Temporary lookup failure")
   yield* t.queue("approved", "old", 61)
   yield* t.queue("approved", "young", 50)
   yield* t.until(Effect.succeed(refused), ({ length }) => length >= 2)
@@ -108,6 +107,7 @@ scenario("a pause uses up no attempts, and only password mails expire in it", {}
 
   yield* t.queue("recovery", "bob", 61)
   yield* t.queue("approved", "cat", 61)
+  yield* t.until(t.sql`SELECT FROM mails WHERE kind = 'recovery'`, (rows) => rows.length === 0)
   yield* t.endPause
   yield* t.paused(11)
   t.rules.sender = undefined
@@ -140,124 +140,82 @@ scenario("bad recipients pause nothing, and prolong no pause", {}, function*(t) 
   assert.deepStrictEqual(t.got.slice(10), ["cat@rookery.example"])
 })
 
-scenario("a recipient who is refused like a throttle holds up no other mail", {}, function*(t) {
-  t.rules.recipient = (to) => to.startsWith("bob@") ? limitOfRecipient : undefined
-  yield* t.queue("approved", "bob")
-  yield* t.paused(1)
-  yield* Effect.replicateEffect(t.queue("approved", "bob"), 3)
-  yield* t.invite(pupils(10))
-  yield* t.pass(30)
-  yield* t.until(Effect.succeed(t.got), ({ length }) => length === 10)
-  yield* t.tempt
-  yield* t.atRest
-  assert.strictEqual((yield* t.pauses)[0].refusals, 0)
-  assert.lengthOf(yield* t.sql`SELECT FROM mails`, 4)
-
-  // Once the server has taken Bob's mails, a refusal of Bob can be a throttle again.
-  t.rules.recipient = undefined
-  yield* t.allDue
-  yield* t.drained
-  t.rules.mail = () => overQuota
-  yield* t.queue("approved", "bob")
-  yield* t.paused(1)
-})
-
-scenario("a recipient who is refused like a throttle uses up attempts once another mail arrives", {}, function*(t) {
-  let refused = 0
-  t.rules.mail = (to) => to === ann ? (refused++, overQuota) : undefined
-  const attempts = Effect.map(
-    t.sql`SELECT attempts FROM mail_progress WHERE due_at IS NOT NULL`,
-    ([row]) => row.attempts
-  )
-  const refuseAgain = Effect.gen(function*() {
-    const before = refused
-    yield* t.endPause
-    yield* t.until(Effect.sync(() => refused), (count) => count > before)
-    yield* t.atRest
-  })
-  yield* mentionAnn(t)
-  yield* t.paused(1)
-  yield* Effect.replicateEffect(refuseAgain, 4)
-  assert.closeTo(yield* t.paused(5), 295, 5)
-  assert.strictEqual(yield* attempts, 0)
-
-  yield* t.queue("approved", "cat")
-  yield* t.sql`UPDATE mail_progress SET due_at = now() + interval '1 hour' WHERE due_at IS NOT NULL`
-  yield* t.pass(300)
-  yield* t.drained
-  yield* t.until(t.pauses, ([row]) => row.refusals === 0)
-  yield* refuseAgain
-  assert.deepStrictEqual([(yield* t.pauses)[0].refusals, yield* attempts], [0, 1])
-})
-
 for (
-  const [who, refused, answer] of [
-    ["a whole domain", pupils(30), limitOfRecipient],
-    ["an unreachable domain", pupils(30), "421 4.4.1 Cannot reach the server of school.example"],
-    ["many in the member's domain", pupils(30).map((to) => to.replace("school", "rookery")), limitOfRecipient],
-    ["many domains", pupils(30).map((to, n) => to.replace("school", `school${n}`)), limitOfRecipient]
+  const [step, answer] of [
+    ["recipient", "450 4.7.1 Recipient address rejected: 100 messages per hour exceeded"],
+    ["recipient", "422 try again in 15 seconds"],
+    ["recipient", "550 Sender has exceeded hour limit"],
+    ["mail", "550 Sender has exceeded hour limit"]
   ] as const
 ) {
-  scenario(`refused invitations hold up a notification for one pause: ${who}`, { fronts: 1 }, function*(t) {
-    t.rules.recipient = (to) => refused.includes(to) ? answer : undefined
-    yield* t.invite(refused)
+  scenario(`a limit pauses mail, and loses none: ${answer}, for the ${step}`, { fronts: 1 }, function*(t) {
+    let refused = 0
+    t.rules[step] = () => t.got.length < 5 ? undefined : (refused++, answer)
+    yield* t.invite(pupils(30))
     yield* t.paused(1)
-    yield* mentionAnn(t)
-    yield* t.pass(30)
-    yield* t.until(Effect.succeed(t.got), (got) => got.includes(ann))
+    const before = refused
+    assert.isBelow(before, 10)
+    yield* t.endPause
+    assert.closeTo(yield* t.paused(2), 55, 5)
+    // The trial, and the question about a good address.
+    assert.strictEqual(refused - before, step === "recipient" ? 2 : 1)
+    t.rules[step] = undefined
+    yield* t.endPause
+    yield* t.drained
+    assert.sameMembers(t.got, pupils(30))
   })
 }
 
-scenario("a refused domain gets only a few attempts once another domain takes mail", { fronts: 1 }, function*(t) {
-  const refused: Array<string> = []
-  t.rules.recipient = (to) => to.endsWith("@school.example") ? (refused.push(to), limitOfRecipient) : undefined
-  yield* t.invite([...pupils(30), "teacher@home.example"])
-  yield* t.paused(1)
-  yield* t.pass(30)
-  yield* t.until(t.sql`SELECT FROM mails WHERE attempt_at <= now()`, (rows) => rows.length === 0)
-  yield* t.atRest
-  yield* t.until(Effect.as(t.passBeyond(71), t.got), ({ length }) => length === 1)
-  const before = refused.length
-  yield* t.allDue
-  yield* t.until(t.sql`SELECT FROM mails WHERE attempt_at <= now()`, (rows) => rows.length === 0)
-  yield* t.atRest
-  // The provider may be throttling after all, and have had room for just one mail.
-  assert.isAtMost(refused.length - before, 3)
-  assert.lengthOf(yield* t.sql`SELECT FROM mails`, 30)
-  assert.strictEqual((yield* t.pauses)[0].refusals, 0)
+scenario("mistyped addresses in a row pause nothing, whatever the answer", { fronts: 1 }, function*(t) {
+  const answers = ["550 Never heard of them", "451 Temporary local problem", "450 4.1.2 No domain", limitOfRecipient]
+  const typos = Array.from({ length: 40 }, (_, n) => `pupil${n}@shcool.example`)
+  t.rules.recipient = (to) => typos.includes(to) ? answers[typos.indexOf(to) % answers.length] : undefined
+  yield* t.invite([...typos, ...pupils(5)])
+  yield* t.until(Effect.succeed(t.got), ({ length }) => length === 5)
+  assert.isEmpty(yield* t.pauses)
+  assert.isBelow(t.seen.logins, 10)
 })
 
-scenario("a throttle costs one attempt in each pause, also if all recipients share a domain", {}, function*(t) {
-  let attempts = 0
-  t.rules.recipient = () => (attempts++, "421 4.7.0 Try again later")
+scenario("a mistyped address as the trial prolongs no pause", { fronts: 1 }, function*(t) {
+  t.rules.sender = () => overQuota
+  yield* t.invite(["pupil@shcool.example", ...pupils(3)])
+  yield* t.paused(1)
+  t.rules.sender = undefined
+  t.rules.recipient = (to) => to.endsWith("@shcool.example") ? "550 Never heard of them" : undefined
+  yield* t.endPause
+  yield* t.until(Effect.succeed(t.got), ({ length }) => length === 3)
+})
+
+scenario("one recipient whose mails are refused pauses nothing", { fronts: 1 }, function*(t) {
+  let refused = 0
+  t.rules.mail = () => (refused++, overQuota)
+  yield* Effect.replicateEffect(t.queue("approved", "bob"), 5)
+  yield* t.until(Effect.sync(() => refused), (count) => count === 5)
+  yield* t.atRest
+  assert.isEmpty(yield* t.pauses)
+})
+
+scenario("refused invitations hold up a notification for one pause", { fronts: 1 }, function*(t) {
+  t.rules.mail = (to) => to === ann ? undefined : "554 5.7.1 This looks like spam"
   yield* t.invite(pupils(30))
   yield* t.paused(1)
-  const [before, { logins }] = [attempts, t.seen]
-  for (const [retry, seconds] of [30, 60, 120].entries()) {
-    yield* t.pass(seconds)
-    yield* t.until(t.sql`SELECT FROM mails WHERE attempt_at <= now()`, (rows) => rows.length === 0)
-    yield* t.atRest
-    yield* t.until(Effect.andThen(t.passBeyond(91), t.pauses), ([row]) => row.refusals > retry + 1)
-    assert.closeTo(yield* t.paused(retry + 2), 2 * seconds - 5, 5)
-  }
-  assert.deepStrictEqual([attempts - before, t.seen.logins - logins], [3, 3])
+  yield* mentionAnn(t)
+  yield* t.allDue
+  yield* t.pass(30)
+  yield* t.until(Effect.succeed(t.got), (got) => got.includes(ann))
 })
 
-scenario("a password mail whose trial was refused is due soon after another mail has tried", {}, function*(t) {
+scenario("a password mail is tried during a pause, and ends the pause if it arrives", { fronts: 1 }, function*(t) {
   yield* t.client.signUp("ann")
-  t.rules.mail = () => overQuota
-  yield* t.queue("recovery", "ann")
+  t.rules.mail = (to) => to === ann ? undefined : overQuota
+  yield* t.invite(pupils(3))
   yield* t.paused(1)
-  yield* t.endPause
-  yield* t.paused(2)
-  t.rules.mail = undefined
-  yield* t.invite(pupils(1))
-  yield* t.pass(60)
-  yield* t.until(Effect.succeed(t.got), ({ length }) => length >= 1)
-  assert.isEmpty(yield* t.sql`SELECT FROM mails WHERE kind = 'recovery' AND attempt_at > now() + interval '10 seconds'`)
-  yield* t.pass(10)
-  yield* t.drained
-  assert.deepStrictEqual(t.got, [...pupils(1), ann])
+  yield* t
+    .sql`UPDATE cluster_settings SET value = jsonb_set(value::jsonb, '{until}', to_jsonb(millis_of(now()) + 290000))
+    WHERE name LIKE 'mailPause:%'`
+  yield* t.queue("recovery", "ann")
+  yield* t.until(Effect.succeed(t.got), (got) => got.includes(ann))
+  yield* t.until(t.pauses, ([row]) => row.refusals === 0)
 })
 
 scenario("a mail that has waited in a long pause outlasts a passing failure", {}, function*(t) {
@@ -269,8 +227,8 @@ scenario("a mail that has waited in a long pause outlasts a passing failure", {}
   t.rules.mail = () => answers.pop()
   yield* t.endPause
   yield* t.until(Effect.succeed(answers), ({ length }) => length === 0)
-  yield* t.atRest
-  yield* t.allDue
+  yield* t.paused(2)
+  yield* t.endPause
   yield* t.drained
   assert.deepStrictEqual(t.got, ["cat@rookery.example"])
 })

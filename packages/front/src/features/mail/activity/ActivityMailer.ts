@@ -65,7 +65,7 @@ const mailOf = ({ instances, settings }: Needs, to: Recipient, list: List, conte
   })
 
 const deliver = (needs: Sending, to: Recipient, mail: Smtp.Mail, settle: Delivery.Claim["settle"]) =>
-  needs.send(mail, { renew: needs.activityMails.postpone(to.id, Delivery.claimMillis), settle }, "activity")
+  needs.send(mail, { renew: needs.activityMails.postpone(to.id, Delivery.claimMillis), settle })
 
 const notify = Effect.fnUntraced(function*(needs: Sending, to: Recipient) {
   if (!to.mayBeNotified || to.overdueUpTo <= to.notifiedUpTo) return

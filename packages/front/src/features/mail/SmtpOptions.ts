@@ -1,27 +1,9 @@
-/** One connection to the mail server, which carries one mail after another. It never repeats a mail. */
+/** How to connect to the mail server, and how to quote its answers without the password. */
 import { Effect, Exit, Predicate, type Scope } from "effect"
 import { once } from "node:events"
 import { connect, isIP, type LookupFunction, type Socket } from "node:net"
-import type { Readable } from "node:stream"
-import SMTPConnection from "nodemailer/lib/smtp-connection"
 import { isFinal, MailFailed, type SmtpError } from "./MailFailed.ts"
 import type { MailSettings } from "./MailSettings.ts"
-
-export interface Connection {
-  /** Gives the answer with which the server takes the mail. `message` is read only after the answer to `DATA`. */
-  readonly send: (envelope: Envelope, message: Readable) => Effect.Effect<string, SmtpError>
-  /** Prepares for another mail. Gives false if the server has closed the connection, or is silent. */
-  readonly reset: Effect.Effect<boolean>
-  /** Ends the connection between two mails. */
-  readonly quit: () => void
-  /** Ends it at any time. The server discards an incomplete mail. */
-  readonly close: () => void
-}
-
-export interface Envelope {
-  readonly from: string | false
-  readonly to: Array<string>
-}
 
 const isLoopback = (host: string): boolean =>
   host.toLowerCase() === "localhost" || host === "::1" || (isIP(host) === 4 && host.startsWith("127."))
@@ -40,8 +22,6 @@ const greetingOf = (host: string): string => {
  */
 const greetingMillisMax = 300_000
 const answerMillisMax = 600_000
-/** A firewall may have dropped an idle connection without a word. */
-const resetMillisMax = 5_000
 
 const quotedMax = 1_000
 /** Shorter passwords occur in ordinary words, where their replacement would reveal them. */
@@ -59,7 +39,7 @@ export const quoted = (settings: MailSettings, text: string): string => {
 export const failureOf = (
   settings: MailSettings,
   error: unknown,
-  more: Pick<MailFailed, "concernsAll" | "isGuess" | "mayHaveArrived"> = { concernsAll: true, mayHaveArrived: false }
+  more: Pick<MailFailed, "mayHaveArrived" | "step"> = { step: "session", mayHaveArrived: false }
 ): MailFailed =>
   new MailFailed({
     reason: quoted(settings, String(error)),
@@ -69,7 +49,7 @@ export const failureOf = (
   })
 
 /** A password is only sent over TLS, unless the mail server runs on this machine. */
-const optionsOf = ({ host: ownHost, smtpUrl }: MailSettings) => {
+export const optionsOf = ({ host: ownHost, smtpUrl }: MailSettings) => {
   const { hostname, password, port, protocol, username } = new URL(smtpUrl)
   const host = withoutBrackets(hostname)
   const isSecure = protocol === "smtps:"
@@ -119,51 +99,3 @@ export const reach = (
     yield* attempt((signal) => once(connection, "connect", { signal }))
     return { ...options, connection }
   })
-
-/** Waits for the callback of a command. The library reports some failures only as events. */
-const command = <A = void>(
-  smtp: SMTPConnection,
-  start: (done: (error?: SmtpError | null, result?: A) => void) => void
-): Effect.Effect<A, SmtpError> =>
-  Effect.callback((resume) => {
-    const stopListening = () => void smtp.off("error", done).off("end", ended)
-    const done = (error?: SmtpError | null, result?: A): void => {
-      stopListening()
-      resume(error ? Effect.fail(error) : Effect.succeed(result as A))
-    }
-    // A callback with the server's last answer may follow the event.
-    const ended = () => setImmediate(done, Object.assign(new Error("Connection closed"), { command: "CONN" }))
-    smtp.on("error", done).on("end", ended)
-    start(done)
-    return Effect.sync(stopListening)
-  })
-
-/** Connects and logs in. */
-export const open = (settings: MailSettings): Effect.Effect<Connection, MailFailed> =>
-  Effect.scoped(Effect.gen(function*() {
-    const { auth, ...options } = yield* reach(settings)
-    const smtp = new SMTPConnection(options)
-    // An error closes an idle connection, and `reset` finds it closed.
-    smtp.on("error", () => {})
-    yield* command(smtp, (done) => smtp.connect(done)).pipe(
-      Effect.andThen(() =>
-        auth !== undefined && smtp.allowsAuth ? command<unknown>(smtp, (done) => smtp.login(auth, done)) : Effect.void
-      ),
-      Effect.mapError((error) => failureOf(settings, error)),
-      Effect.onError(() => Effect.sync(() => smtp.close()))
-    )
-    return {
-      // The library changes the envelope.
-      send: (envelope, message) =>
-        command<string>(
-          smtp,
-          (done) => smtp.send({ ...envelope }, message, (error, info) => done(error, info?.response))
-        ),
-      reset: Effect.isSuccess(Effect.timeout(command<unknown>(smtp, (done) => smtp.reset(done)), resetMillisMax)),
-      quit: () => {
-        smtp.quit()
-        smtp.close()
-      },
-      close: () => smtp.close()
-    }
-  }))
