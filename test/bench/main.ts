@@ -3,13 +3,11 @@ import { Cause, Effect, Exit } from "effect"
 import { dirname } from "node:path"
 import { fileURLToPath } from "node:url"
 import { archive } from "./archive/Archive.ts"
-import { backup } from "./backup/Backup.ts"
 import { bareChild, runBareChild } from "./baselines/BareServer.ts"
 import { redis } from "./baselines/Redis.ts"
 import { cells } from "./cells/Cells.ts"
 import { clients } from "./clients/Clients.ts"
 import { compare } from "./compare/Compare.ts"
-import { datacenterLatency } from "./datacenterLatency/DatacenterLatency.ts"
 import { day } from "./day/Day.ts"
 import { failover } from "./failover/Failover.ts"
 import { fanout } from "./fanout/Fanout.ts"
@@ -19,18 +17,12 @@ import { reactions } from "./feed/Reactions.ts"
 import { figures } from "./figures/Figures.ts"
 import { forYou } from "./forYou/ForYou.ts"
 import { gossip } from "./gossip/Gossip.ts"
-import { graphJobs } from "./graphJobs/GraphJobs.ts"
-import { groups } from "./groups/Groups.ts"
 import { growth } from "./growth/Growth.ts"
 import type { Bench } from "./harness/Bench.ts"
 import * as Machine from "./harness/Machine.ts"
 import { help, parse, UsageError } from "./harness/Options.ts"
 import { publish } from "./harness/Output.ts"
 import { hotDay } from "./hotDay/HotDay.ts"
-import { hotPost } from "./hotPost/HotPost.ts"
-import { importData } from "./import/Import.ts"
-import { largeAuthor } from "./largeAuthor/LargeAuthor.ts"
-import { lists } from "./lists/Lists.ts"
 import { loadChild, runLoadChild } from "./load/Child.ts"
 import { memory } from "./memory/Memory.ts"
 import { million } from "./million/Million.ts"
@@ -39,9 +31,7 @@ import { neighbours } from "./neighbours/Neighbours.ts"
 import { notify } from "./notify/Notify.ts"
 import { peak } from "./peak/Peak.ts"
 import { pictureChild, pictures, runPictureChild } from "./pictures/Pictures.ts"
-import { relations } from "./relations/Relations.ts"
 import { replicas } from "./replicas/Replicas.ts"
-import { restart } from "./restart/Restart.ts"
 import { scale } from "./scale/Scale.ts"
 import { search } from "./search/Search.ts"
 import { stars } from "./stars/Stars.ts"
@@ -51,13 +41,11 @@ import { runSurgeChild, surgeChild } from "./surge/Generator.ts"
 import { surge } from "./surge/Surge.ts"
 import { runUploadChild, uploadChild } from "./video/Uploader.ts"
 import { video } from "./video/Video.ts"
-import { watch } from "./watch/Watch.ts"
 import { web } from "./web/Web.ts"
 
 const single: ReadonlyArray<Bench> = [
   fanout,
   runners,
-  largeAuthor,
   feed,
   day,
   peak,
@@ -66,34 +54,24 @@ const single: ReadonlyArray<Bench> = [
   stars,
   memory,
   redis,
-  lists,
-  groups,
   reactions,
   search,
   forYou,
-  graphJobs,
   notify,
   stream,
-  hotPost,
   hotDay,
   cells,
   growth,
   gossip,
   archive,
-  datacenterLatency,
   neighbours,
   video,
   pictures,
-  backup,
-  importData,
-  relations,
   surge,
   failover,
   replicas,
-  restart,
   startTime,
   scale,
-  watch,
   web,
   compare
 ]

@@ -7,11 +7,12 @@
  *   Follow Service at Twitter", 2013).
  * - The candidate is popular. Popularity matters only while the first two signals are weak.
  *
- * Only follows that the viewer may learn about count. The bench `relations` measures the quality.
+ * Only follows that the viewer may learn about count.
  *
  * Followees of followees alone find little when people follow few others, hence the walk. Long lists are sampled
- * evenly, which bounds the work. In the bench `relations`, points for following the viewer or for influence found no
- * more hidden follows. A penalty for popularity helped in a graph of friends, and did much harm in Twitter's.
+ * evenly, which bounds the work. In trials that hid some follows of real graphs, points for following the viewer or for
+ * influence found no more of them. A penalty for popularity helped in a graph of friends, and did much harm in
+ * Twitter's.
  */
 import { facts, isFollowVisible } from "@rookery/domain/graph/FollowVisibility"
 import type { PopularAccount } from "@rookery/store/graph/GraphStore"
@@ -33,7 +34,7 @@ export const bounds = {
   followedBySimilar: 50
 } as const
 
-/** The weights of followees' follows and of popularity, relative to the random walk. See the bench `relations`. */
+/** The weights of followees' follows and of popularity, relative to the random walk. */
 const friendWeight = 0.3
 const popularWeight = 5
 

@@ -6,7 +6,7 @@ import { firstIdIn, newPost, type Request } from "../load/Requests.ts"
 
 /**
  * Likes and quotes go to one of this many newest posts. With 2,000 people, hardly anybody likes a post twice, and two
- * likes of the same post rarely arrive together. The bench `hot-post` measures the other extreme.
+ * likes of the same post rarely arrive together.
  */
 const targetsMax = 2_000
 
