@@ -30,10 +30,10 @@ const full = {
   warm: 180,
   half: 30
 }
-export const mixed: LoadPlan["mix"] = { home: 0.6, user: 0.3, post: 0.1, list: 0 }
+export const mixed: LoadPlan["mix"] = { home: 0.6, user: 0.3, post: 0.1 }
 /** The same proportions, and a like for each post. */
-const mixedWithLikes: LoadPlan["mix"] = { home: 0.54, user: 0.27, post: 0.09, list: 0, like: 0.1 }
-const writesOnly: LoadPlan["mix"] = { home: 0, user: 0, post: 1, list: 0 }
+const mixedWithLikes: LoadPlan["mix"] = { home: 0.54, user: 0.27, post: 0.09, like: 0.1 }
+const writesOnly: LoadPlan["mix"] = { home: 0, user: 0, post: 1 }
 const mixedRates = [500, 1_000, 1_500, 2_000, 2_500, 3_000, 3_500, 4_000, 5_000, 6_000, 8_000]
 const writeRates = [250, 500, 750, 1_000, 1_250, 1_500, 2_000, 3_000]
 

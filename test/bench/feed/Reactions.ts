@@ -78,7 +78,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const { bed, target } = yield* prepare({ ...options, more }, { withBaseline: false })
   const people = target.people.slice(0, emoji.length)
   const [rate, seconds] = [whole(options, "rate", full.rate), whole(options, "step", full.step)]
-  const mix = { home: 1, user: 0, post: 0, list: 0 }
+  const mix = { home: 1, user: 0, post: 0 }
   const step = Effect.fnUntraced(function*(kind: Kind) {
     yield* say(`reading posts with ${kind}`)
     yield* mark(target.port, people, kind)

@@ -59,7 +59,7 @@ const makeRun = (plan: LoadPlan): Run => {
     start,
     measureFrom,
     end: measureFrom + plan.seconds * 1000,
-    tallies: { home: newTally(), user: newTally(), post: newTally(), list: newTally(), like: newTally() },
+    tallies: { home: newTally(), user: newTally(), post: newTally(), like: newTally() },
     statuses: {},
     faults: new Set(),
     idle: Array.from({ length: plan.connections }, () => HttpConnection.open(plan.port)),

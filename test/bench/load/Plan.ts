@@ -1,7 +1,7 @@
 /** Plan and result of the load generator. Both are plain data, since it runs in a separate process. */
 import type { Summary } from "../harness/Histogram.ts"
 
-export const kinds = ["home", "user", "post", "list", "like"] as const
+export const kinds = ["home", "user", "post", "like"] as const
 export type Kind = (typeof kinds)[number]
 
 export interface Person {
@@ -9,17 +9,9 @@ export interface Person {
   readonly token: string
 }
 
-/** A list of accounts, with the token of its owner. */
-export interface OwnedList {
-  readonly id: string
-  readonly token: string
-}
-
 export interface LoadPlan {
   readonly port: number
   readonly people: ReadonlyArray<Person>
-  /** Needed only if the mix reads lists. */
-  readonly lists?: ReadonlyArray<OwnedList>
   /** Share of each kind of request. The sum is 1. */
   readonly mix: Readonly<Record<Exclude<Kind, "like">, number>> & { readonly like?: number }
   /** Whether some of the new posts are reposts, replies and polls. */

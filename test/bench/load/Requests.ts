@@ -21,7 +21,7 @@ export interface Request {
   readonly onAnswer?: (body: Buffer) => void
 }
 
-type Workload = Pick<LoadPlan, "isRealistic" | "lists" | "mix" | "people" | "port" | "seed">
+type Workload = Pick<LoadPlan, "isRealistic" | "mix" | "people" | "port" | "seed">
 
 /** Returns the id of the status in a body, or of the first one in a page. Statuses begin with it. */
 export const firstIdIn = (body: Buffer): string => /"id":"(\d+)"/.exec(body.toString("latin1", 0, 40))![1]!
@@ -41,7 +41,7 @@ export const newPost = (host: string, token: string, label: string, more?: objec
   return { kind: "post", bytes: HttpConnection.request("POST", "/api/v1/statuses", host, token, body) }
 }
 
-/** Returns a function that makes one random request after the other. All people are equally likely, and all lists. */
+/** Returns a function that makes one random request after the other. All people are equally likely. */
 export const makeRequests = (plan: Workload, random: Seeded): () => Request => {
   const host = `127.0.0.1:${plan.port}`
   const mix = { ...plan.mix, like: plan.mix.like ?? 0 }
@@ -80,10 +80,6 @@ export const makeRequests = (plan: Workload, random: Seeded): () => Request => {
         return homeOf(plan.port, token)
       case "user":
         return page(kind, `accounts/${random.pick(plan.people).accountId}/statuses`, token)
-      case "list": {
-        const list = random.pick(plan.lists!)
-        return page(kind, `timelines/list/${list.id}`, list.token)
-      }
       case "post":
         return post(token)
       case "like":

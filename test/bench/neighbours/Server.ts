@@ -88,7 +88,7 @@ export const start = Effect.fnUntraced(
     )
     // Kill it at once: it may hang, and its state is not needed.
     yield* Effect.addFinalizer(() => running.kill("SIGKILL"))
-    const mix = { home: 0.6, user: 0.3, post: 0.1, list: 0 }
+    const mix = { home: 0.6, user: 0.3, post: 0.1 }
     const warm = yield* runLoad({
       ...warmUp,
       mix,
