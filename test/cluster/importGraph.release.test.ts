@@ -2,7 +2,6 @@
 import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
 import { exportGraph } from "@rookery/cluster/admin/graph/ExportGraph"
-import * as GraphFile from "@rookery/cluster/admin/graph/GraphFile"
 import * as ProgressBar from "@rookery/cluster/admin/ProgressBar"
 import { migrate } from "@rookery/store/db/Migrate"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
@@ -265,17 +264,6 @@ describe("import-graph", () => {
       assert.strictEqual(code, 1)
       assert.match(output, /cannot read .*graph\.gz: unexpected end of file/)
     })), 60_000)
-})
-
-describe("a line of a graph file", () => {
-  it("is an edge, a comment, or an error with a reason", () => {
-    assert.deepStrictEqual(GraphFile.parseLine(7, " 12\t0 \r"), { line: 7, follower: 12, followee: 0 })
-    assert.isUndefined(GraphFile.parseLine(1, "   "))
-    assert.isUndefined(GraphFile.parseLine(1, "#1 2"))
-    for (const text of ["1", "1 2 3", "1.5 2", "1 -2", "99999999999999999 1", "1e3 2", "5 5"]) {
-      assert.property(GraphFile.parseLine(1, text), "reason", text)
-    }
-  })
 })
 
 describe("the progress bar", () => {

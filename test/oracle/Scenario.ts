@@ -2,6 +2,7 @@
 import * as Groups from "@rookery/domain/groups/Groups"
 import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
 import { repliesPolicies } from "@rookery/domain/lists/Lists"
+import * as Audience from "@rookery/domain/posts/Audience"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { defaultThreshold, type Override, type Threshold } from "@rookery/domain/timelines/FanoutMode"
@@ -205,7 +206,7 @@ const flaw = (
       return "nobody blocked or muted is in a timeline (I4)"
     }
     const isFollowed = scenario.oracle.follows.get(reader.id)!.has(source)
-    if (Groups.isPrivate(post) && !isFollowed) return "only members read a private group (I19)"
+    if (Audience.isPrivateGroup(Audience.of(post)) && !isFollowed) return "only members read a private group (I19)"
     if (post.author === reader.id) continue
     if (Oracle.isInExclusiveList(scenario.oracle, reader.id, source)) {
       return "members of exclusive lists are not in a home timeline"

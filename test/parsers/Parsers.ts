@@ -2,7 +2,6 @@
  * All parsers of input from people, clients, proxies and other datacenters, as functions of a text. To add a parser,
  * add a row. Fields of single routes are in Routes.ts.
  */
-import { parseLine } from "@rookery/cluster/admin/graph/GraphFile"
 import * as ForwardedHeaders from "@rookery/datacenters/http/ForwardedHeaders"
 import * as SecretOwner from "@rookery/datacenters/http/SecretOwner"
 import * as JsonMessage from "@rookery/datacenters/messages/JsonMessage"
@@ -213,6 +212,5 @@ export const parsers: ReadonlyArray<Parser> = [
     read: (text) =>
       Effect.runSyncExit(JsonMessage.decode(IdentityRequests.usernameReservation.request, Buffer.from(text)))
   },
-  { name: "the name of an account", lengthMax: body, read: (text) => localName(text, "a.b") },
-  { name: "a line of a follow graph", lengthMax: 4_096, read: (text) => parseLine(1, text) }
+  { name: "the name of an account", lengthMax: body, read: (text) => localName(text, "a.b") }
 ]

@@ -148,7 +148,7 @@ describe("inside a cluster", () => {
 
   it.effect("the bus skips new messages and events, but not the known parts beside them", () =>
     Effect.gen(function*() {
-      const decode = (message: object) => BusMessages.decodeInvalidation(JSON.stringify(message))
+      const decode = (message: object) => Effect.fromResult(BusMessages.parseInvalidation(JSON.stringify(message)))
       const changed = { _tag: "PostChanged", postIds: ["1"] } as const
       assert.isUndefined(yield* decode({ _tag: "Later" }))
       assert.deepStrictEqual(yield* decode({ ...changed, later: 1, event: { kind: "later", accountId: "2" } }), changed)

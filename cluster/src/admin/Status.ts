@@ -61,10 +61,6 @@ export const metrics = (opsUrl: string): Effect.Effect<ReadonlyMap<string, numbe
     }))
   }).pipe(Effect.orElseSucceed(() => new Map<string, number>()))
 
-/** @public Reads one gauge or counter of a member. Undefined if the member does not answer. */
-export const metric = (opsUrl: string, name: string): Effect.Effect<number | undefined> =>
-  Effect.map(metrics(opsUrl), (all) => all.get(name))
-
 /**
  * Whether the process accepts a connection but gives no answer, as a frozen one does. False if a firewall is in the
  * way.

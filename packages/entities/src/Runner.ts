@@ -15,9 +15,6 @@ import * as Runtime from "./Runtime.ts"
 import type { Settings } from "./Settings.ts"
 import * as TimelineMemory from "./userTimeline/TimelineMemory.ts"
 
-/** @public Release 0.2 exports it from here. */
-export type { Actors } from "./ActorClients.ts"
-
 /** The parts are merged into one flat object, which is what the functions of release 0.2 accept. */
 export type Runner =
   & Runtime.Runtime

@@ -9,11 +9,6 @@ import * as MessageBudget from "./MessageBudget.ts"
 import * as RunnerMessages from "./RunnerMessages.ts"
 import * as ShardQueue from "./ShardQueue.ts"
 
-/** @public Release 0.2 exports it from here. */
-export type { SendBatch } from "./RunnerMessages.ts"
-/** @public Release 0.2 exports it from here. */
-export type { OnResult } from "./ShardQueue.ts"
-
 /**
  * Delivers a record directly to a shard in this process. Returns false if the record needs a message instead. Must
  * neither wait nor throw.

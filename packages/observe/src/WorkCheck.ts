@@ -11,9 +11,6 @@ export interface Condition {
   readonly isVersion?: boolean
 }
 
-/** @public What `Condition` was called up to 0.5. */
-export type Sign = Condition
-
 export interface Watcher {
   /** The job's condition. Releases promise the name of this field. */
   readonly sign: Condition

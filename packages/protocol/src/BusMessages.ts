@@ -106,9 +106,6 @@ export const parseInvalidation = (json: string): Result.Result<Invalidation | un
     : known
 }
 
-export const decodeInvalidation = (json: string): Effect.Effect<Invalidation | undefined, Schema.SchemaError> =>
-  Effect.suspend(() => Effect.fromResult(parseInvalidation(json)))
-
 /**
  * A post was published, edited or deleted, and open streams must show it. `topics` names the public and hashtag
  * timelines that contain it (domain/timelines/PublicTimelines.ts). For a direct post, `people` has the account ids of

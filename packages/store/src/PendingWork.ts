@@ -77,9 +77,6 @@ export const imports = version(`
     Moments.millisOf("timelinesRebuiltAt")
   } FROM imports`)
 
-/** @public Each change of a mode raises the author's epoch. This reads all pulled authors. */
-export const authorModes = version("SELECT bit_xor(hashint8extended(account, epoch)) FROM authors WHERE mode <> 0")
-
 /** A change has position 0 until somebody reads the positions. */
 export const replicatedTables = version(`
   SELECT concat(sum(position), CASE WHEN bool_or(first = 0) THEN now() END) FROM replicated_tables t

@@ -3,7 +3,6 @@ import type { ComponentType } from "react"
 import { isId } from "./api/Ids.ts"
 import type { Match, PageProps, Route } from "./navigation/Page.ts"
 
-/** @public */
 export type { Match, PageProps, Route }
 
 const open = (name: string, pattern: string, load: Route["load"]): Route => ({ name, pattern, isPersonal: false, load })

@@ -2,7 +2,6 @@ import { lineOf } from "@rookery/domain/tables/CsvWriter"
 import { MastoHttpError } from "masto"
 import { afterEach, describe, expect, it, vi } from "vitest"
 import type { Api } from "../src/api/Api.ts"
-import { importPeople, namesIn } from "../src/settings/account/ImportPeople.ts"
 import { readFile } from "../src/transfer/ReadFile.ts"
 import { runImport } from "../src/transfer/RunImport.ts"
 import { makeSteps } from "../src/transfer/Steps.ts"
@@ -232,12 +231,5 @@ describe("an import", () => {
     const waiting = run([429], "abc", stop)
     stop.abort()
     expect(await waiting).toMatchObject({ state: "stopped" })
-  })
-
-  it("still works through the functions of earlier releases", async () => {
-    const api = { v1: { accounts: { lookup: () => Promise.reject(refusal(404)) } } } as unknown as Api
-    const report = vi.fn<(progress: object) => void>()
-    await importPeople(api, "follow", namesIn(follows, "here.example"), report)
-    expect(report).toHaveBeenLastCalledWith({ total: 1, done: 0, unknown: 1, isEnd: true, isLimited: false })
   })
 })

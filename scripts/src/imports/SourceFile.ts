@@ -37,12 +37,6 @@ export const readFacts = (path: string, text: string): SourceFacts => {
   }
 }
 
-/** @public Returns the names of the values and types that a file exports. It does not follow `export *`. */
-export const exportedNames = (path: string, text: string): Array<string> =>
-  parseSync(path, text).module.staticExports.flatMap(({ entries }) =>
-    entries.flatMap(({ exportName }) => exportName.name ?? (exportName.start === null ? [] : "default"))
-  )
-
 interface Found {
   readonly text: string
   readonly offset: number

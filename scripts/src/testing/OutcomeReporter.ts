@@ -68,7 +68,7 @@ const warnIfNearLimit = (test: TestCase): void => {
   console.log(`Near its time limit (${used}): ${test.module.relativeModuleId} > ${test.fullName}`)
 }
 
-/** @public vitest loads it by its path. */
+/** Vitest loads it by its path. */
 export default class OutcomeReporter implements Reporter {
   onTestCaseResult(test: TestCase): void {
     const { errors, state } = test.result()

@@ -78,26 +78,3 @@ export const importScores = Effect.fnUntraced(function*(file: string, decimal?: 
   yield* Effect.repeat(removeOld, { while: (more) => more })
   return imported
 })
-
-interface Broken {
-  readonly line: number
-  readonly reason: string
-}
-
-/**
- * Returns a function that reads a line of CSV, or an error if `head` lacks a column.
- * @deprecated Use `read` of `ScoresFile.ts`, which finds the separator and the number format.
- */
-export const parser = (head: string): ((line: number, text: string) => ScoresFile.Score | Broken) | Broken => {
-  const rowsIn = (text: string) => rowsOfLines([text], ",")
-  try {
-    const layout = ScoresFile.layoutOf(rowsIn(head))
-    return (line, text) => {
-      const row = { text, isComment: false, cells: rowsIn(text)[0]?.cells ?? [], line }
-      const score = ScoresFile.scoreIn(layout, { mark: "point", reason: "the default" }, row)
-      return typeof score === "string" ? { line, reason: score } : score
-    }
-  } catch (error) {
-    return { line: 1, reason: (error as Error).message }
-  }
-}

@@ -3,10 +3,8 @@ import { createHash } from "node:crypto"
 import { appendFileSync } from "node:fs"
 import { gzipSync } from "node:zlib"
 import { describe, expect, it } from "vitest"
-import * as GraphFile from "../../../src/admin/graph/GraphFile.ts"
 import * as GraphSource from "../../../src/admin/graph/GraphSource.ts"
 import { check } from "../../../src/admin/graph/ImportGraph.ts"
-import * as textFile from "../../../src/admin/tables/TextFile.ts"
 import { useFiles } from "../Files.ts"
 
 const { fileWith, folderWith } = useFiles()
@@ -112,14 +110,6 @@ describe("a graph file", () => {
     )
     expect(hashes[0]).toBe(createHash("sha256").update("1 2\n").digest("hex"))
     expect(new Set(hashes).size).toBe(3)
-  })
-
-  it("is still read by the functions of earlier releases", async () => {
-    const file = fileWith("# talk\n1 2\n3\n4 5\n")
-    expect(await GraphFile.survey(file)).toMatchObject({ lines: 4, edges: 2, broken: 1 })
-    expect(await Array.fromAsync(GraphFile.edges(file, 3))).toEqual([{ line: 4, follower: 4, followee: 5 }])
-    const lines = await Effect.runPromise(textFile.attempt(file, () => textFile.take(textFile.readLines(file), 1)))
-    expect(lines).toEqual([{ line: 1, text: "# talk" }])
   })
 })
 

@@ -1,6 +1,5 @@
 import type { DecimalMark } from "@rookery/domain/tables/Values"
 import { describe, expect, it } from "vitest"
-import { parser } from "../../../src/admin/graph/ImportScores.ts"
 import * as ScoresFile from "../../../src/admin/graph/ScoresFile.ts"
 import * as BrokenLines from "../../../src/admin/tables/BrokenLines.ts"
 import { useFiles } from "../Files.ts"
@@ -56,16 +55,5 @@ describe("a file of scores", () => {
     ["Scores\nid;influence\n1;1\n", /line 2: .*missing: community/]
   ])("is refused with the cause (%#)", async (content, message) => {
     await expect(scoresIn(content)).rejects.toThrow(message)
-  })
-
-  it("is still read by the function of earlier releases", () => {
-    const parse = parser("community,id,influence")
-    expect(typeof parse === "function" && parse(2, '"a",1,3e-5')).toEqual({
-      line: 2,
-      id: 1n,
-      influence: 3e-5,
-      community: "a"
-    })
-    expect(parser("id")).toMatchObject({ line: 1, reason: expect.stringContaining("missing: influence, community") })
   })
 })

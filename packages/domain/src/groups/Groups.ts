@@ -50,17 +50,6 @@ export const of: (post: Pick<Post, "parts">) => AccountId | null = Parts.groupOf
 /** Whether an account is a person's, and not a group's. Only people count as members, sign-ups or active users. */
 export const isPerson = (account: { readonly isGroup?: boolean }): boolean => account.isGroup !== true
 
-/** @public This and the next two are for programs of release 0.4. Ask Audience.ts. */
-export const privateVisibility: Visibility = Audience.storedInPrivateGroup
-
-/** @public */
-export const isPrivate = (post: Pick<Post, "parts" | "visibility">): boolean =>
-  Audience.isPrivateGroup(Audience.of(post))
-
-/** @public */
-export const shownVisibility = (post: Pick<Post, "parts" | "visibility">): Visibility =>
-  Audience.shownAs(Audience.of(post))
-
 /** The people whom a text links to. In a private group they are a part, since a mention would let them read the post. */
 export const linkedPeople = (post: Pick<Post, "mentions" | "parts">): ReadonlyArray<Mention> =>
   post.parts === undefined || post.mentions.length > 0 ? post.mentions : Parts.read(post.parts).groupMentions ?? []

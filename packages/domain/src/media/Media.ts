@@ -136,8 +136,5 @@ export const isPicture = (name: string): boolean => typeOf(name).startsWith("ima
  */
 export const isAsUploaded = (name: string): boolean => name.endsWith(".bin")
 
-/** @public */
-export const isUnconverted = (name: string): boolean => isAsUploaded(name)
-
 /** Clients may cache pictures for ever, since a stored file never changes. */
 export const cacheControl = "public, max-age=31536000, immutable"

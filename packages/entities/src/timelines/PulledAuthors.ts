@@ -226,10 +226,3 @@ export const refresh = (table: PulledAuthors, pulled: PulledAuthor): Effect.Effe
     table.runFork(Effect.ignore(Effect.onExit(read, finish)))
     return Deferred.await(loading)
   })
-
-/** @public Whether the feed cache is in memory. */
-export const isReady = (pulled: PulledAuthor): boolean => {
-  if (pulled.feedCache === undefined) return false
-  feedCacheHits.value++
-  return true
-}

@@ -80,12 +80,3 @@ export const receiveInSlices = (runner: Needs, message: Uint8Array): Effect.Effe
     }
     return Effect.succeed(statuses)
   }).pipe(Effect.catchDefect((defect) => Effect.fail(new Cause.UnknownError(defect))))
-
-/** @public Like `receiveInSlices`, but in one step, and throws `RangeError` on invalid bytes. Releases export it. */
-export const receive = (runner: Needs, message: Uint8Array): Uint8Array => {
-  const sections = RunnerBatch.decode(message)
-  const statuses = new Uint8Array(sections.length)
-  const receiveAt = receiverOf(runner, sections, statuses)
-  for (const index of sections.keys()) receiveAt(index)
-  return statuses
-}

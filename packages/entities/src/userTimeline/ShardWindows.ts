@@ -394,7 +394,3 @@ export const absorberOf = (view: ReadonlyShard, authorNo: number, feedCache: Tim
     UserTimelineState.absorb(resident, authorNo, feedCache)
   }
 }
-
-/** @public Copies a feed cache into all windows of the shard in one step. Releases export it. */
-export const absorbFeedCache = (view: ReadonlyShard, authorNo: number, cache: TimelineWindow.TimelineWindow): void =>
-  view.byNo.forEach(absorberOf(view, authorNo, cache))

@@ -44,40 +44,39 @@ const messageFor = (...shards: ReadonlyArray<number>) =>
     return { shard, out }
   }))
 
+const receive = (runner: ReturnType<typeof makeRunner>, message: Uint8Array) =>
+  Effect.runPromise(RunnerDeliveries.receiveInSlices(runner, message))
+
 describe("a message for several shards", () => {
-  it("reaches each shard of this runner, also from bytes that are not aligned", () => {
+  it("reaches each shard of this runner, also from bytes that are not aligned", async () => {
     const runner = makeRunner()
     const message = Buffer.concat([Buffer.of(0), messageFor(1, 2, 9, 3)]).subarray(1)
     assert.deepStrictEqual(
-      [...RunnerDeliveries.receive(runner, message)],
+      [...await receive(runner, message)],
       [delivered, delivered, wrongRunner, delivered]
     )
     assert.deepStrictEqual(runner.lengths(), [1, 1, 1])
   })
 
-  it("leaves out a shard whose lock is gone while its windows are still here", () => {
+  it("leaves out a shard whose lock is gone while its windows are still here", async () => {
     const runner = makeRunner({ holdsLock: (shard) => shard !== 3 })
-    assert.deepStrictEqual([...RunnerDeliveries.receive(runner, messageFor(3, 1))], [wrongRunner, delivered])
+    assert.deepStrictEqual([...await receive(runner, messageFor(3, 1))], [wrongRunner, delivered])
     assert.deepStrictEqual(runner.lengths(), [1, 0, 0])
   })
 
-  it("leaves out the shards after a pause of the process", () => {
+  it("leaves out the shards after a pause of the process", async () => {
     let checks = 0
     const runner = makeRunner({ trusted: () => checks++ === 0 })
-    assert.deepStrictEqual([...RunnerDeliveries.receive(runner, messageFor(1, 3))], [delivered, unavailable])
+    assert.deepStrictEqual([...await receive(runner, messageFor(1, 3))], [delivered, unavailable])
     assert.deepStrictEqual(runner.lengths(), [1, 0, 0])
   })
 
-  it("changes nothing if it is cut off", () => {
-    const runner = makeRunner()
-    assert.throws(() => RunnerDeliveries.receive(runner, messageFor(1, 3).subarray(0, -4)), RangeError)
-    assert.deepStrictEqual(runner.lengths(), [0, 0, 0])
-  })
-
-  it.effect("fails without a defect if it is cut off, so that the sender tries again", () =>
+  it.effect("changes nothing and fails without a defect if it is cut off, so that the sender tries again", () =>
     Effect.gen(function*() {
       const cutOff = messageFor(1, 3).subarray(0, -4)
-      assert.instanceOf((yield* Effect.flip(RunnerDeliveries.receiveInSlices(makeRunner(), cutOff))).cause, RangeError)
+      const runner = makeRunner()
+      assert.instanceOf((yield* Effect.flip(RunnerDeliveries.receiveInSlices(runner, cutOff))).cause, RangeError)
+      assert.deepStrictEqual(runner.lengths(), [0, 0, 0])
     }))
 
   it.effect("needs no actor on this runner, and has no answer from a runner that does not know it", () =>

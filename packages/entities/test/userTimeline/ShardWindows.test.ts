@@ -176,7 +176,7 @@ describe("ShardWindows", () => {
     deliver(shard, "push", 3, [10])
     const feedCache = TimelineWindow.make(2)
     for (const id of [5, 6, 7]) TimelineWindow.insert(feedCache, 0, id, author)
-    ShardWindows.absorbFeedCache(shard, author, feedCache)
+    shard.byNo.forEach(ShardWindows.absorberOf(shard, author, feedCache))
     assert.deepStrictEqual([ids(follower), ids(stranger)], [[6, 7], []])
     assert.strictEqual(TimelineWindow.floorLo(follower.window), 6)
   })

@@ -109,7 +109,7 @@ describe("live events of a pulled author", () => {
       for (const post of [1, 2, 3]) TimelineWindow.insert(feedCache, hi, post, author)
       deliver(shard, "refresh", 1, [], hi)
       assert.lengthOf(yield* events, 1)
-      ShardWindows.absorbFeedCache(shard, author, feedCache)
+      shard.byNo.forEach(ShardWindows.absorberOf(shard, author, feedCache))
       PulledAuthors.leave(shard.pulled, author, 2)
       for (const [kind, post, count] of [
         ["push", 1, 0],

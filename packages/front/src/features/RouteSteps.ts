@@ -173,6 +173,3 @@ export const linkOf = (deps: Pick<Deps, "settings">, request: Request, rows: Rea
     request.rawQuery,
     LinkHeader.cursorsOf(rows.map(({ id }) => ({ cursor: id })))
   )
-
-/** @public The released name of `AccountChanges.access`. */
-export { access as announceChange } from "./accounts/AccountChanges.ts"

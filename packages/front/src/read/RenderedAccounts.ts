@@ -84,10 +84,6 @@ export const afterPost = (account: RenderedAccount, post: Post): RenderedAccount
 /** Responses show only the day of the last post, and Postgres returns names in any order. */
 const comparable = ({ json, row }: RenderedAccount): object => ({ ...row, json, lastStatusAt: null, named: null })
 
-/** @public The form of {@link afterPost} in release 0.3. */
-export const withPost = (row: AccountRow, post: Post, addresses: Addresses): RenderedAccount | undefined =>
-  afterPost(render(row, addresses), post)
-
 export interface RenderedAccounts extends LoadingCache.LoadingCache<number, RenderedAccount> {
   /** Drops one account, by its id, in constant time: any client can cause this at any time. */
   readonly invalidateId: (id: bigint) => void

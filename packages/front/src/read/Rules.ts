@@ -20,7 +20,6 @@ import {
   nobody,
   type ReadsRepliesTo,
   type Relations,
-  relationshipTo,
   type Viewpoint,
   visiting,
   withRoles
@@ -28,7 +27,6 @@ import {
 import * as ViewerContext from "./ViewerContext.ts"
 import * as WithoutDatabase from "./WithoutDatabase.ts"
 
-/** @public */
 export {
   type Follows,
   isFound,
@@ -37,7 +35,6 @@ export {
   type PeopleRule,
   type ReadsRepliesTo,
   type Relations,
-  relationshipTo,
   type Viewpoint
 } from "./Relationships.ts"
 

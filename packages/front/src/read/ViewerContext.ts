@@ -210,6 +210,3 @@ export const make = (
       }
     })
   )
-
-/** @public The released name of `ViewerContext`. */
-export type BlocksAndMutes = ViewerContext

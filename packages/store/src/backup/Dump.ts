@@ -79,17 +79,6 @@ export const isObjectStored = (id: bigint, key: string) =>
       )
   )
 
-/**
- * Whether the database still expects the objects of this picture to exist.
- * @public
- */
-export const isPictureStored = (id: bigint) =>
-  Effect.flatMap(
-    SqlClient.SqlClient,
-    (sql) =>
-      Effect.map(sql`SELECT 1 FROM (${sql.literal(storedObjects)}) o WHERE id = ${id}`, (rows) => rows.length > 0)
-  )
-
 const unlock = "SELECT pg_advisory_unlock_all()"
 
 /**

@@ -2,9 +2,6 @@
 import type { SqlClient, Statement } from "effect/sql"
 import { groupOf, reachesFollowers } from "../posts/AudienceSql.ts"
 
-/** @public */
-export { groupOf, isMember, reachesFollowers } from "../posts/AudienceSql.ts"
-
 export const isGroup = (account: string): string => `EXISTS (SELECT FROM groups WHERE groups.account = ${account})`
 
 /** Condition: the account is no group. Only people count as members, sign-ups or active users. */

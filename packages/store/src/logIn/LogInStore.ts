@@ -12,6 +12,3 @@ export * from "./LogInTypes.ts"
 export type LoginMethods = ReturnType<typeof LoginMethodsPostgres.make>
 
 export type PendingLogins = ReturnType<typeof PendingLoginsPostgres.make>
-
-/** @public */
-export type SsoProvider = ReturnType<typeof SsoProviderPostgres.make>

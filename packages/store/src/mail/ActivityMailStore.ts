@@ -46,7 +46,6 @@ export interface DueMember {
   readonly attempts: number
 }
 
-/** @public */
 export const mailedKinds: ReadonlyArray<NotificationKind> = [
   "mention",
   "quote",

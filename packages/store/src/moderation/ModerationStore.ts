@@ -17,8 +17,7 @@ import * as ReportStore from "./reports/ReportStore.ts"
 import type { NewReport, Report, ReportFilter } from "./reports/ReportTypes.ts"
 import * as SanctionWrites from "./sanctions/SanctionWrites.ts"
 
-/** @public Earlier releases declared these here. */
-export type { AuditInfo, NewReport, Report, ReportFilter }
+export type { AuditInfo, Report }
 
 /** Account details that only moderators see. */
 export interface ModeratedAccount {

@@ -11,8 +11,7 @@ import * as Fanouts from "../notifications/Fanouts.ts"
 import { removeRemainingReposts } from "../posts/PostChanges.ts"
 import { lastTaskKind, type OutboxRow, outboxRowOf, type StoredTask, taskKinds } from "./OutboxTask.ts"
 
-/** @public */
-export type { Announced, OutboxRow, OutboxTask } from "./OutboxTask.ts"
+export type { Announced, OutboxRow } from "./OutboxTask.ts"
 
 /** The shards that are done for a row. */
 export type Progress = Pick<OutboxRow, "id" | "progress">

@@ -110,9 +110,6 @@ export const attempt = <A>(operation: string, run: () => Promise<A>): Effect.Eff
 export const check = <A>(operation: string, redis: Redis, run: () => Promise<A>): Effect.Effect<A, StoreError> =>
   Effect.tryPromise({ try: run, catch: (cause) => new StoreError({ operation, cause: reasons.get(redis) ?? cause }) })
 
-/** Checks whether the server answers. @public */
-export const ping = (operation: string, redis: Redis): Effect.Effect<void, StoreError> =>
-  Effect.asVoid(check(operation, redis, () => redis.ping()))
 
 type Replies = Awaited<ReturnType<ReturnType<Redis["pipeline"]>["exec"]>>
 

@@ -166,8 +166,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     setNote: (account: AccountId, target: AccountId, note: string) => Effect.asVoid(setNote(account, target, note)),
     setEndorsed,
     list,
-    ownState,
-    requestCount: (account: AccountId) => Effect.map(ownState(account), ({ followRequests }) => followRequests)
+    ownState
   })
 })
 

@@ -22,9 +22,6 @@ import * as Stemmers from "./Stemmers.ts"
 
 export type { CountedTag, SpelledTag } from "./SearchTags.ts"
 
-/** @public */
-export type { IndexProgress } from "./SearchIndex.ts"
-
 export interface PostSearch {
   readonly conditions: ReadonlyArray<Condition>
   /** Finds posts that are not public only if this viewer may see them. */

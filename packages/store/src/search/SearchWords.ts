@@ -108,9 +108,6 @@ export const split = (post: SearchedPost): Stems.Words & { readonly vector: stri
   return { vector: [...words, vectorOfTerms(termsOf(post))].join(" "), words: [...places.keys()], language }
 }
 
-/** @public */
-export const vectorOf = (post: SearchedPost): string => split(post).vector
-
 /** Condition on a row of `post_search`: its words follow the present rules. */
 export const isCurrent = (sql: SqlClient.SqlClient): Statement.Fragment =>
   sql`words @@ ${quoted(IndexTerms.current)}::text::tsquery`

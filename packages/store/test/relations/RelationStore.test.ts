@@ -150,7 +150,7 @@ layer(Database.layer, { excludeTestServices: true })("RelationStore", (it) => {
       assert.strictEqual((yield* ask(bob!))._tag, "Requested")
       assert.strictEqual((yield* ask(eve!))._tag, "Requested")
       assert.deepInclude(yield* relation(ann!, bob!), { requestedBy: true, followedBy: false })
-      assert.strictEqual(yield* relations.requestCount(ann!.id), 2)
+      assert.strictEqual((yield* relations.ownState(ann!.id)).followRequests, 2)
       const [newest] = yield* listOf("follow_requests", ann!, 1)
       assert.strictEqual(newest!.id, eve!.id)
       assert.deepStrictEqual((yield* listOf("follow_requests", ann!, 9, newest!.cursor)).map((row) => row.id), [

@@ -120,12 +120,6 @@ export const listQuery = <T>(call: CallAdmin, path: string, filter: object) =>
 export const reportsQuery = (call: CallAdmin, filter: ReportFilter) =>
   listQuery<ModeratedReport>(call, "reports", filter)
 
-/** @public */
-export const moderatedAccountsQuery = (
-  call: CallAdmin,
-  filter: { readonly username?: string; readonly suspended?: boolean; readonly unconfirmed?: boolean }
-) => listQuery<ModeratedAccount>(call, "accounts", filter)
-
 export const logQuery = (call: CallAdmin, filter: { readonly accountId?: string } = {}) =>
   listQuery<LogEntry>(call, "log", filter)
 
@@ -164,12 +158,4 @@ export const serverSettingsQuery = (call: CallAdmin) =>
   queryOptions({
     queryKey: ["admin", "settings"],
     queryFn: async () => (await call("GET", "settings")).data as ServerSettings
-  })
-
-/** @public An account by its id. */
-export const accountByIdQuery = (api: Api, id: string) =>
-  queryOptions({
-    queryKey: ["account-by-id", id],
-    queryFn: () => api.v1.accounts.$select(id).fetch(),
-    staleTime: Infinity
   })

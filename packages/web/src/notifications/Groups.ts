@@ -20,8 +20,6 @@ export type Kind =
 
 /** Notifications for or from the staff. */
 export const staffKinds = ["admin.report", "admin.sign_up", "moderation_warning", "report.decision"] as const
-/** @public */
-export type StaffKind = (typeof staffKinds)[number]
 
 export interface AppMessage {
   readonly appName: string

@@ -133,17 +133,6 @@ export const remove = async (
   showQuoted(queries, deleted)
 }
 
-const ruleTexts = {
-  ...ReplyRefusals.texts,
-  blocked: ReplyRefusals.blocked,
-  onlyModerators: groupRefusals.onlyModerators
-}
-
-/** @public Which rule of a thread or a group has refused a post. */
-export const brokenRule = (error: unknown): keyof typeof ruleTexts | undefined =>
-  error instanceof MastoHttpError
-    ? (Object.keys(ruleTexts) as Array<keyof typeof ruleTexts>).find((name) => ruleTexts[name] === error.message)
-    : undefined
 
 /** Says what went wrong, and what to do. With the `language` of the words, it also says how long to wait. */
 export const problemOf = (error: unknown, words: Words["write"], language?: string): string => {

@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { type ApiError, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import type { Part } from "../media/pictures/Picture.ts"
+import type { Part } from "../media/pictures/Encoding.ts"
 
 /** Four numbers with many digits. */
 const Crop = Input.maybe(Input.shortText(200))

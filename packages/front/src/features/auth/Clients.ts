@@ -38,7 +38,6 @@ const clientOf = (basic: ReturnType<typeof basicOf>, input: ClientFields): reado
 export const sameHash = (a: string, b: string): boolean =>
   Buffer.byteLength(a) === Buffer.byteLength(b) && timingSafeEqual(Buffer.from(a), Buffer.from(b))
 
-/** @public */
 export const invalidClient = oauthError(
   401,
   "invalid_client",

@@ -18,6 +18,7 @@ import { Clock, Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import * as FairQueue from "../../admission/FairQueue.ts"
 import { type ApiError, invalid, notFound, tooMany, unavailable, withCode } from "../../http/Errors.ts"
+import type { Part } from "./pictures/Encoding.ts"
 import * as Picture from "./pictures/Picture.ts"
 import { accepted } from "./pictures/PictureLimits.ts"
 
@@ -54,14 +55,14 @@ export interface MediaUpload {
     account: AccountId,
     which: ProfilePicture,
     file: Uint8Array,
-    part?: Picture.Part
+    part?: Part
   ) => Effect.Effect<{ readonly id: MediaId; readonly key: string }, ApiError | StoreError>
   /** Stores a picture and shows it on the profile. */
   readonly setPicture: (
     account: AccountId,
     which: ProfilePicture,
     file: Uint8Array,
-    part?: Picture.Part
+    part?: Part
   ) => Effect.Effect<void, ApiError | StoreError>
 }
 

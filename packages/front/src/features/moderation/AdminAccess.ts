@@ -91,12 +91,13 @@ export const administrative = forRole("admin")
 
 export const moderating = forRole("moderator")
 
-/** @public For descriptions in the released form. */
-export const reasonField = { reason: `The reason for the log, at most ${Moderation.commentMax} characters` }
-
 /** A route that calls `actOf` names this as its `input`. */
 export const decodeReason = Input.decoder(
-  Schema.Struct({ reason: Input.maybe(Input.Text).annotateKey({ description: reasonField.reason }) })
+  Schema.Struct({
+    reason: Input.maybe(Input.Text).annotateKey({
+      description: `The reason for the log, at most ${Moderation.commentMax} characters`
+    })
+  })
 )
 
 /** Returns who acts and for which reason. */

@@ -37,6 +37,3 @@ export const zipOf = (files: AsyncIterable<ZipEntry>, onFailure: (error: unknown
   })
   return output
 }
-
-/** @public The released name of `ZipEntry`. */
-export type ArchiveFile = ZipEntry

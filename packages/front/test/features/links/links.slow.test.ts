@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
 import * as Media from "@rookery/domain/media/Media"
-import { isPictureStored } from "@rookery/store/backup/Dump"
+import { isObjectStored } from "@rookery/store/backup/Dump"
 import { sweep } from "@rookery/store/db/Sweep"
 import { sweepMedia } from "@rookery/store/media/MediaSweep"
 import { Effect } from "effect"
@@ -99,7 +99,8 @@ it.live("fetches a page once, streams its card, follows edits, and keeps its pic
       yield* client.ok("POST", `/api/v1/accounts/${bob.id}/follow`, { token: ann.token })
       const json = { account_id: bob.id, status_ids: [second.id] }
       const report = yield* client.ok("POST", "/api/v1/reports", { token: ann.token, json })
-      assert.isTrue(yield* isPictureStored(Media.idOf(card.image.split("/media/")[1])), "backups include it")
+      const key = card.image.split("/media/")[1]
+      assert.isTrue(yield* isObjectStored(Media.idOf(key), key), "backups include it")
       yield* client.ok("DELETE", `/api/v1/statuses/${second.id}`, { token: bob.token })
       assert.strictEqual(yield* pictureAfterDays, 404)
       const { statuses: [kept] } = yield* client.ok("GET", `/api/v1/admin/reports/${report.id}`, { token: mona.token })

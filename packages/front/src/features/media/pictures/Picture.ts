@@ -6,8 +6,6 @@ import type * as Encoding from "./Encoding.ts"
 import { NotAPicture } from "./PictureLimits.ts"
 import * as Processor from "./Processor.ts"
 
-/** @public */
-export type { Cropped, Encoded, Part, Prepared } from "./Encoding.ts"
 export { NotAPicture }
 
 /** The accepted formats, as MIME types. Some systems have a type of its own for animated PNG. */

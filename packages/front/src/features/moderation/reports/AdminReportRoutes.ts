@@ -22,9 +22,6 @@ interface Needs extends Pick<Deps, "accounts" | "hydration" | "reader" | "settin
 
 const decodeFilter = Input.decoder(Schema.Struct({ account_id: Input.MaybeId, ...Input.Paging }))
 
-/** @public The released place of `linkOf`. */
-export { linkOf }
-
 const list = (deps: Needs) =>
   moderating(deps, "GET", "reports", "admin:read:reports", {
     summary: "Reports, newest first, without those about the caller",

@@ -30,9 +30,6 @@ const decodeReport = Input.decoder(Schema.Struct({
   forward: Input.maybe(Input.Flag)
 }))
 
-/** @public The `Report` entity without its accounts and posts. */
-export const entity = ReportJson.entity
-
 /**
  * Finds the reported posts. Each must be by the reported account, and written for the caller. Its author cannot escape
  * by deleting it or blocking the caller a moment earlier. `items` lacks deleted posts of other datacenters.
@@ -79,7 +76,7 @@ const create = (deps: Needs) =>
             Moderation.openReportsMax
           )
         )
-        : Answer.json({ ...entity(report), target_account: AccountJson.entity(target, deps.settings) })
+        : Answer.json({ ...ReportJson.entity(report), target_account: AccountJson.entity(target, deps.settings) })
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [documented(withRateClass("report", create(deps)), {

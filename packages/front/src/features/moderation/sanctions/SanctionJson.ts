@@ -48,9 +48,3 @@ export const list = (
       return row === undefined ? [] : [entity(sanction, row, deps.settings)]
     })
   })
-
-/** @public For descriptions in the released form. */
-export const ownAnswer = "an `AccountWarning` with `rules` (their texts), `ends_at`, `lifted_at` and `active`"
-
-/** @public */
-export const staffAnswer = `${ownAnswer}, \`by\` (null for an operator) and \`report_id\``
