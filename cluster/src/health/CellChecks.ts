@@ -28,10 +28,10 @@ const question = {
 /** Answers the other cells until the scope closes. */
 export const connect = (
   datacenter: string,
-  { availability, questions }: OtherDatacenters
+  { availability, scatterGather }: OtherDatacenters
 ): Effect.Effect<Cells | undefined, never, ProblemStore | Scope.Scope> =>
   Effect.gen(function*() {
-    if (availability === undefined || questions === undefined) return undefined
+    if (availability === undefined || scatterGather === undefined) return undefined
     const own = Effect.map(
       (yield* ProblemStore).open,
       (open) =>
@@ -39,9 +39,9 @@ export const connect = (
           { kind, subject: `${datacenter} ${check} ${subject}`, facts: { ...facts, datacenter } }
         ))
     )
-    const ask = yield* questions.share(question, () => own)
+    const ask = yield* scatterGather.share(question, () => own)
     return {
-      unavailable: () => availability.namesOfDown?.() ?? [],
+      unavailable: () => availability.namesOfDown(),
       theirProblems: Effect.map(ask.all({}), ({ answers }) => answers.flatMap(({ answer }) => answer))
     }
   })

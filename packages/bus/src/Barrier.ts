@@ -67,8 +67,6 @@ const byPing = new WeakMap<Bus["Service"]["ping"], Barrier>()
 
 /** Returns the one barrier of a connection, so that all its users share round trips and know of a silent bus. */
 export const shared = (bus: Pick<Bus["Service"], "ping">): Barrier => {
-  // Up to 0.7, a program could announce invalidations over a bus that only publishes.
-  if (bus.ping === undefined) return passed
   if (!byPing.has(bus.ping)) byPing.set(bus.ping, make(bus))
   return byPing.get(bus.ping)!
 }

@@ -78,7 +78,7 @@ export const connect = (
       registry: { ...registry, site, appCells: yield* AppCells.make(topology), logIns: RemoteLogIns.make(topology) },
       instances: Instances.make(topology),
       cells: FrontCells.make(topology),
-      questions: FrontScatterGather.make(topology),
+      scatterGather: FrontScatterGather.make(topology),
       remoteCounts: yield* RemoteCounts.make(topology),
       remoteGroups: RemoteGroups.make(topology, propagation),
       remotePosts,

@@ -50,7 +50,7 @@ export const layer = <R = never>(
     Effect.gen(function*() {
       const runner = yield* Runner.make(
         { ...defaults, ...settings },
-        replication.followsElsewhere ?? replication.followeesElsewhere
+        replication.followsElsewhere
       )
       const authors = yield* Authors.make(runner, {
         onCommit: () => replication.committed(),

@@ -1,7 +1,6 @@
 /** Port: replication. Sends the changes of this datacenter to the others, and applies theirs. */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
-import type { FolloweesElsewhere } from "@rookery/graph/RemoteFollowees"
 import type { FollowsElsewhere } from "@rookery/graph/RemoteLists"
 import type { Announced } from "@rookery/store/outbox/OutboxStore"
 import type { Vote, VoteResult } from "@rookery/store/polls/PollStore"
@@ -37,11 +36,7 @@ export interface Replication {
     owner: number,
     id: PostId
   ) => Effect.Effect<Pick<Post, "author" | "mentions" | "parts"> | undefined, Error>
-  /**
-   * Asks the owners of remote accounts whom these follow (graph/RemoteFollowees.ts). Undefined for a single datacenter.
-   */
-  readonly followeesElsewhere?: FolloweesElsewhere
-  /** Replaces `followeesElsewhere`, and also knows followers and popular accounts. */
+  /** Asks the owners of remote accounts for their follows. Undefined for a single datacenter. */
   readonly followsElsewhere?: FollowsElsewhere
   /** Drops the cached content of remote posts. */
   readonly dropCopies?: (ids: ReadonlyArray<PostId>) => Effect.Effect<void, StoreError>

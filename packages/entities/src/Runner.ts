@@ -3,7 +3,7 @@
  * parts that they need, and never the whole.
  */
 import { Bus } from "@rookery/bus/Bus"
-import type { Elsewhere } from "@rookery/graph/RemoteLists"
+import type { FollowsElsewhere } from "@rookery/graph/RemoteLists"
 import { Effect } from "effect"
 import * as ActorClients from "./ActorClients.ts"
 import * as PostDelivery from "./author/PostDelivery.ts"
@@ -15,7 +15,7 @@ import * as Runtime from "./Runtime.ts"
 import type { Settings } from "./Settings.ts"
 import * as TimelineMemory from "./userTimeline/TimelineMemory.ts"
 
-/** The parts are merged into one flat object, which is what the functions of release 0.2 accept. */
+/** The parts are merged into one flat object, so that each function can pick what it needs. */
 export type Runner =
   & Runtime.Runtime
   & ActorClients.ActorClients
@@ -26,7 +26,7 @@ export type Runner =
   & NotificationDelivery.NotificationSignal
   & SharedFollows.GraphMemory
 
-export const make = (settings: Settings, elsewhere?: Elsewhere) =>
+export const make = (settings: Settings, elsewhere?: FollowsElsewhere) =>
   Effect.gen(function*() {
     const clients = yield* ActorClients.make
     const runtime = yield* Runtime.make(settings)

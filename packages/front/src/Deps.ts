@@ -38,7 +38,7 @@ export interface Deps {
   // The read pipeline.
   readonly skeleton: Skeleton
   readonly hydration: Hydration
-  /** Holds filters, hashtags and followees too. Released functions take it under this key, so the key stays. */
+  /** Holds filters, hashtags and followees too. */
   readonly blocksAndMutes: ViewerContext
   readonly interactions: Interactions
   readonly reader: Reader

@@ -26,8 +26,7 @@ export interface OtherDatacenters {
   /** Only for a datacenter that may lack the owner's options when the front starts. */
   readonly fetchOptions?: FetchOptions | undefined
   readonly propagation?: Propagation
-  /** Releases promise the name of this field. */
-  readonly questions?: ScatterGather
+  readonly scatterGather?: ScatterGather
   readonly remoteCounts?: RemoteCounts
   readonly remoteGroups?: RemoteGroups
   readonly remotePosts: RemotePosts.RemotePosts
@@ -37,13 +36,13 @@ export interface OtherDatacenters {
 }
 
 /** Gives the effect those ports that features take from the context. */
-export const provide = ({ availability, cells, propagation, questions }: OtherDatacenters) =>
+export const provide = ({ availability, cells, propagation, scatterGather }: OtherDatacenters) =>
   Effect.provideContext(
     Context.mergeAll(
       availability ? Context.make(Availability, availability) : Context.empty(),
       cells ? Context.make(Cells, cells) : Context.empty(),
       propagation ? Context.make(Propagation, propagation) : Context.empty(),
-      questions ? Context.make(ScatterGather, questions) : Context.empty()
+      scatterGather ? Context.make(ScatterGather, scatterGather) : Context.empty()
     )
   )
 

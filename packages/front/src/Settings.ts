@@ -330,4 +330,4 @@ export const defaultLimits: FrontLimits = {
 }
 
 export const optionsOf = (settings: Pick<FrontSettings, "options">): Options.Options =>
-  Options.completed(settings.options?.() ?? Options.defaults)
+  settings.options?.() ?? Options.defaults

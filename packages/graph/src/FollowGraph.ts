@@ -54,12 +54,11 @@ const tagAuthorsMax = 50
 const nobody: ReadonlyArray<number> = []
 
 /** `elsewhere` asks other datacenters whom their people follow. */
-export const make = (bytesMax: number, actors = ActorLists.none, elsewhere?: RemoteLists.Elsewhere) =>
+export const make = (bytesMax: number, actors = ActorLists.none, elsewhere?: RemoteLists.FollowsElsewhere) =>
   Effect.gen(function*() {
     const store = yield* GraphStore
-    const others = elsewhere && RemoteLists.portOf(elsewhere)
     const local: FollowLists.FollowLists = yield* FollowLists.make(bytesMax, actors)
-    const lists = others === undefined ? local : yield* RemoteLists.complete(local, others)
+    const lists = elsewhere === undefined ? local : yield* RemoteLists.complete(local, elsewhere)
     const scores = ScoreTable.make()
     let run: bigint | undefined
     /** Also forgets old communities when the whole-graph job has published new ones. */
@@ -67,7 +66,9 @@ export const make = (bytesMax: number, actors = ActorLists.none, elsewhere?: Rem
       const published = yield* store.publishedRun
       if (published !== run) lists.clear()
       run = published
-      return yield* others === undefined ? store.popular(popularMax) : RemoteLists.popular(store, others, popularMax)
+      return yield* elsewhere === undefined
+        ? store.popular(popularMax)
+        : RemoteLists.popular(store, elsewhere, popularMax)
     })
     const cachedPopular = yield* Effect.cachedWithTTL(
       findPopular,

@@ -38,19 +38,6 @@ export interface FollowsElsewhere {
   readonly popular: (limit: number) => Effect.Effect<ReadonlyArray<MostFollowed> | undefined>
 }
 
-/** Programs of earlier releases pass a `FolloweesElsewhere`. */
-export type Elsewhere = FollowsElsewhere | RemoteFollowees.FolloweesElsewhere
-
-export const portOf = (elsewhere: Elsewhere): FollowsElsewhere =>
-  typeof elsewhere !== "function" ? elsewhere : {
-    lists: (kind, accounts) =>
-      kind === "followers"
-        ? Effect.succeed([])
-        : Effect.map(elsewhere(accounts), (all) => all.map(({ followees, id }) => ({ id, people: followees }))),
-    familiar: () => Effect.succeed({ lists: [], isWhole: false }),
-    popular: () => Effect.undefined
-  }
-
 /** Finding the most followed accounts reads all accounts. They rarely change, except on a new server. */
 export const popularLife = { short: "30 seconds", full: "10 minutes" } as const
 

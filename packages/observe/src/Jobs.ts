@@ -27,8 +27,6 @@ export interface Job {
    * in any case. It has no effect on a job that runs more often than the check.
    */
   readonly when?: WorkCheck.Condition
-  /** What `when` was called up to 0.5. Only for programs of those releases. */
-  readonly sign?: WorkCheck.Condition
   /** A pause after a failure that `due` does not end. `backoff` is 200, 400 … ms, at most 5 s. */
   readonly retryMillis?: number | "backoff"
   /** The message that a failure is logged with. */
@@ -127,7 +125,7 @@ const awaitWork = (watcher: WorkCheck.Watcher, state: JobStates.State): Effect.E
 /** Runs the job in this fiber, until it is interrupted. */
 export const run = <E, R>(job: Job, round: Effect.Effect<unknown, E, R>): Effect.Effect<never, never, R> =>
   Effect.gen(function*() {
-    const { due = Latch.makeUnsafe(), everyMillis, name, retryMillis, when = job.sign } = job
+    const { due = Latch.makeUnsafe(), everyMillis, name, retryMillis, when } = job
     const watcher = when && everyMillis >= WorkCheck.everyMillis ? yield* WorkCheck.watch(when, due) : undefined
     const state = JobStates.make(name, everyMillis, due, yield* Clock.Clock)
 

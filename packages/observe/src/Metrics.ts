@@ -260,8 +260,6 @@ export const listCacheMisses = counter(
   "rookery_list_feed_misses_total",
   "Reads of list timelines whose list was loaded from the database"
 )
-/** @public The names up to 0.5. */
-export const [listFeedHits, listFeedMisses] = [listCacheHits, listCacheMisses]
 export const renderCacheHits = counter("rookery_render_cache_hits_total", "Rendered posts found in the cache")
 export const renderCacheMisses = counter(
   "rookery_render_cache_misses_total",

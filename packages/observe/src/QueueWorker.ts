@@ -8,9 +8,7 @@ import * as Logs from "./Logs.ts"
 import * as Metrics from "./Metrics.ts"
 
 /** `everyMillis` is how often an idle worker looks for items that other processes have added or left. */
-export interface Queue<A, E, R>
-  extends Pick<Jobs.Job, "name" | "everyMillis" | "when" | "sign" | "retryMillis" | "failure">
-{
+export interface Queue<A, E, R> extends Pick<Jobs.Job, "name" | "everyMillis" | "when" | "retryMillis" | "failure"> {
   /** Most items under way in this process. */
   readonly atOnce: number
   /** Items that take longer than `afterMillis` do not count for `atOnce`, as long as at most `totalMax` are under way. */

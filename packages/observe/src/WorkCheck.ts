@@ -12,8 +12,7 @@ export interface Condition {
 }
 
 export interface Watcher {
-  /** The job's condition. Releases promise the name of this field. */
-  readonly sign: Condition
+  readonly condition: Condition
   readonly due: Latch.Latch
   /** Only a job that waits is woken. */
   isWaiting: boolean
@@ -34,7 +33,7 @@ export const watch = (condition: Condition, due: Latch.Latch): Effect.Effect<Wat
   Effect.gen(function*() {
     const watchers = yield* Watchers
     if (watchers === undefined) return undefined
-    const watcher: Watcher = { sign: condition, due, isWaiting: false, seen: undefined }
+    const watcher: Watcher = { condition, due, isWaiting: false, seen: undefined }
     watchers.add(watcher)
     yield* Effect.addFinalizer(() => Effect.sync(() => watchers.delete(watcher)))
     return watcher
@@ -52,10 +51,10 @@ export const round = <E>(
   const whileSlow = Effect.repeat(Effect.delay(wakeAll, everyMillis), { while: () => true })
   return Effect.suspend(() => {
     const all = [...watchers]
-    return read(all.map(({ sign }) => sign.sql)).pipe(
+    return read(all.map(({ condition }) => condition.sql)).pipe(
       Effect.map((values) =>
         all.forEach((watcher, i) => {
-          const hasWork = watcher.sign.isVersion === true ? values[i] !== watcher.seen : values[i] === "true"
+          const hasWork = watcher.condition.isVersion === true ? values[i] !== watcher.seen : values[i] === "true"
           if (!hasWork || !watcher.isWaiting) return
           watcher.seen = values[i]
           watcher.due.openUnsafe()

@@ -27,8 +27,8 @@ export interface LiveEvent {
  * kind: `kind | channel | chunksBefore | count | count × shard`.
  */
 export interface CarrierStart {
-  /** A random id of the shared channel from one runner to one front. Releases promise the name of this field. */
-  readonly feed: bigint
+  /** A random id of the shared channel from one runner to one front. */
+  readonly channel: bigint
   /** Number of chunks that earlier carriers have sent. */
   readonly chunksBefore: number
   /** The shards whose events it carries now. */
@@ -63,7 +63,7 @@ const putRecord = (out: WordCodec.WordWriter, kind: number, id: bigint, word: nu
 
 export const encode = (events: ReadonlyArray<LiveEvent>, start?: CarrierStart): Uint8Array => {
   const out = WordCodec.writer(events.length * 8)
-  if (start !== undefined) putRecord(out, carrierStartKind, start.feed, start.chunksBefore, start.shards)
+  if (start !== undefined) putRecord(out, carrierStartKind, start.channel, start.chunksBefore, start.shards)
   for (const { authorNo, kind, people, postId } of events) putRecord(out, kind, postId, authorNo, people)
   return WordCodec.bytes(out).slice()
 }
@@ -73,7 +73,7 @@ export const carrierStartOf = (bytes: Uint8Array): CarrierStart | undefined => {
   if (bytes[0] !== carrierStartKind) return undefined
   const words = WordCodec.words(bytes)
   if (words[0] !== carrierStartKind) return undefined
-  return { feed: WordCodec.idAt(words, 1), chunksBefore: words[3]!, shards: [...words.subarray(5, 5 + words[4]!)] }
+  return { channel: WordCodec.idAt(words, 1), chunksBefore: words[3]!, shards: [...words.subarray(5, 5 + words[4]!)] }
 }
 
 export const decode = (bytes: Uint8Array): Array<LiveEvent> => {

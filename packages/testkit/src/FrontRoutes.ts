@@ -47,7 +47,7 @@ export const make = (
     follows: standIn,
     groups: standIn,
     tokens: standIn,
-    notificationSubjects: { provide: () => {}, loaders: new Map() },
+    notificationSubjects: { provide: () => {}, loaders: new Map(), addresses: settings },
     skeleton: standIn,
     hydration: standIn,
     blocksAndMutes: standIn,

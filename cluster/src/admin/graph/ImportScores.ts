@@ -1,7 +1,6 @@
 /**
  * Imports influence and communities that another program computed from an export (`ExportGraph.ts`). All or nothing.
  */
-import { rowsOfLines } from "@rookery/domain/tables/Records"
 import type { DecimalMark } from "@rookery/domain/tables/Values"
 import { GraphRunStore } from "@rookery/store/graph/GraphRunStore"
 import { addScores, type ImportedScore, newRun, publishImported } from "@rookery/store/graph/GraphScoresImport"

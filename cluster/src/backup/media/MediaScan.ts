@@ -25,8 +25,6 @@ export interface Findings {
   deleted: number
   /** Files that the backup should have and lacks. */
   missing: number
-  /** The key of the first missing file, for programs of earlier releases. */
-  missingKey?: string
   /** Files that are missing or damaged in the media store. */
   readonly damaged: Array<MediaRecords.Damaged & Pick<Fault, "kind">>
   /** Messages about the first `EXAMPLES_MAX` damaged files. */
@@ -111,7 +109,6 @@ export const make = Effect.fnUntraced(function*(
         return countFile(hasCopy ? "pictures" : "deleted")
       }
       countFile(hasCopy ? "pictures" : "missing")
-      if (!hasCopy) findings.missingKey ??= key
       if (findings.damaged.push({ key, kind, hasCopy }) > EXAMPLES_MAX) return
       const owner = yield* MediaRecords.ownerOf(key)
       findings.examples.push(`${owner}: ${key} ${reason}`)

@@ -161,7 +161,6 @@ export const make = (context: GossipContext) =>
         vote: (owner, votes) => Votes.send(started.context ?? context, owner, votes),
         fetchPost: (owner, id) => RemoteContents.current(context, owner, id),
         dropCopies: (ids) => context.copies.drop(ids),
-        followeesElsewhere: RemoteFollowees.make(context),
         followsElsewhere: RemoteFollows.make(context),
         start: (runner) => Effect.provideContext(start(runner, context, due, started), services)
       }

@@ -39,8 +39,6 @@ export interface RequestForwarding {
   readonly upstreams: (owner: number, isRead?: boolean) => Upstreams.Upstreams
   /** Ends all streams, in slices. */
   readonly drain: Effect.Effect<void>
-  /** Like `drain`, but in one step. Only for programs of earlier releases. */
-  readonly closeStreams: () => void
   readonly close: () => void
 }
 
@@ -257,7 +255,6 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
     upstreams,
     // The copy leaves out clients that reconnect meanwhile, so that the loop ends.
     drain: Effect.suspend(() => Slices.forEach([...streams], endStream)),
-    closeStreams: () => streams.forEach(endStream),
     close: () => {
       removeReader()
       sender.close()

@@ -20,8 +20,6 @@ export interface WebSocketForwarding {
   readonly forward: (to: Upstreams, request: IncomingMessage, socket: Duplex, head: Buffer) => void
   /** Tells all clients to reconnect, and ends connections that do not close in time. Both happen in slices. */
   readonly drain: Effect.Effect<void>
-  /** Tells all clients to reconnect, in one step. Only for programs of earlier releases. */
-  readonly closeAll: () => void
   /** Ends the connections that are still open. */
   readonly close: () => void
   readonly size: () => number
@@ -238,7 +236,6 @@ export const make = ({ addressOf, by, limits }: WebSocketForwardingOptions): Web
       forEachPair(askToReconnect),
       () => pairs.size === 0 ? Effect.void : Effect.delay(forEachPair(terminate), closeMillis)
     ),
-    closeAll: () => pairs.forEach(askToReconnect),
     close: () => {
       clearInterval(timer)
       removeReader()

@@ -156,7 +156,7 @@ const reserveBoth = (first: StepAt, second: StepAt, reservations: Reservations):
 /** Runs a step for the names of another cell. */
 export const runStepAsPeer = (deps: Deps, decider: number, asker: number): StepAt =>
   Effect.fnUntraced(function*(step, reservations) {
-    const { deputies: peers } = deps.usernameReservations
+    const { peers } = deps.usernameReservations
     if (step === "reserve") {
       yield* QuorumPeers.requireMandate(deps.topology, peers, decider, asker)
       // Only the decider knows whether the successor has given up the name.
@@ -179,7 +179,7 @@ const atPeer = (deps: Deps, decider: number, peer: number, millis?: number): Ste
 /** A reservation needs the answer of one peer. Confirmations and releases go to both peers, best effort. */
 const atOwnPeers = (deps: Deps): StepAt =>
   Effect.fnUntraced(function*(step, reservations) {
-    const { topology, usernameReservations: { deputies: peers } } = deps
+    const { topology, usernameReservations: { peers } } = deps
     const pair = yield* QuorumPeers.needed(topology, peers)
     const call = (peer: number, millis?: number) =>
       atPeer(deps, topology.datacenters.own, peer, millis)(step, reservations)

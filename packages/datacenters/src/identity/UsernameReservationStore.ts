@@ -186,8 +186,8 @@ export const make = Effect.gen(function*() {
       )
     },
     create,
-    /** The store of the quorum peers. Releases promise the name of this field. */
-    deputies: yield* PeerStore.make
+    /** The store of the quorum peers. */
+    peers: yield* PeerStore.make
   }
 })
 

@@ -79,9 +79,6 @@ export const decodeRequest = (bytes: Uint8Array): Request => {
   }
 }
 
-/** @public */
-export const decodeWants = (bytes: Uint8Array): ReadonlyArray<Want> => decodeRequest(bytes).wants
-
 export const putContent = (
   out: ByteCodec.ByteWriter,
   { id, language, media, mentions, spoiler, text, version }: PostContent

@@ -22,7 +22,7 @@ import * as QuorumPeers from "./QuorumPeers.ts"
 const makeDeps = Effect.fnUntraced(function*(topology: Topology.Linked) {
   const names = yield* UsernameReservationStore.make
   const [cell, levels, oauth] = yield* Effect.all([CellStore.make, FeatureLevelStore.make, OAuthStore.make])
-  return { topology, cell, levels, names, oauth, store: names.deputies }
+  return { topology, cell, levels, names, oauth, store: names.peers }
 })
 
 type Deps = Effect.Success<ReturnType<typeof makeDeps>>

@@ -43,7 +43,7 @@ it.live.each([
 it.live("a post that is edited before its first arrival is invalidated (I9)", () =>
   Effect.gen(function*() {
     const sent = []
-    const bus = { publish: (_, data) => Effect.sync(() => sent.push(Buffer.from(data).toString())) }
+    const bus = { ping: Effect.void, publish: (_, data) => Effect.sync(() => sent.push(Buffer.from(data).toString())) }
     const [plain, edited] = [Fixture.post(0), Fixture.post(0, { version: 2 })]
     yield* ApplyListener.make({ bus, postsReceived: () => Effect.void }).onApplied(
       [plain, edited],
@@ -57,7 +57,10 @@ it.live("a post that is edited before its first arrival is invalidated (I9)", ()
 it.live("hashtag streams get remote posts while the cached timeline is unavailable (I9)", () =>
   Effect.scoped(Effect.gen(function*() {
     const sent = []
-    const bus = { publish: (_, data) => Effect.sync(() => sent.push(JSON.parse(Buffer.from(data).toString()).postId)) }
+    const bus = {
+      ping: Effect.void,
+      publish: (_, data) => Effect.sync(() => sent.push(JSON.parse(Buffer.from(data).toString()).postId))
+    }
     const deliver = yield* RemotePostDelivery.make(bus, { toCaches: () => Effect.fail(new Error("no runner")) })
     const ids = [1, 2].map((sequence) => Snowflake.make(Date.now(), 0, sequence))
     deliver(ids.map((id) => ({ id, kind: "update", timelines: ["#birds"], recipients: [] })))

@@ -4,9 +4,8 @@
  */
 import * as Roles from "../accounts/Roles.ts"
 import type { AccountId } from "../ids/Ids.ts"
-import * as Audience from "../posts/Audience.ts"
 import * as Parts from "../posts/Parts.ts"
-import type { Mention, Post, Visibility } from "../posts/Post.ts"
+import type { Mention, Post } from "../posts/Post.ts"
 import * as TextTokens from "../text/TextTokens.ts"
 
 /** Who can read a group. It never changes, since members wrote their posts for these readers. */

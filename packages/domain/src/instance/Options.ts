@@ -130,16 +130,3 @@ export const ofStored = (stored: Readonly<Record<string, unknown>>): Options =>
   })) as Options
 
 export const defaults: Options = ofStored({})
-
-const knownComplete = new WeakSet<Options>()
-
-/** Adds the options that a program of an earlier release lacks, with the values that an upgraded server has. */
-export const completed = (given: Options): Options => {
-  if (knownComplete.has(given)) return given
-  if (Object.keys(defaults).every((name) => name in given)) {
-    knownComplete.add(given)
-    return given
-  }
-  const upgraded: Options = { ...defaults, formatting: false, file_kinds: [] }
-  return { ...upgraded, ...given }
-}

@@ -226,7 +226,7 @@ const deliverRemoval = (
  * actor may have ended first, or missed the response to its commit (I9). Remote edits have no visibility.
  */
 const repeatLiveEvent = (runner: Needs, author: AccountId, { attempts = 0, task }: Task) => {
-  if (attempts === 0 || runner.streamChange === undefined) return Effect.void
+  if (attempts === 0) return Effect.void
   if (task._tag === "Edited" && task.visibility !== null) return runner.streamChange("edit", author, task.postId)
   if (task._tag === "Removed" && task.repostOf === null) return runner.streamChange("delete", author, task.postId)
   return Effect.void

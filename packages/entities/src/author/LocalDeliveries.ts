@@ -4,7 +4,6 @@
  */
 import type { PrefetchWindows } from "@rookery/fanout/DeliveryQueues"
 import { kinds, type RecordHeader, type RecordView } from "@rookery/protocol/DeliveryBatch"
-import type { Effect } from "effect"
 import type { PauseGuard } from "../PauseGuard.ts"
 import * as SessionState from "../session/SessionState.ts"
 import * as Prefetch from "../userTimeline/Prefetch.ts"
@@ -19,10 +18,6 @@ const readersMax = 64
 export interface LocalDeliveriesOptions {
   readonly shards: ReadonlyMap<number, ShardWindows.ReadonlyShard>
   readonly guard: Pick<PauseGuard, "trusted">
-  /** @deprecated Ignored: live events wait for no timer. */
-  readonly lingerMillis?: number
-  /** @deprecated Ignored. */
-  readonly runFork?: (effect: Effect.Effect<void>) => void
 }
 
 /**

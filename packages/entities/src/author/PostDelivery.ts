@@ -25,11 +25,8 @@ export interface PostDelivery {
   readonly publicTimelines: PublicTimelineDelivery.PublicTimelineDelivery
   /** Loads the current version of a post. Calls are batched. Undefined if the post was deleted. */
   readonly readPost: (id: PostId) => Effect.Effect<Post | undefined, StoreError>
-  /**
-   * Sends a change of a local author's post to the streams of public timelines, hashtags and conversations. A runner
-   * that a program of an earlier release has put together may lack it.
-   */
-  readonly streamChange?: (kind: "edit" | "delete", author: AccountId, id: PostId) => Effect.Effect<void, StoreError>
+  /** Sends a change of a local author's post to the streams of public timelines, hashtags and conversations. */
+  readonly streamChange: (kind: "edit" | "delete", author: AccountId, id: PostId) => Effect.Effect<void, StoreError>
 }
 
 const readPosts = (posts: PostStore["Service"]) => (ids: ReadonlyArray<PostId>) =>

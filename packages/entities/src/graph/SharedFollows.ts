@@ -1,7 +1,7 @@
 /** Shares the followees of home timelines and the follower sets of authors with the follow graph. */
 import type { ActorLists } from "@rookery/graph/ActorLists"
 import * as FollowGraph from "@rookery/graph/FollowGraph"
-import type { Elsewhere } from "@rookery/graph/RemoteLists"
+import type { FollowsElsewhere } from "@rookery/graph/RemoteLists"
 import { graphListMax } from "@rookery/store/graph/GraphStore"
 import { Effect } from "effect"
 import * as FollowerCache from "../author/FollowerCache.ts"
@@ -35,7 +35,7 @@ export const makeGraph = (
   { graphBytesMax }: Settings,
   shards: ReadonlyMap<number, ReadonlyShard>,
   followerCache: FollowerCache.ReadonlyFollowerCache,
-  elsewhere: Elsewhere | undefined
+  elsewhere: FollowsElsewhere | undefined
 ) => {
   const lists = make(shards, elsewhere === undefined ? followerCache : undefined)
   return Effect.map(FollowGraph.make(graphBytesMax, lists, elsewhere), (graph): GraphMemory => ({ graph }))

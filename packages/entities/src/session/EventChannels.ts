@@ -88,7 +88,7 @@ export const make = ({ now, runFork }: Pick<Runtime, "now" | "runFork">): OpenCh
   return Effect.fnUntraced(function*({ bus, isOwned, sessions, shard }, { front, sharedBy }) {
     const queue = yield* SessionState.open(sessions, front)
     // A channel that has been replaced already only needs to report its failure.
-    if (sharedBy === undefined || sessions.feeds.get(front)?.queue !== queue) {
+    if (sharedBy === undefined || sessions.channels.get(front)?.queue !== queue) {
       yield* Effect.addFinalizer(() => Effect.sync(() => SessionState.close(sessions, front, queue)))
       return Stream.concat(channelOpened, Stream.fromQueue(queue))
     }

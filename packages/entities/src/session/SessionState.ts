@@ -27,7 +27,7 @@ interface Channel {
    * If set, events go to the shared channel, and `queue` has only signals. Fronts of earlier versions do not share
    * channels.
    */
-  shared?: { readonly feed: SharedChannel.SharedChannel; readonly member: SharedChannel.Member }
+  shared?: { readonly channel: SharedChannel.SharedChannel; readonly member: SharedChannel.Member }
 }
 
 /** Number of sent notifications that are remembered, so that a repeated outbox row sends nothing twice. */
@@ -36,8 +36,8 @@ const deliveredMax = 4_096
 export interface SessionTable {
   /** The fronts of each connected person. Most people have a single front, stored without an array. */
   readonly frontsOf: ReadonlyMap<number, string | ReadonlyArray<string>>
-  /** The event channel of each front. Releases promise the names of this field and of `shared.feed`. */
-  readonly feeds: Map<string, Channel>
+  /** The event channel of each front. */
+  readonly channels: Map<string, Channel>
   /** The ids of the last notifications that were sent, oldest first. */
   readonly delivered: Set<bigint>
   /** Called after a person has connected or disconnected. */
@@ -46,7 +46,7 @@ export interface SessionTable {
 
 export const make = (onChange?: SessionTable["onChange"]): SessionTable => ({
   frontsOf: new Map(),
-  feeds: new Map(),
+  channels: new Map(),
   delivered: new Set(),
   onChange
 })
@@ -70,7 +70,7 @@ const setFronts = (table: SessionTable, person: number, fronts: ReadonlyArray<st
  * events.
  */
 export const connect = (table: SessionTable, person: number, front: string): boolean => {
-  if (!table.feeds.has(front)) return false
+  if (!table.channels.has(front)) return false
   const fronts = frontsAt(table, person)
   if (!fronts.includes(front)) setFronts(table, person, [...fronts, front])
   return true
@@ -92,10 +92,10 @@ export const enqueue = (
   authorNo: number
 ): void => {
   for (const front of frontsAt(table, person)) {
-    const channel = table.feeds.get(front)
+    const channel = table.channels.get(front)
     if (channel === undefined) continue
     if (channel.shared === undefined) EventBatch.append(channel.pending, person, kind, postId, authorNo)
-    else SharedChannel.add(channel.shared.feed, person, kind, postId, authorNo)
+    else SharedChannel.add(channel.shared.channel, person, kind, postId, authorNo)
     liveEvents.value++
   }
 }
@@ -112,16 +112,16 @@ export const notify = (view: ReadOnly<SessionTable>, events: ReadonlyArray<Event
 
 /** Returns the people who were connected through the front. */
 const dropFront = (table: SessionTable, front: string): Array<number> => {
-  const shared = table.feeds.get(front)?.shared
-  if (shared !== undefined) SharedChannel.leave(shared.feed, shared.member)
-  table.feeds.delete(front)
+  const shared = table.channels.get(front)?.shared
+  if (shared !== undefined) SharedChannel.leave(shared.channel, shared.member)
+  table.channels.delete(front)
   const people = [...table.frontsOf.keys()].filter((person) => frontsAt(table, person).includes(front))
   for (const person of people) disconnect(table, person, front)
   return people
 }
 
 const endChannel = (table: SessionTable, front: string, reason: string): void => {
-  const channel = table.feeds.get(front)
+  const channel = table.channels.get(front)
   if (channel === undefined) return
   Queue.failCauseUnsafe(channel.queue, Cause.fail(new Unavailable({ reason })))
   dropFront(table, front)
@@ -135,7 +135,7 @@ const fellBehind = "the event channel fell behind"
  */
 export const flush = (view: ReadOnly<SessionTable>): void => {
   const table = view as SessionTable
-  for (const [front, channel] of table.feeds) {
+  for (const [front, channel] of table.channels) {
     if (channel.pending.length === 0) continue
     const chunk = EventBatch.encode(channel.pending)
     channel.pending = []
@@ -147,7 +147,7 @@ export const flush = (view: ReadOnly<SessionTable>): void => {
 export const open = (table: SessionTable, front: string): Effect.Effect<Queue.Dequeue<Uint8Array, Unavailable>> =>
   Effect.map(Queue.dropping<Uint8Array, Unavailable>(channelChunksMax), (queue) => {
     endChannel(table, front, "another channel of this front was opened")
-    table.feeds.set(front, { queue, pending: [] })
+    table.channels.set(front, { queue, pending: [] })
     return queue
   })
 
@@ -160,13 +160,13 @@ export const share = (
   shard: number,
   channel: SharedChannel.SharedChannel
 ): SharedChannel.Member => {
-  const own = table.feeds.get(front)!
+  const own = table.channels.get(front)!
   const member: SharedChannel.Member = {
     shard,
     wake: () => void Queue.offerUnsafe(own.queue, signal),
     end: () => endChannel(table, front, fellBehind)
   }
-  own.shared = { feed: channel, member }
+  own.shared = { channel, member }
   SharedChannel.join(channel, member)
   return member
 }
@@ -176,9 +176,9 @@ export const close = (
   table: SessionTable,
   front: string,
   queue: Queue.Dequeue<Uint8Array, Unavailable>
-): ReadonlyArray<number> => table.feeds.get(front)?.queue === queue ? dropFront(table, front) : []
+): ReadonlyArray<number> => table.channels.get(front)?.queue === queue ? dropFront(table, front) : []
 
 /** Ends all channels, because the shard moves to another runner or may have moved. */
 export const closeAll = (table: SessionTable): void => {
-  for (const front of table.feeds.keys()) endChannel(table, front, "the shard has moved")
+  for (const front of table.channels.keys()) endChannel(table, front, "the shard has moved")
 }

@@ -84,7 +84,7 @@ export const add = (
 export const take = (channel: SharedChannel, member: Member, now: number): Uint8Array | undefined => {
   if (channel.carrier !== member || (channel.pending.length === 0 && !channel.isCarrierNew)) return undefined
   const start = channel.isCarrierNew
-    ? { feed: channel.id, chunksBefore: channel.chunks, shards: Array.from(channel.members, ({ shard }) => shard) }
+    ? { channel: channel.id, chunksBefore: channel.chunks, shards: Array.from(channel.members, ({ shard }) => shard) }
     : undefined
   const chunk = EventBatch.encode(channel.pending, start)
   channel.isCarrierNew = false

@@ -10,7 +10,7 @@
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
-import { feedCacheEvictions, feedCacheHits, feedCacheLoads } from "@rookery/observe/Metrics"
+import { feedCacheEvictions, feedCacheLoads } from "@rookery/observe/Metrics"
 import type { ModeRow } from "@rookery/store/author/AuthorStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Data, Deferred, Effect, type Exit } from "effect"
@@ -36,8 +36,6 @@ export interface PulledAuthor {
   copying?: Deferred.Deferred<void> | undefined
   /** Start of the last load, in milliseconds. 0 while the feed cache has only delivered posts. */
   readAt: number
-  /** @deprecated Always 0. */
-  absentSince: number
 }
 
 export interface PulledAuthors {
@@ -102,8 +100,7 @@ export const enter = (table: PulledAuthors, row: Omit<ModeRow, "mode">): boolean
     feedCache: undefined,
     arriving: undefined,
     loading: undefined,
-    readAt: 0,
-    absentSince: 0
+    readAt: 0
   })
   return true
 }

@@ -30,7 +30,7 @@ type Needs =
   & Runtime
   & TimelineMemory
   & Pick<ActorClients, "directory">
-  & Partial<Pick<OutboxClaims, "handOverOutboxRows">>
+  & Pick<OutboxClaims, "handOverOutboxRows">
 
 /** Creates the windows of this shard. The runner holds them while the actor lives. */
 const acquire = (runner: Needs, shardNo: number) =>
@@ -66,7 +66,7 @@ export const TimelineShardLive = (runner: Needs, openChannel = EventChannels.mak
       const { homePage, newestOf } = yield* TimelineStore
       const publicTimelineStore = yield* PublicTimelineStore
       // This actor lives for as long as the runner has the shard.
-      yield* Effect.addFinalizer(() => runner.handOverOutboxRows ?? Effect.void)
+      yield* Effect.addFinalizer(() => runner.handOverOutboxRows)
       const shard = yield* acquire(runner, runner.directory.shardOf(entityId))
 
       const whenTrusted = onlyIf(runner.guard.trusted, untrusted)

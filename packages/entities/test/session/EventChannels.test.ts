@@ -57,7 +57,11 @@ describe("the channels of a front at one runner", () => {
       three.post(9n)
       yield* one.move
       const later = yield* two.next
-      assert.deepStrictEqual(EventBatch.carrierStartOf(later), { feed: first.feed, chunksBefore: 2, shards: [2, 3] })
+      assert.deepStrictEqual(EventBatch.carrierStartOf(later), {
+        channel: first.channel,
+        chunksBefore: 2,
+        shards: [2, 3]
+      })
       assert.deepStrictEqual(eventsOf(later), [[9n, [30]]])
     }))
 

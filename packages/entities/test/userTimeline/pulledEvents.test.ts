@@ -98,7 +98,7 @@ describe("live events of a pulled author", () => {
       const { shard } = yield* online([10])
       reload(shard, 10)
       for (let post = 1; post <= 257; post++) deliver(shard, "refresh", post)
-      assert.deepStrictEqual([shard.sessions.feeds.size, shard.heldEvents.size], [0, 0])
+      assert.deepStrictEqual([shard.sessions.channels.size, shard.heldEvents.size], [0, 0])
     }))
 
   it.effect("are sent once for posts that the change to push has copied before their fan-out (I9)", () =>

@@ -6,11 +6,10 @@ export interface Availability {
   readonly lacksData: (among: "site" | "all") => boolean
   /** Also true if only its fronts do not answer, so that its members cannot use it. */
   readonly isAnyDown: () => boolean
-  /** The ports of earlier releases lack it. */
-  readonly namesOfDown?: () => ReadonlyArray<string>
+  readonly namesOfDown: () => ReadonlyArray<string>
 }
 
 /** The default is for a single datacenter. */
 export const Availability = Context.Reference<Availability>("@rookery/front/datacenters/Availability", {
-  defaultValue: () => ({ lacksData: () => false, isAnyDown: () => false })
+  defaultValue: () => ({ lacksData: () => false, isAnyDown: () => false, namesOfDown: () => [] })
 })

@@ -44,7 +44,7 @@ const hasNoSecret = (ast: SchemaAST.AST): boolean => {
 
 /** Answers to writes are small, and are the ones that hand out secrets. */
 export const isRoute = ({ doc, method }: Operation): boolean => {
-  if (method !== "GET" || doc === undefined || typeof doc.answer === "string") return false
+  if (method !== "GET" || doc === undefined) return false
   const shapes = [doc.answer].flat().flatMap((one) =>
     Schema.isSchema(one) ? [one] : one.status === 200 ? [one.shape] : []
   )

@@ -115,8 +115,7 @@ export interface RouteDoc {
   readonly ignored?: ReadonlyArray<string>
   /** Sentences about headers of the request, by name. */
   readonly headers?: Readonly<Record<string, string>>
-  /** Programs of a release pass a sentence. */
-  readonly answer: Answers | string
+  readonly answer: Answers
   /** Sentences by status. Errors that follow from the access, the path and the input need none. */
   readonly errors?: Readonly<Record<number, string>>
   /** The body of the webhooks that this route makes. */

@@ -150,7 +150,7 @@ export const withLikes = (rendered: StatusJson.RenderedPost, post: Post): Status
   const json = Slots.filled(rendered, { likes: () => String(post.likes) })
   return rendered instanceof CompactPost
     ? packedOf(rendered, post, json)
-    : { ...rendered, ...json, head: json.prefix, post, hasInteractions: StatusJson.hasInteractions(post) }
+    : { ...rendered, ...json, post, hasInteractions: StatusJson.hasInteractions(post) }
 }
 
 /** Reused memory, large enough for nearly all posts. */

@@ -80,23 +80,17 @@ export interface Hydration {
   readonly published: (post: Post) => void
   /** The same for a post that the bus has announced. */
   readonly countPost: RenderedAccounts.RenderedAccounts["countPost"]
-  /** @deprecated Use `dropRenderings` or `clear`. This drops all posts and accounts, since a search would take seconds. */
-  readonly dropContaining: (texts: ReadonlyArray<string>) => void
   readonly clear: () => void
-  /** For `dropRenderings`. A program that was written against a release may lack it. */
-  readonly clearUnpacked?: () => void
+  /**
+   * Drops the JSON of all cached posts and accounts, after a change of something that it contains, such as custom emoji.
+   * Reads render them again from their packed form, or load those whose packed form was evicted.
+   */
+  readonly dropRenderings: () => void
   /** Reloads cached posts gradually (Revalidation.ts), because announcements of changes may be lost. */
   readonly revalidatePosts: () => void
   readonly revalidateAccounts: () => void
   readonly revalidateNames: RenderedAccounts.RenderedAccounts["revalidateNames"]
 }
-
-/**
- * Drops the JSON of all cached posts and accounts, after a change of something that it contains, such as custom emoji.
- * Reads render them again from their packed form, or load those whose packed form was evicted.
- */
-export const dropRenderings = (hydration: Pick<Hydration, "clear" | "clearUnpacked">): void =>
-  (hydration.clearUnpacked ?? hydration.clear)()
 
 const batchMax = 500
 /**
@@ -253,8 +247,7 @@ export const make = (
         if (!remotePosts.isRemote(author)) accounts.countPost(author, post, isOpen)
       },
       dropAccount: accounts.invalidateId,
-      clearUnpacked: () => [accounts, ...postCaches].forEach((cache) => cache.clearUnpacked()),
-      dropContaining: clear,
+      dropRenderings: () => [accounts, ...postCaches].forEach((cache) => cache.clearUnpacked()),
       clear,
       revalidatePosts: posts.revalidate,
       revalidateAccounts: accounts.revalidate,

@@ -138,7 +138,7 @@ const differingPosts = (cached: Known, loaded: Known): Array<PostId> =>
 
 /** A front whose requests have passed a barrier already gives its result as `isConfirmed`. */
 export const make = (
-  store: Pick<PostStore["Service"], "recentInteractions"> & Partial<Pick<PostStore["Service"], "byIds">>,
+  store: Pick<PostStore["Service"], "byIds" | "recentInteractions">,
   bus: Pick<Bus["Service"], "ping">,
   isConfirmed: Effect.Effect<boolean> = Barrier.shared(bus),
   bytesMax: number = defaultLimits.viewerCacheBytes
@@ -154,8 +154,8 @@ export const make = (
         // Interactions with a deleted post are removed without an announcement, since no page has the post.
         isSame: (cached, loaded) => {
           const ids = differingPosts(cached, loaded)
-          return ids.length === 0 || store.byIds === undefined
-            ? Effect.succeed(ids.length === 0)
+          return ids.length === 0
+            ? Effect.succeed(true)
             : Effect.map(store.byIds(ids), (posts) => posts.length === 0)
         }
       },

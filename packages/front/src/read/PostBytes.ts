@@ -218,8 +218,6 @@ export const authorNoIn = (packed: string): LocalNo => (wordAt(packed, authorNoA
 export const visibilityOf = (flags: number): Visibility => visibilities[(flags >> visibilityShift) & 3]!
 export const isRepost = (flags: number): boolean => (flags & bits.repostOf) !== 0
 export const isReply = (flags: number): boolean => (flags & bits.replyToAuthor) !== 0
-/** @public Released. */
-export const visibilityIn = (packed: string): Visibility => visibilityOf(flagsIn(packed))
 export const isPinnedIn = (packed: string): boolean => (flagsIn(packed) & bits.pinned) !== 0
 export const hasInteractionsIn = (packed: string): boolean => (flagsIn(packed) & bits.hasInteractions) !== 0
 export const hasPartsIn = (packed: string): boolean => (flagsIn(packed) & bits.parts) !== 0

@@ -34,12 +34,6 @@ const sensitized: Slots.Fills = { sensitive: () => "true" }
 const prefixOf = ({ author, inner, rendered }: Hydrated, state: ViewerState | undefined): string => {
   const own = inner === undefined ? state : undefined
   const forced = author.row.sensitized === true ? sensitized : undefined
-  const given = own?.quote?.head ?? own?.head
-  if (given !== undefined) {
-    // A caller's own prefix (`ViewerState.head`) begins like the shared one, so only the first slot's offset is valid.
-    const slotted = { prefix: given, slots: rendered.slots }
-    return forced === undefined ? given : Slots.filled(slotted, forced).prefix
-  }
   const reacted = own?.emoji === undefined ? undefined : { reaction: ReactionJson.markOwn(own.emoji) }
   if ((forced ?? reacted ?? own?.fills) === undefined) return rendered.prefix
   return Slots.filled(rendered, { ...forced, ...reacted, ...own?.fills }).prefix

@@ -71,15 +71,6 @@ export interface Reader {
   ) => Effect.Effect<ReturnType<typeof PollJson.entity> | undefined, StoreError>
   /** Returns a page of the posts that the viewer may see. */
   readonly readPage: <E>(timeline: Timeline<E>, query: TimelineQuery) => Effect.Effect<Page, E | StoreError>
-  /** `readPage` with the parameters of release 0.2. */
-  readonly page: <E>(
-    viewer: Account | undefined,
-    query: PageQuery,
-    skeleton: SkeletonRead<E>,
-    context?: DisplayContext,
-    belongs?: (item: Hydrated) => boolean,
-    readsRepliesTo?: Rules.ReadsRepliesTo
-  ) => Effect.Effect<Page, E | StoreError>
   /**
    * Whether a repost is hidden in the viewer's home timeline, because the same post is shortly below it. `skeleton`
    * reads that timeline.
@@ -293,8 +284,6 @@ export const make = (
         : Effect.map(viewerStates.of(viewer, [item]), (own) => PollJson.entity(id, poll, own.get(id)?.choices, emojis))
     },
     readPage,
-    page: (viewer, query, skeleton, context = "offered", belongs, readsRepliesTo) =>
-      readPage({ viewer, skeleton, context, belongs, readsRepliesTo }, query),
     isRepeat: (viewer, item, skeleton) =>
       Effect.map(hideRepeats({ viewer, skeleton, context: "home" }, [item]), (shown) => shown.length === 0)
   }

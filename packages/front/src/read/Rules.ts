@@ -20,6 +20,7 @@ import {
   nobody,
   type ReadsRepliesTo,
   type Relations,
+  relationshipTo,
   type Viewpoint,
   visiting,
   withRoles

@@ -21,10 +21,8 @@ export interface ViewerState {
   readonly mayQuote?: true
   /** What differs for this viewer in the post's prefix. */
   readonly fills?: Fills
-  /** For a quote: the value of its key `quote`. Its `head` replaces the prefix, like `head` below. */
-  readonly quote?: { readonly json: Buffer; readonly head?: string }
-  /** For programs of 0.4 and 0.5: a whole prefix that replaces the shared one. */
-  readonly head?: string
+  /** For a quote: the value of its key `quote`. */
+  readonly quote?: { readonly json: Buffer }
 }
 
 export const emptyState: ViewerState = {

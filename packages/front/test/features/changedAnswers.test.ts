@@ -21,7 +21,7 @@ const makeDeps = Effect.map(remotePostFixture, ({ hydration, lose }) => {
     interactions: { drop: () => {}, barrier: Effect.succeed(true) },
     authorPages: { drop: () => {} },
     listCache: { posted: () => {} },
-    bus: { publish: () => Effect.void },
+    bus: { publish: () => Effect.void, ping: Effect.void },
     posts: { repostBy: () => Effect.succeed(repost.id) },
     calls: { like: committed({ post: announced }), publish: committed(repost), remove: committed(undefined) },
     savedPosts: { setBookmark: committed(true), setPin: committed("Done"), setConversationMuted: committed(true) }

@@ -70,7 +70,11 @@ describe("a page", () => {
         const query = queryOf(random)
         const context = random.pick(["offered", "home"] as const)
         const skeleton = (part: PageQuery) => Effect.succeed(plain(ids, part))
-        const page = yield* reader.page(undefined, query, run % 2 === 0 ? skeleton : ReadAhead.of(skeleton), context)
+        const page = yield* reader.readPage({
+          viewer: undefined,
+          skeleton: run % 2 === 0 ? skeleton : ReadAhead.of(skeleton),
+          context
+        }, query)
         const visible = ids.filter((id) => there.has(id))
         const expected = plain(context === "home" ? withoutRepeats(visible, reposts) : visible, query)
         const where = `seed ${seed}, run ${run}, ${context}: ${
@@ -107,11 +111,9 @@ describe("a page", () => {
         reads++
         return Effect.succeed(plain(ids, part))
       })
-      const page = yield* reader.page(
-        undefined,
-        { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 },
-        skeleton,
-        "home"
+      const page = yield* reader.readPage(
+        { viewer: undefined, skeleton, context: "home" },
+        { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 }
       )
       assert.deepStrictEqual([page.items.length, reads], [20, 1])
       assert.isBelow(hydrations, 80)
@@ -133,7 +135,7 @@ describe("a page", () => {
           return Effect.succeed(plain(ids, part))
         })
         const query = { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 }
-        const { items } = yield* reader.page(undefined, query, skeleton, "home")
+        const { items } = yield* reader.readPage({ viewer: undefined, skeleton, context: "home" }, query)
         return { ...counts, isShown: items.some(({ rendered }) => rendered.id === at(490)) }
       })
       const repostOf = (post: bigint, ...others: Array<bigint>) =>
@@ -160,11 +162,19 @@ describe("a page", () => {
         Effect.gen(function*() {
           const found: Array<bigint> = []
           for (
-            let page = yield* reader.page(undefined, query, (part) => Effect.succeed(plain(ids, part)));
+            let page = yield* reader.readPage({
+              viewer: undefined,
+              skeleton: (part) => Effect.succeed(plain(ids, part)),
+              context: "offered"
+            }, query);
             page.cursors !== undefined;
           ) {
             found.push(...page.items.map((item): bigint => item.rendered.id))
-            page = yield* reader.page(undefined, next(page), (part) => Effect.succeed(plain(ids, part)))
+            page = yield* reader.readPage({
+              viewer: undefined,
+              skeleton: (part) => Effect.succeed(plain(ids, part)),
+              context: "offered"
+            }, next(page))
           }
           return found
         })

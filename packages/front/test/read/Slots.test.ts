@@ -140,13 +140,6 @@ it.effect(`filled slots change their own values, and nothing else (seed ${seed})
     assert.sameMembers([...filled], ["compact", "likes", "reaction", "quote", "card", "creator", "keys", "ticket"])
   }))
 
-it("a program of 0.4 can still replace the whole prefix", () => {
-  const rendered = StatusJson.render(plain, "ada", addresses)
-  const states = new Map([[plain.id, { head: rendered.head.replace("second line", "another") }]])
-  const { content, sensitive } = statusOf({ rendered, author: author(true) }, states)
-  assert.deepStrictEqual([content.endsWith("another</p>"), sensitive], [true, true])
-})
-
 it("a page fills the slots of a post once", () => {
   let calls = 0
   const states = new Map([[plain.id, { fills: { likes: () => String(++calls) } }]])

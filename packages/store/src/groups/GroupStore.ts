@@ -21,7 +21,6 @@ import { groupOf, isMember } from "../posts/AudienceSql.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import { beginningsOf } from "../search/SearchWords.ts"
-import * as GroupCreation from "./GroupCreation.ts"
 import * as GroupEvents from "./GroupEvents.ts"
 import * as GroupJoins from "./GroupJoins.ts"
 import * as GroupNames from "./GroupNames.ts"
@@ -262,25 +261,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       Effect.asVoid(sql`
         INSERT INTO group_markers AS m VALUES (${account}, ${group}, ${id})
         ON CONFLICT (account, group_id) DO UPDATE SET last_read_id = greatest(m.last_read_id, excluded.last_read_id)`),
-    /** Release 0.4 exports `reserve`, `release` and `silence`. `AccountStore.create` now makes a whole group. */
-    reserve: ({ id, joining, rules, visibility }: Omit<Group, "pins">, owner: AccountId) =>
-      Effect.asVoid(sql`
-        WITH made AS (INSERT INTO groups VALUES (${id}, ${visibility === "private"}, ${joining}, ${storable(rules)})),
-          owned AS (INSERT INTO group_roles VALUES (${id}, ${owner}, 'owner'))
-        INSERT INTO group_invitations (group_id, account) VALUES (${id}, ${owner})`),
-    /** Undoes `reserve`. */
-    release: (id: AccountId) =>
-      Effect.asVoid(sql`
-        WITH unmade AS (DELETE FROM groups WHERE account = ${id}), unowned AS (DELETE FROM group_roles WHERE group_id = ${id})
-        DELETE FROM group_invitations WHERE group_id = ${id}`),
-    silence: (id: AccountId) => GroupCreation.silence(sql, id),
     change: (id: AccountId, wanted: Change) => Effect.asVoid(change(id, wanted)),
     /** Returns why it has changed nothing. Undefined if they have the role now. */
     changeRole: (group: AccountId, account: AccountId, role: Groups.GroupRole): Sql<RoleRefusal | undefined> =>
       sql.withTransaction(changeRole(group, account, role)),
-    /** `changeRole` as release 0.4 exports it: false for a refusal. */
-    setRole: (group: AccountId, account: AccountId, role: Groups.GroupRole): Sql<boolean> =>
-      Effect.map(sql.withTransaction(changeRole(group, account, role)), (refusal) => refusal === undefined),
     /** A later block between the person and the group or the `inviter` ends the invitation (`group_blocked`). */
     setInvited: (group: AccountId, account: AccountId, isInvited: boolean, inviter?: AccountId) =>
       Effect.asVoid(

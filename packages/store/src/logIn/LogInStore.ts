@@ -4,7 +4,6 @@
  */
 import type * as LoginMethodsPostgres from "./LoginMethods.ts"
 import type * as PendingLoginsPostgres from "./PendingLogins.ts"
-import type * as SsoProviderPostgres from "./SsoProvider.ts"
 
 export * from "./LogInTypes.ts"
 

@@ -268,9 +268,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           (rows) => rows.map(({ id }) => id)
         ),
       access,
-      /** Returns the local number of each picture's owner, for the pictures that `access` returns. */
-      owners: (ids: ReadonlyArray<MediaId>): Sql<ReadonlyMap<MediaId, LocalNo>> =>
-        Effect.map(access(ids), (found) => new Map(Array.from(found, ([id, { no }]) => [id, no]))),
       updateDetails,
       discardUnused,
       /**

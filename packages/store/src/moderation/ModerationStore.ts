@@ -14,7 +14,7 @@ import { taskKinds } from "../outbox/OutboxTask.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import type { AuditInfo } from "./ModerationLog.ts"
 import * as ReportStore from "./reports/ReportStore.ts"
-import type { NewReport, Report, ReportFilter } from "./reports/ReportTypes.ts"
+import type { Report } from "./reports/ReportTypes.ts"
 import * as SanctionWrites from "./sanctions/SanctionWrites.ts"
 
 export type { AuditInfo, Report }

@@ -1,6 +1,5 @@
 /** Groups of notifications. A group stands in the list once, at its newest notification. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { NotificationKind } from "@rookery/domain/notifications/Notification"
 import * as Notification from "@rookery/domain/notifications/Notification"
 import { Cache, Effect, Exit } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
@@ -12,7 +11,6 @@ import {
   emojiColumn,
   importantColumn,
   keyOf,
-  matchesFilter,
   notificationOf,
   objectOf,
   ownerOf,
@@ -21,7 +19,7 @@ import {
   subjectOf,
   visibleToOwner
 } from "./NotificationRows.ts"
-import { type NotificationFilter, type NotificationGroup, samplesMax } from "./NotificationTypes.ts"
+import { type NotificationGroup, samplesMax } from "./NotificationTypes.ts"
 import * as PageSearch from "./PageSearch.ts"
 import * as Ranges from "./Ranges.ts"
 
@@ -243,24 +241,4 @@ export const groupAccounts = (sql: SqlClient.SqlClient, account: AccountId, grou
       WITH ${ownerOf(sql, account)}
       SELECT from_account AS "from" FROM (${newestWith(sql, account, groupKey, limit)}) n ORDER BY id DESC`,
     (rows) => rows.map((row) => row.from)
-  )
-
-/** Maximum number of unread notifications to read when counting their groups. */
-const unreadRowsMax = 10_000
-
-export const unreadGroups = (
-  sql: SqlClient.SqlClient,
-  account: AccountId,
-  filter: NotificationFilter,
-  above: Statement.Fragment,
-  grouped: ReadonlyArray<NotificationKind>,
-  limit: number
-) =>
-  Effect.map(
-    sql<{ count: bigint }>`
-      SELECT least(count(DISTINCT key), ${BigInt(limit)}) AS count FROM (
-        SELECT ${keyOf(sql, grouped)} AS key FROM notifications n
-        WHERE ${matchesFilter(sql, account, filter)} AND n.id > ${above} LIMIT ${unreadRowsMax}
-      ) unread`,
-    ([row]) => Number(row!.count)
   )

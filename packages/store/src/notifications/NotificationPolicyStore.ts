@@ -34,11 +34,6 @@ export interface NotificationPolicy {
 
 export type { Marker } from "./Markers.ts"
 
-export interface PolicySummary extends NotificationPolicy {
-  readonly pendingRequests: number
-  readonly pendingNotifications: number
-}
-
 /** A sender whose notifications were held back. Times are milliseconds since 1970. */
 export interface NotificationRequest {
   readonly id: bigint
@@ -117,16 +112,6 @@ const makePolicy = (sql: SqlClient.SqlClient) => {
       })
     )
 
-  const policy = (account: AccountId): Sql<PolicySummary> =>
-    Effect.zipWith(
-      choices(account),
-      sql<Omit<PolicySummary, keyof NotificationPolicy>>`
-        SELECT count(*)::int AS "pendingRequests", coalesce(sum(held.count), 0)::int AS "pendingNotifications" FROM (
-          SELECT * FROM notification_requests r WHERE ${pending(sql, account)} ORDER BY r.id DESC LIMIT ${summaryMax}
-        ) r ${heldCount(sql, account)}`,
-      (chosen, [counts]) => ({ ...chosen, ...counts! })
-    )
-
   const choose = (account: AccountId, change: Partial<NotificationPolicy>) => {
     const numbers = [
       change.notFollowing,
@@ -152,7 +137,7 @@ const makePolicy = (sql: SqlClient.SqlClient) => {
         private_mentions = coalesce(${d}::int, p.private_mentions),
         limited_accounts = coalesce(${e}::int, p.limited_accounts)`
   }
-  return { choices, choose, policy }
+  return { choices, choose }
 }
 
 const makeRequests = (sql: SqlClient.SqlClient) => {
@@ -193,7 +178,7 @@ const makeRequests = (sql: SqlClient.SqlClient) => {
 }
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
-  const { choices, choose, policy } = makePolicy(sql)
+  const { choices, choose } = makePolicy(sql)
   const { held, requests, select, settle } = makeRequests(sql)
   return {
     ...operations("NotificationPolicyStore", {
@@ -201,10 +186,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** Missing fields stay as they are. */
       choose: (account: AccountId, change: Partial<NotificationPolicy>): Sql<NotificationPolicy> =>
         Effect.andThen(choose(account, change), choices(account)),
-      /** For programs of earlier releases, like `setPolicy`. Both also count what only a front can tell is hidden. */
-      policy,
-      setPolicy: (account: AccountId, change: Partial<NotificationPolicy>): Sql<PolicySummary> =>
-        Effect.andThen(choose(account, change), policy(account)),
       /** Returns the requests that hold something back, newest first. */
       requests: (account: AccountId, query: CursorQuery): Sql<ReadonlyArray<NotificationRequest>> =>
         requests(account, query),

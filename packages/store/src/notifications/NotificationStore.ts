@@ -18,7 +18,6 @@ import * as NotificationGroups from "./NotificationGroups.ts"
 import {
   allowedCondition,
   columnsAbout,
-  matchesFilter,
   notificationColumns,
   notificationOf,
   ownerOf,
@@ -94,18 +93,6 @@ export const make = Effect.gen(function*() {
       (rows) => rows.map(notificationOf)
     )
 
-  /** For programs of earlier releases, like `unreadGroups`. Both also count what only a front can tell is hidden. */
-  const unread = (account: AccountId, filter: NotificationFilter, limit: number): Sql<number> =>
-    Effect.map(
-      sql<{ count: bigint }>`
-        SELECT count(*) AS count FROM (
-          SELECT FROM notifications n WHERE ${matchesFilter(sql, account, filter)} AND n.id > ${
-            readUpTo(sql, account)
-          } LIMIT ${limit}
-        ) unread`,
-      ([row]) => Number(row!.count)
-    )
-
   /** Returns false if there is no such notification. A dismissed one stays hidden, even if its cause is repeated. */
   const dismiss = (account: AccountId, id: bigint) =>
     Effect.map(
@@ -159,14 +146,7 @@ export const make = Effect.gen(function*() {
     one,
     byIds,
     mentionedReaders,
-    dismiss,
-    unread,
-    unreadGroups: (
-      account: AccountId,
-      filter: NotificationFilter,
-      grouped: ReadonlyArray<NotificationKind>,
-      limit: number
-    ): Sql<number> => NotificationGroups.unreadGroups(sql, account, filter, readUpTo(sql, account), grouped, limit)
+    dismiss
   })
   return {
     ...store,

@@ -110,7 +110,6 @@ export const attempt = <A>(operation: string, run: () => Promise<A>): Effect.Eff
 export const check = <A>(operation: string, redis: Redis, run: () => Promise<A>): Effect.Effect<A, StoreError> =>
   Effect.tryPromise({ try: run, catch: (cause) => new StoreError({ operation, cause: reasons.get(redis) ?? cause }) })
 
-
 type Replies = Awaited<ReturnType<ReturnType<Redis["pipeline"]>["exec"]>>
 
 /** Returns all replies, or throws the first error among them. */

@@ -7,7 +7,7 @@ import type { Entry } from "@rookery/domain/timelines/TimelinePage"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { boundsOf, idMax } from "../db/Paging.ts"
-import { bools, int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
+import { bools, int4s, int8s, type Stored, texts } from "../db/Statement.ts"
 import { deliveredBy } from "../groups/GroupSql.ts"
 import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
@@ -218,20 +218,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       (rows) => new Map(rows.map((row) => [row.author, row.ids ?? []]))
     )
 
-  /**
-   * Returns the current follow-set version of each reader. Snapshots with another version are out of date.
-   *
-   * Runners get the version from `loadWindows` instead. This method stays because the releases export it.
-   */
-  const followVersions = (readers: ReadonlyArray<AccountId>): Sql<ReadonlyMap<AccountId, number>> =>
-    Effect.map(
-      sql<{ account: AccountId; version: bigint }>`
-        SELECT account, follow_version AS version FROM readers WHERE account = ANY(${int8s(readers)})`,
-      (rows) => new Map(rows.map((row) => [row.account, Number(row.version)]))
-    )
-
   return {
-    ...operations("TimelineStore", { followVersions }),
     /**
      * Loads the windows of many readers together: the newest posts of their followees and their own, not older than
      * `since`. If older posts have arrived from other datacenters after the time of `since`, it reads back to them.

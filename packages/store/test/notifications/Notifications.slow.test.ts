@@ -148,7 +148,7 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       const policies = yield* NotificationPolicyStore
       const sql = yield* SqlClient.SqlClient
       const [ann, bob, eve] = yield* people(3)
-      yield* policies.setPolicy(ann!.id, { notFollowing: "filter" })
+      yield* policies.choose(ann!.id, { notFollowing: "filter" })
       const hers = yield* Effect.forEach([1, 2], () => post(ann!))
       for (const fan of [bob!, eve!]) yield* like(fan, hers[0]!.id)
       yield* sql`UPDATE notifications SET created_at = now() - interval '91 days' WHERE account = ${ann!.id}`
@@ -167,17 +167,11 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       const policies = yield* NotificationPolicyStore
       const [ann, bob, cid] = yield* people(3)
       const hers = yield* post(ann!)
-      yield* policies.setPolicy(ann!.id, { notFollowing: "filter" })
+      yield* policies.choose(ann!.id, { notFollowing: "filter" })
       yield* like(bob!, hers.id)
       yield* like(cid!, hers.id)
       assert.deepStrictEqual(yield* summaries(ann!), [])
-      const summary = yield* policies.policy(ann!.id)
-      assert.deepInclude(summary, {
-        notFollowing: "filter",
-        newAccounts: "accept",
-        pendingRequests: 2,
-        pendingNotifications: 2
-      })
+      assert.deepInclude(yield* policies.choices(ann!.id), { notFollowing: "filter", newAccounts: "accept" })
       const [second, first] = yield* policies.requests(ann!.id, newest)
       assert.deepInclude(first, { from: bob!.id, notifications: 1, lastPost: hers.id })
       assert.strictEqual(yield* policies.acceptRequests(ann!.id, [first!.id]), 1)
@@ -193,7 +187,7 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       assert.deepStrictEqual(yield* summaries(ann!), [`favourite ${bob!.id} ${hers.id}`])
       yield* attempt(bob!, { repostOf: hers.id })
       assert.strictEqual((yield* summaries(ann!)).length, 2, "an accepted sender is let through")
-      yield* policies.setPolicy(ann!.id, { notFollowing: "drop" })
+      yield* policies.choose(ann!.id, { notFollowing: "drop" })
       yield* attempt(cid!, { repostOf: hers.id })
       assert.strictEqual((yield* summaries(ann!, { includeFiltered: true })).length, 2)
     }))
@@ -244,13 +238,6 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
         pageMaxId: newestId
       })
       assert.strictEqual((yield* store.groupAccounts(ann!.id, groups[2]!.groupKey, 80)).length, 12)
-      assert.strictEqual(yield* store.unreadGroups(ann!.id, all, grouped, 100), 3)
-      assert.strictEqual(yield* store.unread(ann!.id, all, 100), 15)
-      yield* Effect.flatMap(
-        NotificationPolicyStore,
-        (policies) => policies.setMarkers(ann!.id, [{ timeline: "notifications", lastReadId: first!.pageMinId - 1n }])
-      )
-      assert.strictEqual(yield* store.unread(ann!.id, all, 100), 1)
       assert.isTrue(yield* store.dismissGroup(ann!.id, groups[2]!.groupKey))
       assert.strictEqual((yield* list(ann!)).length, 3)
     }))

@@ -193,7 +193,8 @@ layer(Database.layer, { excludeTestServices: true })("TimelineStore", (it) => {
       assert.deepStrictEqual(EntryBytes.entriesOf(window!.entries), [{ id: second.id, authorNo: bob!.no }])
       assert.strictEqual(window?.floor, 0n)
       assert.deepStrictEqual(window?.modes, [{ author: bob!.id, authorNo: bob!.no, mode: "both", epoch: row.epoch }])
-      assert.strictEqual(window?.followVersion, (yield* timelines.followVersions([ann!.id])).get(ann!.id))
+      const [reader] = yield* (yield* SqlClient.SqlClient)`SELECT follow_version FROM readers WHERE account = ${ann!.id}`
+      assert.strictEqual(window?.followVersion, Number(reader!.follow_version))
     }))
 
   it.effect("applies the filters of an author's timeline", () =>

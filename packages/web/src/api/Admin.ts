@@ -8,7 +8,7 @@ import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
 import { useMe } from "../auth/Accounts.ts"
-import type { Account, Api, Post } from "./Api.ts"
+import type { Account, Post } from "./Api.ts"
 import { type Cursor, type Page, readPage } from "./Pages.ts"
 
 export interface ModeratedAccount {

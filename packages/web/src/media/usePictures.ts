@@ -80,15 +80,12 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
 
   const explain = useRefusal(limits)
   const failed = uploads.find(({ failure, hasFailed }) => hasFailed && codeOf(failure) !== undefined)
-  const refused = uploads.find(({ refusal }) => refusal !== undefined)
   return {
     uploads,
     uploadsOf,
     add,
     remove,
     retry,
-    /** Plain text, as released. The app shows `shownNotice`, which is translated where it can be. */
-    notice: refused === undefined ? notice : `${words.uploadFailed(refused.name)} ${refused.refusal}`,
     shownNotice: failed === undefined ? notice : explain(failed),
     /** Stops all uploads. */
     clear: (): void => {

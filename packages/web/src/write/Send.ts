@@ -4,9 +4,7 @@
  */
 import type { Code } from "@rookery/domain/errors/ErrorCodes"
 import { contentTypes } from "@rookery/domain/formatting/Formats"
-import { texts as groupRefusals } from "@rookery/domain/groups/Refusals"
 import { diskFull } from "@rookery/domain/media/SpaceRefusals"
-import * as ReplyRefusals from "@rookery/domain/replies/Refusals"
 import type { QueryClient } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
 import type { Api, Post } from "../api/Api.ts"
@@ -23,9 +21,6 @@ import * as Times from "../words/Times.ts"
 import type { Locale, Words } from "../words/Words.ts"
 import { type Draft, type DraftPicture, fieldsOf, focusText, formatSent } from "./drafts/Draft.ts"
 import type { Attempt } from "./drafts/StoredDrafts.ts"
-
-// Released under this module's name.
-export { isMissing, unlessMissing } from "../api/Errors.ts"
 
 /** What somebody writes: a new post, an answer, a new version of a post, or of a scheduled one. */
 export interface Target {
@@ -132,7 +127,6 @@ export const remove = async (
   removeFromThreads(queries, post.id)
   showQuoted(queries, deleted)
 }
-
 
 /** Says what went wrong, and what to do. With the `language` of the words, it also says how long to wait. */
 export const problemOf = (error: unknown, words: Words["write"], language?: string): string => {

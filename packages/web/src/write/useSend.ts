@@ -4,6 +4,7 @@ import { useEffect, useRef, useState, useSyncExternalStore } from "react"
 import type { Api, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
+import { unlessMissing } from "../api/Errors.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { unexpectedOf } from "../conversations/Recipients.ts"
@@ -18,7 +19,7 @@ import type { Draft } from "./drafts/Draft.ts"
 import { isSending, keep, setSending, watchSending } from "./drafts/OpenDrafts.ts"
 import * as Drafts from "./drafts/StoredDrafts.ts"
 import { publishAll, PublishedEarlier, ThreadGone } from "./Publish.ts"
-import { attemptFor, create, edit, explainUnsent, remove, showPublished, type Target, unlessMissing } from "./Send.ts"
+import { attemptFor, create, edit, explainUnsent, remove, showPublished, type Target } from "./Send.ts"
 
 interface Sending {
   readonly api: Api

@@ -26,7 +26,7 @@ export const access = (deps: Pick<Deps, "bus" | "hydration" | "tokens">, account
   })
 
 export const listener = (
-  { hydration, remotePosts }: Pick<Deps, "hydration"> & Partial<Pick<Deps, "remotePosts">>
+  { hydration, remotePosts }: Pick<Deps, "hydration" | "remotePosts">
 ): Invalidations.Listener => ({
   AccountChanged: ({ accountIds }) => {
     for (const id of accountIds.map((text) => AccountId.make(BigInt(text)))) {

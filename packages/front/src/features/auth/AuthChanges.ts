@@ -5,11 +5,11 @@ import type { Deps } from "../../Deps.ts"
 
 /** This front drops the token at once. Every front drops it and ends its streams when the message arrives. */
 export const tokenRevoked = (
-  deps: Pick<Deps, "bus"> & Partial<Pick<Deps, "tokens">>,
+  deps: Pick<Deps, "bus" | "tokens">,
   tokenHash: string
 ): Effect.Effect<void> =>
   Effect.suspend(() => {
-    deps.tokens?.dropToken(tokenHash)
+    deps.tokens.dropToken(tokenHash)
     return Invalidations.announce(deps, { _tag: "TokenRevoked", tokenHash })
   })
 

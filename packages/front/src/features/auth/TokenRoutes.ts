@@ -26,7 +26,7 @@ import * as AuthSchemas from "./AuthSchemas.ts"
 import * as Clients from "./Clients.ts"
 import * as Secrets from "./Secrets.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "bus" | "registry" | "settings"> {
+interface Needs extends Pick<Deps, "accounts" | "bus" | "registry" | "settings" | "tokens"> {
   readonly joining: Joining | undefined
   readonly loginHashes: FairQueue
   readonly loginThrottle: LoginThrottle

@@ -5,7 +5,6 @@ import { DocumentStore } from "@rookery/store/community/DocumentStore"
 import { RuleStore } from "@rookery/store/community/RuleStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { dropRenderings } from "../../read/Hydration.ts"
 import type { Feature } from "../Feature.ts"
 import * as AdminAnnouncementRoutes from "./AdminAnnouncementRoutes.ts"
 import * as AnnouncementRoutes from "./AnnouncementRoutes.ts"
@@ -41,6 +40,6 @@ export const make = (deps: Deps & { readonly community: Community }): Effect.Eff
       encode: Artwork.makeEncode(deps.settings.limits.picturePixelsMax, deps.settings.disks),
       rules: yield* RuleStore
     }
-    deps.community.onEmojiChange(() => dropRenderings(deps.hydration))
+    deps.community.onEmojiChange(() => deps.hydration.dropRenderings())
     return { routes: modules.flatMap((module) => module.routes(needs)) }
   })

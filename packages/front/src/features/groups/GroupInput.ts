@@ -25,8 +25,7 @@ import type { Account } from "../auth/Identity.ts"
 import { found } from "../RouteSteps.ts"
 
 export interface Needs extends Pick<Deps, "accounts" | "settings"> {
-  /** Without `store`, a refusal does not name a ban. */
-  readonly groups: Pick<Deps["groups"], "addressed" | "find" | "isMember"> & Partial<Pick<Deps["groups"], "store">>
+  readonly groups: Pick<Deps["groups"], "addressed" | "find" | "isMember" | "store">
 }
 
 type EditNeeds = Needs & Pick<Deps, "hydration">
@@ -127,7 +126,7 @@ const asMessage = Effect.fnUntraced(function*(deps: Needs, group: AccountId, men
 const inGroup = Effect.fnUntraced(
   function*(deps: Needs, me: Account, group: Pick<Group, "id" | "visibility">, wanted: Wanted) {
     if (!(yield* deps.groups.isMember(group.id, me.id))) {
-      const [known] = yield* deps.groups.store?.memberships(me.id, [group.id]) ?? Effect.succeed([])
+      const [known] = yield* deps.groups.store.memberships(me.id, [group.id])
       return yield* Effect.fail(notMember(known?.state === "banned"))
     }
     if (group.visibility === "private") {

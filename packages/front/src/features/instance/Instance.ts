@@ -37,7 +37,7 @@ export interface Instance {
   /** Whether `REGISTRATIONS_OPEN` forbids the modes that admit strangers. */
   readonly isSignUpLimited?: boolean
   /** Whether the server waits for somebody to open its set-up link. False while that is unknown. */
-  readonly awaitsOwner?: Effect.Effect<boolean>
+  readonly awaitsOwner: Effect.Effect<boolean>
   /** Reads the saved values now. */
   readonly reload: Effect.Effect<void, StoreError>
   /** Calls `listener` after each change of the option `members_only`. */

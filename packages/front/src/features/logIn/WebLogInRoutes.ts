@@ -50,7 +50,10 @@ import * as Steps from "./Steps.ts"
 const readForm = Input.texts("next", "username", "password")
 
 interface Needs
-  extends Pick<Deps, "accounts" | "bus" | "directory" | "registry" | "settings">, OtherWays.Needs, RenewalCookies.Needs
+  extends
+    Pick<Deps, "accounts" | "bus" | "directory" | "registry" | "settings" | "tokens">,
+    OtherWays.Needs,
+    RenewalCookies.Needs
 {
   readonly ids: IdSource["Service"]
   readonly joining: Joining | undefined

@@ -30,8 +30,7 @@ export interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> 
   readonly signUps: {
     readonly addresses: Pick<SignUpStore["Service"]["addresses"], "createLinkKey">
     readonly applications: Pick<SignUpStore["Service"]["applications"], "mailStaff">
-    /** Without it, personal invitations are dropped. */
-    readonly invitations?: Pick<SignUpStore["Service"]["invitations"], "byId" | "groupsOf">
+    readonly invitations: Pick<SignUpStore["Service"]["invitations"], "byId" | "groupsOf">
   }
 }
 
@@ -113,10 +112,10 @@ const nameOf = ({ displayName, username }: { readonly displayName: string; reado
 
 const personalInvitation: Writer = ({ accounts, settings, signUps: { invitations } }, { about, language }) =>
   Effect.gen(function*() {
-    const found = invitations && (yield* invitations.byId(about ?? 0n))
+    const found = yield* invitations.byId(about ?? 0n)
     if (found?.state !== "valid" || !found.invitee) return undefined
     const [maker] = yield* accounts.byIds([found.account])
-    const groups = (yield* invitations!.groupsOf(found.id)).map((one) =>
+    const groups = (yield* invitations.groupsOf(found.id)).map((one) =>
       plainName(one.displayName) || `@${one.username}`
     )
     const { invitationMail: { body, subject }, language: { code } } = wordsIn(language)

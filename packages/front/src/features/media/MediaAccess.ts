@@ -18,10 +18,8 @@ import type { RemotePosts } from "../../read/RemotePosts.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
 
 export interface MediaAccess {
-  /** Whether everybody who knows its URL may load the picture. */
-  readonly isAllowed: (id: MediaId) => Effect.Effect<boolean, StoreError>
   /** Who may load it: everybody, nobody, or the members of this private group. */
-  readonly readersOf?: (id: MediaId) => Effect.Effect<boolean | AccountId, StoreError>
+  readonly readersOf: (id: MediaId) => Effect.Effect<boolean | AccountId, StoreError>
   readonly listener?: Listener
 }
 
@@ -42,16 +40,8 @@ const loadsMax = 2
 
 type Store = AttachmentStore["Service"]
 
-/** A program that was written against a release may pass only `owners`. */
-const loaderOf = (store: Pick<Store, "access"> | Pick<Store, "owners">): Store["access"] =>
-  "access" in store ? store.access : (ids) =>
-    Effect.map(
-      store.owners(ids),
-      (owners) => new Map(Array.from(owners, ([id, no]) => [id, { no, group: null, isUnused: false }]))
-    )
-
 export const make = (
-  attachments: Pick<Store, "access"> | Pick<Store, "owners">,
+  attachments: Pick<Store, "access">,
   { accounts }: Pick<Hydration, "accounts">,
   /**
    * Pictures of other datacenters have no row here. Their objects may still be here, in a bucket that all datacenters
@@ -79,9 +69,9 @@ export const make = (
       missingMillis: () => noOwnerMillis,
       batchMax,
       loadsMax,
-      load: (ids) => Effect.tap(loaderOf(attachments)(ids), (found) => Effect.sync(() => remember(found)))
+      load: (ids) => Effect.tap(attachments.access(ids), (found) => Effect.sync(() => remember(found)))
     })
-    const readersOf: NonNullable<MediaAccess["readersOf"]> = Effect.fnUntraced(function*(id) {
+    const readersOf: MediaAccess["readersOf"] = Effect.fnUntraced(function*(id) {
       if (isRemote(id)) return true
       const [access] = yield* owners.all([id])
       if (access === undefined) return false
@@ -110,5 +100,5 @@ export const make = (
         if (!WithoutDatabase.isActive()) owners.clear()
       }
     }
-    return { listener, readersOf, isAllowed: (id) => Effect.map(readersOf(id), (readers) => readers === true) }
+    return { listener, readersOf }
   })

@@ -100,7 +100,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
             const [folder, name] = request.params
             const key = `${folder}/${name}`
             if (!Media.isKey(key)) return yield* Effect.fail(notFound())
-            const readers = yield* (deps.mediaAccess.readersOf ?? deps.mediaAccess.isAllowed)(Media.idOf(key))
+            const readers = yield* deps.mediaAccess.readersOf(Media.idOf(key))
             const isAllowed = typeof readers === "boolean"
               ? readers
               : yield* GroupMedia.opens(deps, readers, request.fields)

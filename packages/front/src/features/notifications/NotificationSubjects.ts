@@ -28,10 +28,10 @@ export interface NotificationSubjects {
   readonly provide: (kind: Kind, load: Load) => void
   readonly loaders: ReadonlyMap<Kind, Load>
   /** For the emoji of likes. */
-  readonly addresses?: Addresses | undefined
+  readonly addresses: Addresses
 }
 
-export const make = (addresses?: Addresses): NotificationSubjects => {
+export const make = (addresses: Addresses): NotificationSubjects => {
   const loaders = new Map<Kind, Load>()
   return { provide: (kind, load) => void loaders.set(kind, load), loaders, addresses }
 }
@@ -61,9 +61,7 @@ export const load = (
     }
     return ({ emoji, isImportant, kind, subject = 0n }: About) => {
       if (isImportant) return { important: true }
-      if (!hasEntity(kind)) {
-        return subjects.addresses === undefined ? {} : ReactionJson.ofLike(emoji, subjects.addresses)
-      }
+      if (!hasEntity(kind)) return ReactionJson.ofLike(emoji, subjects.addresses)
       const entity = found.get(kind)?.get(subject)
       return entity && { [keys[kind]]: entity }
     }

@@ -45,9 +45,7 @@ const fieldsOf = ({ files = [] }: Operation, doc: RouteDoc, converter: Converter
     const { properties = {}, required = [] } = converter.ofRequest(schema.ast)
     return Object.entries(properties).map(([name, field]) => fieldOf(doc, name, field, required.includes(name)))
   })
-  // A description in the released form has no decoders.
-  const told = typeof doc.answer === "string" ? Object.keys(doc.fields ?? {}).map((name) => fieldOf(doc, name, {})) : []
-  return [...new Map([...told, ...decoded].map((field) => [field.name, field])).values()]
+  return [...new Map(decoded.map((field) => [field.name, field])).values()]
     .filter(({ name }) => !files.includes(name) && doc.ignored?.includes(name) !== true)
 }
 

@@ -12,9 +12,7 @@ export interface Response {
 }
 
 const outcomesOf = ({ answer }: RouteDoc): ReadonlyArray<Output.Outcome> =>
-  typeof answer === "string"
-    ? [Output.json(Output.Anything, answer)]
-    : [answer].flat().map((one) => Schema.isSchema(one) ? Output.json(one) : one)
+  [answer].flat().map((one) => Schema.isSchema(one) ? Output.json(one) : one)
 
 /** Whether the operation is for browsers, which get their errors as pages. */
 export const isPage = (doc: RouteDoc): boolean => outcomesOf(doc).some(({ status }) => status === "default")

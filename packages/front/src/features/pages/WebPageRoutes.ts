@@ -154,7 +154,7 @@ export const routes = (
   const render = makeRender(web, settings, reader)
   const pageAt = (request: Request) =>
     Effect.gen(function*() {
-      const awaitsOwner = request.path === "/" && instance?.awaitsOwner !== undefined && (yield* instance.awaitsOwner)
+      const awaitsOwner = request.path === "/" && instance !== undefined && (yield* instance.awaitsOwner)
       const { page } = yield* render(request, awaitsOwner)
       // Clients of the API expect errors as JSON, also for unknown paths.
       if (page === undefined || (page.status === 404 && !wantsPage(request))) return yield* Effect.fail(missing)

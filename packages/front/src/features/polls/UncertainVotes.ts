@@ -51,7 +51,7 @@ export const start = Effect.fnUntraced(function*(
     )
   }
   const askDue = Effect.suspend(() => {
-    const [down, now] = [availability.namesOfDown?.() ?? [], performance.now()]
+    const [down, now] = [availability.namesOfDown(), performance.now()]
     // A frozen datacenter counts the vote only after it has resumed.
     for (const vote of waiting.values()) if (down.includes(cells.ownerOf(vote.post))) vote.failedAt = now
     const due = [...waiting].filter(([, { failedAt }]) => now - failedAt > commitMillis).slice(0, votesAtOnce)

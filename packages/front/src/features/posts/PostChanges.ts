@@ -65,16 +65,13 @@ export const removed = (deps: Needs, post: Post): void => {
   deps.hydration.dropAccountNo(post.authorNo)
 }
 
-/** Every front stops serving these attachments of a deleted post. Programs of releases may pass no bus. */
+/** Every front stops serving these attachments of a deleted post. */
 export const mediaRemoved = (
-  { bus }: Needs & Partial<Pick<Deps, "bus">>,
+  deps: Pick<Deps, "bus">,
   id: PostId,
   media: ReadonlyArray<MediaId>
 ): Effect.Effect<void> =>
-  bus === undefined ? Effect.void : Invalidations.announce(
-    { bus },
-    { _tag: "PostChanged", postIds: [String(id)], by: [], mediaIds: media.map(String) }
-  )
+  Invalidations.announce(deps, { _tag: "PostChanged", postIds: [String(id)], by: [], mediaIds: media.map(String) })
 
 /** The actor's message has usually updated the cached post by now. `post` is the actor's answer. */
 export const liked = (deps: Needs, me: Account, post: Post): void => {
@@ -97,13 +94,11 @@ export const repostUndone = (deps: Needs, me: Account, original: PostId, repost:
 
 /** There was no repost to take back. An earlier request may have deleted it, and failed before its invalidation. */
 export const repostMissing = (
-  { bus }: Partial<Pick<Deps, "bus">>,
+  deps: Pick<Deps, "bus">,
   me: Account,
   original: PostId
 ): Effect.Effect<void> =>
-  bus === undefined
-    ? Effect.void
-    : Invalidations.announce({ bus }, { _tag: "PostChanged", postIds: [String(original)], by: [String(me.id)] })
+  Invalidations.announce(deps, { _tag: "PostChanged", postIds: [String(original)], by: [String(me.id)] })
 
 /** A bookmark or pin was set or taken back. The cached rendering says whether the post has any interactions. */
 export const saved = (deps: Needs & Pick<Deps, "bus">, me: Account, id: PostId): Effect.Effect<void> =>

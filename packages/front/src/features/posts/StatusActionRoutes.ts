@@ -22,10 +22,7 @@ import * as RequestKeys from "./RequestKeys.ts"
 import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
 
 interface Needs
-  extends
-    Partial<Pick<Deps, "bus">>,
-    PostChanges.Needs,
-    Pick<Deps, "blocksAndMutes" | "calls" | "follows" | "hydration" | "reader">
+  extends PostChanges.Needs, Pick<Deps, "blocksAndMutes" | "bus" | "calls" | "follows" | "hydration" | "reader">
 {
   readonly authorPages: AuthorPages
   readonly listCache: ListCache

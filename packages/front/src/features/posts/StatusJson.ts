@@ -68,8 +68,6 @@ export interface RenderedPost extends Slotted {
   readonly username: string
   /** Hashtags, normalised as in TextTokens. */
   readonly tags: ReadonlyArray<string>
-  /** @deprecated The name of `prefix` up to 0.5. */
-  readonly head: string
   /** For a repost, it ends where the reposted status is inserted. */
   readonly tail: Buffer
 }
@@ -385,7 +383,6 @@ export const render = (
     tags,
     prefix,
     slots,
-    head: prefix,
     tail: emojis === undefined
       ? tailOf(repostOf !== null, hasParts, quotePolicy)
       : tailWithEmojis(post, emojis, hasParts)

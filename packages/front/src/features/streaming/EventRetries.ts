@@ -29,8 +29,8 @@ export interface EventRetries {
   readonly keep: (key: string, clients: ReadonlyArray<Client.Client>, send: Send) => void
   /** Reports an edit or a deletion. A running retry must not send the older state after it (I3, I6). */
   readonly postChanged: (post: bigint, isDeleted?: boolean) => void
-  /** Guards first attempts that are part of a batch. Programs of an earlier release may leave the guard out. */
-  readonly beginLoad?: VersionGuard.VersionGuard["begin"]
+  /** Guards first attempts that are part of a batch. */
+  readonly beginLoad: VersionGuard.VersionGuard["begin"]
   /** Closes streams that may have lost an event, a few at a time. */
   readonly close: (clients: Iterable<Client.Client>) => void
 }

@@ -6,7 +6,7 @@ import { Effect } from "effect"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
 import * as Notifications from "../notifications/Notifications.ts"
 import * as OwnKinds from "../notifications/OwnKinds.ts"
-import { admitAll, versionsOf } from "./channels/VersionGuard.ts"
+import { versionsOf } from "./channels/VersionGuard.ts"
 import * as Client from "./Client.ts"
 import * as EventRetries from "./EventRetries.ts"
 import * as Frames from "./Frames.ts"
@@ -83,7 +83,7 @@ const sendAll = Effect.fnUntraced(function*(deps: Needs, unsent: Map<bigint, Del
   // The notification must show the counters after the like, repost or edit. The invalidation of the cached post may
   // arrive later than this.
   for (const { object } of rows) if (object !== null) deps.hydration.dropPost(object)
-  const admit = deps.retries.beginLoad?.() ?? admitAll
+  const admit = deps.retries.beginLoad()
   const byPerson = Map.groupBy(rows.toSorted((a, b) => a.id < b.id ? -1 : 1), ({ id }) => unsent.get(id)!.person)
   yield* Effect.forEach(
     byPerson,

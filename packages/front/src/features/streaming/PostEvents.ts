@@ -10,7 +10,7 @@ import type { Hydrated } from "../../read/Hydration.ts"
 import type { ViewerStateByPost } from "../../read/ViewerState.ts"
 import * as ReplyStates from "../replies/ReplyStates.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
-import { type Admit, admitAll, versionsOf } from "./channels/VersionGuard.ts"
+import { type Admit, versionsOf } from "./channels/VersionGuard.ts"
 import * as Client from "./Client.ts"
 import * as Frames from "./Frames.ts"
 import * as People from "./People.ts"
@@ -202,7 +202,7 @@ export const send: (
   }
   const ids = [...wanted]
   const keepOne = (event: EventBatch.LiveEvent): void => keep(deps, event)
-  const admit = deps.retries.beginLoad?.() ?? admitAll
+  const admit = deps.retries.beginLoad()
   const loaded = yield* Effect.onError(deps.hydration.posts(ids), () => Effect.sync(() => events.forEach(keepOne)))
   const items = new Map(ids.map((id, i) => [id, loaded[i]]))
   // After a large or slow load, hydration may have forgotten why a post is missing. The retry finds out.

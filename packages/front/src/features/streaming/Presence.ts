@@ -57,7 +57,7 @@ export const everywhere = Effect.fnUntraced(function*(deps: Needs) {
     const people = yield* followeesOf(deps, viewer)
     const ids = people.map(({ id }) => id)
     // `ask` skips only fronts that have an outage. To answer this question, a front needs its runners too.
-    const down = availability.namesOfDown?.() ?? []
+    const down = availability.namesOfDown()
     const reachable = ids.filter((id) => !down.includes(cells.ownerOf(id)))
     if (reachable.length < ids.length) yield* PartialAnswers.note
     const [own, { answers }] = yield* Effect.all([connected(deps, people), ask.owners(reachable, () => viewer)], {

@@ -3,12 +3,13 @@ import type { Listener } from "../../cache/Invalidations.ts"
 import type { StreamingServer } from "./StreamingServer.ts"
 
 export const listener = (
-  { check, lists, reactions, sendFiltersChanged }:
-    & Pick<StreamingServer, "check" | "lists" | "sendFiltersChanged">
-    & Partial<Pick<StreamingServer, "reactions">>
+  { check, lists, reactions, sendFiltersChanged }: Pick<
+    StreamingServer,
+    "check" | "lists" | "reactions" | "sendFiltersChanged"
+  >
 ): Listener => ({
   PostChanged: ({ event, postIds }) => {
-    reactions?.changed(postIds)
+    reactions.changed(postIds)
     if (event !== undefined) lists.changed(event.kind, BigInt(event.accountId), BigInt(postIds[0]!))
   },
   AuthorsPosted: ({ accountIds, postIds }) =>
@@ -22,7 +23,7 @@ export const listener = (
   onOutage: () => check.all(),
   clear: () => {
     lists.reload()
-    reactions?.changed()
+    reactions.changed()
     check.all()
   }
 })

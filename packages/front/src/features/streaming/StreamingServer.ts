@@ -81,8 +81,6 @@ export interface StreamingServer {
   readonly sendFiltersChanged: (account: bigint) => void
   /** Sends an event to the `user` streams of everybody at this front. Wait for it, so that events keep their order. */
   readonly broadcast: (frame: Frame) => Effect.Effect<void>
-  /** Like `broadcast`, but in one step. Only for programs of earlier releases. */
-  readonly sendToAll: (frame: Frame) => void
   readonly lists: ListStreams.ListStreams
   readonly reactions: ReactionStreams.ReactionStreams
 }
@@ -252,7 +250,6 @@ export const make = (
       lists: clients.lists,
       reactions,
       broadcast: (frame) => AllStreams.send(clients.open, frame, socketBufferMax),
-      sendToAll: (frame) => AllStreams.sendAtOnce(clients.open, frame, socketBufferMax),
       sendFiltersChanged: (account) =>
         Dispatch.sendFiltersChanged({ people: clients.people, bufferMax: socketBufferMax }, account)
     }

@@ -11,7 +11,7 @@ const sendWith = Effect.fnUntraced(function*(failures: number) {
   const deps = {
     people: { byId: new Map([[1n, {}]]) },
     notifications: { mentionedReaders },
-    retries: { send: () => Effect.sync(() => counts.sends++) }
+    retries: { beginLoad: () => () => true, send: () => Effect.sync(() => counts.sends++) }
   }
   const sending = yield* Effect.forkChild(MentionEdits.send(deps, 2n, 3n))
   yield* TestClock.adjust("3 minutes")

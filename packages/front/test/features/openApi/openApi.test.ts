@@ -24,7 +24,7 @@ const operationOf = (one) =>
 
 describe("every route", () => {
   it("has a description with a typed answer, except the web app's pages and files", () => {
-    const bare = all.filter(({ doc }) => doc === undefined || typeof doc.answer === "string").map(nameOf)
+    const bare = all.filter(({ doc }) => doc === undefined).map(nameOf)
     const webApp = ["/", "/signed-in", "/:a", "/:a/:b", "/:a/:b/:c", "/assets/:name"].map((path) => `GET ${path}`)
     assert.sameMembers(bare, webApp, "wrap the route in documented(…), with an answer from http/Output.ts")
   })
@@ -91,12 +91,6 @@ describe("a description", () => {
     })
     const { parameters } = operationOf(routeOf("GET", { summary: "a", input: decode, ignored: ["order"], answer }))
     assert.deepStrictEqual(parameters.map(({ name }) => name), ["id", "flag", "ids[]", "name", "count"])
-  })
-
-  it("can have the released form", () => {
-    const { parameters, responses } = operationOf(routeOf("GET", { summary: "a", fields: { b: "c" }, answer: "d" }))
-    assert.deepStrictEqual(parameters, [{ name: "b", in: "query", description: "c", schema: {} }])
-    assert.strictEqual(responses[200].description, "d")
   })
 
   it.effect.each([

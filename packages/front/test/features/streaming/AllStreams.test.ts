@@ -46,12 +46,6 @@ it.live("an announcement, which leaves out a stream that closes meanwhile", () =
     assert.deepStrictEqual(calls.send, all.slice(0, -1))
   }))
 
-it("but the `sendToAll` of earlier releases has written to everybody when it returns", () => {
-  const { all, calls, open } = makeStreams()
-  AllStreams.sendAtOnce(open, Frames.filtersChanged, 1)
-  assert.deepStrictEqual(calls.send, all)
-})
-
 it.live("a shutdown", () =>
   Effect.gen(function*() {
     const { all, calls, open } = makeStreams()

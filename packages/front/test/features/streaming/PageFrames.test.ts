@@ -47,7 +47,7 @@ const showPage = Effect.fnUntraced(function*(names, isEdited) {
   })
   const deps = {
     hydration,
-    notificationSubjects: NotificationSubjects.make(),
+    notificationSubjects: NotificationSubjects.make({ publicUrl: "https://rookery.example" }),
     notifications: { byIds: () => Effect.as(Effect.sync(() => notificationReads++), [mention]) },
     reader: {
       isRepeat: () => Effect.succeed(false),

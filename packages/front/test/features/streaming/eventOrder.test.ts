@@ -41,7 +41,7 @@ const homeStream = Effect.gen(function*() {
     people,
     hydration,
     retries: yield* EventRetries.make,
-    notificationSubjects: NotificationSubjects.make(),
+    notificationSubjects: NotificationSubjects.make({ publicUrl: "https://rookery.example" }),
     notificationLoader: { request: () => Effect.succeed(mention) },
     reader: {
       isRepeat: () => Effect.succeed(false),

@@ -21,7 +21,7 @@ import { addressOf } from "../../RouteSteps.ts"
 import * as PostSchemas from "../PostSchemas.ts"
 import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
 
-interface Needs extends Pick<Deps, "settings">, Partial<Pick<Deps, "reader">> {
+interface Needs extends Pick<Deps, "reader" | "settings"> {
   readonly scheduledPosts: ScheduledPostStore["Service"]
 }
 
@@ -120,7 +120,7 @@ const reschedule = (deps: Needs) =>
       const post = yield* deps.scheduledPosts.find(me.id, id)
       if (post === undefined || !scheduled_at) return yield* answer(deps, post)
       yield* GroupInput.checkScheduled(post)
-      if (deps.reader !== undefined) yield* deps.reader.threads.check(me.id, post.draft)
+      yield* deps.reader.threads.check(me.id, post.draft)
       return yield* answer(deps, yield* deps.scheduledPosts.reschedule(me.id, id, timeOf(deps, scheduled_at)))
     }))
 

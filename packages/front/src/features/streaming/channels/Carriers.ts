@@ -30,9 +30,9 @@ export const watch = (carriers: Carriers, shard: number): (chunk: Uint8Array) =>
     }
     let received = 0
     for (const { chunks, channel } of carriers.values()) {
-      if (channel === start.feed) received = Math.max(received, chunks)
+      if (channel === start.channel) received = Math.max(received, chunks)
     }
-    own = { channel: start.feed, chunks: start.chunksBefore + 1 }
+    own = { channel: start.channel, chunks: start.chunksBefore + 1 }
     carriers.set(shard, own)
     return received === start.chunksBefore ? none : start.shards
   }

@@ -19,8 +19,6 @@ export const versionsOf = (item: Hydrated | undefined): Versions =>
  */
 export type Admit = (versions: Versions) => boolean
 
-export const admitAll: Admit = () => true
-
 export interface VersionGuard {
   /** Call before loading posts. Earlier events do not count, since the load sees their changes. */
   readonly begin: () => Admit

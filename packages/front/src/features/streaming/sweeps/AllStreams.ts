@@ -43,10 +43,6 @@ const toUserStream = (frame: Frame, bufferMax: number) => (client: Client.Client
 export const send = (open: Open, frame: Frame, bufferMax: number): Effect.Effect<void> =>
   forEach(open, toUserStream(frame, bufferMax))
 
-/** Like `send`, but in one step. Programs of earlier releases cannot wait, and their events must keep their order. */
-export const sendAtOnce = (open: Open, frame: Frame, bufferMax: number): void =>
-  open.forEach(toUserStream(frame, bufferMax))
-
 export const askToReconnect = (client: Client.Client): void => Client.drop(client, Client.closeCodes.restart, "restart")
 
 /** Tells all clients to reconnect, and ends connections that do not close in time. */

@@ -171,11 +171,11 @@ describe("the channels of a front", () => {
         for (const { person } of [ann, bob]) yield* events.connect(person)
         yield* TestClock.adjust(1)
         yield* Queue.offerAll(shard.channels[0]!, [
-          EventBatch.encode([], { feed: 5n, chunksBefore: 0, shards: [1] }),
+          EventBatch.encode([], { channel: 5n, chunksBefore: 0, shards: [1] }),
           deletion([10])
         ])
         yield* TestClock.adjust(1)
-        yield* Queue.offer(shard.channels[1]!, EventBatch.encode([], { feed: 5n, chunksBefore, shards: [2] }))
+        yield* Queue.offer(shard.channels[1]!, EventBatch.encode([], { channel: 5n, chunksBefore, shards: [2] }))
         yield* TestClock.adjust(1_000)
         assert.deepStrictEqual([ann.sent.length, bob.sent.length], [0, sent])
       })
