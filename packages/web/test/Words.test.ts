@@ -91,14 +91,13 @@ test.each(languages)("the server's texts in $name show the values that English s
 })
 
 test.each([
-  ["fr-CH, fr;q=0.9, DE;q=0.8, en;q=0.7", "de"],
   ["zh-Hant-TW", "zh"],
   ["ja_JP", "ja"],
-  ["arn, est", "en"],
+  ["arn", "en"],
   ["constructor", "en"],
   [undefined, "en"]
-])("a request for %s gets %s", (header, expected) => {
-  expect(wordsIn(header).language.code).toBe(expected)
+])("the tag %s gets %s", (tag, expected) => {
+  expect(wordsIn(tag).language.code).toBe(expected)
 })
 
 test.each([

@@ -13,8 +13,8 @@ export type Words = Texts & { readonly language: Pick<Language, "code" | "direct
 
 const all = new Map(languages.map(({ code, direction }) => [code, { ...texts[code], language: { code, direction } }]))
 
-/** Returns the texts for a language tag, or for an `Accept-Language` header, which has the preferred one first. */
-export const wordsIn = (tags: string | undefined): Words => all.get(firstKnown((tags ?? "").split(",", 20)).code)!
+/** Returns the texts for a language tag, or the English ones. */
+export const wordsIn = (tag: string | undefined): Words => all.get(firstKnown([tag ?? ""]).code)!
 
 export const english: Words = wordsIn("en")
 

@@ -1,5 +1,6 @@
 /** Finds the client's address: the peer of the connection, or the address that trusted proxies report. */
 import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import ipaddr from "ipaddr.js"
 import type { IncomingMessage } from "node:http"
 import { BlockList, isIP } from "node:net"
 
@@ -89,9 +90,5 @@ export const mayBeUntrustedProxy = ({ headers, socket }: IncomingMessage, { addr
 /** Returns the network that one customer usually has: an IPv4 address, or the first 64 bits of an IPv6 address. */
 export const networkOf = (address: string): string => {
   if (isIP(address) !== 6) return address
-  const [head = "", tail] = address.split("%", 1)[0]!.split("::")
-  const left = head === "" ? [] : head.split(":")
-  const right = tail === undefined || tail === "" ? [] : tail.split(":")
-  const zeros = tail === undefined ? [] : Array.from({ length: Math.max(0, 8 - left.length - right.length) }, () => "0")
-  return [...left, ...zeros, ...right].slice(0, 4).map((part) => Number.parseInt(part, 16).toString(16)).join(":")
+  return ipaddr.IPv6.parse(address.split("%", 1)[0]!).parts.slice(0, 4).map((part) => part.toString(16)).join(":")
 }

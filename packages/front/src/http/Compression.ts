@@ -1,5 +1,6 @@
 /** Compresses pages, and the answers of the API that Compressible.ts allows. */
-import { Effect } from "effect"
+import { Array as Arrays, Effect } from "effect"
+import Negotiator from "negotiator"
 import { promisify } from "node:util"
 import { brotliCompressSync, constants, gzip, gzipSync, zstdCompressSync } from "node:zlib"
 import type { Answer } from "./Answer.ts"
@@ -54,17 +55,13 @@ const cheapestFirst = ["zstd", "br", "gzip"] as const
  * Returns those of `offered` that the client accepts, its favourites first. `*` stands only for gzip, since a client
  * that sends it may be older than the others.
  */
-export const accepted = <Name extends string>({ headers }: Asking, offered: ReadonlyArray<Name>): Array<Name> => {
-  const header = headers["accept-encoding"]
+export const accepted = <Name extends string>(request: Asking, offered: ReadonlyArray<Name>): Array<Name> => {
+  const header = request.headers["accept-encoding"]?.toLowerCase()
   if (header === undefined) return []
-  const weights = new Map<string, number>()
-  for (const item of header.toLowerCase().split(",")) {
-    const [name = "", weight = "q=1"] = item.split(";")
-    weights.set(name.trim(), Number(weight.trim().slice("q=".length)) || 0)
-  }
-  const weightOf = (name: string): number => weights.get(name) ?? (name === "gzip" ? weights.get("*") ?? 0 : 0)
-  return offered.filter((name) => weightOf(name) > 0 && weightOf(name) >= weightOf("identity"))
-    .sort((a, b) => weightOf(b) - weightOf(a))
+  const preferred = [...offered.filter((name) => name === "gzip" || header.includes(name)), "identity"]
+  // @ts-expect-error The published types lack the options of version 1.
+  const ranked = new Negotiator(request).encodings(preferred, { preferred })
+  return Arrays.takeWhile(ranked, (name) => name !== "identity") as Array<Name>
 }
 
 export const acceptsGzip = (request: Asking): boolean => accepted(request, ["gzip"]).length > 0

@@ -1,7 +1,7 @@
 /** Which clients get the kinds of notifications that Mastodon lacks. It follows Mastodon's `supported_types`. */
 import { isOwn, type NotificationKind, type OwnKind } from "@rookery/domain/notifications/Notification"
-import { wordsIn } from "@rookery/domain/words/Words"
 import { Option, Schema } from "effect"
+import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import type { Fields } from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
@@ -46,7 +46,7 @@ export const isWanted = (kind: NotificationKind, named: Kinds): boolean =>
 export type FallbackOf = (kind: NotificationKind, about: () => Headline.About) => object
 
 const fallbackOf = (about: Headline.About, { headers, identity }: Request) => {
-  const title = Headline.textOf(wordsIn(headers["accept-language"]), about)
+  const title = Headline.textOf(wordsFor({ headers }), about)
   const summary = about.app_message?.text ?? null
   return identity?.quirks?.has("htmlFallback")
     ? { title: TextHtml.escape(title), summary: TextHtml.escape(summary ?? ""), details: null }

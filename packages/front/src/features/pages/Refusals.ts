@@ -1,10 +1,11 @@
 /** Says in the reader's language why a page or a form was refused, and how long to wait. */
 import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
-import { type Words, wordsIn } from "@rookery/domain/words/Words"
+import type { Words } from "@rookery/domain/words/Words"
 import type { IncomingMessage } from "node:http"
 import { Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, noAccess } from "../../http/Errors.ts"
+import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Output from "../../http/Output.ts"
 import type { Route } from "../../http/Route.ts"
 import type { FrontSettings } from "../../Settings.ts"
@@ -49,7 +50,7 @@ export const pageFor =
   ({ headers, method, url }: IncomingMessage, error: ApiError, route?: Route): Answer | undefined => {
     const isForPeople = error instanceof Unreachable || (route !== undefined && isPage(route))
     if (!isForPeople || !acceptsPage(headers.accept) || error.status < 400) return undefined
-    const words = wordsIn(headers["accept-language"])
+    const words = wordsFor({ headers })
     const { close, retryAfter, status } = error
     const hint = method === "POST" && retryAfter !== undefined ? html`<p>${words.refusals.reload}</p>` : undefined
     const isSignUpLimit = status === 429 && route?.rateClass === "sign-up" && url !== route.rateException?.url

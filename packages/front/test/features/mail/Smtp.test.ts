@@ -22,7 +22,7 @@ describe("a mail", () => {
         link: `https://rookery.example/reset-password?key=${"k".repeat(80)}`
       }
       const subjects = new Set<string>()
-      for (const header of ["en", "de", "es", "ar-EG", "ja", "zh-CN,zh;q=0.9"]) {
+      for (const header of ["en", "de", "es", "ar-EG", "ja", "zh-CN"]) {
         for (const kind of ["recovery", "password-changed"] as const) {
           const texts = wordsIn(header).mails[kind]
           const [subject, body] = [texts.subject(facts), texts.body(facts)]
