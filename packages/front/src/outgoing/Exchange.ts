@@ -1,11 +1,8 @@
 /** Sends one HTTP request to addresses that were checked, on a connection of its own. It resolves no host name. */
 import { Data } from "effect"
-import { once } from "node:events"
-import * as http from "node:http"
-import { connect, isIP, type Socket } from "node:net"
-import { pipeline, type Transform } from "node:stream"
-import * as tls from "node:tls"
-import { createBrotliDecompress, createUnzip } from "node:zlib"
+import type { IncomingHttpHeaders } from "node:http"
+import { isIP, type LookupFunction } from "node:net"
+import type * as Undici from "undici"
 import { hostOf } from "./AddressRule.ts"
 
 /**
@@ -19,7 +16,8 @@ export class RequestFailed extends Data.TaggedError("RequestFailed")<{
 
 export interface Head {
   readonly status: number
-  readonly headers: http.IncomingHttpHeaders
+  /** Of a header that is repeated, the first value. */
+  readonly headers: IncomingHttpHeaders
 }
 
 export interface Request {
@@ -52,107 +50,79 @@ export interface Destination {
 /** Security policies and cookies of large sites exceed Node's 16 kB. The rest is room for the status line. */
 const headerBytesMax = 65 * 1024
 
-const portOf = ({ port, protocol }: URL): number => Number(port || (protocol === "https:" ? 443 : 80))
+/** Room for the bytes that undici reads ahead of us, in a body that is cut. */
+const readAheadBytes = 256 * 1024
 
-/** Checks the certificate against the host of the URL, if that is an `https` one. */
-const secured = (socket: Socket, url: URL): Socket => {
-  if (url.protocol !== "https:") return socket
-  const host = hostOf(url)
-  return tls.connect({ socket, host, ...isIP(host) === 0 ? { servername: host } : {} })
-}
-
-/** Returns the response. The listener for errors stays, since a connection can fail at any later time too. */
-const send = (request: http.ClientRequest, event: "connect" | "response", body?: Uint8Array) =>
-  new Promise<http.IncomingMessage>((resolve, reject) => {
-    request.on(event, resolve).on("error", reject).on("close", () => reject(new Error("the connection closed")))
-    request.end(body)
-  })
-
-/** Errors of a socket reach the request that uses it. This one must only not crash the process. */
-const endingWith = (signal: AbortSignal, socket: Socket): Socket => {
-  signal.throwIfAborted()
-  signal.addEventListener("abort", () => socket.destroy())
-  return socket.on("error", () => socket.destroy())
-}
-
-const opened = async (signal: AbortSignal, socket: Socket): Promise<Socket> => {
-  await once(endingWith(signal, socket), "connect", { signal })
-  return socket
-}
-
-/** The proxy gets the address instead of the name, so that it cannot resolve the name to another one. */
-const tunnel = async (proxy: URL, { addresses: [address], url }: Destination, signal: AbortSignal): Promise<Socket> => {
-  const path = `${isIP(address!) === 6 ? `[${address}]` : address}:${portOf(url)}`
-  const socket = endingWith(signal, secured(await opened(signal, connect(portOf(proxy), hostOf(proxy))), proxy))
-  const credentials = Buffer.from(decodeURIComponent(`${proxy.username}:${proxy.password}`)).toString("base64")
-  const headers = { host: path, ...proxy.username === "" ? {} : { "proxy-authorization": `Basic ${credentials}` } }
-  const request = http.request({ method: "CONNECT", path, headers, createConnection: () => socket })
-  const { statusCode } = await send(request, "connect")
-  if (statusCode !== 200) throw new Error(`the proxy answered ${statusCode}`)
-  return socket
-}
-
-/** Node tries the addresses in turn. It calls `lookup` only for a name; a literal host is the checked address. */
-const direct = ({ addresses, url }: Destination, signal: AbortSignal): Promise<Socket> => {
-  const all = addresses.map((address) => ({ address, family: isIP(address) }))
-  return opened(
-    signal,
-    connect({
-      host: hostOf(url),
-      port: portOf(url),
-      autoSelectFamily: true,
-      lookup: (_name, _options, answer) => void setImmediate(answer, null, all)
+/** Returns the dispatcher for one request, and the origin that it must connect to. */
+const routeOf = (undici: typeof Undici, to: Destination, maxResponseSize: number, signal: AbortSignal) => {
+  const { addresses, proxy, url } = to
+  const options = { maxResponseSize, maxHeaderSize: headerBytesMax, allowH2: false }
+  // The caller limits the time.
+  const connect = { signal, timeout: 0, allowH2: false }
+  if (proxy === undefined) {
+    // Node tries the addresses in turn. It calls `lookup` only for a name; a literal host is the checked address.
+    const all = addresses.map((address) => ({ address, family: isIP(address) }))
+    const lookup: LookupFunction = (_name, _options, answer) => void setImmediate(answer, null, all)
+    const dispatcher = new undici.Client(url.origin, {
+      ...options,
+      connect: { ...connect, lookup, autoSelectFamily: true }
     })
-  )
+    return { dispatcher, origin: url.origin }
+  }
+  const toProxy = undici.buildConnector(connect)
+  const dispatcher = new undici.ProxyAgent({
+    ...options,
+    uri: proxy.href,
+    proxyTunnel: true,
+    requestTls: { ...connect, servername: isIP(hostOf(url)) === 0 ? url.hostname : "" },
+    // ProxyAgent would send a proxy's IP address as the name for TLS, which Node deprecates.
+    clientFactory: (origin) =>
+      new undici.Client(origin, { connect: (target, done) => toProxy({ ...target, servername: "" }, done) })
+  })
+  // The proxy gets the address instead of the name, so that it cannot resolve the name to another one.
+  const address = isIP(addresses[0]!) === 6 ? `[${addresses[0]}]` : addresses[0]
+  return { dispatcher, origin: new URL(`${url.protocol}//${address}:${url.port}`).origin }
 }
 
-const decoders: ReadonlyMap<string, () => Transform> = new Map<string, () => Transform>([
-  ["gzip", createUnzip],
-  ["x-gzip", createUnzip],
-  ["deflate", createUnzip],
-  ["br", createBrotliDecompress]
-])
-
-const bodyOf = async (response: http.IncomingMessage, { bytesMax, cutsBody }: Request): Promise<Buffer> => {
+const bodyOf = async (body: AsyncIterable<Buffer>, { bytesMax, cutsBody }: Request): Promise<Buffer> => {
   const tooLarge = new RequestFailed({ reason: "tooLarge", message: `the response has more than ${bytesMax} bytes` })
-  const decoder = decoders.get(response.headers["content-encoding"]?.toLowerCase() ?? "")?.()
-  if (decoder !== undefined) {
-    // Compressed data can go on for ever without yielding a byte.
-    let received = 0
-    response.on(
-      "data",
-      ({ length }: Buffer) => (received += length) > 2 * bytesMax + 1_024 && decoder.destroy(tooLarge)
-    )
-    // An error destroys the decoder, and so reaches the loop below.
-    pipeline(response, decoder, () => {})
-  }
   const chunks: Array<Buffer> = []
   let size = 0
-  for await (const chunk of (decoder ?? response) as AsyncIterable<Buffer>) {
-    chunks.push(chunk)
-    size += chunk.length
-    if (size <= bytesMax) continue
-    if (cutsBody === true) return Buffer.concat(chunks, bytesMax)
-    throw tooLarge
+  try {
+    for await (const chunk of body) {
+      chunks.push(chunk)
+      size += chunk.length
+      if (size <= bytesMax) continue
+      if (cutsBody === true) return Buffer.concat(chunks, bytesMax)
+      throw tooLarge
+    }
+  } catch (cause) {
+    throw (cause as NodeJS.ErrnoException).code === "UND_ERR_RES_EXCEEDED_MAX_SIZE" ? tooLarge : cause
   }
   return Buffer.concat(chunks)
 }
 
 /** The connection is closed when `signal` aborts. The caller must see to that, also after a success. */
 export const exchange = async (to: Destination, request: Request, signal: AbortSignal): Promise<Response> => {
-  const { proxy, url } = to
-  const plain = await (proxy === undefined ? direct(to, signal) : tunnel(proxy, to, signal))
-  const socket = endingWith(signal, secured(plain, url))
-  const outgoing = http.request({
+  // Only a process that sends a request pays the time and memory for the library.
+  const undici = await import("undici")
+  signal.throwIfAborted()
+  const { url } = to
+  // Compressed data can go on for ever without yielding a byte, so each layer of compression has a limit too.
+  const maxSize = 2 * request.bytesMax + (request.cutsBody === true ? readAheadBytes : 1_024)
+  const { dispatcher, origin } = routeOf(undici, to, maxSize, signal)
+  signal.addEventListener("abort", () => void dispatcher.destroy())
+  const decompress = undici.interceptors.decompress({ maxSize, skipErrorResponses: false })
+  const { body, headers, statusCode: status } = await dispatcher.compose(decompress).request({
+    origin,
     method: request.method ?? "GET",
     path: url.pathname + url.search,
     headers: { "accept-encoding": "gzip, br", ...request.headers, host: url.host },
-    maxHeaderSize: headerBytesMax,
-    createConnection: () => socket
+    body: request.body ?? null,
+    reset: true,
+    signal
   })
-  // The bytes are limit enough. Node would drop the later headers without a word.
-  outgoing.maxHeadersCount = 0
-  const response = await send(outgoing, "response", request.body)
-  const head = { status: response.statusCode!, headers: response.headers }
-  return { ...head, url, body: request.wantsBody?.(head) === false ? Buffer.alloc(0) : await bodyOf(response, request) }
+  const firstValues = Object.entries(headers).map(([name, value]) => [name, Array.isArray(value) ? value[0] : value])
+  const head: Head = { status, headers: Object.fromEntries(firstValues) }
+  return { ...head, url, body: request.wantsBody?.(head) === false ? Buffer.alloc(0) : await bodyOf(body, request) }
 }

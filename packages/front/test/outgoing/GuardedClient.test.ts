@@ -1,9 +1,10 @@
 import { assert, it } from "@effect/vitest"
 import * as Certificates from "@rookery/testkit/Certificates"
 import { Effect, Fiber } from "effect"
+import { randomBytes } from "node:crypto"
 import { once } from "node:events"
 import type { RequestListener } from "node:http"
-import { connect } from "node:net"
+import { connect, createServer } from "node:net"
 import { pipeline } from "node:stream"
 import { brotliCompressSync, gzipSync } from "node:zlib"
 import * as GuardedClient from "../../src/outgoing/GuardedClient.ts"
@@ -19,6 +20,11 @@ const pages: RequestListener = (request, response) => {
   else if (pathname === "/large") response.end("a".repeat(2_000))
   else if (pathname === "/bomb") packed("gzip").end(gzipSync("a".repeat(500_000)))
   else if (pathname === "/empty") packed("gzip").write(Buffer.concat(Array.from({ length: 500 }, () => gzipSync(""))))
+  else if (pathname === "/nested") packed("gzip, gzip").end(gzipSync(Buffer.concat(Array(500).fill(gzipSync("")))))
+  else if (pathname === "/huge") response.end("a".repeat(5_000_000))
+  else if (pathname === "/noise") packed("gzip").end(gzipSync(randomBytes(2_000_000).toString("hex")))
+  else if (pathname === "/twice") response.writeHead(302, ["location", "/first", "location", "/second"]).end()
+  else if (pathname === "/host") response.end(request.headers.host)
   else if (pathname === "/brotli") packed("br").end(brotliCompressSync("unpacked"))
   else if (pathname === "/broken") packed("gzip").end("not gzip")
   else if (pathname === "/stalls") response.write("a")
@@ -56,6 +62,7 @@ it.live("checks each redirect, and resolves a name once for each request", () =>
       assert.strictEqual(yield* outcome(client, to(url)), "forbidden", url)
     }
     assert.notInclude(site.requests.map((request) => request.slice(request.indexOf("/"))), "/secret")
+    assert.strictEqual((yield* client.send({ url: site.url("/twice"), bytesMax: 10 })).url.pathname, "/first")
     assert.strictEqual(yield* outcome(client, site.url("/to")), "tooManyRedirects")
     assert.strictEqual(site.requests.filter((request) => request === "site.test/to").length, 3)
     assert.strictEqual(yield* outcome(client, to("/end"), { method: "POST" }), 302)
@@ -73,6 +80,11 @@ it.live("limits bytes before and after decompression, and time", () =>
     )
     assert.strictEqual(yield* outcome(client, site.url("/bomb"), { cutsBody: true }), "a".repeat(1_000))
     assert.strictEqual(yield* outcome(client, site.url("/stalls"), { wantsBody: () => false }), "")
+    assert.strictEqual(yield* outcome(client, site.url("/nested")), "tooLarge")
+    for (const path of ["/huge", "/noise"]) {
+      assert.lengthOf(yield* outcome(client, site.url(path), { cutsBody: true }), 1_000, path)
+      assert.strictEqual(yield* outcome(client, site.url(path), { bytesMax: 0, wantsBody: () => false }), "", path)
+    }
     const hasty = GuardedClient.make(outgoing, { ...limits, millisMax: 50 })
     assert.strictEqual(yield* outcome(hasty, site.url("/stalls")), "timeout")
   }))
@@ -97,18 +109,20 @@ it.live("checks certificates against the name, and gives a proxy the checked add
     const authority = yield* Certificates.makeAuthority
     yield* Certificates.trust(authority)
     const [secure, plain] = [yield* startSite(pages, yield* authority.issue("site.test")), yield* startSite(pages)]
-    const proxy = yield* startSite(pages)
+    const [proxy, secureProxy] = [yield* startSite(pages), yield* startSite(pages, yield* authority.issue("127.0.0.1"))]
     const tunnels: Array<string> = []
-    proxy.server.on("connect", ({ headers, url }, socket) => {
+    const onConnect = ({ headers, url }, socket) => {
+      if (headers["proxy-authorization"] === `Basic ${btoa("hangs:up")}`) return void socket.destroy()
       if (headers["proxy-authorization"] !== `Basic ${btoa("me:p@ss")}`) {
         return void socket.end("HTTP/1.1 407 No\r\n\r\n")
       }
       tunnels.push(url!)
       socket.write("HTTP/1.1 200 OK\r\n\r\n")
       pipeline(socket, connect(Number(url!.split(":")[1]), "127.0.0.1"), socket, () => {})
-    })
-    const through = (user: string) =>
-      GuardedClient.make({ ...outgoing, proxy: proxy.url("", `${user}@127.0.0.1`) }, limits)
+    }
+    for (const { server } of [proxy, secureProxy]) server.on("connect", onConnect)
+    const through = (user: string, via = proxy) =>
+      GuardedClient.make({ ...outgoing, proxy: via.url("", `${user}@127.0.0.1`) }, limits)
     const urls = [plain.url("/"), secure.url("/"), secure.url("/", "other.test"), secure.url("/", "127.0.0.1")]
     for (const client of [GuardedClient.make(outgoing, limits), through("me:p%40ss")]) {
       const outcomes = yield* Effect.forEach(urls, (url) => outcome(client, url))
@@ -116,4 +130,28 @@ it.live("checks certificates against the name, and gives a proxy the checked add
     }
     assert.deepStrictEqual(tunnels, [plain, secure, secure, secure].map(({ port }) => `127.0.0.1:${port}`))
     assert.strictEqual(yield* outcome(through("me:wrong"), plain.url("/")), "unreachable")
+    assert.strictEqual(yield* outcome(through("hangs:up"), plain.url("/")), "unreachable")
+    for (const client of [through("me:p%40ss"), through("me:p%40ss", secureProxy)]) {
+      assert.strictEqual(yield* outcome(client, secure.url("/host")), `site.test:${secure.port}`)
+      assert.strictEqual(yield* outcome(client, plain.url("/empty")), "tooLarge")
+    }
+  }))
+
+it.live("closes a connection that stalls before the request, when the time is up", () =>
+  Effect.gen(function*() {
+    const closings: Array<Promise<unknown>> = []
+    // As a proxy, it opens the tunnel for the user "open". It never answers anything else.
+    const silent = createServer((socket) => {
+      closings.push(new Promise((resolve) => socket.on("error", () => {}).on("close", resolve)))
+      socket.on("data", (bytes) => bytes.includes(btoa("open:")) && socket.write("HTTP/1.1 200 OK\r\n\r\n"))
+    }).listen(0, "127.0.0.1")
+    yield* Effect.addFinalizer(() => Effect.sync(() => silent.close()))
+    yield* Effect.promise(() => once(silent, "listening"))
+    const host = `127.0.0.1:${silent.address().port}`
+    for (const proxy of [undefined, `http://${host}`, `http://open@${host}`]) {
+      const client = GuardedClient.make({ ...outgoing, proxy }, { ...limits, millisMax: 300 })
+      assert.strictEqual(yield* outcome(client, `https://${host}`), "timeout")
+    }
+    assert.isNotEmpty(closings)
+    yield* Effect.timeout(Effect.promise(() => Promise.all(closings)), "3 seconds")
   }))
