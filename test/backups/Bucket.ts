@@ -23,14 +23,14 @@ export const makeBucket = Effect.gen(function*() {
     pathStyle: true,
     ...keys
   })
-  yield* Effect.flatMap(soon("the bucket is made", s3("test", { method: "PUT", key: "" })), Requests.discard)
-  const notes = { method: "PUT", key: "club/notes.txt", body: new Uint8Array(1) } as const
-  yield* Effect.flatMap(soon("the bucket takes objects", s3("test", notes)), Requests.discard)
+  yield* soon("the bucket is made", s3("test", "CreateBucket", {}))
+  yield* soon("the bucket takes objects", s3("test", "PutObject", { Key: "club/notes.txt", Body: new Uint8Array(1) }))
 
   let trap: { readonly request: RegExp; readonly onHeld: () => void } | undefined
   const proxy = createServer((incoming, answer) => {
     const { headers, method, url: path } = incoming
-    if (trap?.request.test(`${method} ${path}`) === true) return trap.onHeld()
+    // The SDK adds the name of the command to the query.
+    if (trap?.request.test(`${method} ${path!.replace(/[?&]x-id=\w+/, "")}`) === true) return trap.onHeld()
     const passed = request({ host: "127.0.0.1", port, method, path, headers }, (response) => {
       response.pipe(answer.writeHead(response.statusCode!, response.headers))
     })
@@ -50,13 +50,13 @@ export const makeBucket = Effect.gen(function*() {
     },
     names: Effect.map(Stream.runCollect(Listing.list(s3, "test")), (all) => all.map(({ key }) => key.slice(5))),
     download: (name: string) =>
-      Effect.flatMap(s3("test", { method: "GET", key: `club/${name}` }), (got) => Effect.promise(() => got.bytes())),
-    openUploads: Effect.map(
-      Requests.requestText(s3, "test", { method: "GET", key: "?uploads=" }),
-      (xml) => xml.split("<Upload>").length - 1
-    ),
+      Effect.flatMap(
+        s3("test", "GetObject", { Key: `club/${name}` }),
+        ({ Body }) => Effect.promise(() => Body!.transformToByteArray())
+      ),
+    openUploads: Effect.map(s3("test", "ListMultipartUploads", {}), ({ Uploads = [] }) => Uploads.length),
     /** Runs `begin`, waits for such a request, by default the second part of an upload, and holds it during `meanwhile`. */
-    halfway: Effect.fnUntraced(function*(begin, meanwhile, request = /partNumber=2$/) {
+    halfway: Effect.fnUntraced(function*(begin, meanwhile, request = /partNumber=2&/) {
       const held = yield* Deferred.make<void>()
       trap = { request, onHeld: () => Deferred.doneUnsafe(held, Effect.void) }
       const begun = yield* begin

@@ -46,7 +46,7 @@ it.live.runIf(isAvailable)(
       yield* Effect.provide(query, TestCluster.stores(DATABASE_URL, "test"))
 
       const moments = [
-        /\.pool\/.*partNumber=2$/,
+        /\.pool\/.*partNumber=2&/,
         /^PUT .*\.backup\.age$/,
         /^PUT .*\.sha256$/,
         /^DELETE .*\.backup\.age$/

@@ -39,7 +39,15 @@ describe("the tarball", () => {
       []
     )
     const notices = readFileSync(join(own, "dist/THIRD-PARTY-NOTICES.txt"), "utf8")
-    for (const name of ["effect", "ioredis", "react-dom", "@phosphor-icons/core", "emojibase-data"]) {
+    for (const name of [
+      "effect",
+      "ioredis",
+      "undici",
+      "@aws-sdk/client-s3",
+      "react-dom",
+      "@phosphor-icons/core",
+      "emojibase-data"
+    ]) {
       assert.include(notices, `=\n${name} `)
     }
     assert.include(notices, "SIL OPEN FONT LICENSE")
@@ -49,6 +57,13 @@ describe("the tarball", () => {
   it("has a bundle that V8 can keep with one byte for each character", () => {
     const advice = "the bundler escapes other characters, but not in tagged templates: use HTML entities there"
     assert.isTrue(isAscii(readFileSync(join(own, "dist/rookery.cjs"))), advice)
+  })
+
+  it("keeps the libraries that few processes use out of the bundle that all load", () => {
+    const holds = (file: string, text: string) => readFileSync(join(own, "dist", file), "utf8").includes(text)
+    for (const [file, text] of [["s3.cjs", "AWS4-HMAC-SHA256"], ["undici.cjs", "UND_ERR_HEADERS_OVERFLOW"]] as const) {
+      assert.deepStrictEqual([holds(file, text), holds("rookery.cjs", text)], [true, false], file)
+    }
   })
 
   it.live(

@@ -3,7 +3,7 @@ import * as Outages from "@rookery/observe/Outages"
 import { MediaStore } from "@rookery/store/media/MediaStore"
 import * as MediaStoreFolder from "@rookery/store/media/MediaStoreFolder"
 import * as MediaStoreS3 from "@rookery/store/media/MediaStoreS3"
-import { refusalOf } from "@rookery/store/s3/Requests"
+import { loadSdk, refusalOf } from "@rookery/store/s3/Requests"
 import { Data, Effect, Layer } from "effect"
 import { chownAdvice, isDenied } from "../servers/Ownership.ts"
 import { awaitDependency, type DependencyError, type RetryPolicy } from "./AwaitDependency.ts"
@@ -45,6 +45,8 @@ const layerWatchedBucket = (settings: MediaStoreS3.Settings, retryPolicy: RetryP
   Layer.unwrap(Effect.gen(function*() {
     const { probes, store } = MediaStoreS3.make(settings)
     const url = settings.endpoint
+    // Loading must not use up the time of the first probe.
+    yield* loadSdk
     // Only a missing bucket stops the start. The watch reports all other failures, and everything but pictures works.
     const probe = probes.bucketExists.pipe(
       Effect.catchIf((error) => refusalOf(error).code !== "NoSuchBucket", () => Effect.void),

@@ -45,7 +45,7 @@ describe("a bucket", () => {
       const layer = MediaStorage.layerWatched({ kind: "s3", settings: yield* settingsOf(env) }, retryPolicy)
       const store = Context.get(yield* Layer.build(Layer.provide(layer, log.layer)), MediaStore)
       assert.deepStrictEqual(yield* degradedOnceUp("media", 0), ["media"])
-      assert.include(log.reasons.at(-1), "DELETE failed with status 403")
+      assert.include(log.reasons.at(-1), "DeleteObject failed with status 403")
       access.denied = ["list"]
       assert.isEmpty(yield* degradedOnceUp("media", 1))
       access.bucket = "renamed"

@@ -1,7 +1,7 @@
 /** Credentials for S3. The platforms that give them out are mocks on loopback. */
 import { assert, describe, it } from "@effect/vitest"
 import * as Credentials from "@rookery/store/s3/Credentials"
-import { urlOf } from "@rookery/store/s3/Requests"
+import { configOf, loadSdk } from "@rookery/store/s3/Requests"
 import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect } from "effect"
 import { writeFile } from "node:fs/promises"
@@ -9,6 +9,7 @@ import { createServer, type IncomingMessage } from "node:http"
 import type { AddressInfo } from "node:net"
 import { join } from "node:path"
 import { text } from "node:stream/consumers"
+import { vi } from "vitest"
 import { type Environment, keyOf, open, settingsOf } from "./Buckets.ts"
 import { folder, untilOk } from "./Servers.ts"
 
@@ -18,7 +19,7 @@ const hourMillis = 3_600_000
 const makePlatform = Effect.gen(function*() {
   const access = { bucket: "b", region: "us-east-1", accessKeyId: "ASIA", secretAccessKey: "s/+", sessionToken: "t0" }
   const objects = yield* TestObjectServer.make(access)
-  const state = { identity: "first", expiresAt: Date.now() + hourMillis, issued: 0, isDown: false }
+  const state = { identity: "first", expiresAt: Date.now() + hourMillis, issued: 0, requests: 0, isDown: false }
   const issue = () => {
     state.issued++
     const Expiration = new Date(state.expiresAt).toISOString()
@@ -41,6 +42,7 @@ const makePlatform = Effect.gen(function*() {
   }
   const server = createServer((request, response) =>
     void text(request).then((body) => {
+      state.requests++
       const found = state.isDown ? undefined : answer(request, new URLSearchParams(body))
       response.writeHead(found === undefined ? 403 : 200).end(found ?? "<Error><Message>Not you</Message></Error>")
     })
@@ -84,6 +86,24 @@ describe("credentials for S3", () => {
       assert.deepStrictEqual([objects.objects.size, state.issued], [1, 0])
       access.sessionToken = "next"
       assert.include((yield* Effect.flip(store.put(keyOf(2), bytes))).message, "ExpiredToken")
+    })))
+
+  it.live("and the address do not come from the variables of Amazon's tools", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { common, objects, state } = yield* makePlatform
+      yield* Effect.addFinalizer(() => Effect.sync(() => vi.unstubAllEnvs()))
+      const variables = {
+        AWS_EC2_METADATA_SERVICE_ENDPOINT: common.AWS_EC2_METADATA_SERVICE_ENDPOINT,
+        AWS_ENDPOINT_URL_S3: common.AWS_ENDPOINT_URL_STS,
+        AWS_DEFAULTS_MODE: "auto",
+        AWS_USE_FIPS_ENDPOINT: "true",
+        AWS_USE_DUALSTACK_ENDPOINT: "true",
+        AWS_REQUEST_CHECKSUM_CALCULATION: "WHEN_SUPPORTED"
+      }
+      for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value)
+      const key = { S3_ACCESS_KEY_ID: "ASIA", S3_SECRET_ACCESS_KEY: "s/+", S3_SESSION_TOKEN: "t0" }
+      yield* (yield* open({ ...common, ...key })).store.put(keyOf(1), bytes)
+      assert.deepStrictEqual([objects.objects.size, state.requests], [1, 0])
     })))
 
   it.live.each(["web identity", "container", "instance"] as const)(
@@ -151,11 +171,28 @@ describe("the settings of a bucket", () => {
 
   it.effect("put the bucket into the host name only where that can work", () =>
     Effect.gen(function*() {
-      const urlFor = (env: Environment) =>
-        Effect.map(settingsOf({ S3_ACCESS_KEY_ID: "a", S3_SECRET_ACCESS_KEY: "s", S3_BUCKET: "b", ...env }), urlOf)
-      assert.strictEqual(yield* urlFor({}), "https://b.s3.us-east-1.amazonaws.com")
-      assert.strictEqual(yield* urlFor({ S3_REGION: "cn-north-1" }), "https://b.s3.cn-north-1.amazonaws.com.cn")
+      const { ListObjectsV2Command, S3Client } = yield* loadSdk
+      const requestHandler = {
+        handle: ({ headers, path, protocol }) =>
+          Promise.reject(new Error(`${protocol}//${headers.host}${path.slice(0, -1)}`))
+      }
+      const urlFor = Effect.fnUntraced(function*(env: Environment) {
+        const settings = yield* settingsOf({
+          S3_ACCESS_KEY_ID: "a",
+          S3_SECRET_ACCESS_KEY: "s",
+          S3_BUCKET: "pics",
+          ...env
+        })
+        const client = new S3Client({
+          ...configOf(settings, { accessKeyId: "a", secretAccessKey: "s" }),
+          requestHandler
+        })
+        const command = new ListObjectsV2Command({ Bucket: settings.bucket })
+        return yield* Effect.promise(() => client.send(command).catch(({ message }) => message))
+      })
+      assert.strictEqual(yield* urlFor({}), "https://pics.s3.us-east-1.amazonaws.com")
+      assert.strictEqual(yield* urlFor({ S3_REGION: "cn-north-1" }), "https://pics.s3.cn-north-1.amazonaws.com.cn")
       assert.strictEqual(yield* urlFor({ S3_BUCKET: "a.b" }), "https://s3.us-east-1.amazonaws.com/a.b")
-      assert.strictEqual(yield* urlFor({ S3_ENDPOINT: "http://[::1]:9000" }), "http://[::1]:9000/b")
+      assert.strictEqual(yield* urlFor({ S3_ENDPOINT: "http://[::1]:9000" }), "http://[::1]:9000/pics")
     }))
 })

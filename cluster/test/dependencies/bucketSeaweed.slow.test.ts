@@ -3,10 +3,14 @@ import { assert, describe, it } from "@effect/vitest"
 import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import { MediaStore } from "@rookery/store/media/MediaStore"
 import { sweepMedia } from "@rookery/store/media/MediaSweep"
+import * as LargeObjects from "@rookery/store/s3/LargeObjects"
 import * as Requests from "@rookery/store/s3/Requests"
 import { Effect, Exit, Layer, Scope, Stream } from "effect"
+import { randomBytes } from "node:crypto"
 import dns from "node:dns"
-import { text } from "node:stream/consumers"
+import { writeFile } from "node:fs/promises"
+import { join } from "node:path"
+import { buffer, text } from "node:stream/consumers"
 import { afterAll, beforeAll, beforeEach, vi } from "vitest"
 import * as MediaStorage from "../../src/dependencies/MediaStorage.ts"
 import * as Seaweed from "../../src/servers/Seaweed.ts"
@@ -26,7 +30,7 @@ const envOf = (bucket: string, key = "admin", host = "127.0.0.1") => ({
 const prepare = Effect.gen(function*() {
   port = yield* Seaweed.start(yield* folder)
   const s3 = Requests.makeClient(yield* settingsOf(envOf("pictures")))
-  yield* Effect.flatMap(untilOk(s3("create the bucket", { method: "PUT", key: "" })), Requests.discard)
+  yield* untilOk(s3("create the bucket", "CreateBucket", {}))
 })
 
 beforeAll(() => Seaweed.isAvailable ? Effect.runPromise(Scope.provide(prepare, scope)) : undefined, 300_000)
@@ -61,6 +65,26 @@ describe("SeaweedFS", () => {
       yield* store.remove([keyOf(1), keyOf(2)])
       assert.isUndefined(yield* store.get(keyOf(1)))
       assert.include([...names], `pictures.${Seaweed.domain}`)
+    })))
+
+  it.live("takes a file as a stream, and a large object in parts", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const [path, bytes] = [join(yield* folder, "clip"), randomBytes(9 * 2 ** 20)]
+      yield* Effect.promise(() => writeFile(path, bytes))
+      const { store } = yield* open(envOf("pictures"))
+      yield* untilOk(store.putFile(keyOf(4), path))
+      const stored = (yield* store.get(keyOf(4)))!
+      assert.isTrue(bytes.equals(yield* Effect.promise(() => buffer(stored.bytes))))
+      yield* store.remove([keyOf(4)])
+
+      const s3 = Requests.makeClient(yield* settingsOf(envOf("pictures")))
+      yield* LargeObjects.write(s3, "a b/ü", Stream.make(bytes), { partBytes: 5 * 2 ** 20, tooLarge: "" })
+      const ranges = yield* Stream.runCollect(LargeObjects.read(s3, "a b/ü"))
+      assert.isTrue(bytes.equals(Buffer.concat(ranges.map((range) => range.bytes))))
+      yield* s3("test", "CreateMultipartUpload", { Key: "a b/unfinished" })
+      assert.lengthOf((yield* s3("test", "ListMultipartUploads", {})).Uploads!, 1)
+      yield* LargeObjects.abortUploads(s3, "a b/")
+      assert.isUndefined((yield* s3("test", "ListMultipartUploads", {})).Uploads)
     })))
 
   it.live("works with a key that may not list the bucket", () =>

@@ -46,14 +46,15 @@ const credential =
   /^AWS4-HMAC-SHA256 Credential=([^/]+)\/(\d{8})\/([^/]+)\/s3\/aws4_request, ?SignedHeaders=([^,]+), ?Signature=([0-9a-f]{64})$/
 
 /** Computes the correct signature of a request. */
-const signatureOf = (request: IncomingMessage, body: Buffer, day: string, signed: string, options: Options): string => {
+const signatureOf = (request: IncomingMessage, day: string, signed: string, options: Options): string => {
   const url = new URL(request.url!, "http://host")
   const query = [...url.searchParams].map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(value)}`)
     .sort().join("&")
   const headers = signed.split(";").map((name) =>
     `${name}:${String(request.headers[name] ?? "").trim().replaceAll(/ +/g, " ")}\n`
   ).join("")
-  const canonical = [request.method, url.pathname, query, headers, signed, sha256(body)].join("\n")
+  const canonical = [request.method, url.pathname, query, headers, signed, request.headers["x-amz-content-sha256"]]
+    .join("\n")
   const scope = `${day}/${options.region}/s3/aws4_request`
   const toSign = ["AWS4-HMAC-SHA256", request.headers["x-amz-date"], scope, sha256(canonical)].join("\n")
   const key = [options.region, "s3", "aws4_request"].reduce<Buffer>(hmac, hmac(`AWS4${options.secretAccessKey}`, day))
@@ -68,8 +69,10 @@ const refusalOf = (request: IncomingMessage, body: Buffer, options: Options): st
     return "AccessDenied"
   }
   if (request.headers["x-amz-security-token"] !== options.sessionToken) return "ExpiredToken"
-  if (request.headers["x-amz-content-sha256"] !== sha256(body)) return "XAmzContentSHA256Mismatch"
-  return signatureOf(request, body, day!, signed!, options) === signature ? undefined : "SignatureDoesNotMatch"
+  // The signature must cover the body, by its SHA-256 or by its MD5.
+  const hashes = [sha256(body), ...signed!.split(";").includes("content-md5") ? ["UNSIGNED-PAYLOAD"] : []]
+  if (!hashes.includes(String(request.headers["x-amz-content-sha256"]))) return "XAmzContentSHA256Mismatch"
+  return signatureOf(request, day!, signed!, options) === signature ? undefined : "SignatureDoesNotMatch"
 }
 
 /** Returns the object's key. The bucket may be in the host name or in the path. */
@@ -116,7 +119,7 @@ const sendList = (
     ? `<NextContinuationToken>${btoa(keys[pageSize - 1]!)}</NextContinuationToken>`
     : ""
   response.writeHead(200, { "content-type": "application/xml" }).end(
-    `<ListBucketResult>${next}${contents.join("")}</ListBucketResult>`
+    `<ListBucketResult><IsTruncated>${next !== ""}</IsTruncated>${next}${contents.join("")}</ListBucketResult>`
   )
 }
 
@@ -177,6 +180,10 @@ const makeHandler =
     const isHidden = (denied: string) => denied === "list" && action === "get" && !objects.has(key)
     if (options.denied?.some((denied) => denied === action || isHidden(denied)) === true) {
       return refuse(response, 403, "AccessDenied")
+    }
+    // As stores do that lack Amazon's newer checksums.
+    if (Object.keys(request.headers).some((name) => name.includes("checksum") || name === "x-amz-trailer")) {
+      return refuse(response, 501, "NotImplemented")
     }
     const md5 = request.headers["content-md5"]
     if (md5 === undefined && request.method === "PUT" && options.isLocked === true) {

@@ -3,7 +3,7 @@
  *
  * - `rookery.cjs` has all commands. Its modules run when they are first imported, as they do in a checkout.
  * - `main.js` runs that file with a cache of its compiled code.
- * - Each thread has a file of its own.
+ * - Each thread has a file of its own, and so has each large library that few processes use.
  */
 import type { Packaged } from "@rookery/cluster/programs/Packaged"
 import { hash } from "node:crypto"
@@ -27,6 +27,12 @@ interface Manifest {
 /** Native helpers that `ws` uses if they are installed. It works without them. */
 const OPTIONAL = ["bufferutil", "utf-8-validate"]
 
+/** A process keeps the whole text of `rookery.cjs` in memory. So these libraries are in files of their own. */
+const SEPARATE: ReadonlyMap<string, { readonly file: string; readonly importer: string }> = new Map([
+  ["@aws-sdk/client-s3", { file: "s3.cjs", importer: "packages/store" }],
+  ["undici", { file: "undici.cjs", importer: "packages/front" }]
+])
+
 const packagedModule = (root: string, facts: Facts): Plugin => ({
   name: "packaged",
   load: (id) =>
@@ -44,8 +50,10 @@ const lateExternals = (isOutside: (id: string) => boolean): Plugin => {
   return {
     name: "late-externals",
     resolveId: (id, importer) => {
-      if (!isOutside(id) && !isBuiltin(id)) return undefined
-      return importer?.startsWith(prefix) === true ? { id, external: true } : prefix + id
+      if (importer?.startsWith(prefix) === true) return { id, external: true }
+      const separate = importer?.includes("node_modules") === true ? undefined : SEPARATE.get(id)
+      if (separate !== undefined) return `${prefix}./${separate.file}`
+      return isOutside(id) || isBuiltin(id) ? prefix + id : undefined
     },
     load: (id) =>
       id.startsWith(prefix) ? `module.exports = require(${JSON.stringify(id.slice(prefix.length))})` : undefined
@@ -102,6 +110,13 @@ export const bundle = async (root: string, facts: Facts, dist = join(root, "dist
     commands,
     await bundleOne(root, "scripts/src/package/main.ts", join(dist, "main.js"), { transform: { define } })
   ]
+  for (const [id, { file, importer }] of SEPARATE) {
+    chunks.push(
+      await bundleOne(join(root, importer), id, join(dist, file), {
+        output: { format: "cjs", dynamicImportInCjs: false }
+      })
+    )
+  }
   for (const [name, source] of threads) {
     chunks.push(await bundleOne(root, source, join(dist, name), { plugins, external: isOutside }))
   }

@@ -22,8 +22,8 @@ export const make = (settings: Requests.Settings, path: string, partMegabytes: n
     partBytes: partMegabytes * 2 ** 20,
     tooLarge: `the backup has more than ${LargeObjects.partsMax} parts: raise BACKUP_S3_PART_MEGABYTES`
   }
-  const listing = (query: string) =>
-    Listing.list(s3, "listing", query, Requests.withRetries).pipe(
+  const listing = (filter: Listing.Filter) =>
+    Listing.list(s3, "listing", filter, Requests.withRetries).pipe(
       Stream.map(({ key, size }) => ({ name: key.slice(prefix.length), size })),
       Stream.mapError(explain)
     )
@@ -43,8 +43,8 @@ export const make = (settings: Requests.Settings, path: string, partMegabytes: n
   })
   return {
     address,
-    list: Stream.runCollect(listing(`&delimiter=%2F&prefix=${encodeURIComponent(prefix)}`)),
-    listBelow: (folder) => listing(`&prefix=${encodeURIComponent(`${prefix}${folder}/`)}`),
+    list: Stream.runCollect(listing({ Prefix: prefix, Delimiter: "/" })),
+    listBelow: (folder) => listing({ Prefix: `${prefix}${folder}/` }),
     write: (name, bytes) =>
       Effect.mapError(
         LargeObjects.write(s3, prefix + name, bytes, parts),

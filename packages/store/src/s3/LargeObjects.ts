@@ -1,16 +1,10 @@
 /** Writes and reads objects of any size, with one part in memory at a time. Transient errors are retried. */
 import { Effect, Option, Stream } from "effect"
+import { addAbortSignal } from "node:stream"
+import { buffer } from "node:stream/consumers"
 import { StoreError } from "../StoreError.ts"
-import {
-  discard,
-  operationMillisMax,
-  refusalOf,
-  requestXml,
-  type S3Client,
-  truncatedResponse,
-  withRetries
-} from "./Requests.ts"
-import { textOf } from "./Xml.ts"
+import * as Bodies from "./Bodies.ts"
+import { bodyOf, operationMillisMax, refusalOf, type S3Client, truncatedResponse, withRetries } from "./Requests.ts"
 
 /** The most parts that S3 allows in a multipart upload. */
 export const partsMax = 10_000
@@ -22,32 +16,30 @@ const rangeBytes = 8 * 2 ** 20
 
 const failure = (operation: string, reason: string) => new StoreError({ operation, cause: new Error(reason) })
 
-const escaped = (text: string): string => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;")
-
-const uploadPath = (key: string, id: string): string => `${key}?uploadId=${encodeURIComponent(id)}`
-
 const isUploadGone = (error: StoreError): boolean => refusalOf(error).code === "NoSuchUpload"
 
 /** Returns the bytes from `start`, at most `length`, and the size of the whole object. */
 const readRange = Effect.fnUntraced(function*(s3: S3Client, key: string, start: number, length: number) {
   const operation = "downloading"
-  const range = `bytes=${start}-${start + length - 1}`
   const response = yield* Effect.catchIf(
-    s3(operation, { method: "GET", key, headers: { range } }),
+    s3(operation, "GetObject", { Key: key, Range: `bytes=${start}-${start + length - 1}` }),
     // An empty object has no range.
     (error) => start === 0 && refusalOf(error).status === 416,
-    () => Effect.succeed(new Response())
+    () => Effect.undefined
   )
-  const { headers, status } = response
-  const size = Number(status === 206 ? headers.get("content-range")?.split("/")[1] : headers.get("content-length"))
-  if (status !== 206 && (start > 0 || size > rangeBytes)) {
-    return yield* Effect.andThen(discard(response), failure(operation, "the store ignores ranges"))
+  if (response === undefined) return { bytes: new Uint8Array(), size: 0 }
+  const { ContentLength, ContentRange } = response
+  const body = bodyOf(response)
+  const size = Number(ContentRange?.split("/")[1] ?? ContentLength)
+  if (ContentRange === undefined && (start > 0 || size > rangeBytes)) {
+    body.destroy()
+    return yield* failure(operation, "the store ignores ranges")
   }
-  const bytes = yield* Effect.tryPromise(() => response.bytes()).pipe(
+  const bytes = yield* Effect.tryPromise((signal) => buffer(addAbortSignal(signal, body))).pipe(
     Effect.timeout(operationMillisMax + length / slowestBytesPerMilli),
     Effect.mapError((cause) => truncatedResponse(operation, cause))
   )
-  if (status !== 206) return { bytes, size: bytes.length }
+  if (ContentRange === undefined) return { bytes, size: bytes.length }
   return bytes.length === Math.min(length, size - start) ? { bytes, size } : yield* truncatedResponse(operation)
 }, withRetries)
 
@@ -59,39 +51,29 @@ export const read = (s3: S3Client, key: string): Stream.Stream<{ bytes: Uint8Arr
       return [[range], end < range.size ? Option.some(end) : Option.none()] as const
     }))
 
-const begin = Effect.fnUntraced(function*(s3: S3Client, key: string) {
-  const operation = "beginning the upload"
-  const xml = yield* requestXml(
-    s3,
-    operation,
-    { method: "POST", key: `${key}?uploads=` },
-    "InitiateMultipartUploadResult"
-  )
-  const id = textOf(xml, "UploadId")
-  return id === undefined ? yield* failure(operation, "the answer has no UploadId") : uploadPath(key, id)
-}, withRetries)
-
-/** Returns the ETag. */
-const put = Effect.fnUntraced(function*(s3: S3Client, key: string, body: Uint8Array<ArrayBuffer>) {
-  const response = yield* s3("uploading", { method: "PUT", key, body, moreMillis: body.length / slowestBytesPerMilli })
-  yield* discard(response)
-  return response.headers.get("etag") ?? ""
-}, withRetries)
-
-const complete = (s3: S3Client, upload: string, etags: ReadonlyArray<string>) => {
-  const parts = etags.map((tag, i) => `<Part><PartNumber>${i + 1}</PartNumber><ETag>${escaped(tag)}</ETag></Part>`)
-  return withRetries(requestXml(s3, "finishing the upload", {
-    method: "POST",
-    key: upload,
-    headers: { "content-type": "application/xml" },
-    body: new TextEncoder().encode(`<CompleteMultipartUpload>${parts.join("")}</CompleteMultipartUpload>`),
-    moreMillis: completeMillisMax
-  }, "CompleteMultipartUploadResult"))
+interface Upload {
+  readonly Key: string
+  readonly UploadId: string
 }
+
+const begin = Effect.fnUntraced(function*(s3: S3Client, Key: string) {
+  const operation = "beginning the upload"
+  const { UploadId } = yield* s3(operation, "CreateMultipartUpload", { Key })
+  return UploadId === undefined ? yield* truncatedResponse(operation) : { Key, UploadId }
+}, withRetries)
+
+const complete = Effect.fnUntraced(function*(s3: S3Client, upload: Upload, etags: ReadonlyArray<string | undefined>) {
+  const operation = "finishing the upload"
+  const MultipartUpload = { Parts: etags.map((ETag, i) => ({ ETag, PartNumber: i + 1 })) }
+  const done = yield* s3(operation, "CompleteMultipartUpload", { ...upload, MultipartUpload }, completeMillisMax)
+  // A store may send the status 200 before the work is done, and the SDK accepts a response that ends there.
+  if ((done.Key ?? done.ETag) === undefined) return yield* truncatedResponse(operation)
+}, withRetries)
 
 /**
  * Uploads an object, which appears atomically. After a failure the parts stay, and cost money, until {@link
- * abortUploads}. `tooLarge` is the error for more than `partsMax` parts.
+ * abortUploads}. `tooLarge` is the error for more than `partsMax` parts. The SDK's own uploader would send the parts
+ * without an MD5, and past the breaker.
  */
 export const write = Effect.fnUntraced(function*<E, R>(
   s3: S3Client,
@@ -100,13 +82,16 @@ export const write = Effect.fnUntraced(function*<E, R>(
   { partBytes, tooLarge }: { readonly partBytes: number; readonly tooLarge: string }
 ) {
   const beginOnce = yield* Effect.cached(begin(s3, key))
-  const etags: Array<string> = []
+  const etags: Array<string | undefined> = []
   const pieces: Array<Uint8Array> = []
   let size = 0
   const bytesLeftInPart = (): number => (etags.length + 1) * partBytes - size
+  const takePieces = (): Bodies.Body => Bodies.ofBytes(Buffer.concat(pieces.splice(0)))
+  const moreMillis = (): number => Math.min(size, partBytes) / slowestBytesPerMilli
   const sendPart = Effect.gen(function*() {
     if (etags.length === partsMax) return yield* failure("uploading", tooLarge)
-    etags.push(yield* put(s3, `${yield* beginOnce}&partNumber=${etags.length + 1}`, Buffer.concat(pieces.splice(0))))
+    const part = { ...yield* beginOnce, ...takePieces(), PartNumber: etags.length + 1 }
+    etags.push((yield* withRetries(s3("uploading", "UploadPart", part, moreMillis()))).ETag)
   })
   yield* Stream.runForEach(
     bytes,
@@ -120,7 +105,9 @@ export const write = Effect.fnUntraced(function*<E, R>(
       }
     })
   )
-  if (etags.length === 0) return yield* Effect.asVoid(put(s3, key, Buffer.concat(pieces)))
+  if (etags.length === 0) {
+    return yield* Effect.asVoid(withRetries(s3("uploading", "PutObject", { Key: key, ...takePieces() }, moreMillis())))
+  }
   yield* sendPart
   // An attempt whose response was lost may have finished the upload.
   yield* Effect.catchIf(
@@ -137,14 +124,9 @@ export const write = Effect.fnUntraced(function*<E, R>(
 /** Aborts the unfinished multipart uploads of a key, by any client. A key that ends with a slash is a prefix. */
 export const abortUploads = Effect.fnUntraced(function*(s3: S3Client, key: string) {
   const operation = "aborting an upload"
-  const request = { method: "GET", key: `?uploads=&prefix=${encodeURIComponent(key)}` } as const
-  const xml = yield* requestXml(s3, operation, request, "ListMultipartUploadsResult")
-  for (const upload of xml.split("<Upload>").slice(1)) {
-    const found = textOf(upload, "Key") ?? ""
-    if (key.endsWith("/") ? !found.startsWith(key) : found !== key) continue
-    yield* s3(operation, { method: "DELETE", key: uploadPath(found, textOf(upload, "UploadId") ?? "") }).pipe(
-      Effect.flatMap(discard),
-      Effect.catchIf(isUploadGone, () => Effect.void)
-    )
+  const { Uploads = [] } = yield* s3(operation, "ListMultipartUploads", { Prefix: key })
+  for (const { Key = "", UploadId } of Uploads) {
+    if (key.endsWith("/") ? !Key.startsWith(key) : Key !== key) continue
+    yield* Effect.catchIf(s3(operation, "AbortMultipartUpload", { Key, UploadId }), isUploadGone, () => Effect.void)
   }
 }, withRetries)

@@ -1,38 +1,34 @@
 /** Lists the objects of a bucket. */
 import { Effect, identity, Option, Stream } from "effect"
 import type { StoreError } from "../StoreError.ts"
-import { requestXml, type S3Client } from "./Requests.ts"
-import { textOf } from "./Xml.ts"
+import { type S3Client, truncatedResponse } from "./Requests.ts"
 
 export interface Listed {
   readonly key: string
   readonly size: number
 }
 
-type Page = readonly [ReadonlyArray<Listed>, Option.Option<string>]
-
-/** Parses a response of ListObjectsV2: the objects, and the query for the next page. */
-const pageOf = (xml: string): Page => {
-  const objects = xml.split("<Contents>").slice(1).map((one) => ({
-    key: textOf(one, "Key") ?? "",
-    size: Number(textOf(one, "Size"))
-  }))
-  const token = textOf(xml, "NextContinuationToken")
-  return [objects, token ? Option.some(`&continuation-token=${encodeURIComponent(token)}`) : Option.none()]
+export interface Filter {
+  readonly Prefix?: string
+  readonly Delimiter?: string
 }
 
-/** `filter` has more parameters of the query, each after a `&`. */
 export const list = (
   s3: S3Client,
   operation: string,
-  filter = "",
-  retry: (page: Effect.Effect<string, StoreError>) => Effect.Effect<string, StoreError> = identity
+  filter: Filter = {},
+  retry: <A>(page: Effect.Effect<A, StoreError>) => Effect.Effect<A, StoreError> = identity
 ): Stream.Stream<Listed, StoreError> =>
   Stream.paginate(
-    "",
-    (next) =>
-      requestXml(s3, operation, { method: "GET", key: `?list-type=2${filter}${next}` }, "ListBucketResult").pipe(
+    undefined as string | undefined,
+    (ContinuationToken) =>
+      s3(operation, "ListObjectsV2", { ...filter, ContinuationToken }).pipe(
+        // The SDK takes a response without a document for an empty list.
+        Effect.filterOrFail((page) => page.IsTruncated !== undefined, () => truncatedResponse(operation)),
         retry,
-        Effect.map(pageOf)
+        Effect.map(({ Contents = [], NextContinuationToken: next }) => [
+          Contents.map(({ Key, Size }) => ({ key: Key!, size: Size! })),
+          next ? Option.some(next) : Option.none()
+        ])
       )
   )

@@ -3,7 +3,8 @@ import * as Outages from "@rookery/observe/Outages"
 import { Effect, Semaphore } from "effect"
 import { randomUUID } from "node:crypto"
 import type { StoreError } from "../StoreError.ts"
-import { discard, refusalOf, remove, type S3Client } from "./Requests.ts"
+import * as Bodies from "./Bodies.ts"
+import { bodyOf, refusalOf, remove, type S3Client } from "./Requests.ts"
 
 export interface Probes {
   /** Sends one read. Fails if the bucket is missing, the credentials are unknown, or the store does not answer. */
@@ -49,7 +50,8 @@ const cached = (check: Effect.Effect<boolean, StoreError>): Effect.Effect<boolea
 }
 
 export const make = (s3: S3Client): Probes => {
-  const read = (key: string) => Effect.flatMap(s3(operation, { method: "GET", key }), discard)
+  const read = (key: string) =>
+    Effect.map(s3(operation, "GetObject", { Key: key }), (got) => void bodyOf(got).destroy())
   const bucketExists = Effect.suspend(() => read(newKey())).pipe(
     Effect.catchIf((error) => isDenied(error) || refusalOf(error).code === "NoSuchKey", () => Effect.void)
   )
@@ -59,12 +61,12 @@ export const make = (s3: S3Client): Probes => {
     // object would stay.
     yield* bucketExists
     yield* remove(s3, operation, key)
-    yield* Effect.flatMap(s3(operation, { method: "PUT", key, body: new Uint8Array() }), discard)
+    yield* s3(operation, "PutObject", { Key: key, ...Bodies.ofBytes(new Uint8Array()) })
     const reading = yield* Effect.exit(read(key))
     yield* remove(s3, operation, key)
     yield* reading
   })
-  const mayList = isAllowed(read("?list-type=2&max-keys=1"))
+  const mayList = isAllowed(Effect.asVoid(s3(operation, "ListObjectsV2", { MaxKeys: 1 })))
   let needsWriteCheck = true
   return {
     bucketExists,

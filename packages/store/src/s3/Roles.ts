@@ -1,6 +1,6 @@
 /**
- * Fetches the temporary credentials of a role from the platform. Amazon's SDK could do that, but reads the environment,
- * queries the instance metadata by default, and would be a large part of the bundle.
+ * Fetches the temporary credentials of a role from the platform. The SDK's providers take the metadata service's
+ * address only from the environment and `~/.aws`, never from our settings, and hide why that service failed.
  */
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Option, Redacted, Schema } from "effect"

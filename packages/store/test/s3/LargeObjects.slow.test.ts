@@ -37,7 +37,7 @@ const roundTrip = Effect.fnUntraced(function*(pattern: RegExp, fault, times: num
       partBytes,
       tooLarge: ""
     })
-    const listed = yield* Stream.runCollect(Listing.list(s3, "listing", "", Requests.withRetries))
+    const listed = yield* Stream.runCollect(Listing.list(s3, "listing", {}, Requests.withRetries))
     assert.deepStrictEqual(listed, [{ key: "a", size: content.length }])
     const ranges = yield* Stream.runCollect(LargeObjects.read(s3, "a"))
     assert.isTrue(content.equals(Buffer.concat(ranges.map(({ bytes }) => bytes))))
