@@ -116,7 +116,7 @@ it.live("checks certificates against the name, and gives a proxy the checked add
       if (headers["proxy-authorization"] !== `Basic ${btoa("me:p@ss")}`) {
         return void socket.end("HTTP/1.1 407 No\r\n\r\n")
       }
-      tunnels.push(url!)
+      tunnels.push(url)
       socket.write("HTTP/1.1 200 OK\r\n\r\n")
       pipeline(socket, connect(Number(url!.split(":")[1]), "127.0.0.1"), socket, () => {})
     }
