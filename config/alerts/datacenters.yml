@@ -58,6 +58,13 @@ groups:
         annotations:
           summary: "Private posts, follows and notifications from {{ $labels.datacenter }} are waiting: {{ $labels.reason }}"
           description: "They wait until its blocks and sanctions are copied. The reason is the table that cannot be copied, or that it is unreachable. The log of the job gossip-waiting has the error."
+      - alert: RookeryDatacenterUnsupported
+        expr: max by (datacenter) (rookery_datacenter_unsupported) > 0
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.datacenter }} runs a release that is too old to work beside this one"
+          description: "Upgrade all its processes. Until then, it may refuse changes from here, and its private posts may wait. 'rookery datacenters status' names its release."
       - alert: RookeryGossipFailures
         expr: sum by (datacenter) (rate(rookery_gossip_failures_total[10m])) > 0.1
         for: 10m

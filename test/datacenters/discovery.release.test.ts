@@ -291,23 +291,6 @@ const partitions = Effect.fnUntraced(
   }
 )
 
-/** South plays a datacenter that cannot answer. East then indexes its posts, as before. */
-const earlierRelease = Effect.fnUntraced(function*({ ann, dan, east, south, watched }: World) {
-  yield* rows(south, "INSERT INTO machine_leases (machine, holder, expires_at) VALUES (1023, 'of 0.3', 9e15)")
-  // An answer that south gave before may still be on its way, so this is repeated until it holds.
-  const forget = rows(east, "UPDATE gossip_datacenters SET answers_reads = false WHERE name = 'south'")
-  const search = Effect.gen(function*() {
-    yield* Effect.andThen(forget, index(east))
-    watched.requests.length = 0
-    const { isPartial, json } = yield* ann.get("/v2/search?type=statuses&q=jackdaw")
-    const asked = [...new Set(watched.requests.flatMap(({ kind, to }) => kind === "search-posts" ? to : []))]
-    return { found: idsOf((json as { statuses: Items }).statuses), asked, isPartial }
-  })
-  yield* becomes("the search", Effect.delay(search, 400), { found: [], asked: ["west"], isPartial: false })
-  const post = yield* dan.post("jackdaw")
-  yield* becomes("the search", search, { found: [post.id], asked: ["west"], isPartial: false })
-})
-
 const spamWave = Effect.fnUntraced(function*({ all, ann, bob, cat, dan, east, people, west }: World) {
   const established = "SELECT count(*)::int FROM accounts WHERE discounts_newcomers() AND NOT is_newcomer(id)"
   yield* rows(east, "INSERT INTO server_options VALUES ('spam_protection', 'true')")
@@ -375,6 +358,5 @@ describe("sparse datacenters", () => {
       yield* trends(world)
       yield* privateGroup(world)
       yield* partitions(world, posts)
-      yield* earlierRelease(world)
     }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 240_000)
 })

@@ -95,6 +95,7 @@ export const incidents: Readonly<Record<string, ReadonlyArray<Series>>> = {
   RookeryGossipBacklog: [gauge("rookery_gossip_outbox_oldest_seconds", 1, 90)],
   RookeryGossipRefused: [lateCounter(`rookery_gossip_refused_total{datacenter="eu",reason="unknown"}`, 0, 1)],
   RookeryGossipWaiting: [gauge(`rookery_gossip_waiting_seconds{datacenter="eu",reason="sanctions"}`, 5, 300)],
+  RookeryDatacenterUnsupported: [gauge(`rookery_datacenter_unsupported{datacenter="eu"}`, 0, 1)],
   RookeryGossipFailures: [lateCounter(`rookery_gossip_failures_total{datacenter="eu"}`, 1, 30)],
   RookeryDatacentersDiffer: [lateCounter(`rookery_gossip_compared_total{datacenter="eu",result="different"}`, 1, 30)],
   RookeryRemoteContentUnavailable: [counter("rookery_remote_content_unavailable_total", 5, 200)]

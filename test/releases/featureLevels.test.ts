@@ -2,7 +2,6 @@
 import { assert, describe, inject, it } from "@effect/vitest"
 import * as LevelReport from "@rookery/cluster/admin/LevelReport"
 import * as UpgradeChecks from "@rookery/cluster/doctor/UpgradeChecks"
-import * as Signals from "@rookery/datacenters/tables/Signals"
 import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import { LeaseStore } from "@rookery/store/ids/LeaseStore"
 import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
@@ -54,17 +53,6 @@ describe.each([["0.3", 0], ["0.4", 1]] as const)("a process of %s", (version, le
 })
 
 describe("another datacenter", () => {
-  it("has the level that it says, or that its earlier signals prove", () => {
-    assert.strictEqual(Signals.levelOf({}), 0)
-    assert.strictEqual(Signals.levelOf({ readsReferences: false, answersReads: false }), 0)
-    assert.strictEqual(Signals.levelOf({ readsReferences: true, answersReads: true }), 1)
-    for (const level of [0, 1, current, current + 1]) {
-      const { featureLevel: _, ...readByReleases } = Signals.of(level)
-      assert.strictEqual(Signals.levelOf(Signals.of(level)), level)
-      assert.strictEqual(Signals.levelOf(readByReleases), Math.min(level, 1))
-    }
-  })
-
   it.live("counts as 0 until it answers, and may go back", () =>
     onDatabase(Effect.gen(function*() {
       const [sql, levels] = [yield* SqlClient.SqlClient, yield* FeatureLevelStore.make]

@@ -13,7 +13,8 @@ import type * as PageBatch from "@rookery/protocol/PageBatch"
 import * as WordCodec from "@rookery/protocol/WordCodec"
 import { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
 import type * as SnapshotStoreRedis from "@rookery/store/timelines/SnapshotStoreRedis"
-import { Arbitrary, Effect, Redacted, Result, Schema } from "effect"
+import { longestEmoji } from "@rookery/testkit/AwkwardText"
+import { Arbitrary, Effect, Predicate, Redacted, Result, Schema, Struct } from "effect"
 import type { Entity } from "effect/cluster"
 import { type Rpc, RpcSchema } from "effect/rpc"
 import { blocks, makeValues, seed } from "./MessageValues.ts"
@@ -21,6 +22,9 @@ import { current, type Load, released } from "./MessageVersions.ts"
 import { previous } from "./Releases.ts"
 
 const rounds = 50
+
+/** Keys of the heartbeat that the release reads only if `featureLevel` is missing. */
+const retiredKeys = ["readsReferences", "answersReads"]
 
 const codecsOf = (load: Load) => ({
   south: load<typeof Datacenters>("@rookery/datacenters/Datacenters").make(blocks, "south"),
@@ -147,7 +151,10 @@ const schemasOf = (load: Load) =>
 
 /** Returns what the receiver reads, or the error's text. */
 const carry = (sender: Schema.Codec<unknown, unknown>, receiver: Schema.Codec<unknown, unknown>, value: unknown) => {
-  const sent = Schema.encodeUnknownSync(Schema.toCodecJson(sender))(value)
+  const isHeartbeat = Predicate.isObject(value) && retiredKeys.some((key) => key in value)
+  const sent = Schema.encodeUnknownSync(Schema.toCodecJson(sender))(
+    isHeartbeat ? Struct.omit(value, retiredKeys) : value
+  )
   return Result.getOrElse(Schema.decodeUnknownResult(Schema.toCodecJson(receiver))(sent), String)
 }
 
@@ -164,7 +171,7 @@ describe(`${previous.version} and the current code (seed ${seed})`, () => {
           const sent = changes()
           assert.deepStrictEqual(received(to, sender.gossip.pack("north", sent)), sent)
           const wants = many(5, () => ({ id: north(), version: count() }))
-          assert.deepStrictEqual(receiver.contents.decodeRequest(sender.contents.encodeWants(wants)).wants, wants)
+          assert.deepStrictEqual(receiver.contents.decodeWants(sender.contents.encodeWants(wants)), wants)
           const answer = { contents: many(3, content), later: many(2, north) }
           assert.deepStrictEqual(
             receiver.contents.decodeOwnerAnswer(
@@ -240,4 +247,20 @@ describe(`${previous.version} and the current code (seed ${seed})`, () => {
         }))
     }
   )
+
+  it("the release is asked for whole texts and for parts", () => {
+    const [id, now, released] = [makeValues().north(), codecsOf(current), codecsOf(old)]
+    const request = released.contents.decodeRequest(now.contents.encodeWants([{ id, version: 1 }]))
+    assert.include(request, { readsLongTexts: true, readsParts: true })
+    assert.isTrue(released.histories.asksForParts(now.histories.encodeRequest(id)))
+  })
+
+  it("the release reads the longest profile, and the longest version of a post", () => {
+    const { account, revision } = makeValues()
+    const { gossip, histories } = codecsOf(current)
+    const profile = { ...account(), note: longestEmoji.repeat(1_500) }
+    assert.deepStrictEqual(received(old, gossip.pack("north", [profile])), [profile])
+    const versions = [{ ...revision(), text: longestEmoji.repeat(10_000) }]
+    assert.deepStrictEqual(codecsOf(old).histories.decodeAnswer(histories.encodeAnswer(versions)), versions)
+  })
 })

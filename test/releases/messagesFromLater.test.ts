@@ -62,11 +62,7 @@ describe(`between datacenters (seed ${seed})`, () => {
         _tag: "Changes",
         changes: sent
       })
-      assert.deepStrictEqual(PostContentCodec.decodeRequest(later(PostContentCodec.encodeWants(wants))), {
-        wants,
-        readsLongTexts: true,
-        readsParts: true
-      })
+      assert.deepStrictEqual(PostContentCodec.decodeWants(later(PostContentCodec.encodeWants(wants))), wants)
       assert.deepStrictEqual(PostContentCodec.decodeAnswer(later(PostContentCodec.encodeAnswer(answer))), answer)
       assert.deepStrictEqual(
         PostContentCodec.decodeOwnerAnswer(south, 0, later(PostContentCodec.encodeOwnerAnswer("north", sent, answer)))

@@ -49,13 +49,13 @@ const follows = Effect.fnUntraced(function*(reader: Person, author: Person) {
   yield* until("the deletion arrives", at(reader).status(id), ({ status }) => status === 404)
 })
 
-/** Texts that the release would refuse. */
+/** The longest texts arrive whole. */
 const readsLongTexts = Effect.fnUntraced(function*(reader: Person, author: Person) {
   yield* at(author).api("/accounts/update_credentials", { method: "PATCH", body: { note: longestEmoji.repeat(500) } })
   yield* until(
     "the profile arrives",
     at(reader).api<{ note: string }>(`/accounts/${author.id}`),
-    ({ note }) => note.includes("…")
+    ({ note }) => note.includes(longestEmoji.repeat(500))
   )
   yield* seesAtHome(reader, (yield* at(author).post(longestEmoji.repeat(2_000))).id)
 
@@ -65,7 +65,7 @@ const readsLongTexts = Effect.fnUntraced(function*(reader: Person, author: Perso
   const page = yield* Effect.promise(async () =>
     (await fetch(`${reader.frontsUrl}/oauth/authorize?${query.toString()}`)).text()
   )
-  assert.match(page, /class="name">[^<]+…</)
+  assert.include(page, app.client_name)
 })
 
 /** Both post to a private group of `owner`, and read it. Somebody in the datacenter of `member` finds nothing of it. */

@@ -75,6 +75,11 @@ export const gossipWaitingSeconds = gauges(
   "How long private posts, follows or notifications have waited for their sender's restrictions; the reason is a table that cannot be copied, or unreachable",
   ["datacenter", "reason"]
 )
+export const datacenterUnsupported = gauges(
+  "rookery_datacenter_unsupported",
+  "1 while another datacenter reports a process that is older than the previous release",
+  ["datacenter"]
+)
 export const gossipCompared = counters("rookery_gossip_compared_total", "Ranges compared with another datacenter", [
   "datacenter",
   "result"

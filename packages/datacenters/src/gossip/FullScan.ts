@@ -74,9 +74,8 @@ const normalStep = Effect.fnUntraced(function*(state: ScanState.ScanState, { day
 
 /** Speeds the scan up if changes may have been lost. */
 const watchForLoss = Effect.fnUntraced(function*(state: ScanState.ScanState, since: number, days: number) {
-  const { context, origin, progress } = state
-  const hasReferences = yield* context.gossip.readsReferences(origin)
-  const isFastRoundDue = state.upSince !== since || progress.hasReferences !== hasReferences
+  const { progress } = state
+  const isFastRoundDue = state.upSince !== since
   // A fast round has many steps a second. The first normal step sees what has changed meanwhile.
   if (progress.fastSteps > 0 && !isFastRoundDue) return
   const lossMarks = yield* ScanState.readLossMarks(state)
@@ -84,7 +83,6 @@ const watchForLoss = Effect.fnUntraced(function*(state: ScanState.ScanState, sin
   progress.lossMarks = lossMarks
   if (!isFastRoundDue) return
   state.upSince = since
-  progress.hasReferences = hasReferences
   progress.step = 0
   progress.fastSteps = Math.max(days, turnSteps)
   progress.unsettled = gossipKinds

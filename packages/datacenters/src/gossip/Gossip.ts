@@ -28,7 +28,6 @@ import * as Votes from "../posts/Votes.ts"
 import * as RemoteFollowees from "../profiles/RemoteFollowees.ts"
 import * as RemoteFollows from "../profiles/RemoteFollows.ts"
 import * as CopyAnswers from "../rejoin/CopyAnswers.ts"
-import * as PositionStore from "../restrictions/PositionStore.ts"
 import * as RestrictionsFirst from "../restrictions/RestrictionsFirst.ts"
 import * as RestrictionsLive from "../restrictions/RestrictionsLive.ts"
 import * as WaitingChanges from "../restrictions/WaitingChanges.ts"
@@ -79,9 +78,9 @@ const start = (
 ) =>
   Effect.gen(function*() {
     const unchecked = yield* RestrictionsLive.addTo(given, runner.wake)
-    const waiting = { store: yield* WaitingStore.make, positions: yield* PositionStore.make }
+    const waiting = yield* WaitingStore.make
     const waitingDue = new Map<number, Latch.Latch>()
-    const context = RestrictionsFirst.addTo(unchecked, waiting.store, (origin) => waitingDue.get(origin)?.openUnsafe())
+    const context = RestrictionsFirst.addTo(unchecked, waiting, (origin) => waitingDue.get(origin)?.openUnsafe())
     started.context = context
     const { publicTimelines, wake } = runner
     yield* context.gossip.enable
@@ -122,7 +121,7 @@ const start = (
     yield* forEachOther(context, (origin) => {
       const hasWaiting = Latch.makeUnsafe(false)
       waitingDue.set(origin, hasWaiting)
-      const deps = { ...waiting, context: unchecked, listener, askPosts, wake }
+      const deps = { store: waiting, context: unchecked, listener, askPosts, wake }
       const alongside = WaitingChanges.run(deps, origin, hasWaiting)
       return Applier.start(context, origin, { listener, askPosts, watchCrashes, alongside })
     })

@@ -24,34 +24,20 @@ import * as AccessChanges from "../restrictions/AccessChanges.ts"
 import * as LocalInterests from "../rows/LocalInterests.ts"
 import * as Retention from "../rows/Retention.ts"
 import { enableOn } from "./Enable.ts"
-import {
-  type AppliedChanges,
-  type CountedVote,
-  type GossipRange,
-  refusedBytesMax,
-  type RefusedMessage
-} from "./GossipTypes.ts"
+import { type AppliedChanges, type CountedVote, type GossipRange, refusedBytesMax } from "./GossipTypes.ts"
 
 export * from "./GossipTypes.ts"
 
 /** Maximum number of saved refused messages. */
 const refusedMax = 1_000
 
-const makeRefused = (sql: SqlClient.SqlClient) => ({
-  keep: (origin: string, reason: string, data: Uint8Array) =>
-    Effect.asVoid(sql`
-      WITH kept AS (
-        INSERT INTO gossip_refused (origin, reason, data)
-        VALUES (${storable(origin)}, ${storable(reason)}, ${data.subarray(0, refusedBytesMax)}) RETURNING id
-      )
-      DELETE FROM gossip_refused USING kept WHERE gossip_refused.id <= kept.id - ${refusedMax}::int`),
-  list: (limit: number) =>
-    Effect.map(
-      sql<Omit<RefusedMessage, "at"> & { readonly at: Date }>`
-        SELECT id, origin, reason, data, at FROM gossip_refused ORDER BY id DESC LIMIT ${limit}`,
-      (rows) => rows.map((row): RefusedMessage => ({ ...row, at: row.at.getTime() }))
+const saveRefused = (sql: SqlClient.SqlClient, origin: string, reason: string, data: Uint8Array): Sql<void> =>
+  Effect.asVoid(sql`
+    WITH kept AS (
+      INSERT INTO gossip_refused (origin, reason, data)
+      VALUES (${storable(origin)}, ${storable(reason)}, ${data.subarray(0, refusedBytesMax)}) RETURNING id
     )
-})
+    DELETE FROM gossip_refused USING kept WHERE gossip_refused.id <= kept.id - ${refusedMax}::int`)
 
 const placeholders = (sql: SqlClient.SqlClient, after: AccountId | undefined, limit: number) =>
   Effect.map(
@@ -101,7 +87,6 @@ const removeVotesOfGone = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Repl
 const make = (settings: Settings) =>
   Effect.map(SqlClient.SqlClient, (sql) => {
     const { datacenters } = settings
-    const refused = makeRefused(sql)
     return {
       ...operations("GossipStore", {
         /**
@@ -137,22 +122,11 @@ const make = (settings: Settings) =>
         retention: Retention.read(sql),
         localNeeds: (owner: number, author: bigint, tag: string) => LocalInterests.page(sql, owner, author, tag),
         withoutRow: (ids: ReadonlyArray<PostId>) => LocalInterests.withoutRow(sql, ids),
-        /**
-         * Whether both this datacenter and the given one have the feature `referencesWithPosts`, as `TableReplication`
-         * last heard.
-         */
-        readsReferences: (datacenter: number) =>
-          Effect.map(
-            sql`SELECT FROM gossip_datacenters WHERE number = ${datacenter} AND reads_references`,
-            (rows) => rows.length > 0
-          ),
         /** Returns placeholders whose profiles have not arrived yet, above `after`, by id. */
         placeholders: (after: AccountId | undefined, limit: number): Sql<ReadonlyArray<AccountId>> =>
           placeholders(sql, after, limit),
         /** Saves a message that could not be applied. Deletes the oldest saved ones beyond a limit. */
-        saveRefused: (origin: string, reason: string, data: Uint8Array) => refused.keep(origin, reason, data),
-        /** Latest first. No command calls it; it stays because release 0.2 exports it. */
-        refusedMessages: (limit: number): Sql<ReadonlyArray<RefusedMessage>> => refused.list(limit),
+        saveRefused: (origin: string, reason: string, data: Uint8Array) => saveRefused(sql, origin, reason, data),
         /**
          * Returns a digest of a range. The origin's own rows and a receiver's copies give the same one if they agree.
          * Reads at most `rowsMax` rows, counting those of other origins.

@@ -125,16 +125,7 @@ export interface GossipKey {
   readonly other: bigint
 }
 
-/** A refused message: the reason, and its first `refusedBytesMax` bytes. */
-export interface RefusedMessage {
-  readonly id: bigint
-  readonly origin: string
-  readonly reason: string
-  readonly data: Uint8Array
-  /** Milliseconds since 1970. */
-  readonly at: number
-}
-
+/** Only the beginning of a refused message is saved. */
 export const refusedBytesMax = 64 * 1024
 
 /** A vote that the owner of the post has counted. `choices` is a sum as in domain/polls/Poll.ts. */

@@ -175,10 +175,7 @@ export const differing = (
 ): Effect.Effect<ReadonlyArray<Differing>, RepairError> =>
   Effect.gen(function*() {
     const { origin, context } = state
-    const wanted = kept(yield* context.gossip.retention, all)
-    // Release 0.2 refuses a request with this kind, and release 0.3 answers that it has none.
-    const older = wanted.filter(({ kind }) => kind !== "references")
-    const ranges = older.length < wanted.length && (yield* context.gossip.readsReferences(origin)) ? wanted : older
+    const ranges = kept(yield* context.gossip.retention, all)
     if (ranges.length === 0) return []
     state.asks++
     const [theirs, ours] = yield* Effect.all([

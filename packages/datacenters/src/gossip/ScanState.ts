@@ -37,7 +37,6 @@ export const make = (context: GossipContext, listener: ApplyListener, store: Sca
     unsettled: [],
     cleanSteps: 0,
     isVerified: false,
-    hasReferences: false,
     lossMarks: ""
   },
   upSince: undefined,

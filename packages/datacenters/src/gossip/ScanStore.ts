@@ -18,7 +18,6 @@ const Progress = Schema.Struct({
   cleanSteps: Schema.Int,
   /** Whether digests of all records have been the same since that sign. */
   isVerified: Schema.Boolean,
-  hasReferences: Schema.Boolean,
   /** A text that changes whenever changes may have been lost. */
   lossMarks: Schema.String
 })

@@ -8,10 +8,7 @@ import * as SharedRead from "../links/SharedRead.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import type * as Topology from "../Topology.ts"
 
-/**
- * A datacenter that is unavailable, or runs an earlier version, is asked again later. The metrics of the links show
- * such failures.
- */
+/** A datacenter that is unavailable is asked again later. The metrics of the links show such failures. */
 export const make = (topology: Topology.Linked): OtherInstances => {
   const ask = (question: { readonly mayShare?: boolean }) =>
     Effect.map(

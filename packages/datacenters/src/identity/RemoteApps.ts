@@ -14,13 +14,9 @@ import { askAll } from "../links/AskAll.ts"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import * as SharedRead from "../links/SharedRead.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
-import { shortened } from "../messages/Shortened.ts"
 import * as Topology from "../Topology.ts"
 
 type OAuth = OAuthStore["Service"]
-
-/** In code units. With a longer name, release 0.2 refuses the answer, and nobody there could use the program. */
-const nameLengthMax = 200
 
 /**
  * Programs never change and are never removed, so any copy is as good as the original. A cell's quorum peers have one.
@@ -88,7 +84,7 @@ export const serve = (
       Effect.map(oauth.appByClientId(clientId), (app) => {
         if (app === undefined) return null
         const { id: _, ...shared } = app
-        return { ...shared, name: shortened(app.name, nameLengthMax, (text) => text.length) }
+        return shared
       })),
     answerAddresses(accounts, topology)
   )

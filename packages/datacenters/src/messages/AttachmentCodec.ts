@@ -1,6 +1,6 @@
 /**
  * Sends the clips and files of attachments as extensions (Extensions.ts) of contents and histories. A datacenter that
- * does not get or know one has only the preview, and shows it as a picture.
+ * does not know one has only the preview, and shows it as a picture.
  */
 import * as FileName from "@rookery/domain/files/FileName"
 import * as Media from "@rookery/domain/media/Media"

@@ -36,7 +36,3 @@ export const take = (from: ByteCodec.ByteReader, wanted: number): ReadonlyMap<nu
 /** Writes a field of the whole message that has no value. */
 export const putFlag = (out: ByteCodec.ByteWriter, field: number): void =>
   put(out, { field, item: wholeMessage, value: new Uint8Array() })
-
-/** Whether the rest of a message has this flag. Does not move the reader. */
-export const hasFlag = (from: ByteCodec.ByteReader, field: number): boolean =>
-  take({ ...from }, field).has(wholeMessage)

@@ -8,17 +8,12 @@ import { shortened } from "./Shortened.ts"
 /** Bytes of all texts together. The rest of a message's 64 kB is for names, keys and numbers. */
 const bytesMax = 62 * 1024
 
-/**
- * Bytes of one text. Release 0.2 refuses a message with a longer one, and can then repair no profile near it.
- */
-const textBytesMax = 8 * 1024
-
 /** Returns the largest size to which the texts must be limited, so that they fit. Undefined if they do. */
 const limitOf = (texts: ReadonlyArray<string>, room: number): number | undefined => {
   const sizes = texts.map((text) => Buffer.byteLength(text)).toSorted((a, b) => a - b)
   let left = room
   for (const [i, size] of sizes.entries()) {
-    const share = Math.min(textBytesMax, Math.floor(left / (sizes.length - i)))
+    const share = Math.floor(left / (sizes.length - i))
     if (size > share) return share
     left -= size
   }

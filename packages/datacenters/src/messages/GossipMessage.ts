@@ -41,7 +41,7 @@ const headerOf = (origin: string, count: number): ByteCodec.ByteWriter => {
   return out
 }
 
-/** Encodes one message. The changes must fit; see `pack`. Releases 0.1 and 0.2 refuse a message with `positions`. */
+/** Encodes one message. The changes must fit; see `pack`. */
 export const encode = (
   origin: string,
   changes: ReadonlyArray<ReplicatedChange>,

@@ -1,7 +1,6 @@
 /**
- * Sends the parts of posts as extensions (Extensions.ts) of contents and histories. Only for a process that asks for
- * them, since releases 0.1 and 0.2 refuse an answer with extensions. Such a process also gets clips and files
- * (AttachmentCodec.ts).
+ * Sends the parts of posts as extensions (Extensions.ts) of contents and histories. Clips and files go with
+ * them (AttachmentCodec.ts).
  */
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import * as AttachmentCodec from "./AttachmentCodec.ts"

@@ -13,7 +13,6 @@ import * as PartsCodec from "./PartsCodec.ts"
 import type { Positions } from "./Positions.ts"
 import type { ReplicatedChange } from "./ReplicatedChange.ts"
 import * as ReplicationRequests from "./requests/ReplicationRequests.ts"
-import { shortened } from "./Shortened.ts"
 
 /** A requested post, and the version that the requesting datacenter has, or 0 if it does not know the post. */
 export interface Want {
@@ -35,20 +34,12 @@ export const wantsMax = 200
 
 /** Enough for the highest `POST_TEXT_MAX`, in the longest emoji. */
 const textBytesMax = 360 * 1024
-/** What every version reads. Release 0.2 refuses the whole answer if one text is longer. */
-const shortTextBytesMax = 64 * 1024
 const mentionsMax = 1_000
 /** Most bytes of contents in one answer, unless it has only one. */
 const bytesMax = 300 * 1024
 
-/** Extensions of a request, without values: the asker reads texts of up to `textBytesMax`, and it reads parts. */
+/** Extensions of a request, without values. Only 0.10 reads them: without them, it shortens texts and sends no parts. */
 const requestFields = { longTexts: 1, parts: 2 } as const
-
-export interface Request {
-  readonly wants: ReadonlyArray<Want>
-  readonly readsLongTexts: boolean
-  readonly readsParts: boolean
-}
 
 export const encodeWants = (wants: ReadonlyArray<Want>): Uint8Array => {
   const out = ByteCodec.writer(16 + wants.length * 12)
@@ -69,14 +60,9 @@ const takeMany = <A>(from: ByteCodec.ByteReader, max: number, take: () => A): Ar
 }
 
 /** Throws `RangeError` if the bytes are not a valid request. */
-export const decodeRequest = (bytes: Uint8Array): Request => {
+export const decodeWants = (bytes: Uint8Array): ReadonlyArray<Want> => {
   const from = ByteCodec.reader(bytes)
-  const wants = takeMany(from, wantsMax, () => ({ id: ByteCodec.takePost(from), version: ByteCodec.takeCount(from) }))
-  return {
-    wants,
-    readsLongTexts: Extensions.hasFlag(from, requestFields.longTexts),
-    readsParts: Extensions.hasFlag(from, requestFields.parts)
-  }
+  return takeMany(from, wantsMax, () => ({ id: ByteCodec.takePost(from), version: ByteCodec.takeCount(from) }))
 }
 
 export const putContent = (
@@ -117,24 +103,16 @@ export const takeContent = (from: ByteCodec.ByteReader): PostContent => {
   }
 }
 
-const withShortTexts = (content: PostContent): PostContent => ({
-  ...content,
-  text: shortened(content.text, shortTextBytesMax),
-  spoiler: shortened(content.spoiler, shortTextBytesMax)
-})
-
-/**
- * Encodes an answer. If a content does not fit, only its id is sent, in `later`. The flags are from the request.
- */
-export const encodeAnswer = ({ contents, later }: Answer, readsLongTexts = false, readsParts = false): Uint8Array => {
+/** Encodes an answer. If a content does not fit, only its id is sent, in `later`. */
+export const encodeAnswer = ({ contents, later }: Answer): Uint8Array => {
   const out = ByteCodec.writer(8 * 1024)
   const notSent: Array<PostId> = [...later]
   const sent: Array<PostContent> = []
   let partsBytes = 0
   for (const content of contents) {
     const before = out.length
-    if (before < bytesMax) putContent(out, readsLongTexts ? content : withShortTexts(content))
-    const withParts = partsBytes + (readsParts ? PartsCodec.sizeOf(content) : 0)
+    if (before < bytesMax) putContent(out, content)
+    const withParts = partsBytes + PartsCodec.sizeOf(content)
     if (before < bytesMax && (out.length + withParts <= bytesMax || sent.length === 0)) {
       sent.push(content)
       partsBytes = withParts
@@ -143,7 +121,7 @@ export const encodeAnswer = ({ contents, later }: Answer, readsLongTexts = false
       notSent.push(content.id)
     }
   }
-  if (readsParts) PartsCodec.putAll(out, sent)
+  PartsCodec.putAll(out, sent)
   const head = ByteCodec.writer(64 + notSent.length * 8)
   ByteCodec.putNumber(head, notSent.length)
   for (const id of notSent) ByteCodec.putId(head, id)
@@ -164,13 +142,11 @@ export const encodeOwnerAnswer = (
   origin: string,
   changes: ReadonlyArray<ReplicatedChange>,
   answer: Answer,
-  readsLongTexts = false,
-  readsParts = false,
   positions?: Positions
 ): Uint8Array => {
   const head = ByteCodec.writer(8)
   ByteCodec.putBlock(head, ReplicationRequests.encodeChanges(origin, changes, positions))
-  return Buffer.concat([ByteCodec.bytesOf(head), encodeAnswer(answer, readsLongTexts, readsParts)])
+  return Buffer.concat([ByteCodec.bytesOf(head), encodeAnswer(answer)])
 }
 
 /** Throws `RangeError` if the bytes are not a valid answer. */

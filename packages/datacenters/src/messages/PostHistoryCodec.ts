@@ -8,37 +8,27 @@ import * as ByteCodec from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"
 import * as MediaCodec from "./MediaCodec.ts"
 import * as PartsCodec from "./PartsCodec.ts"
-import { shortened } from "./Shortened.ts"
 
 /** Enough for the highest `POST_TEXT_MAX`, in the longest emoji. */
 const textBytesMax = 360 * 1024
-/** Longer texts are sent shortened: release 0.2 would refuse the answer, and also a request that asks for them. */
-const sentTextBytesMax = 64 * 1024
 const revisionsMax = 100_000
 /** Maximum options of a poll. Other datacenters may allow more than this one. */
 const optionsMax = 100
 /** Most bytes of versions in one answer. */
 const bytesMax = 300 * 1024
 
-/** Extensions of a request. `parts` has no value: the asker reads parts. Releases 0.1 and 0.2 refuse such a request. */
+/** Extensions of a request. `parts` has no value: only 0.10 reads it, and sends no parts without it. */
 const requestFields = { parts: 1 } as const
 
-export const encodeRequest = (id: PostId, readsParts = false): Uint8Array => {
+export const encodeRequest = (id: PostId): Uint8Array => {
   const out = ByteCodec.writer(16)
   ByteCodec.putId(out, id)
-  if (readsParts) Extensions.putFlag(out, requestFields.parts)
+  Extensions.putFlag(out, requestFields.parts)
   return ByteCodec.bytesOf(out)
 }
 
 /** Throws `RangeError` if the bytes are not a valid request. */
 export const decodeRequest = (bytes: Uint8Array): PostId => ByteCodec.takePost(ByteCodec.reader(bytes))
-
-/** Whether a valid request asks for parts. */
-export const asksForParts = (bytes: Uint8Array): boolean => {
-  const from = ByteCodec.reader(bytes)
-  ByteCodec.takePost(from)
-  return Extensions.hasFlag(from, requestFields.parts)
-}
 
 /** Values of the flags of a version, which are added up. Unknown ones are ignored. */
 const flags = { sensitive: 1, poll: 2 } as const
@@ -47,8 +37,8 @@ const encodeRevision = ({ at, media, poll, sensitive, spoiler, text }: PostEdit)
   const out = ByteCodec.writer(1024)
   ByteCodec.putNumber(out, at)
   ByteCodec.putByte(out, (sensitive ? flags.sensitive : 0) + (poll === null ? 0 : flags.poll))
-  ByteCodec.putText(out, shortened(text, sentTextBytesMax))
-  ByteCodec.putText(out, shortened(spoiler, sentTextBytesMax))
+  ByteCodec.putText(out, text)
+  ByteCodec.putText(out, spoiler)
   MediaCodec.putAll(out, media)
   if (poll !== null) {
     ByteCodec.putNumber(out, poll.length)
@@ -61,19 +51,19 @@ const encodeRevision = ({ at, media, poll, sensitive, spoiler, text }: PostEdit)
  * Encodes the versions of a post, oldest first. If they do not all fit, the oldest are left out. An empty answer means
  * that the post does not exist, or that the requesting datacenter may not see it.
  */
-export const encodeAnswer = (revisions: ReadonlyArray<PostEdit>, readsParts = false): Uint8Array => {
+export const encodeAnswer = (revisions: ReadonlyArray<PostEdit>): Uint8Array => {
   const encoded: Array<Uint8Array> = []
   let size = 0
   for (const revision of revisions.toReversed()) {
     const bytes = encodeRevision(revision)
-    size += bytes.length + (readsParts ? PartsCodec.sizeOf(revision) : 0)
+    size += bytes.length + PartsCodec.sizeOf(revision)
     if (size > bytesMax && encoded.length > 0) break
     encoded.push(bytes)
   }
   const head = ByteCodec.writer(8)
   ByteCodec.putNumber(head, encoded.length)
   const extensions = ByteCodec.writer(0)
-  if (readsParts) PartsCodec.putAll(extensions, revisions.slice(revisions.length - encoded.length))
+  PartsCodec.putAll(extensions, revisions.slice(revisions.length - encoded.length))
   return Buffer.concat([ByteCodec.bytesOf(head), ...encoded.toReversed(), ByteCodec.bytesOf(extensions)])
 }
 

@@ -10,7 +10,7 @@ import * as Datacenters from "../Datacenters.ts"
 import type { Positions } from "./Positions.ts"
 
 interface Sent {
-  /** The positions that the change's message named. The decoder sets them, and releases up to 0.9 name none. */
+  /** The positions that the change's message named. The decoder sets them. Queued messages may have none. */
   readonly senderPositions?: Positions
 }
 
@@ -69,17 +69,16 @@ export interface ReplicatedPost extends Sent {
   /** From PostParts.tagsOf. Empty for a direct post. */
   readonly tags: ReadonlyArray<string>
   readonly pictures: boolean
-  /** The post's references: what it quotes, and the link of its card. Earlier versions leave them out. */
+  /** The post's references: what it quotes, and the link of its card. */
   readonly quoted?: PostId
   /** Null if this version of a public post has no card. `id` is a hash of the URL. */
   readonly link?: { readonly id: bigint; readonly host: string } | null
-  /** The group that the post is in. Earlier versions leave it out. */
+  /** The group that the post is in. */
   readonly group?: AccountId
   /** Only with `group`: the people whom a post in a private group mentions. */
   readonly groupMentions?: ReadonlyArray<AccountId>
   /**
-   * Set for an imported post, which causes no notifications and no events in public streams. Earlier versions leave it
-   * out.
+   * Set for an imported post, which causes no notifications and no events in public streams.
    */
   readonly imported?: true
 }
@@ -143,7 +142,6 @@ export interface ReplicatedLike extends Sent {
   readonly post: PostId
   readonly version: number
   readonly active: boolean
-  /** Earlier versions leave it out. */
   readonly emoji?: string
 }
 
@@ -158,7 +156,7 @@ export interface ReplicatedPostCounts extends Sent {
   readonly likes: number
   readonly reposts: number
   readonly replies: number
-  /** The likes with each emoji. Left out if there are none, and by earlier versions. */
+  /** The likes with each emoji. Left out if there are none. */
   readonly reactions?: Readonly<Record<string, number>>
 }
 

@@ -3,12 +3,12 @@
 const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" })
 const ellipsis = "…"
 
-/** Cuts between two characters, and marks the cut. `max` is in bytes of UTF-8, unless `sizeOf` measures otherwise. */
-export const shortened = (text: string, max: number, sizeOf: (text: string) => number = Buffer.byteLength): string => {
-  if (sizeOf(text) <= max) return text
-  let size = sizeOf(ellipsis)
+/** Cuts between two characters, and marks the cut. `max` is in bytes of UTF-8. */
+export const shortened = (text: string, max: number): string => {
+  if (Buffer.byteLength(text) <= max) return text
+  let size = Buffer.byteLength(ellipsis)
   for (const { index, segment } of segmenter.segment(text)) {
-    if ((size += sizeOf(segment)) > max) return text.slice(0, index) + ellipsis
+    if ((size += Buffer.byteLength(segment)) > max) return text.slice(0, index) + ellipsis
   }
   return text
 }

@@ -4,7 +4,6 @@
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { markerTimelines } from "@rookery/domain/notifications/Notification"
-import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import * as Secrets from "@rookery/store/secrets/Secrets"
 import { Effect } from "effect"
 import * as MoveRequests from "../messages/requests/MoveRequests.ts"
@@ -19,8 +18,6 @@ interface Table {
   readonly read: string
   /** Writes the rows in the JSON text `$2` for the account `$1`. Must be safe to repeat. */
   readonly write: string
-  /** A datacenter without this feature would refuse the table and stop the move, so the table is skipped there. */
-  readonly needs?: FeatureLevels.Feature
 }
 
 const rowsOf = (table: string): string => `jsonb_populate_recordset(NULL::${table}, $2::text::jsonb) WITH ORDINALITY i`
@@ -138,10 +135,10 @@ export const tables: ReadonlyMap<string, Table> = new Map(Object.entries<Table>(
   for_you_less: plain("for_you_less", "id", ["post_id", "author", "tags"]),
   mail_choices: plain("mail_choices", "1", ["mentions", "messages", "follow_requests", "groups", "digest", "language"]),
   presence_hidden: plain("presence_hidden", "1", []),
-  safety_modes: { ...plain("safety_modes", "1", ["ends_at"]), needs: "safetyMode" },
-  markers: { ...homeMarker, needs: "movesReadingState" },
-  group_markers: { ...plain("group_markers", "group_id", ["group_id", "last_read_id"]), needs: "movesReadingState" },
-  notification_requests: { ...acceptedSenders, needs: "movesReadingState" },
+  safety_modes: plain("safety_modes", "1", ["ends_at"]),
+  markers: homeMarker,
+  group_markers: plain("group_markers", "group_id", ["group_id", "last_read_id"]),
+  notification_requests: acceptedSenders,
   write_keys: externalIds,
   bookmarks,
   lists
@@ -188,11 +185,7 @@ export const receive = Step.make(
 
 /** Sends all tables to the datacenter `to`. */
 export const copy = Effect.fnUntraced(function*(context: Step.MoveContext, move: Step.Move, to: number) {
-  const [receiver] = yield* context.sql<
-    { level: number }
-  >`SELECT level FROM datacenter_levels WHERE number = ${to}::int`
-  for (const [table, { needs, read }] of tables) {
-    if (needs !== undefined && !FeatureLevels.has(receiver?.level ?? 0, needs)) continue
+  for (const [table, { read }] of tables) {
     for (let after = 0n;;) {
       const [page] = yield* context.sql.unsafe<{ json: string; last: bigint }>(
         `

@@ -11,7 +11,7 @@ import type { ReplicatedChange, ReplicatedPost } from "../messages/ReplicatedCha
 import type { PostTotals } from "../messages/requests/ReadRequests.ts"
 import { changeOf, pollKind, postKind, type StoredChange } from "../postgres/Settings.ts"
 import * as PostContent from "../posts/PostContent.ts"
-import { forMessagesSql } from "../restrictions/PositionStore.ts"
+import { positionsSql } from "../restrictions/PositionStore.ts"
 import { countsOf } from "../rows/PostStates.ts"
 
 export interface OwnedPost {
@@ -23,12 +23,12 @@ export interface OwnedPost {
   readonly contentBytes: number
   /** The datacenters that may have a direct message or a private group's post. Null: all datacenters. */
   readonly recipients: ReadonlyArray<number> | null
-  /** The positions of this datacenter's restrictions when the post was read. Undefined while they may not be sent. */
-  readonly positions: Positions | undefined
+  /** The positions of this datacenter's restrictions when the post was read. */
+  readonly positions: Positions
 }
 
 interface Columns extends Pick<OwnedPost, "recipients"> {
-  readonly positions: Positions | null
+  readonly positions: Positions
   /** The fields of the announcement that a `Post` lacks. */
   readonly references: StoredChange["payload"]
   readonly pollChange: StoredChange["payload"] | null
@@ -58,7 +58,7 @@ const columnsFor = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) => {
     CASE WHEN c.polled THEN (SELECT gossip_poll(q) FROM polls q WHERE q.post_id = p.id) END AS "pollChange",
     CASE WHEN NOT (${sql.literal(isOpenToFollowers("p"))})
       THEN ARRAY(SELECT gossip_recipients(p.visibility, p.mentions, p.parts)::int) END AS recipients,
-    ${sql.literal(forMessagesSql)} AS positions`
+    ${sql.literal(positionsSql)} AS positions`
 }
 
 const announcementOf = (post: Post, references: Columns["references"]): ReplicatedPost => ({
@@ -100,7 +100,7 @@ export const read = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>): Stor
     Effect.map(
       postsWith<Columns>(sql, ids, columnsFor(sql, ids)),
       // All rows have the same positions, so the cached posts share one copy.
-      (rows) => rows.map((row) => ownedOf(row, rows[0]![1].positions ?? undefined))
+      (rows) => rows.map((row) => ownedOf(row, rows[0]![1].positions))
     )
   )
 

@@ -17,7 +17,7 @@ const changesAndContentsBytesMax = 256 * 1024
 const encodeContents = (posts: ReadonlyArray<OwnedPost>, bytesMax: number): Uint8Array => {
   let bytes = 0
   const fitting = posts.filter(({ contentBytes }) => (bytes += contentBytes) <= bytesMax)
-  return PostContentCodec.encodeAnswer({ contents: fitting.map(({ content }) => content), later: [] }, true, true)
+  return PostContentCodec.encodeAnswer({ contents: fitting.map(({ content }) => content), later: [] })
 }
 
 /** Answers until the scope closes. */

@@ -98,11 +98,8 @@ const within = (
     if (hold !== undefined) yield* HeldNotifications.hold(sql, origin, hold, causes)
     const due = hold === undefined ? causes : HeldNotifications.none
     yield* LocalNotifications.ofQuotes(sql, due.quoting, due.visibleAgain)
-    // Runners of earlier versions cannot deliver a shared outbox row. A sparse datacenter has none of them.
-    const together = retention.isSparse ? due.liked : []
-    const liked = retention.isSparse ? [] : due.liked
-    yield* LocalNotifications.create(sql, due.posts, { ...relations, liked }, due.visibleAgain)
-    const notified = yield* LocalNotifications.ofLikes(sql, together)
+    yield* LocalNotifications.create(sql, due.posts, { ...relations, liked: [] }, due.visibleAgain)
+    const notified = yield* LocalNotifications.ofLikes(sql, due.liked)
     const named = new Set(set.Account.map((change) => change.id))
     const counted = relations.changedLikes.filter(({ hasOtherEmoji, step }) => step !== 0 || hasOtherEmoji).map((
       { post }
@@ -115,7 +112,7 @@ const within = (
       liveEvents: posted.liveEvents,
       relationsChanged: relations.related,
       hasOutboxRows: posted.hasOutboxRows || set.Post.some(({ quoted }) => quoted !== undefined) ||
-        relations.related.length + liked.length + reappeared.length + posted.notifiable.length > 0,
+        relations.related.length + reappeared.length + posted.notifiable.length > 0,
       ...(posted.fanout === undefined ? {} : { fanout: posted.fanout }),
       ...(notified === undefined ? {} : { notified })
     }

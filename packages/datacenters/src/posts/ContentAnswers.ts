@@ -22,10 +22,7 @@ import * as PostContent from "./PostContent.ts"
  */
 const contents = (context: GossipContext, posts: PostStore["Service"], asker: number, data: Uint8Array) =>
   Effect.gen(function*() {
-    const { readsLongTexts, readsParts, wants } = yield* Effect.try({
-      try: () => PostContentCodec.decodeRequest(data),
-      catch: String
-    })
+    const wants = yield* Effect.try({ try: () => PostContentCodec.decodeWants(data), catch: String })
     const changes = yield* context.gossip.postsOf(wants.map(({ id }) => id), asker)
     const live = changes.flatMap((change) => change._tag === "Post" ? [change.id] : [])
     const found = yield* posts.byIds(live.map((id) => PostId.make(id)))
@@ -43,8 +40,6 @@ const contents = (context: GossipContext, posts: PostStore["Service"], asker: nu
       nameOf(context, context.datacenters.own),
       newer,
       { contents: current.map(PostContent.ofPost), later: edited.map(({ id }) => id) },
-      readsLongTexts,
-      readsParts,
       yield* OwnPositions.forChanges(context, newer)
     )
   })
@@ -54,10 +49,7 @@ const history = (context: GossipContext, posts: PostStore["Service"], asker: num
   Effect.gen(function*() {
     const id = yield* Effect.try({ try: () => PostHistoryCodec.decodeRequest(data), catch: String })
     const [change] = yield* context.gossip.postsOf([id], asker)
-    return PostHistoryCodec.encodeAnswer(
-      change?._tag === "Post" ? yield* posts.history(id) : [],
-      PostHistoryCodec.asksForParts(data)
-    )
+    return PostHistoryCodec.encodeAnswer(change?._tag === "Post" ? yield* posts.history(id) : [])
   })
 
 /** Answers requests until the scope closes. */

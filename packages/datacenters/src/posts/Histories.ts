@@ -26,18 +26,13 @@ const ask = (
   topology: Topology.Topology,
   owner: number,
   { id }: Post
-): Effect.Effect<ReadonlyArray<PostEdit>, ApiError> => {
-  const send = (readsParts: boolean) =>
-    DatacenterCalls.send(topology, owner, kind, PostHistoryCodec.encodeRequest(id, readsParts))
-  return send(true).pipe(
-    // Releases 0.1 and 0.2 refuse a request that asks for parts.
-    Effect.catchTag("AskRefused", () => send(false)),
+): Effect.Effect<ReadonlyArray<PostEdit>, ApiError> =>
+  DatacenterCalls.send(topology, owner, kind, PostHistoryCodec.encodeRequest(id)).pipe(
     Effect.flatMap((bytes) => Effect.try({ try: () => PostHistoryCodec.decodeAnswer(bytes), catch: (error) => error })),
     Effect.tapError((error) => Effect.logDebug("the history of a remote post is unavailable", error)),
     Effect.mapError(() => unreachable),
     Effect.flatMap((versions) => versions.length > 0 ? Effect.succeed(versions) : Effect.fail(notFound()))
   )
-}
 
 /** The viewer's access was judged for the version that has arrived here. A later edit may have followed a block. */
 const upTo = (

@@ -29,8 +29,8 @@ export interface Completing {
   readonly copiesOf: (ids: ReadonlyArray<PostId>) => Effect.Effect<Found>
   /**
    * Adds the contents to posts, and caches the contents in `received`. The fetchers get only what an available owner
-   * has not sent: releases up to 0.7 send no contents, and long texts may not fit into an answer. `waitedMillis` is the
-   * part of the page's wait that is used up.
+   * has not sent: long texts may not fit into an answer. `waitedMillis` is the part of the page's wait that is
+   * used up.
    */
   readonly complete: (
     posts: ReadonlyArray<Post>,

@@ -6,18 +6,11 @@ import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import { RemoteContentFetcher } from "./RemoteContentFetcher.ts"
 import type { Fetched, Fetcher } from "./RemoteContents.ts"
 
-const answerOf = (
-  { readsLongTexts, readsParts, wants }: PostContentCodec.Request,
-  fetched: ReadonlyArray<Fetched>
-): Uint8Array =>
-  PostContentCodec.encodeAnswer(
-    {
-      contents: fetched.filter((one) => typeof one === "object"),
-      later: wants.flatMap(({ id }, i) => fetched[i] === "later" ? [id] : [])
-    },
-    readsLongTexts,
-    readsParts
-  )
+const answerOf = (wants: ReadonlyArray<PostContentCodec.Want>, fetched: ReadonlyArray<Fetched>): Uint8Array =>
+  PostContentCodec.encodeAnswer({
+    contents: fetched.filter((one) => typeof one === "object"),
+    later: wants.flatMap(({ id }, i) => fetched[i] === "later" ? [id] : [])
+  })
 
 export const RemoteContentFetcherLive = (fetcher: Fetcher) =>
   RemoteContentFetcher.toLayer(
@@ -28,11 +21,11 @@ export const RemoteContentFetcherLive = (fetcher: Fetcher) =>
       return RemoteContentFetcher.of({
         Fetch: ({ payload }) =>
           Effect.gen(function*() {
-            const request = yield* Effect.try({
-              try: () => PostContentCodec.decodeRequest(payload.wants),
+            const wants = yield* Effect.try({
+              try: () => PostContentCodec.decodeWants(payload.wants),
               catch: unreadable
             })
-            return answerOf(request, yield* fetcher.fetch(origin, request.wants))
+            return answerOf(wants, yield* fetcher.fetch(origin, wants))
           }),
         Keep: ({ payload }) =>
           Effect.mapError(

@@ -8,7 +8,6 @@ import { askAll, gather } from "../links/AskAll.ts"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import { Account, runnerRead } from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"
-import * as RemoteFollowees from "./RemoteFollowees.ts"
 
 const Accounts = Schema.Array(Account)
 const Limit = Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: idsPerAnswer }))
@@ -32,20 +31,12 @@ const questions = {
 const millis = 1_000
 
 export const make = (topology: Topology.Linked): FollowsElsewhere => {
-  const ofEarlierRelease = RemoteFollowees.make(topology)
   const isRemote = (id: AccountId): boolean => !isOwn(topology.datacenters, id)
   return {
     lists: Effect.fnUntraced(function*(list, ids, limit) {
       const byOwner = Map.groupBy(ids, (id) => Topology.remoteOwnerOf(topology, id))
       const ofPart = (owner: number, accounts: ReadonlyArray<AccountId>) =>
-        Effect.catch(
-          Effect.map(ask(topology, owner, questions.lists, { list, accounts, limit }, millis), (found) => found.lists),
-          (error) =>
-            error.reason !== "nobody" || list !== "followees" ? Effect.fail(error) : Effect.map(
-              ofEarlierRelease(accounts),
-              (found) => found.map(({ followees, id }) => ({ id, people: followees }))
-            )
-        )
+        Effect.map(ask(topology, owner, questions.lists, { list, accounts, limit }, millis), (found) => found.lists)
       const ofOwner = (owner: number) => {
         const parts = Arrays.chunksOf(byOwner.get(owner)!, Math.floor(idsPerAnswer / limit))
         return Effect.map(Effect.forEach(parts, (part) => ofPart(owner, part), { concurrency: 4 }), Arrays.flatten)

@@ -31,10 +31,7 @@ const changes = Effect.fnUntraced(function*(context: GossipContext, owner: numbe
 })
 
 const contents = Effect.fnUntraced(function*({ copies, datacenters }: GossipContext, owner: number, data: Uint8Array) {
-  const { readsLongTexts, readsParts, wants } = yield* Effect.try({
-    try: () => PostContentCodec.decodeRequest(data),
-    catch: String
-  })
+  const wants = yield* Effect.try({ try: () => PostContentCodec.decodeWants(data), catch: String })
   const cached = yield* copies.get(
     wants.map(({ id }) => id).filter((id) => Datacenters.ownerOf(datacenters, id) === owner)
   )
@@ -42,7 +39,7 @@ const contents = Effect.fnUntraced(function*({ copies, datacenters }: GossipCont
     const copy = cached.get(id)
     return typeof copy === "object" && copy.version === version ? [copy] : []
   })
-  return PostContentCodec.encodeAnswer({ contents: found, later: [] }, readsLongTexts, readsParts)
+  return PostContentCodec.encodeAnswer({ contents: found, later: [] })
 })
 
 /** If the asker's stream has survived, it may have changes that the backup lacks. They must be among the copies. */

@@ -19,11 +19,5 @@ export const withheld = Effect.fnUntraced(function*(
     !Audience.isOpen(audienceOf(post)) && !rows.some(({ id, version }) => id === post.id && version >= post.version)
   )
   if (restrictions === undefined || unchecked.length === 0) return []
-  const { senderPositions } = unchecked[0]!
-  // If Postgres cannot tell the owner's level, the catch-up fails too.
-  const isOfEarlierRelease = senderPositions === undefined &&
-    !(yield* Effect.orElseSucceed(restrictions.namesPositions(owner), () => true))
-  return isOfEarlierRelease || (yield* restrictions.tryCatchUp(owner, senderPositions))
-    ? []
-    : unchecked.map(({ id }) => id)
+  return (yield* restrictions.tryCatchUp(owner, unchecked[0]!.senderPositions)) ? [] : unchecked.map(({ id }) => id)
 })

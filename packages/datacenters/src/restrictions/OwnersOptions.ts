@@ -5,18 +5,12 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { hasSlots } from "../Datacenters.ts"
-import * as DatacenterCalls from "../links/DatacenterCalls.ts"
-import * as JsonMessage from "../messages/JsonMessage.ts"
-import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"
-import * as TableRequests from "../messages/requests/TableRequests.ts"
 import * as TableReplication from "../tables/TableReplication.ts"
 import * as Topology from "../Topology.ts"
 import * as OptionTables from "./OptionTables.ts"
 
 /** The time limit for copying from any datacenter, in milliseconds. A request waits meanwhile. */
 const copyMillisMax = 3_000
-
-const noRanges = JsonMessage.encode(ReplicationRequests.DigestRequest, { ranges: [] })
 
 /**
  * A datacenter that has people of its own, or has copied the options before, serves without asking. One that was there
@@ -33,14 +27,6 @@ const storedState = (sql: SqlClient.SqlClient, { datacenters }: Topology.Linked)
     ([row]) => row!.isKnown ? "known" : row!.isEmpty && hasSlots(datacenters, datacenters.own) ? "unneeded" : "missing"
   )
 
-/** Releases 0.1 and 0.2 have no options. Their runners answer a request for digests, but none for tables. */
-const requireEarlyRelease = Effect.fnUntraced(function*(topology: Topology.Linked, other: number) {
-  yield* DatacenterCalls.send(topology, other, { name: ReplicationRequests.names.digest }, noRanges)
-  const heartbeat = DatacenterCalls.ask(topology, other, TableRequests.positions, {})
-  const error = yield* Effect.flip(heartbeat)
-  if (error.reason !== "nobody") return yield* error
-})
-
 const copyFrom = Effect.fnUntraced(function*(topology: Topology.Linked, other: number) {
   const { datacenters } = topology
   // Two datacenters without slots may have been added together, and both lack the options.
@@ -48,7 +34,7 @@ const copyFrom = Effect.fnUntraced(function*(topology: Topology.Linked, other: n
     return yield* Effect.fail("both were added")
   }
   const hasAnswered = yield* TableReplication.catchUp(topology, other, (table) => OptionTables.names.includes(table))
-  if (!hasAnswered) yield* requireEarlyRelease(topology, other)
+  if (!hasAnswered) return yield* Effect.fail("it does not answer")
 })
 
 /** Returns undefined if the options are known at the start, as in every datacenter that is not new. */

@@ -9,7 +9,7 @@ import * as Positions from "../messages/Positions.ts"
  * the time of the change in microseconds. Naming the higher of the two covers the change without a write or a lock. The
  * time matters after a failover, when others may have positions that this database has lost.
  */
-const positionsSql = `(
+export const positionsSql = `(
   SELECT coalesce(jsonb_object_agg(name, position::text) FILTER (WHERE position > 0), '{}') FROM (
     SELECT name, CASE WHEN r.first = 0 THEN greatest(t.position + 1, least((extract(epoch FROM now()) * 1000000)::bigint,
       (SELECT max(changed_at) FROM replicated_rows WHERE table_name = t.name AND position = 0))) ELSE t.position END AS position
@@ -17,18 +17,12 @@ const positionsSql = `(
     LEFT JOIN LATERAL (SELECT position FROM replicated_rows WHERE table_name = t.name ORDER BY 1 LIMIT 1) r (first) ON true
     WHERE name IN (${Positions.tables.map((name) => `'${name}'`).join()})) positions)`
 
-/** SQL for the positions that a gossip message names. Null while another datacenter may refuse extensions. */
-export const forMessagesSql = `(SELECT CASE WHEN gossip_has_references() THEN ${positionsSql} END)`
-
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
-  const select = (expression: string): Sql<Positions.Positions | undefined> =>
-    Effect.map(
-      sql<{ positions: Positions.Positions | null }>`SELECT ${sql.literal(expression)} AS positions`,
-      ([row]) => row!.positions ?? undefined
-    )
   return operations("PositionStore", {
-    forMessages: select(forMessagesSql),
-    present: Effect.map(select(positionsSql), (positions) => positions!),
+    present: Effect.map(
+      sql<{ positions: Positions.Positions }>`SELECT ${sql.literal(positionsSql)} AS positions`,
+      ([row]) => row!.positions
+    ),
     /** Numbers the committed changes of a table, so that the next page has them. */
     number: (table: string) =>
       Effect.asVoid(sql`
@@ -48,13 +42,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     saveComplete: (origin: number, table: string, position: bigint) =>
       Effect.asVoid(sql`
         UPDATE replicated_cursors SET complete_to = ${position}
-        WHERE datacenter = ${origin} AND table_name = ${table} AND complete_to < ${position}`),
-    /** The feature level that `origin` has said last. Undefined if it never has, like releases 0.1 and 0.2. */
-    levelOf: (origin: number): Sql<number | undefined> =>
-      Effect.map(
-        sql<{ level: number }>`SELECT level FROM datacenter_levels WHERE number = ${origin}`,
-        ([row]) => row?.level
-      )
+        WHERE datacenter = ${origin} AND table_name = ${table} AND complete_to < ${position}`)
   })
 })
 

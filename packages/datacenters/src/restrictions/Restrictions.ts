@@ -28,8 +28,8 @@ export interface CopiedPage {
 }
 
 export interface Restrictions {
-  /** This datacenter's positions. Undefined while another datacenter may be of release 0.2, which refuses them. */
-  readonly own: Effect.Effect<Positions | undefined, StoreError>
+  /** This datacenter's positions. */
+  readonly own: Effect.Effect<Positions, StoreError>
   /** The positions up to which the restrictions of `origin` are in force here. */
   readonly completeTo: (origin: number) => Effect.Effect<Positions, StoreError>
   /**
@@ -39,12 +39,9 @@ export interface Restrictions {
   readonly catchUp: (origin: number, wanted: Positions | undefined) => Effect.Effect<void, NotCaughtUp | StoreError>
   /** Like `catchUp`, for a reader who waits. Returns false if it fails or takes over a second. */
   readonly tryCatchUp: (origin: number, wanted: Positions | undefined) => Effect.Effect<boolean>
-  /** Whether all processes of `origin` can name their positions. */
-  readonly namesPositions: (origin: number) => Effect.Effect<boolean, StoreError>
-  /** Copies the next page of any replicated table. `wanted` is the position that the caller wants to reach. */
+  /** Copies the next page of any replicated table. */
   readonly copyPage: (
     origin: number,
-    cursor: Cursor,
-    wanted: bigint
+    cursor: Cursor
   ) => Effect.Effect<CopiedPage, NotCaughtUp | StoreError>
 }

@@ -40,17 +40,6 @@ const waitingAmong = Effect.fnUntraced(function*(store: WaitingStore, changes: C
   })
 })
 
-/**
- * Returns the changes to which the rule applies. Releases up to 0.9 name no positions, and asking them for theirs is
- * worth a request only for a new private group.
- */
-const dependentAmong = Effect.fnUntraced(function*(restrictions: Restrictions, origin: number, changes: Changes) {
-  const dependent = changes.filter(dependsOnRestrictions)
-  const isNamed = (change: ReplicatedChange): boolean => change.senderPositions !== undefined
-  if (dependent.every(isNamed) || (yield* restrictions.namesPositions(origin))) return dependent
-  return dependent.filter((change) => isNamed(change) || mayBePrivateGroup(change))
-})
-
 /** Undefined if one of the changes came without positions. */
 const positionsOf = (changes: Changes): Positions.Positions | undefined => {
   const named = changes.map(({ senderPositions }) => senderPositions)
@@ -67,7 +56,7 @@ export const addTo = <C extends GossipContext & { readonly restrictions: Restric
   const apply: GossipContext["gossip"]["apply"] = Effect.fnUntraced(
     function*(origin, changes, confirmed = false, wanted = []) {
       const applyAll = gossip.apply(origin, changes, confirmed, wanted)
-      const dependent = yield* dependentAmong(restrictions, origin, changes)
+      const dependent = changes.filter(dependsOnRestrictions)
       if (dependent.length === 0) return yield* applyAll
       const positions = positionsOf(dependent)
       if (positions && Positions.behind(yield* restrictions.completeTo(origin), positions).length === 0) {

@@ -5,7 +5,6 @@
 import * as Barrier from "@rookery/bus/Barrier"
 import { Bus } from "@rookery/bus/Bus"
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import * as Invalidations from "@rookery/entities/Invalidations"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
@@ -102,7 +101,7 @@ const make = (parts: Parts): Restrictions => {
       message: `${table} cannot be copied from ${nameOf(topology, origin)}: ${reason}`
     })
 
-  const copyPage: Restrictions["copyPage"] = Effect.fnUntraced(function*(origin, { name, position: after }, wanted) {
+  const copyPage: Restrictions["copyPage"] = Effect.fnUntraced(function*(origin, { name, position: after }) {
     const { restrictions: theirs, versions } = yield* Effect.mapError(
       ask(topology, origin, TableRequests.changes, { table: name, after }),
       (error) => isLinkDown(error) ? noAnswer(error) : notCopied(origin, name, error.reason)
@@ -112,18 +111,18 @@ const make = (parts: Parts): Restrictions => {
     const position = versions.at(-1)?.position ?? after
     if (!Positions.tables.includes(name)) return { position, isLast: versions.length === 0 }
     yield* enforce(parts, name, changed)
-    // Releases up to 0.9 do not say where their table ends.
-    const end = theirs === undefined ? BigInt(position) : Positions.at(theirs, name)
-    const isLast = theirs === undefined ? versions.length === 0 || end >= wanted : BigInt(position) >= end
+    if (theirs === undefined) return yield* notCopied(origin, name, "its page does not say where the table ends")
+    const end = Positions.at(theirs, name)
+    const isLast = BigInt(position) >= end
     if (isLast) yield* Effect.andThen(parts.fronts.confirm, positions.saveComplete(origin, name, end))
     return { position, isLast }
   })
 
-  /** The last page is newer than `wanted`, even if a restore has taken the sender's positions back. */
-  const copyTable = Effect.fnUntraced(function*(origin: number, name: string, from: string, wanted: bigint) {
+  /** Copies up to the last page, which is newer than any named position, even if a restore has taken the sender's positions back. */
+  const copyTable = Effect.fnUntraced(function*(origin: number, name: string, from: string) {
     for (let position = from, emptyPages = 0; emptyPages < emptyPagesMax;) {
       const page = yield* Effect.catchTag(
-        copyPage(origin, { name, position }, wanted),
+        copyPage(origin, { name, position }),
         "StoreError",
         (error) => Effect.fail(notCopied(origin, name, reasonOf(error)))
       )
@@ -144,7 +143,7 @@ const make = (parts: Parts): Restrictions => {
     const cursors = new Map((yield* rows.cursors(origin)).map(({ name, position }) => [name, position]))
     const results = yield* Effect.forEach(
       names,
-      (name) => Effect.exit(copyTable(origin, name, cursors.get(name)!, Positions.at(wanted, name)))
+      (name) => Effect.exit(copyTable(origin, name, cursors.get(name)!))
     )
     yield* Effect.all(results, { discard: true })
   })
@@ -174,10 +173,8 @@ const make = (parts: Parts): Restrictions => {
     }).pipe(Effect.catch((error) => Effect.as(Effect.logDebug("a private post waits for restrictions", error), false)))
 
   return {
-    own: positions.forMessages,
+    own: positions.present,
     completeTo: positions.completeTo,
-    namesPositions: (origin) =>
-      Effect.map(positions.levelOf(origin), (level = 0) => FeatureLevels.has(level, "restrictionsFirst")),
     catchUp,
     tryCatchUp,
     copyPage

@@ -9,7 +9,6 @@ import type { IncomingMessage } from "../links/DatacenterLinks.ts"
 import * as Positions from "../messages/Positions.ts"
 import { ageMarginMillis } from "../postgres/Settings.ts"
 import { nameOf } from "../Topology.ts"
-import type { PositionStore } from "./PositionStore.ts"
 import { type Restrictions, unreachable } from "./Restrictions.ts"
 import type { Waiting, WaitingStore } from "./WaitingStore.ts"
 
@@ -17,7 +16,6 @@ export interface Deps extends Applier.ApplierDeps {
   /** Its `apply` does not check the rule again. */
   readonly context: GossipContext & { readonly restrictions: Restrictions }
   readonly store: WaitingStore
-  readonly positions: Pick<PositionStore, "levelOf">
   /** Called when the outbox has new rows. */
   readonly wake: () => void
 }
@@ -45,27 +43,12 @@ const release = Effect.fnUntraced(function*(deps: Deps, origin: number, rows: Re
   while (yield* deps.store.notifyNext(origin, ids)) deps.wake()
 })
 
-/**
- * Catches up for all rows. A datacenter that is linked, but has never said its level, is of release 0.1 or 0.2. It has no
- * tables to wait for.
- */
-const catchUpFor = Effect.fnUntraced(
-  function*({ context, ...deps }: Deps, origin: number, rows: ReadonlyArray<Waiting>) {
-    const named = rows.map(({ positions }) => positions).filter((positions) => positions !== null)
-    yield* context.restrictions.catchUp(origin, Positions.highest(named))
-    if (named.length === rows.length) return
-    yield* Effect.catchTag(
-      context.restrictions.catchUp(origin, undefined),
-      "NotCaughtUp",
-      Effect.fnUntraced(function*(error) {
-        const isLinked = context.links.state(nameOf(context, origin)).connected
-        if (!isLinked || error.obstacle !== unreachable || (yield* deps.positions.levelOf(origin)) !== undefined) {
-          return yield* error
-        }
-      })
-    )
-  }
-)
+/** Catches up for all rows. If a row has no positions, it asks the origin for its present ones. */
+const catchUpFor = Effect.fnUntraced(function*({ context }: Deps, origin: number, rows: ReadonlyArray<Waiting>) {
+  const named = rows.map(({ positions }) => positions).filter((positions) => positions !== null)
+  yield* context.restrictions.catchUp(origin, Positions.highest(named))
+  if (named.length < rows.length) yield* context.restrictions.catchUp(origin, undefined)
+})
 
 /** Returns the function that says what the oldest row waits for. Without arguments, it says that nothing waits. */
 const makeReport = (name: string) => {

@@ -1,11 +1,10 @@
 /**
  * Which remote rows this datacenter keeps: at first, all rows. A sparse datacenter keeps only the rows that its members
- * need, and requests the rest from each owner that supports such reads. A datacenter stays sparse, since skipped rows
+ * need, and requests the rest from their owners. A datacenter stays sparse, since skipped rows
  * do not come back.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as DeletionPause from "@rookery/store/clock/DeletionPause"
-import { allHereSql } from "@rookery/store/releases/FeatureLevelStore"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
@@ -51,8 +50,7 @@ const defaultMillis = (sql: SqlClient.SqlClient): Sql<number> =>
 
 /**
  * Lets the rows older than `setting` milliseconds expire, and makes the datacenter sparse. Does nothing for 0. The
- * change is postponed while a process of an earlier version runs here, after a jump of the clock, and until the rows of
- * the last call are deleted.
+ * change is postponed after a jump of the clock, and until the rows of the last call are deleted.
  */
 export const raise = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, setting: number | undefined) {
   const millis = setting ?? (yield* defaultMillis(sql))
@@ -61,32 +59,25 @@ export const raise = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, setti
   yield* sql`
     UPDATE gossip_datacenters SET rows_from = ${from}, raised_at = now()
     WHERE own AND (rows_from IS NULL OR rows_from < ${from} AND expired_to >= rows_from)
-      AND ${allHereSql(sql, "sparseRows")} AND ${DeletionPause.allowsSql(sql, millis)}`
+      AND ${DeletionPause.allowsSql(sql, millis)}`
 })
-
-/** What another datacenter has said about itself. */
-interface Abilities {
-  /** Whether all its runners answer the requests of `ReadRequests.ts`. */
-  readonly answersReads: boolean
-  readonly isSparse: boolean
-}
 
 export const sendsCounts = (sql: SqlClient.SqlClient): Sql<boolean> =>
   Effect.map(sql<{ sends: boolean }>`SELECT gossip_sends_counts() AS sends`, ([row]) => row!.sends)
 
 /**
- * Saves another datacenter's report. If that datacenter needs counters after their replication had stopped, all
+ * Saves whether another datacenter is sparse. If that datacenter needs counters after their replication had stopped, all
  * counters are sent again.
  */
 export const save = Effect.fnUntraced(
-  function*(sql: SqlClient.SqlClient, datacenter: number, { answersReads, isSparse }: Abilities) {
+  function*(sql: SqlClient.SqlClient, datacenter: number, isSparse: boolean) {
     const [change] = yield* sql<{ didSend: boolean }>`
       SELECT gossip_sends_counts() AS "didSend" FROM gossip_datacenters WHERE number = ${datacenter}
-        AND (gets_all_counts = ${isSparse} OR answers_reads IS NULL OR ${answersReads} AND NOT answers_reads)`
+        AND (gets_all_counts = ${isSparse} OR answers_reads IS NOT TRUE OR reads_references IS NOT TRUE)`
     if (change === undefined) return
     yield* sql.withTransaction(Effect.gen(function*() {
       yield* sql`
-        UPDATE gossip_datacenters SET gets_all_counts = ${!isSparse}, answers_reads = answers_reads IS TRUE OR ${answersReads}
+        UPDATE gossip_datacenters SET gets_all_counts = ${!isSparse}, answers_reads = true, reads_references = true
         WHERE number = ${datacenter}`
       if (change.didSend || isSparse) return
       yield* sql`

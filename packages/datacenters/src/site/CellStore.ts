@@ -1,7 +1,6 @@
 /** What a cell stores about itself, and about the e-mail addresses that it decides. */
 import { operations } from "@rookery/store/db/Statement"
 import { isPerson } from "@rookery/store/groups/GroupSql"
-import { allHereSql } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
@@ -60,7 +59,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     isKnownByAll: (datacenter: number) =>
       Effect.map(
         sql<{ byAll: boolean }>`
-          SELECT ${allHereSql(sql, "growingTopology")} AND NOT EXISTS (
+          SELECT NOT EXISTS (
             SELECT FROM topology_readers WHERE datacenters <= ${datacenter} AND seen_at >= ${readersSince}) AS "byAll"`,
         ([row]) => row!.byAll
       ),

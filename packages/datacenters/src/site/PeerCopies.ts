@@ -5,7 +5,6 @@
 import * as Secrets from "@rookery/front/features/auth/Secrets"
 import * as Jobs from "@rookery/observe/Jobs"
 import * as OAuthStore from "@rookery/store/auth/OAuthStore"
-import * as FeatureLevelStore from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { ofSecret } from "../http/SecretOwner.ts"
@@ -21,8 +20,8 @@ import * as QuorumPeers from "./QuorumPeers.ts"
 
 const makeDeps = Effect.fnUntraced(function*(topology: Topology.Linked) {
   const names = yield* UsernameReservationStore.make
-  const [cell, levels, oauth] = yield* Effect.all([CellStore.make, FeatureLevelStore.make, OAuthStore.make])
-  return { topology, cell, levels, names, oauth, store: names.peers }
+  const [cell, oauth] = yield* Effect.all([CellStore.make, OAuthStore.make])
+  return { topology, cell, names, oauth, store: names.peers }
 })
 
 type Deps = Effect.Success<ReturnType<typeof makeDeps>>
@@ -85,14 +84,12 @@ const polling = (deps: Deps, cell: number) => {
   let copy: Copy | undefined
   let recheckAt = 0
   return Effect.gen(function*() {
-    const { levels, oauth, store, topology } = deps
+    const { oauth, store, topology } = deps
     const isRemembered = copy?.part === null && performance.now() < recheckAt
     if (!isRemembered) {
       copy = yield* store.copyOf(cell)
       recheckAt = performance.now() + recheckMillis
     }
-    // Enrol only after the upgrade, since the cell's decisions will then depend on the fronts here.
-    if (copy === undefined && !(yield* levels.allEverywhere("deputies"))) return undefined
     const { news } = yield* ask(topology, cell, PeerRequests.poll, { lastApp: copy?.lastApp ?? 0n })
     if (news === null) return undefined
     const save = (next: Copy) => Effect.as(store.saveCopy(cell, next), Jobs.after(0))
@@ -105,7 +102,7 @@ const polling = (deps: Deps, cell: number) => {
     yield* Effect.forEach(apps, oauth.saveRemoteApp, { discard: true })
     return yield* save({ ...copy, lastApp, ...copy.part && (yield* copyPage(deps, cell, copy.part, copy.after)) })
   }).pipe(
-    // The metrics of the links show a cell that is unavailable. One of an earlier version does not answer either.
+    // The metrics of the links show a cell that is unavailable.
     Effect.catchTag("DatacenterUnreachable", () => Effect.void)
   )
 }

@@ -3,7 +3,6 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { OAuthApp } from "@rookery/store/auth/OAuthStore"
 import * as Moments from "@rookery/store/db/Moments"
 import { int4s, operations, texts } from "@rookery/store/db/Statement"
-import { allHereSql } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Part } from "../messages/requests/PeerRequests.ts"
@@ -37,10 +36,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   return operations("DeputyStore", {
     /** The number of peers that have begun to copy this cell. */
     enrolled: () => Effect.map(sql`SELECT FROM deputies`, (rows) => rows.length),
-    /** Does nothing while a process runs here that would decide without the peers. */
-    enrol: (peer: number) =>
-      Effect.asVoid(sql`
-        INSERT INTO deputies SELECT ${peer}::smallint WHERE ${allHereSql(sql, "deputies")} ON CONFLICT DO NOTHING`),
+    enrol: (peer: number) => Effect.asVoid(sql`INSERT INTO deputies VALUES (${peer}::smallint) ON CONFLICT DO NOTHING`),
     /**
      * Undefined for a cell that is not enrolled. `isQuiet` is false while an address is locked that may have been locked
      * without the peers.

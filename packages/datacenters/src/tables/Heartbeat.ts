@@ -4,7 +4,6 @@ import { operation, type Stored } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type * as TableRequests from "../messages/requests/TableRequests.ts"
-import * as Signals from "./Signals.ts"
 
 export type Heartbeat = Omit<typeof TableRequests.positions.answer.Type, "ageMillis">
 
@@ -16,6 +15,6 @@ export const read = (sql: SqlClient.SqlClient): Stored<Heartbeat> =>
         SELECT (SELECT jsonb_object_agg(name, position::text) FROM replicated_positions()) AS positions,
           EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL) AS "isSparse",
           (SELECT least(min(level), ${FeatureLevels.current}::int) FROM process_levels()) AS level`,
-      ([row]) => ({ positions: row!.positions, isSparse: row!.isSparse, ...Signals.of(row!.level) })
+      ([row]) => ({ positions: row!.positions, isSparse: row!.isSparse, featureLevel: row!.level })
     )
   )

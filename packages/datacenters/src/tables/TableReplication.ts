@@ -4,6 +4,7 @@
 import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import * as Jobs from "@rookery/observe/Jobs"
+import * as Metrics from "@rookery/observe/Metrics"
 import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
@@ -20,7 +21,6 @@ import { type Cursor, type NotCaughtUp, unreachable } from "../restrictions/Rest
 import * as Retention from "../rows/Retention.ts"
 import * as Topology from "../Topology.ts"
 import * as Heartbeat from "./Heartbeat.ts"
-import * as Signals from "./Signals.ts"
 import * as TableRows from "./TableRows.ts"
 
 const idleMillis = SharedRead.lifeMillis
@@ -36,7 +36,7 @@ interface Stores {
   readonly ownHeartbeat: SharedRead.SharedRead<Heartbeat.Heartbeat, StoreError>
 }
 
-/** Also true for a table of restrictions that a command or an earlier release has copied, without putting it in force. */
+/** Also true for a table of restrictions that a command has copied, without putting it in force. */
 const isBehind = ({ restrictions }: Topology.Linked, cursor: TableRows.StoredCursor, theirs: bigint): boolean =>
   theirs > BigInt(cursor.position) ||
   (restrictions !== undefined && Positions.tables.includes(cursor.name) && theirs > BigInt(cursor.completeTo ?? 0))
@@ -46,8 +46,7 @@ const copyPage = (
   topology: Topology.Linked,
   rows: TableRows.TableRows,
   from: number,
-  cursor: Cursor,
-  wanted: bigint
+  cursor: Cursor
 ): Effect.Effect<string, DatacenterUnreachable | NotCaughtUp | StoreError> => {
   const { name, position } = cursor
   if (topology.restrictions === undefined) {
@@ -56,8 +55,11 @@ const copyPage = (
       ({ versions }) => Effect.as(rows.apply(from, name, versions), versions.at(-1)?.position ?? position)
     )
   }
-  return Effect.map(topology.restrictions.copyPage(from, cursor, wanted), (page) => page.position)
+  return Effect.map(topology.restrictions.copyPage(from, cursor), (page) => page.position)
 }
+
+const unsupportedGauge = (topology: Topology.Linked, other: number): { value: number } =>
+  Metrics.datacenterUnsupported.at(Topology.nameOf(topology, other))
 
 /**
  * Saves what a datacenter can do, and copies one page of each table that has changed there. A table that fails does not
@@ -70,16 +72,15 @@ const follow = (
   heartbeat: Heartbeat.Heartbeat
 ) =>
   Effect.gen(function*() {
-    const { isSparse = false, positions, ...signals } = heartbeat
-    const level = Signals.levelOf(signals)
-    yield* levels.saveOther(from, level)
-    yield* rows.saveReadsReferences(from, FeatureLevels.has(level, "referencesWithPosts"))
-    yield* Retention.save(sql, from, { answersReads: FeatureLevels.has(level, "sparseRows"), isSparse })
+    const { featureLevel = 0, isSparse = false, positions } = heartbeat
+    unsupportedGauge(topology, from).value = featureLevel < FeatureLevels.features.restrictionsFirst ? 1 : 0
+    yield* levels.saveOther(from, featureLevel)
+    yield* Retention.save(sql, from, isSparse)
     const cursors = yield* rows.cursors(from)
     const behind = cursors.filter((cursor) => isBehind(topology, cursor, Positions.at(positions, cursor.name)))
     const results = yield* Effect.forEach(
       behind,
-      (cursor) => Effect.exit(copyPage(topology, rows, from, cursor, Positions.at(positions, cursor.name)))
+      (cursor) => Effect.exit(copyPage(topology, rows, from, cursor))
     )
     yield* Effect.all(results, { discard: true })
     return behind.map(({ name }) => name)
@@ -108,7 +109,7 @@ const polling = (topology: Topology.Linked, stores: Stores, from: number) => {
     // All askers return when the shared answer expires, so sharing delays no change.
     return Jobs.after(idleMillis - ageMillis)
   }).pipe(
-    // The metrics of the links show a datacenter that is unavailable. One of an earlier version does not answer either.
+    // The metrics of the links show a datacenter that is unavailable.
     Effect.catchTag("DatacenterUnreachable", () => Effect.void),
     Effect.catchTag("NotCaughtUp", (error) => error.obstacle === unreachable ? Effect.void : Effect.fail(error))
   )
@@ -116,7 +117,7 @@ const polling = (topology: Topology.Linked, stores: Stores, from: number) => {
 
 /**
  * Copies all that a datacenter has changed so far in the tables that `isWanted` selects. Returns false if it does not
- * say what it has, like one of an earlier version.
+ * answer.
  */
 export const catchUp = Effect.fnUntraced(
   function*(topology: Topology.Linked, from: number, isWanted: (table: string) => boolean) {
@@ -126,7 +127,7 @@ export const catchUp = Effect.fnUntraced(
     for (const { name, position } of (yield* rows.cursors(from)).filter(({ name }) => isWanted(name))) {
       const wanted = Positions.at(theirs.value.positions, name)
       for (let after = position; BigInt(after) < wanted;) {
-        const next = yield* copyPage(topology, rows, from, { name, position: after }, wanted)
+        const next = yield* copyPage(topology, rows, from, { name, position: after })
         if (next === after) break
         after = next
       }
@@ -189,7 +190,11 @@ export const start = (topology: Topology.Linked) =>
       }
       return Jobs.onOneRunner(
         `gossip-tables-${name}`,
-        Effect.suspend(() => Jobs.run(job, polling(topology, stores, from)))
+        Effect.ensuring(
+          Effect.suspend(() => Jobs.run(job, polling(topology, stores, from))),
+          // The runner that takes over the job reports from now on.
+          Effect.sync(() => void (unsupportedGauge(topology, from).value = 0))
+        )
       )
     })
   })

@@ -3,7 +3,6 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import { quoted } from "@rookery/store/backup/Layout"
 import { uniqueLookup } from "@rookery/store/db/Lookups"
 import { int2s, int8s, operation, texts } from "@rookery/store/db/Statement"
-import { allHereSql } from "@rookery/store/releases/FeatureLevelStore"
 import * as Secrets from "@rookery/store/secrets/Secrets"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
@@ -15,8 +14,6 @@ import type { Cursor } from "../restrictions/Restrictions.ts"
 const pageBytesMax = 150_000
 
 export interface TableRows {
-  /** Saves whether a datacenter has `referencesWithPosts`. Unless both have it, quotes and links are copied as rows. */
-  readonly saveReadsReferences: (datacenter: number, said: boolean) => Effect.Effect<void, StoreError>
   /** For each table of this version, the position up to which the changes of a datacenter are applied. */
   readonly cursors: (datacenter: number) => Effect.Effect<ReadonlyArray<StoredCursor>, StoreError>
   /** Empty for a table that this version lacks. */
@@ -159,14 +156,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TableRows => {
   })
 
   return {
-    saveReadsReferences: (datacenter, said) =>
-      operation(
-        "TableRows.saveReadsReferences",
-        Effect.asVoid(sql`
-          UPDATE gossip_datacenters SET reads_references = reads_references IS NOT TRUE
-          WHERE number = ${datacenter}
-            AND (reads_references IS TRUE) <> (${said} AND ${allHereSql(sql, "referencesWithPosts")})`)
-      ),
     cursors: (datacenter) =>
       operation(
         "TableRows.cursors",

@@ -60,7 +60,6 @@ export const store = (methods: Partial<GossipStore["Service"]>): GossipStore["Se
   return new Proxy(
     {
       apply: applied,
-      readsReferences: () => Effect.succeed(true),
       retention: Effect.succeed(complete),
       ...methods
     } as GossipStore["Service"],

@@ -43,24 +43,13 @@ describe("parts of a remote post", () => {
       assert.strictEqual((yield* Histories.of(west, postOf({ editedAt: null, parts }))!)[0]!.parts, parts)
     })))
 
-  it.live("are not asked for again if the owner refuses a request for a history with them", () =>
-    Effect.scoped(Effect.gen(function*() {
-      const { east, west } = yield* datacenters
-      yield* east.links.answer(
-        "history",
-        (data) =>
-          data.length === 8 ? Effect.succeed(PostHistoryCodec.encodeAnswer([version])) : Effect.fail("not an id")
-      )
-      assert.deepStrictEqual(yield* Histories.of(west, postOf({}))!, [version])
-    })))
-
   it("count towards the size of an answer, and stay with their items if some do not fit", () => {
     const large = Array.from({ length: 100 }, (_, n) => PartsBlob.ofJson({ n, later: "é".repeat(8_000) })!)
     const contents = large.map((one, n) => ({ ...content, id: BigInt(n + 1) as PostId, parts: one }))
     const versions = large.map((one) => ({ ...version, parts: one }))
     const [ofContents, ofVersions] = [
-      PostContentCodec.encodeAnswer({ contents, later: [] }, true, true),
-      PostHistoryCodec.encodeAnswer(versions, true)
+      PostContentCodec.encodeAnswer({ contents, later: [] }),
+      PostHistoryCodec.encodeAnswer(versions)
     ]
     assert.isBelow(Math.max(ofContents.length, ofVersions.length), answerBytesMax)
     assert.deepStrictEqual(PostContentCodec.decodeAnswer(ofContents), {
@@ -71,7 +60,7 @@ describe("parts of a remote post", () => {
   })
 
   it("are left out if they are unreadable", () => {
-    const bytes = PostContentCodec.encodeAnswer({ contents: [{ ...content, parts }], later: [] }, true, true)
+    const bytes = PostContentCodec.encodeAnswer({ contents: [{ ...content, parts }], later: [] })
     bytes[bytes.length - 1] = 0xff
     assert.deepStrictEqual(PostContentCodec.decodeAnswer(bytes).contents, [content])
   })

@@ -29,7 +29,7 @@ describe("clips and files between datacenters", () => {
   const answer = answerOf(picture, { ...picture, clip }, { ...picture, file })
 
   it("arrive in contents and histories, beside the parts", () => {
-    assert.deepStrictEqual(PostContentCodec.decodeAnswer(PostContentCodec.encodeAnswer(answer, true, true)), answer)
+    assert.deepStrictEqual(PostContentCodec.decodeAnswer(PostContentCodec.encodeAnswer(answer)), answer)
     const versions = [{
       ...common,
       at: 1,
@@ -37,22 +37,15 @@ describe("clips and files between datacenters", () => {
       poll: null,
       media: [{ ...picture, file }, { ...picture, clip }]
     }]
-    assert.deepStrictEqual(PostHistoryCodec.decodeAnswer(PostHistoryCodec.encodeAnswer(versions, true)), versions)
-  })
-
-  it("are exactly the bytes of their previews for an earlier release", () => {
-    assert.deepStrictEqual(
-      PostContentCodec.encodeAnswer(answer),
-      PostContentCodec.encodeAnswer(answerOf(picture, picture, picture))
-    )
+    assert.deepStrictEqual(PostHistoryCodec.decodeAnswer(PostHistoryCodec.encodeAnswer(versions)), versions)
   })
 
   it("become their previews if they are invalid, or of a later kind", () => {
     for (const change of [{ key: "../x" }, { seconds: 1e300 }, { type: "hologram" as "gifv" }]) {
-      const bytes = PostContentCodec.encodeAnswer(answerOf({ ...picture, clip: { ...clip, ...change } }), true, true)
+      const bytes = PostContentCodec.encodeAnswer(answerOf({ ...picture, clip: { ...clip, ...change } }))
       assert.deepStrictEqual(PostContentCodec.decodeAnswer(bytes), answerOf(picture))
     }
-    const bytes = PostContentCodec.encodeAnswer(answerOf({ ...picture, file: { ...file, key: "../x" } }), true, true)
+    const bytes = PostContentCodec.encodeAnswer(answerOf({ ...picture, file: { ...file, key: "../x" } }))
     assert.deepStrictEqual(PostContentCodec.decodeAnswer(bytes), answerOf(picture))
   })
 })

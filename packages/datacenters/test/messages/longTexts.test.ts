@@ -43,6 +43,8 @@ const received = (change: ReplicatedAccount) => {
 describe("texts of the longest emoji", () => {
   it("reach other datacenters in a profile, shortened only if they do not fit", () => {
     assert.deepStrictEqual(received(profile), profile)
+    const long = { ...profile, note: emoji(500) }
+    assert.deepStrictEqual(received(long), long)
     const settings = { ...usualSettings, avatarDescription: emoji(1_500), headerDescription: emoji(1_500) }
     const largest = JSON.stringify({ a: "é".repeat(2_044) })
     const { custom, displayName, note } = received({
@@ -56,7 +58,7 @@ describe("texts of the longest emoji", () => {
     assert.strictEqual(note.replaceAll(longestEmoji, ""), "…")
   })
 
-  it("reach them in posts at the highest limit, and in their history up to 64 kB", () => {
+  it("reach them in posts at the highest limit, and in their history", () => {
     const content = (id: bigint, count: number) => ({
       id: id as PostId,
       version: 1,
@@ -67,11 +69,11 @@ describe("texts of the longest emoji", () => {
       media: []
     })
     for (const first of [content(5n, 8_000), content(5n, 10_000)]) {
-      const bytes = PostContentCodec.encodeAnswer({ contents: [first, content(6n, 10_000)], later: [] }, true)
+      const bytes = PostContentCodec.encodeAnswer({ contents: [first, content(6n, 10_000)], later: [] })
       assert.isBelow(bytes.length, answerBytesMax)
       assert.deepStrictEqual(PostContentCodec.decodeAnswer(bytes), { contents: [first], later: [6n as PostId] })
     }
-    const edits = [{ at: 1, sensitive: false, text: emoji(1_800), spoiler: "", media: [], poll: null }]
+    const edits = [{ at: 1, sensitive: false, text: emoji(10_000), spoiler: "", media: [], poll: null }]
     assert.deepStrictEqual(PostHistoryCodec.decodeAnswer(PostHistoryCodec.encodeAnswer(edits)), edits)
   })
 })

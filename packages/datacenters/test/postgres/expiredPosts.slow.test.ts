@@ -27,7 +27,7 @@ it.live.each([
     yield* replicateAll([north, south])
     yield* follow(south, bob, yield* accountAt(south, ann))
     yield* replicateAll([north, south])
-    yield* Retention.save(sql, 0, { answersReads: true, isSparse: false })
+    yield* Retention.save(sql, 0, false)
 
     const millis = Date.now()
     const announce = Effect.fnUntraced(function*(age: number) {

@@ -199,7 +199,7 @@ describe("outgoing replication", () => {
         Effect.gen(function*() {
           for (let i = 0; i < 1_003; i++) yield* store.saveRefused("south", "malformed", Uint8Array.from([i & 255]))
           yield* store.saveRefused("nobody\u0000", "datacenter", new Uint8Array(100_000))
-          const kept = yield* store.refusedMessages(2_000)
+          const kept = yield* SqlClient.SqlClient.use((sql) => sql`SELECT * FROM gossip_refused ORDER BY id DESC`)
           assert.strictEqual(kept.length, 1_000)
           assert.deepInclude(kept[0], { origin: "nobody", reason: "datacenter" })
           assert.strictEqual(kept[0]!.data.length, 65_536)

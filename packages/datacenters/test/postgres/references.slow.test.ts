@@ -1,11 +1,10 @@
-/** Tests that quotes and links travel with their posts, and as rows while a process of an earlier version runs. */
+/** Tests that quotes and links travel with their posts. */
 import { assert, it } from "@effect/vitest"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import { idMax } from "@rookery/domain/ids/Snowflake"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { QuoteStore } from "@rookery/store/quotes/QuoteStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
@@ -16,9 +15,6 @@ import { account, apply, type Datacenter, makeDatacenters, post, takeOutgoing, t
 
 const query = ({ run }: Datacenter, text: string) =>
   run(Effect.flatMap(SqlClient.SqlClient, (sql) => Effect.map(sql.unsafe(text).values, (rows) => rows.flat())))
-
-const hears = ({ run }: Datacenter, said: boolean) =>
-  run(Effect.flatMap(TableRows.make, (rows) => Effect.forEach([0, 1, 2], (one) => rows.saveReadsReferences(one, said))))
 
 /** Takes the outgoing changes, and passes them through their binary format. */
 const sent = Effect.fnUntraced(function*(from: Datacenter) {
@@ -58,7 +54,9 @@ const setUp = Effect.gen(function*() {
 it.live("quotes and links arrive with their posts, in any order, and repair finds those that were dropped", () =>
   Effect.gen(function*() {
     const { count, gossip, hosts, north, quote, quoted, south } = yield* setUp
-    for (const one of [north, south]) yield* hears(one, true)
+    for (const one of [north, south]) {
+      yield* query(one, "UPDATE gossip_datacenters SET reads_references = true WHERE NOT own")
+    }
     const [first, second] = [yield* quote, yield* quote]
     yield* setCard(south, first, 1, "https://one.test/a")
     const early = yield* gossip
@@ -98,31 +96,4 @@ it.live("quotes and links arrive with their posts, in any order, and repair find
     yield* gossip
     yield* apply(north, 1, repair)
     assert.deepStrictEqual([yield* count, yield* hosts], [[1], []])
-  }))
-
-it.live("they travel as rows before an upgrade has ended, and again after a rollback", () =>
-  Effect.gen(function*() {
-    const { count, gossip, hosts, north, quote, south } = yield* setUp
-    yield* hears(south, false)
-    const first = yield* quote
-    yield* setCard(south, first, 1, "https://one.test/")
-    // Release 0.2 refuses a message that has them.
-    assert.isEmpty((yield* gossip).filter((change) => "quoted" in change || "link" in change))
-    yield* copyTables(south, north)
-    assert.deepStrictEqual([yield* count, yield* hosts], [[1], ["one.test"]])
-
-    const copied = query(south, "SELECT (key ->> 'post_id')::bigint FROM replicated_rows WHERE table_name = 'quotes'")
-    yield* hears(south, true)
-    yield* quote
-    assert.deepStrictEqual(yield* copied, [first])
-
-    yield* query(south, "INSERT INTO machine_leases (machine) VALUES (20)")
-    yield* query(south, "UPDATE machine_leases SET holder = 'earlier', expires_at = 9e15")
-    assert.isEmpty(yield* query(south, "SELECT name FROM gossip_datacenters WHERE reads_references"))
-    assert.strictEqual((yield* south.run(Effect.flatMap(FeatureLevelStore.make, (levels) => levels.read))).here, 0)
-    yield* hears(south, true)
-    const last = yield* quote
-    assert.sameMembers(yield* copied, [first, last])
-    // That process reads positions without numbering the changes.
-    assert.isEmpty(yield* query(south, "SELECT key FROM replicated_rows WHERE position = 0"))
   }))

@@ -16,7 +16,6 @@ const progress: ScanStore.Progress = {
   unsettled: ["likes"],
   cleanSteps: 0,
   isVerified: false,
-  hasReferences: true,
   lossMarks: `["a"]`
 }
 

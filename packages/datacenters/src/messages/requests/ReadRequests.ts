@@ -43,7 +43,7 @@ const Versions = Schema.optionalKey(list(Schema.Int, postsMax))
  * exist, or the asker may not have it.
  *
  * The two lists of versions have an entry for each id, with 0 if the asker has no row or no copy of the content.
- * `contents` (`PostContentCodec.encodeAnswer`) has the newer contents. Releases up to 0.7 ignore these three keys.
+ * `contents` (`PostContentCodec.encodeAnswer`) has the newer contents.
  */
 export const states = runnerRead(
   "post-states",
@@ -117,7 +117,7 @@ export const people = runnerRead(
     after: Schema.NullOr(Bound),
     upwards: Schema.Boolean,
     limit: Limit,
-    /** The owner first waits until this account is in the whole list, or is not. Release 0.4 does not wait. */
+    /** The owner first waits until this account is in the whole list, or is not. */
     awaits: Schema.optionalKey(Schema.Struct({ account: Account, isListed: Schema.Boolean }))
   },
   { people: list(Schema.Struct({ id: Account, cursor: Bound }), postsMax) }

@@ -13,7 +13,7 @@ export const offer = frontRead(
     state: Schema.Literals(cellStates),
     accounts: Schema.Int,
     id: Account,
-    /** A full cell stays open, so that no sign-up fails, also at a front of 0.4. */
+    /** A full cell stays open, so that no sign-up fails. */
     isFull: Schema.optionalKey(Schema.Boolean)
   }
 )

@@ -28,10 +28,8 @@ export const positions = kind(
     /** The age of a shared answer. */
     ageMillis: Schema.optionalKey(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 1_000 }))),
     positions: Schema.Record(Schema.String, Id),
-    /** The lowest level among the datacenter's processes. The next two keys repeat it for 0.4 (tables/Signals.ts). */
+    /** The lowest level among the datacenter's processes. Without it, the level counts as 0. */
     featureLevel: Schema.optionalKey(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 32_767 }))),
-    readsReferences: Schema.optionalKey(Schema.Boolean),
-    answersReads: Schema.optionalKey(Schema.Boolean),
     /** Whether it needs no copies of counters. */
     isSparse: Schema.optionalKey(Schema.Boolean)
   }
@@ -43,10 +41,7 @@ export const changes = kind(
   { table: Name, after: Id },
   {
     versions: Schema.Array(Version).check(Schema.isMaxLength(rowsMax)),
-    /**
-     * The sender's positions (Positions.ts) after it has read the page. Only for those tables and for `notifying`.
-     * Releases up to 0.9 leave them out.
-     */
+    /** The sender's positions (Positions.ts) after it has read the page. Only for those tables and for `notifying`. */
     restrictions: Schema.optionalKey(Schema.Record(Schema.String, Id))
   }
 )

@@ -6,7 +6,6 @@ import { Id, type RequestKind } from "../JsonMessage.ts"
 /** Maximum votes in one request. */
 export const votesMax = 512
 
-/** Releases before 0.8 neither send nor check `ballot`. */
 const Vote = Schema.Struct({ post: Id, account: Id, choices: Schema.Int, ballot: Schema.optionalKey(Schema.Int) })
 
 /** The result of each vote, and what its account has chosen in this poll now: 0 for nothing. */
