@@ -2,7 +2,7 @@
 import { assert, vi } from "@effect/vitest"
 import { Effect } from "effect"
 import { createHash } from "node:crypto"
-import { png } from "../cluster/Pictures.ts"
+import { png, twoColours } from "../cluster/Pictures.ts"
 import { callOn, signUpOn } from "./Community.ts"
 import { allScopes, makeOwner, signedToken } from "./Credentials.ts"
 import type { Receiver } from "./Receiver.ts"
@@ -29,7 +29,12 @@ interface Context extends Server {
   readonly receiver: Receiver
   /** Returns the token of one more member. */
   readonly signUp: (name: string) => Promise<string>
-  readonly upload: (token: string, path: string, form: Record<string, string | Blob>) => ReturnType<Send>
+  readonly upload: (
+    token: string,
+    path: string,
+    form: Record<string, string | Blob>,
+    method?: string
+  ) => ReturnType<Send>
 }
 
 const get = (token: string, ...paths: ReadonlyArray<string>): Array<Probe> =>
@@ -275,6 +280,19 @@ const features: Record<string, { since: Version; store: (context: Context) => Pr
         async ({ send }) => (await send(owner, `GET x/admin/batches/${batch.id}`)).action
       ]
     }
+  },
+  "a cropped avatar, and an unread conversation": {
+    since: "0.10",
+    store: async ({ joe, owner, send, upload }) => {
+      const form = { avatar: new Blob([await twoColours()]), avatar_crop: "0,0,0.5,1" }
+      const { id } = await upload(owner, "v1/accounts/update_credentials", form, "PATCH")
+      await send(joe, `POST v1/accounts/${id}/follow`)
+      await send(owner, "POST v1/statuses", { status: "@joe Hello", visibility: "direct" })
+      const unread = "v1/conversations?only_unread=true"
+      await vi.waitUntil(async () => (await send(joe, `GET ${unread}`)).length > 0, { timeout: 60_000 })
+      const avatar: Probe = async ({ download, send }) => download((await send(joe, `GET v1/accounts/${id}`)).avatar)
+      return [avatar, ...get(joe, unread)]
+    }
   }
 }
 
@@ -301,11 +319,11 @@ export const fill = (version: Version, url: string, databaseUrl: string, receive
     const signUp = await signUpOn(url, hasOwner ? allScopes : "read write follow")
     const [ivy, joe, owner] = [await signUp("ivy"), await signUp("joe"), await signUp("olga")]
     if (hasOwner) await makeOwner(databaseUrl, "olga")
-    const upload: Context["upload"] = async (token, path, form) => {
+    const upload: Context["upload"] = async (token, path, form, method) => {
       const body = new FormData()
       for (const [name, value] of Object.entries(form)) body.set(name, value)
       const headers = { authorization: `Bearer ${token}` }
-      const response = await fetch(`${url}/api/${path}`, { method: "POST", body, headers })
+      const response = await fetch(`${url}/api/${path}`, { method: method ?? "POST", body, headers })
       assert.strictEqual(response.status, 200, await response.clone().text())
       return response.json()
     }
