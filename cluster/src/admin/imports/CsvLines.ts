@@ -38,15 +38,18 @@ const NO_HEADER = "it is neither JSON Lines nor CSV with a header that names the
 interface Header {
   /** For each column, its field, or its title if it is none. */
   readonly names: ReadonlyArray<string>
+  /** The position of each name. A header may have 100,000 columns, so no row searches `names`. */
+  readonly positions: ReadonlyMap<string, number>
   /** Undefined if the column `type` has it. */
   readonly kind: Kind | undefined
 }
 
 const headerOf = (row: Row): Header => {
   const names = row.cells.map((cell, at) => fieldNamed(cell) ?? (cell || `column ${at + 1}`))
-  const twice = names.find((name, at) => names.indexOf(name) < at)
+  const positions = new Map(names.map((name, at) => [name, at]))
+  const twice = names.find((name, at) => positions.get(name) !== at)
   if (twice !== undefined) throw new Error(`line ${row.line} has two columns for ${BrokenLines.shown(twice)}`)
-  return { names, kind: names.includes("type") ? undefined : kindOf(names) }
+  return { names, positions, kind: positions.has("type") ? undefined : kindOf(names) }
 }
 
 /** A comment, or the number of rows that psql prints. */
@@ -57,12 +60,12 @@ const isRemark = ({ cells, isComment, text }: Row): boolean =>
 const misread = /[ÂÃÐÑ][\u00a0-\u00bf]|â€|ðŸ/
 
 /** Some programs leave out the empty cells at the end of a row. Returns the cause if more than that may be missing. */
-const problemOfEnd = ({ names }: Header, kind: Kind, { cells, isUnfinished }: Row): string | undefined => {
-  const restricts = (name: string): boolean => Fields.of(kind).get(name)?.restrictsAudience === true
-  const missing = names.slice(cells.length)
-  const needed = missing.find(restricts)
-  if (needed !== undefined) return about(needed, "the row ends before this column, so it may be cut off")
-  return isUnfinished && missing.length > 0
+const problemOfEnd = ({ names, positions }: Header, kind: Kind, { cells, isUnfinished }: Row): string | undefined => {
+  for (const [name, { restrictsAudience }] of Fields.of(kind)) {
+    const isMissing = restrictsAudience === true && (positions.get(name) ?? -1) >= cells.length
+    if (isMissing) return about(name, "the row ends before this column, so it may be cut off")
+  }
+  return isUnfinished && cells.length < names.length
     ? "the file seems to be cut off in this row; if it is complete, end it with a line break"
     : undefined
 }
@@ -79,15 +82,15 @@ const valueOf = (file: TableFile.TableFile, separator: string, header: Header, r
   if (separator === "\t" && cells.includes("\\N")) {
     return Result.fail("it has \\N, as in the text format of COPY; write the file with (FORMAT csv, HEADER)")
   }
-  const type = header.kind ?? cells[header.names.indexOf("type")]?.toLowerCase()
+  const type = header.kind ?? cells[header.positions.get("type")!]?.toLowerCase()
   const kind = kinds.find((one) => one === type)
   if (kind === undefined) return Result.fail(`type: expected one of ${kinds.join(", ")}`)
   const problem = problemOfEnd(header, kind, row)
   if (problem !== undefined) return Result.fail(problem)
   const entries: Array<readonly [string, unknown]> = []
-  for (const [at, name] of header.names.entries()) {
-    const cell = cells[at] ?? ""
+  for (const [at, cell] of cells.entries()) {
     if (cell === "") continue
+    const name = header.names[at]!
     const read = Fields.of(kind).get(name)?.value.fromCell?.(cell) ?? Result.succeed(cell)
     if (Result.isFailure(read)) return Result.fail(about(name, read.failure))
     entries.push([name, read.success])

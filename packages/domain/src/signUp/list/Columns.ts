@@ -43,10 +43,11 @@ const addressColumn = (header: ReadonlyArray<string>, values: Values): number | 
 
 export const byHeadings = (header: ReadonlyArray<string>, values: Values): ReadonlyArray<Meaning> => {
   const email = addressColumn(header, values)
+  const isJapanese = header.some((other) => other === "名前" || other === "名")
   const found = values.map((cells, at): Meaning => {
     if (at === email) return "email"
     // In Chinese it is the first name, or the whole one.
-    if (header[at] === "名字" && header.some((other) => other === "名前" || other === "名")) return "family"
+    if (header[at] === "名字" && isJapanese) return "family"
     const meaning = Headings.meaningOf(header[at]!)
     return meaning === "email" || cells.length === 0 ? "ignored" : meaning
   })
@@ -56,7 +57,8 @@ export const byHeadings = (header: ReadonlyArray<string>, values: Values): Reado
   }
   // Exports have a legal and a preferred name. Only Spanish has two last names.
   const mayRepeat = (at: number): boolean => found[at] === "groups" || /apellido/i.test(header[at]!)
-  return found.map((meaning, at) => found.indexOf(meaning) === at || mayRepeat(at) ? meaning : "ignored")
+  const firsts = new Set([...new Set(found)].map((meaning) => found.indexOf(meaning)))
+  return found.map((meaning, at) => firsts.has(at) || mayRepeat(at) ? meaning : "ignored")
 }
 
 export const isEastAsian = (text: string): boolean => /^[\p{sc=Han}\p{sc=Hira}\p{sc=Kana}\p{sc=Hang}]/u.test(text)
