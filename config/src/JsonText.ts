@@ -2,6 +2,7 @@
  * Finds the lines of a JSON text's keys and of its first error. `JSON.parse` names no line for some errors, quotes text
  * that may be secret, and silently keeps the last of two equal keys.
  */
+import { printParseErrorCode, visit } from "jsonc-parser"
 
 /** The way to a value: keys of objects and positions in arrays. */
 export type Path = ReadonlyArray<PropertyKey>
@@ -14,85 +15,58 @@ export interface Place {
 /** The message never quotes a value. */
 export class JsonError extends Error {}
 
+/** The parser is recursive. */
 const DEPTH_MAX = 32
-/** A string, a sign, or any other word. */
-const token = /"(?:[^"\\\r\n]|\\.)*"|[{}[\],:]|[^ \t\r\n{}[\],:]+|\r\n?|\n/g
 
-const valueOf = (word: string): unknown => {
-  try {
-    return JSON.parse(word)
-  } catch {
-    return undefined
-  }
-}
-
-const hintFor = (word: string): string => {
-  if (word === "") return ", but the file ends"
-  if (/^(?:\/[/*]|#)/.test(word)) return "; JSON has no comments"
-  if (/^['‘“”„]/.test(word)) return '; only straight double quotes (") are allowed'
-  if (word.startsWith('"') && valueOf(word) === undefined) {
-    return '; close the text with ", and write a backslash as \\\\'
-  }
-  return /^\s/.test(word) ? "; there is an unusual space, such as a no-break space" : ""
+const problems: Record<ReturnType<typeof printParseErrorCode>, string> = {
+  InvalidSymbol: 'expected a key or a value; text needs straight double quotes ("), and spaces must be plain',
+  InvalidNumberFormat: "a number is malformed",
+  PropertyNameExpected: "expected a key in double quotes; no comma may stand before }",
+  ValueExpected: "expected a value; no comma may stand before ]",
+  ColonExpected: "expected a colon",
+  CommaExpected: "expected a comma",
+  CloseBraceExpected: "expected }",
+  CloseBracketExpected: "expected ]",
+  EndOfFileExpected: "expected the end of the file",
+  InvalidCommentToken: "JSON has no comments",
+  UnexpectedEndOfComment: "JSON has no comments",
+  UnexpectedEndOfString: 'close the text with "',
+  UnexpectedEndOfNumber: "a number is malformed",
+  InvalidUnicode: "write a backslash as \\\\",
+  InvalidEscapeCharacter: "write a backslash as \\\\",
+  InvalidCharacter: "a text has a tab or another control character",
+  "<unknown ParseErrorCode>": "its syntax is wrong"
 }
 
 /** Returns where each value is. Throws {@link JsonError} if the text is not JSON, or if an object has a key twice. */
 export const placesIn = (text: string): ReadonlyArray<Place> => {
-  const words = text.matchAll(token)
   const places: Array<Place> = []
-  let word = ""
-  let line = 1
-  const advance = (): void => {
-    let breaks = 0
-    while (/^[\r\n]/.test(word = words.next().value?.[0] ?? "")) breaks++
-    if (word !== "") line += breaks
+  const keyLines = new Map<string, number>()
+  // The parser counts lines from 0.
+  const addPlace = (_offset: number, _length: number, line: number, _column: number, pathOf: () => Path): void => {
+    const path = pathOf()
+    if (path.length > DEPTH_MAX) throw new JsonError(`line ${line + 1} is not valid JSON: it is nested too deeply`)
+    places.push({ path, line: line + 1 })
   }
-  const fail = (problem: string): never => {
-    throw new JsonError(`line ${line} is not valid JSON: ${problem}`)
-  }
-  const expected = (what: string): never => fail(`expected ${what}${hintFor(word)}`)
-  const skip = (sign: string): boolean => {
-    if (word !== sign) return false
-    advance()
-    return true
-  }
-
-  const readItems = (end: string, readItem: (index: number) => void): void => {
-    for (let index = 0; !skip(end); index++) {
-      const before = line
-      if (index > 0 && !skip(",")) expected(`a comma or ${end}`)
-      if (word === end) {
-        line = before
-        fail(`remove the comma before ${end}`)
+  visit(
+    text,
+    {
+      onObjectBegin: addPlace,
+      onArrayBegin: addPlace,
+      onLiteralValue: (_value, ...position) => addPlace(...position),
+      onObjectProperty: (key, _offset, _length, line, _column, pathOf) => {
+        const id = JSON.stringify([...pathOf(), key])
+        const earlier = keyLines.get(id)
+        if (earlier !== undefined) {
+          throw new JsonError(`line ${line + 1}: the key "${key}" is in line ${earlier} too`)
+        }
+        keyLines.set(id, line + 1)
+      },
+      onError: (code, _offset, _length, line) => {
+        throw new JsonError(`line ${line + 1} is not valid JSON: ${problems[printParseErrorCode(code)]}`)
       }
-      readItem(index)
-    }
-  }
-
-  const readObject = (path: Path): void => {
-    const lines = new Map<string, number>()
-    readItems("}", () => {
-      const key = valueOf(word)
-      if (typeof key !== "string") return expected("a key in double quotes")
-      if (lines.has(key)) throw new JsonError(`line ${line}: the key ${word} is in line ${lines.get(key)} too`)
-      lines.set(key, line)
-      advance()
-      if (!skip(":")) expected("a colon")
-      readValue([...path, key])
-    })
-  }
-
-  const readValue = (path: Path): void => {
-    if (path.length > DEPTH_MAX) fail("it is nested too deeply")
-    places.push({ path, line })
-    if (skip("{")) readObject(path)
-    else if (skip("[")) readItems("]", (index) => readValue([...path, index]))
-    else if (valueOf(word) === undefined) expected("a value")
-    else advance()
-  }
-
-  advance()
-  readValue([])
-  if (word !== "") expected("the end of the file")
+    },
+    { disallowComments: true }
+  )
   return places
 }

@@ -42,11 +42,11 @@ describe("a topology file", () => {
   })
 
   it.each<[string, string, RegExp]>([
-    ["1023 }", "1023 },", /^line 3 is not valid JSON: remove the comma before }/],
-    ['"home",', '"home"', /^line 3 is not valid JSON: expected a comma or }/],
+    ["1023 }", "1023 },", /^line 4 is not valid JSON: .*no comma may stand before }/],
+    ['"home",', '"home"', /^line 3 is not valid JSON: expected a comma/],
     ['"home",', '"home", // ours', /^line 2 .*JSON has no comments/],
     ['"home"', "“home”", /^line 2 .*straight double quotes/],
-    ["\n] }", "\n", /^line 4 .*but the file ends/],
+    ["\n] }", "\n", /^line 5 .*expected ]/],
     ['"last": 1023', '"last": 1023,\n"first": 1', /^line 4: the key "first" is in line 3 too/],
     ["1023", '"1023"', /^line 3: datacenters\[0\]\.machines\.last: /],
     ['"name": "home",', "", /^line 2: datacenters\[0\]\.name: Missing/],
@@ -66,6 +66,14 @@ describe("a topology file", () => {
     expect(warn.mock.calls).toEqual([[
       "rookery: TOPOLOGY, line 2: the key datacenters[0].region is unknown and has no effect"
     ]])
+  })
+
+  it("is refused in a legacy encoding, which would change its passwords", async () => {
+    expect(await reasonFor(fileWith(Buffer.from(topology.replace("home", "köln"), "latin1")))).toMatch(/as UTF-8/)
+  })
+
+  it("is refused if it is nested without end", async () => {
+    expect(await reasonFor(fileWith("[".repeat(100_000)))).toMatch(/nested too deeply/)
   })
 
   it("is not a folder", async () => {

@@ -66,6 +66,8 @@ const bundleOne = async (root: string, input: string, file: string, options: Bui
     cwd: root,
     input,
     platform: "node",
+    // Its build for Node loads modules in a way that bundlers cannot follow.
+    resolve: { alias: { "jsonc-parser": "jsonc-parser/lib/esm/main.js" } },
     // An import that cannot be found is only a warning, and would fail when the program runs.
     onLog: (level, log, handle) => handle(log.code === "UNRESOLVED_IMPORT" ? "error" : level, log),
     ...options,

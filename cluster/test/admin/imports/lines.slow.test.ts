@@ -175,6 +175,31 @@ describe("CSV", () => {
     ]])
   })
 
+  it.each(["utf8", "latin1"] as const)(
+    "may have its first accent after megabytes of ASCII, in %s",
+    async (encoding) => {
+      // In UTF-8, the accent lies across two chunks of the file.
+      const rows = `id,username,note\n${`1,ann,${"a".repeat(9_999)}\n`.repeat(209)}2,bob,`.padEnd(2 ** 21 - 1, "b")
+      const { value } = (await linesIn(Buffer.from(`${rows}ë\n`, encoding))).at(-1)!
+      assert.match(Result.getOrThrow(value).note, /^b+ë$/)
+    }
+  )
+
+  it("is refused if it begins as UTF-8 and ends in another encoding", async () => {
+    for (const start of ["\ufeff", ""]) {
+      const rows = Buffer.from(`${start}id,username,note\n${`1,ann,${"ë".repeat(9_999)}\n`.repeat(60)}`)
+      const refusal = await linesIn(Buffer.concat([rows, Buffer.from("2,bob,Zoë\n", "latin1")])).catch(String)
+      assert.include(refusal, "save the whole file as UTF-8")
+    }
+  })
+
+  it("takes linear time for a header of 140,000 columns (I15)", async () => {
+    const columns = Array.from({ length: 140_000 }, (_, n) => `c${n.toString(16)}`).join(",")
+    const before = process.cpuUsage()
+    assert.lengthOf(await linesIn(`id,username,${columns}\n${"1,ann\n".repeat(5_000)}`), 5_000)
+    assert.isBelow(process.cpuUsage(before).user / 1_000, 5_000)
+  })
+
   it("may leave out empty cells at the end of a row", async () => {
     for (const end of ["\n", "\r\n", "\r", ",,"]) {
       const lines = await read(`type,id,username,note,visibility\nperson,1,ann${end}`)
@@ -226,9 +251,10 @@ describe("CSV", () => {
         ["id,username,email\n1,ann,a@example.org", "email: a person has no such field"],
         ["id\tusername\tnote\n1\tann\t\\N", "(FORMAT csv, HEADER)"],
         [
-          Buffer.from("id,username,note\n1,ann,Zo\xc3\xab\n2,bob,Zo\xeb", "latin1"),
+          Buffer.from("id,username,note\n1,ann,Zo\xc3\xab\n2,bob,Zo\xeb Birk\n", "latin1"),
           "it is UTF-8, but other lines are not"
         ],
+        [Buffer.from("id,username,note\n1,ann,Zo\xc3\xab\n2,bob,Zo\xeb", "latin1"), "mixed with another encoding"],
         ["id,author,created_at,text,visibility\n1,1,2021-05-04,a\n", "visibility: the row ends before"],
         ["id,author,created_at,text,visibility\n1,1,2021-05-04,a,p", "visibility: expected"],
         ["id,username,locked\n1,ann,TR", "locked: expected"],

@@ -25,14 +25,11 @@ interface Parsed {
   readonly tags: ReadonlyMap<string, string>
   /** The names and values of all tags about pictures, in order. */
   readonly pictureTags: ReadonlyArray<readonly [name: string, value: string]>
-  /** Of the encodings that it declares, in order. */
-  readonly labels: ReadonlyArray<string>
 }
 
 /** The parser's work for a tag grows with the depth, so it stops there. */
 const depthMax = 100
 const tagsMax = 1_000
-const labelsMax = 10
 const pictureTagsMax = 100
 /** Characters that are parsed before requests get a turn. */
 const sliceLength = 32_768
@@ -49,11 +46,10 @@ const parse = async (html: string): Promise<Parsed> => {
     if (isAboutPicture && pictureTags.length < pictureTagsMax) pictureTags.push([name, value])
     if (!tags.has(name) && tags.size < tagsMax) tags.set(name, value)
   }
-  const labels: Array<string> = []
   const open: Array<string> = []
   let title = ""
   const parser = new Parser({
-    onopentag: (element, { charset, content, href, lang, name = "", property = "", type = "", ...more }) => {
+    onopentag: (element, { content, href, lang, name = "", property = "", type = "", ...more }) => {
       if (open.push(element) > depthMax) parser.pause()
       if (element === "html") add("<lang>", lang)
       if (element === "base") add("<base>", href)
@@ -61,8 +57,6 @@ const parse = async (html: string): Promise<Parsed> => {
       if (element === "input" && type.toLowerCase() === "password") add("<password>", type)
       if (element !== "meta") return
       const header = more["http-equiv"]?.toLowerCase()
-      const label = charset ?? (header === "content-type" ? PageEncoding.labelIn(content) : undefined)
-      if (label !== undefined && labels.length < labelsMax) labels.push(label)
       if (header === "refresh") add(open.includes("noscript") ? "<noscript refresh>" : "<refresh>", content)
       for (const key of `${property} ${name}`.toLowerCase().split(" ", 8)) add(key, content)
     },
@@ -75,18 +69,7 @@ const parse = async (html: string): Promise<Parsed> => {
     parser.write(html.slice(at, at + sliceLength))
     await setImmediate()
   }
-  const inXml = html.startsWith("<?xml") ? PageEncoding.labelIn(html.slice(0, html.indexOf(">"))) : undefined
-  return { tags, pictureTags, labels: inXml === undefined ? labels : [...labels, inXml] }
-}
-
-/** Like a browser, this begins with a guess, and starts again if the page declares another encoding. */
-const tagsOf = async (bytes: Buffer, contentType: string): Promise<Parsed> => {
-  const parseAs = async (encoding: string) => parse(await PageEncoding.decode(bytes, encoding))
-  const certain = await PageEncoding.certainOf(bytes, contentType)
-  const assumed = certain ?? PageEncoding.guessOf(bytes)
-  const parsed = await parseAs(assumed)
-  const encoding = certain ?? await PageEncoding.declaredAmong(parsed.labels) ?? assumed
-  return encoding === assumed ? parsed : parseAs(encoding)
+  return { tags, pictureTags }
 }
 
 /** Returns one line, without characters that show nothing or reverse what follows. */
@@ -161,7 +144,7 @@ export const read = async (
   ownHost: string,
   refresh = ""
 ): Promise<PageTags | undefined> => {
-  const parsed = await tagsOf(bytes, contentType)
+  const parsed = await parse(await PageEncoding.decode(bytes, contentType))
   const { tags } = parsed
   const first = (...names: ReadonlyArray<string>) => names.map((name) => tags.get(name)).find(Boolean) ?? ""
   const short = (...names: ReadonlyArray<string>) => lineOf(first(...names), lengthsMax.name)

@@ -61,7 +61,7 @@ it("reads the encoding that the page declares, wherever it does", async () => {
     ["é", Buffer.from("\ufeff<title>é</title>", "utf16le"), "text/html; charset=utf-8"],
     ["é", page("<meta charset=utf-16>", "c3a9")],
     ["é", page("", "c3a9")],
-    ["é", page("", "e9")],
+    ["\ufffd", page("", "e9")],
     ["똠방각하", page("<meta charset=euc-kr>", "8c63b9e6b0a2c7cf")],
     ["똠", page("", "8c63"), "text/html;charset=KS_C_5601-1987"],
     ["€😀", page("<meta charset=gbk>", "809439fc36")],
@@ -74,7 +74,11 @@ it("reads the encoding that the page declares, wherever it does", async () => {
     ["Мир", page("<meta charset=cp1251>", "cce8f0"), 'text/html; note="charset=utf-8"'],
     ["ü\ufffd", page("<meta charset=utf-8>", "c3bcc3")],
     ["Lüneburg", Buffer.from('<title>L\xc3\xbcneburg</title><meta name=description content="Gr\xc3"><p>', "latin1")],
-    ["»Gruß« für größere Städte", Buffer.from("<title>»Gruß« für größere Städte</title>", "latin1")]
+    [
+      "»Gruß« für größere Städte",
+      Buffer.from("<title>»Gruß« für größere Städte</title>", "latin1"),
+      "text/html; charset=latin1"
+    ]
   ]
   const titles = await Promise.all(cases.map(async ([, bytes, type]) => (await read(bytes, type))?.title))
   assert.deepStrictEqual(titles, cases.map(([title]) => title))
