@@ -6,7 +6,7 @@ import * as NodeServices from "@effect/platform-node/NodeServices"
 import { Effect } from "effect"
 import { Command } from "effect/cli"
 import * as All from "./commands/All.ts"
-import * as ForPeople from "./commands/help/ForPeople.ts"
+import * as Presenter from "./commands/help/Presenter.ts"
 import * as Root from "./commands/help/Root.ts"
 import * as CellFolder from "./local/CellFolder.ts"
 import * as Main from "./programs/Main.ts"
@@ -17,13 +17,10 @@ const run = Effect.flatMap(
   (subcommands) => Command.run(Root.make(subcommands), { version: describeVersion() })
 )
 
-/** Scripts may parse the help, so outside a terminal it keeps its one list and its unbroken lines. */
-const program = process.stdout.isTTY ? ForPeople.provide(run) : run
-
 const asService = Effect.flatMap(
   Effect.promise(() => import("./install/AsService.ts")),
   ({ program }) => program(process.argv.slice(3))
 )
 
 if (process.argv[2] === "--as-service") Main.run(asService)
-else Main.run(Effect.provide(CellFolder.provide(program), NodeServices.layer))
+else Main.run(Effect.provide(CellFolder.provide(Presenter.provide(run)), NodeServices.layer))

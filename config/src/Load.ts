@@ -2,7 +2,6 @@
  * Reads all settings when a program starts. Reports all wrong values together, so that operators can correct them at
  * once.
  */
-import { oldNamesOf, warnOnce } from "@rookery/observe/OldNames"
 import { Config, ConfigProvider, Effect, Option, Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import { hasScheme } from "./BackupSettings.ts"
@@ -57,28 +56,15 @@ const entries = Object.entries(settings) as ReadonlyArray<[keyof Settings, Setti
 
 const variable = (name: string) => Effect.map(Config.option(Config.String(name)), Option.getOrUndefined)
 
-/** Finds a setting's text, and the variable that has it. Today's name wins over one of an earlier release. */
-const find = Effect.fnUntraced(function*({ name }: Setting<unknown>) {
-  const text = yield* variable(name)
-  let found = text === undefined ? undefined : { name, text }
-  for (const old of oldNamesOf("settings", name)) {
-    const oldText = yield* variable(old)
-    if (oldText === undefined) continue
-    warnOnce(old, found === undefined ? "" : ", which is set too and wins")
-    found ??= { name: old, text: oldText }
-  }
-  return found
-})
-
 /** Reads one setting. If its value is not allowed, adds a problem and returns undefined. */
 const readOne = (setting: Setting<unknown>, problems: Array<Problem>) =>
-  Effect.map(find(setting), (given) => {
+  Effect.map(variable(setting.name), (given) => {
     if (given === undefined) return setting.fallback
-    const value = setting.read(given.text.trim())
+    const value = setting.read(given.trim())
     if (value === undefined) {
-      const reason = setting.explain?.(given.text.trim())
+      const reason = setting.explain?.(given.trim())
       const allowed = reason === undefined ? setting.allowed : `${setting.allowed} (${reason})`
-      problems.push(problem(given.name, setting.isSecret === true ? "…" : given.text, allowed))
+      problems.push(problem(setting.name, setting.isSecret === true ? "…" : given, allowed))
     }
     return value
   })
@@ -199,7 +185,7 @@ const readKeys = (values: Settings, problems: Array<Problem>): Effect.Effect<Enc
   })
 
 const readGiven = Effect.map(
-  Effect.filter(entries, ([, setting]) => Effect.map(find(setting), (given) => given !== undefined)),
+  Effect.filter(entries, ([, setting]) => Effect.map(variable(setting.name), (given) => given !== undefined)),
   (found) => new Set(found.map(([key]) => key))
 )
 

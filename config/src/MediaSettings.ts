@@ -39,7 +39,7 @@ export const media = {
       fallback: 1_024,
       doc: "Free space on a disk at which uploads, imports and backups stop"
     }),
-    "a fifth of the disk, at most 1024; 0 for uploads and imports on servers from before 0.6"
+    "a fifth of the disk, at most 1024"
   ),
   videoMaxBytes: integer("VIDEO_MAX_BYTES", 0, 2_147_483_648, {
     fallback: 103_809_024,

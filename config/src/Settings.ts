@@ -49,13 +49,6 @@ const rateLimits: Setting<RequestLimits.RequestLimits> = {
 
 const limiting = {
   rateLimits,
-  sharedAddresses: optional(
-    boolean("SHARED_ADDRESSES", {
-      fallback: true,
-      doc: "Whether the default rate limits make room for many people at one address, such as a school"
-    }),
-    "true, but false on a server that began before 0.6"
-  ),
   concurrencyLimits: boolean("CONCURRENCY_LIMITS", {
     fallback: true,
     doc: "Whether a client's connections and concurrent requests are limited"
@@ -116,21 +109,13 @@ const serving = {
 }
 
 const caching = {
-  crowdCaching: optional(
-    boolean("CROWD_CACHING", {
-      fallback: true,
-      doc:
-        "Whether crowds share the reads of long threads and large public pages, and large groups of notifications are counted rarely. New replies and those counts can then be some seconds late"
-    }),
-    "true, but false on a server that began before 0.7"
-  ),
   cacheMegabytesMax: optional(
     integer("CACHE_MEGABYTES_MAX", 1, 64_000, {
       fallback: 512,
       doc:
         "Memory of one front for cached posts, accounts, tokens, relations and lists. Remote posts take up to half as much again. Keep the sum below half of Node's heap limit"
     }),
-    "an eighth of the machine's or container's memory, divided by `--fronts`; at most a quarter of the heap limit, but at least about 470, which is also the size on a server that began before 0.9"
+    "an eighth of the machine's or container's memory, divided by `--fronts`; at most a quarter of the heap limit, but at least about 470"
   ),
   edgeCacheSeconds: integer("EDGE_CACHE_SECONDS", 60, 180, {
     fallback: 60,

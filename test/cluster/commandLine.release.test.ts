@@ -1,4 +1,4 @@
-/** What `rookery` prints for a person at a terminal, and that scripts get what they got before. */
+/** What `rookery` prints in a terminal and through a pipe. */
 import { assert, describe, it } from "@effect/vitest"
 import { embeddedFolder } from "@rookery/cluster/admin/Database"
 import { quote } from "@rookery/cluster/programs/CommandLine"
@@ -35,26 +35,28 @@ const startInTerminal = Effect.fnUntraced(function*(args, env) {
 })
 
 describe("the help", () => {
-  it.live("has groups in a terminal, and one list elsewhere", () =>
+  it.live("is the same in a terminal, through a pipe and from the command help", () =>
     Effect.gen(function*() {
-      assert.match((yield* runInTerminal("--help")).output, /Everyday:\s+start /)
-      const piped = yield* Program.run("rookery", ["--help"], {})
-      assert.match(piped.stdout, /SUBCOMMANDS\n {2}start [^]*\n {2}migrate /)
-      assert.notInclude(piped.stdout, "Everyday")
+      const { stdout } = yield* Program.run("rookery", ["--help"], {})
+      assert.match(stdout, /Everyday:\s+start /)
+      assert.strictEqual((yield* runInTerminal("--help")).output.replaceAll("\r\n", "\n"), stdout)
+      assert.deepInclude(yield* Program.run("rookery", ["help"], {}), { code: 0, stdout })
     }), 120_000)
 
-  it.live("does not follow an unknown command in a terminal", () =>
+  it.live("does not follow a mistyped command or flag", () =>
     Effect.gen(function*() {
-      const { code, output } = yield* runInTerminal("docter")
-      assert.deepStrictEqual(
-        [code, output.trim().split("\r\n")],
-        [1, [
-          'rookery: there is no command "docter". Did you mean "doctor"?',
-          "For a list of the commands: npm run rookery -- help"
-        ]]
-      )
-      const piped = yield* Program.run("rookery", ["docter"], {})
-      assert.deepStrictEqual([piped.code, piped.output.includes('Unknown subcommand "docter"')], [1, true])
+      const refusal = (...args) =>
+        Effect.map(Program.run("rookery", args, {}), ({ code, output }) => [code, ...output.trim().split("\n")])
+      assert.deepStrictEqual(yield* refusal("docter"), [
+        1,
+        'rookery: there is no command "docter". Did you mean "doctor"?',
+        "For a list of the commands: npm run rookery -- help"
+      ])
+      assert.deepStrictEqual(yield* refusal("start", "--prot", "80"), [
+        1,
+        'rookery: there is no flag "--prot". Did you mean "--port"?',
+        "For a list of the flags: npm run rookery -- help start"
+      ])
     }), 120_000)
 })
 
@@ -78,12 +80,12 @@ describe("a first start", () => {
     }), 300_000)
 
   it.live(
-    "keeps its log and its order for scripts, and says on its start page that it has no owner",
+    "keeps its log through a pipe, and says on its start page that it has no owner",
     () =>
       Effect.gen(function*() {
         const dataDir = yield* dataFolder
         const { one, url } = yield* startOne(dataDir)
-        yield* one.says(/machine lease acquired[^]*is running at[^]*\/setup\?key=/)
+        yield* one.says(/machine lease acquired[^]*\/setup\?key=[^]*is running at/)
         const hasNote = (path) =>
           Effect.promise(async () => (await (await fetch(url + path)).text()).includes("open the setup link"))
         assert.deepStrictEqual([yield* hasNote("/"), yield* hasNote("/about")], [true, false])

@@ -128,7 +128,7 @@ describe("the local cells", () => {
         // The command waits at most 2 s for metrics, so a busy machine may need a second attempt.
         const status = Effect.map(cli(eastEnv, "datacenters", "status"), ({ output }) => output)
         const isComplete = (text: string) =>
-          /this is east\nwest +connected, \d+ messages to read\n[^]*0 messages refused\nto be sent: \d+ changes/.test(
+          /this is east\nwest +connected, \d+ messages? to read\n[^]*0 messages refused\nto be sent: \d+ changes/.test(
             text
           )
         const shown = yield* Effect.repeat(status, { until: isComplete, times: 5 })

@@ -10,7 +10,7 @@ const introduction =
 # Metrics
 
 Every front and runner serves its metrics at \`/metrics\` on \`OPS_PORT\`, in the text format of Prometheus. [Monitoring](monitoring.md#metrics) says which to
-watch first. Labels are in braces. Renamed metrics also appear under [their old names](../development/compatibility.md#old-names).
+watch first. Labels are in braces.
 
 - A **counter** rises from 0 at each start of the process. Use its rate: \`sum(rate(rookery_published_total[5m]))\` is posts per second.
 - A **gauge** is a current value.

@@ -10,7 +10,7 @@ const introduction = `<!-- Generated from config/src/Settings.ts by "npm test --
 
 Every setting is an environment variable. If values are invalid, the program names all of them and does not start. \`rookery config\` prints
 this reference. \`rookery config show\` validates your environment and prints the effective values, without passwords and keys.
-[Renamed settings](../development/compatibility.md#old-names) keep working under their old names. [Operations](README.md) explains when to change what.
+[Operations](README.md) explains when to change what.
 `
 
 const escaped = (text) => text.replaceAll("|", "\\|").replaceAll("<", "&lt;")

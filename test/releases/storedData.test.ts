@@ -25,7 +25,6 @@ const settingsFor = (port: number) => ({
   PUBLIC_URL: publicUrl,
   WEB_APP: "false",
   RATE_LIMITS: "off",
-  FOR_YOU_WEIGHT_SIMILAR_LIKES: "0",
   ...Receiver.env
 })
 

@@ -16,10 +16,10 @@ const signUp = async (page: Page, username: string, domain = "rookery.example"):
 
 /** The server must have the rule "Be <kind>". */
 export const admitPeople = async (owner: Page, visitor: Page): Promise<void> => {
-  await owner.goto("/settings/sign-up")
+  await owner.goto("/admin/sign-up")
   await owner.getByRole("radio", { name: /^By approval/ }).click()
   await owner.getByRole("radio", { name: /^By approval/, checked: true }).waitFor()
-  await owner.goto("/settings/sign-up-blocks")
+  await owner.goto("/admin/sign-up-blocks")
   await owner.getByLabel("Domain", { exact: true }).fill("spam.example")
   await press(owner, "Block")
   await owner.getByRole("button", { name: "Unblock" }).waitFor()
@@ -34,7 +34,7 @@ export const admitPeople = async (owner: Page, visitor: Page): Promise<void> => 
   await visitor.getByRole("heading", { name: "Your account is waiting for approval" }).waitFor()
   for (const name of ["Log in", "Back to"]) await visitor.getByRole("link", { name }).waitFor()
 
-  await owner.goto("/settings/applications")
+  await owner.goto("/admin/applications")
   await owner.getByText("I like rooks").waitFor()
   await press(owner, "Approve")
   await owner.getByText("Nobody is waiting").waitFor()

@@ -220,12 +220,11 @@ const firstDay = async (site: Site, setupLink: string): Promise<void> => {
   await mona.getByText("They are for the school garden").waitFor()
   assert.deepStrictEqual(problems, [])
 
-  // These two are addresses of earlier releases.
-  await owner.goto("/moderation?show=log")
+  await owner.goto("/admin/log")
   for (const entry of ['sign_up = "invitation"', "members_only = true", "@mona warned"]) {
     await owner.getByText(entry).waitFor()
   }
-  await owner.goto("/settings/charts")
+  await owner.goto("/admin/analytics")
   await owner.getByRole("figure", { name: "Members" }).getByText("3", { exact: true }).waitFor()
 
   await lendKey(site, owner)

@@ -160,7 +160,7 @@ describe("a report", () => {
     await dialog.getByText("A moderator will review your report").waitFor()
     assert.deepStrictEqual(await finish(noor), [])
 
-    const mona = await visitAs(site(), "mona", "/moderation")
+    const mona = await visitAs(site(), "mona", "/admin/reports")
     const { page } = mona
     await page.locator(".menu").getByLabel("1 waiting").waitFor()
     await page.getByText("Again and again").click()
@@ -183,7 +183,7 @@ describe("a report", () => {
     await page.getByRole("button", { name: "Resolve selected (1)" }).click()
     await page.getByRole("dialog").getByRole("button", { name: "Resolve selected (1)" }).click()
     await page.getByText("No open reports").waitFor()
-    await page.goto("/operations")
+    await page.goto("/admin/status")
     await page.getByText("Requests per second").waitFor()
     assert.deepStrictEqual(await finish(mona), [])
   })
@@ -243,13 +243,13 @@ describe("the staff", () => {
     await sam.page.getByText("The appeal is waiting").waitFor()
     await sam.close()
 
-    await page.goto("/moderation?show=appeals")
+    await page.goto("/admin/appeals")
     await page.getByRole("link", { name: "Appeals 1 waiting" }).waitFor()
     await page.getByText("They are free").waitFor()
     await page.getByRole("button", { name: "Approve appeal" }).click()
     await page.getByRole("dialog").getByRole("button", { name: "Approve appeal" }).click()
     await page.getByText("No open appeals").waitFor()
-    await page.goto("/settings/roles")
+    await page.goto("/admin/roles")
     await page.getByLabel("Username").fill("sam")
     await page.getByRole("button", { name: "Set role" }).click()
     await page.locator(".person", { hasText: "@sam" }).getByText("Moderator").waitFor()
@@ -294,7 +294,7 @@ const allPaths = async (): Promise<ReadonlyArray<string>> => {
     .flatMap((pattern) => pattern.endsWith(":section") ? sections.map((name) => `/settings/${name}`) : [pattern])
     .map((pattern) => Object.entries(examples).reduce((path, [part, example]) => path.replace(part, example), pattern))
   assert.deepStrictEqual(paths.filter((path) => path.includes(":")), [], "these routes need an example")
-  return ["/search?q=birds", "/nothing", "/moderation?show=people", "/moderation?show=log", ...paths]
+  return ["/search?q=birds", "/nothing", "/admin/reports", "/admin/people", "/admin/log", "/admin/status", ...paths]
 }
 
 /** Opens pages as a link in the app does, and returns their problems. */
@@ -331,7 +331,7 @@ describe("axe finds nothing serious in either theme", () => {
     for (
       const [name, own] of Map.groupBy(
         paths,
-        (path) => /^\/(?:admin|moderation|operations)/.test(path) ? "mona" : "ada"
+        (path) => /^\/(?:admin|moderation)/.test(path) ? "mona" : "ada"
       )
     ) {
       const person = await visitAs(site(), name, "/about")

@@ -2,8 +2,6 @@
 import type { Configuration } from "@rookery/config/Load"
 import * as Disk from "@rookery/observe/Disk"
 import { Effect } from "effect"
-import type { SqlClient, SqlError } from "effect/sql"
-import * as DefaultReserve from "../health/DefaultReserve.ts"
 import * as Derive from "../programs/Derive.ts"
 import { AdminError } from "./AdminError.ts"
 
@@ -11,21 +9,16 @@ const lookMillis = 100
 
 /** Stops an import at the reserve. It must be one that can be interrupted and run again. */
 export const stopImport =
-  (configuration: Configuration) =>
-  <A, E, R>(
-    work: Effect.Effect<A, E, R>
-  ): Effect.Effect<A, E | AdminError | SqlError.SqlError, R | SqlClient.SqlClient> =>
-    Effect.flatMap(DefaultReserve.load, (): Effect.Effect<A, E | AdminError, R> => {
-      const { databaseFolder } = Derive.disks(configuration)
-      if (databaseFolder === undefined) return work
-      const look = Effect.mapError(
-        Disk.requireRoom(databaseFolder, 0, configuration),
-        ({ message }) =>
-          new AdminError({ message: `${message}; free some space, and run the same command to continue` })
-      )
-      const watch = Effect.andThen(Effect.repeat(Effect.delay(look, lookMillis), { while: () => true }), Effect.never)
-      return Effect.andThen(look, Effect.raceFirst(work, watch))
-    })
+  (configuration: Configuration) => <A, E, R>(work: Effect.Effect<A, E, R>): Effect.Effect<A, E | AdminError, R> => {
+    const { databaseFolder } = Derive.disks(configuration)
+    if (databaseFolder === undefined) return work
+    const look = Effect.mapError(
+      Disk.requireRoom(databaseFolder, 0, configuration),
+      ({ message }) => new AdminError({ message: `${message}; free some space, and run the same command to continue` })
+    )
+    const watch = Effect.andThen(Effect.repeat(Effect.delay(look, lookMillis), { while: () => true }), Effect.never)
+    return Effect.andThen(look, Effect.raceFirst(work, watch))
+  }
 
 /** For a database that does not answer. Returns an error that names its disk, if that is full. */
 export const blame = (configuration: Configuration): Effect.Effect<AdminError | undefined> => {

@@ -32,7 +32,6 @@ const loaders = {
   "media": async () => (await import("./Media.ts")).command,
   "counters": async () => (await import("./Counters.ts")).command,
   "archive": async () => (await import("./Archive.ts")).command,
-  "past": async () => (await import("./Past.ts")).command,
   "shards": async () => (await import("./Shards.ts")).command,
   "clock": async () => (await import("./Clock.ts")).command,
   "degrade": async () => (await import("./Degrade.ts")).command,

@@ -110,9 +110,7 @@ const run = Command.make("run", {}, () => AdminLayer.withStores(runAll)).pipe(
   )
 )
 
-export const subcommands = [statusCommand, run] as const
-
 export const command = Command.make("archive").pipe(
   Command.withDescription("Show and compress the archive of old posts"),
-  Command.withSubcommands(subcommands)
+  Command.withSubcommands([statusCommand, run])
 )

@@ -1,9 +1,7 @@
 /** Divides `CACHE_MEGABYTES_MAX` among the caches of a front. */
 import type { Configuration } from "@rookery/config/Load"
 import { defaultLimits, type FrontLimits, type FrontSettings } from "@rookery/front/Settings"
-import { beganBefore09 } from "@rookery/store/db/ServerAge"
-import { Effect, Record } from "effect"
-import { SqlClient, type SqlError } from "effect/sql"
+import { Record } from "effect"
 import { totalmem } from "node:os"
 import { getHeapStatistics } from "node:v8"
 
@@ -49,20 +47,16 @@ export const of = (megabytes: number): Sizes => {
 export const byDefault = (fronts: number, memory: Memory): Sizes =>
   Record.map(of(defaultMegabytes(fronts, memory)), (size, name) => Math.max(size, defaultLimits[name]))
 
-/** Without the setting, sizes the caches by the memory. A server that began before 0.9 keeps `defaultLimits`. */
+/** Without the setting, sizes the caches by the memory. */
 export const withDefault = (
   settings: FrontSettings,
   { cacheMegabytesMax }: Pick<Configuration, "cacheMegabytesMax">,
   fronts: number,
   memory: Memory = ownMemory()
-): Effect.Effect<FrontSettings, SqlError.SqlError, SqlClient.SqlClient> =>
-  Effect.map(
-    SqlClient.SqlClient.use(beganBefore09),
-    (isOld) =>
-      isOld || cacheMegabytesMax !== undefined
-        ? settings
-        : { ...settings, limits: { ...settings.limits, ...byDefault(fronts, memory) } }
-  )
+): FrontSettings =>
+  cacheMegabytesMax === undefined
+    ? { ...settings, limits: { ...settings.limits, ...byDefault(fronts, memory) } }
+    : settings
 
 /** Caches fill over days, so a size beyond the heap would end the process long after its start. */
 export const problemOf = (megabytes: number | undefined, { heap }: Memory = ownMemory()): string | undefined =>

@@ -8,7 +8,6 @@ import * as NodeBuild from "../programs/NodeBuild.ts"
 import { describeVersion } from "../programs/Version.ts"
 import { type Check, failure, type Group, ok } from "./Check.ts"
 import * as FolderChecks from "./FolderChecks.ts"
-import * as ForYouChecks from "./ForYouChecks.ts"
 import * as HealthChecks from "./HealthChecks.ts"
 import * as KeyChecks from "./KeyChecks.ts"
 import * as LinkChecks from "./LinkChecks.ts"
@@ -52,7 +51,6 @@ const groupsOf = Effect.fnUntraced(function*(configuration: Configuration, milli
     ...(postgresUrl === undefined ? [] : PostgresChecks.make(configuration, postgresUrl, isCluster)),
     HealthChecks.make(configuration, postgresUrl),
     KeyChecks.make(configuration, postgresUrl),
-    ForYouChecks.make(configuration, postgresUrl),
     redisUrl === undefined ? [] : RedisChecks.make(redisUrl),
     natsUrl === undefined ? [] : NatsChecks.make(natsUrl),
     ...LinkChecks.make(configuration),

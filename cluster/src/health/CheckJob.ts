@@ -12,7 +12,6 @@ import type { SqlClient } from "effect/sql"
 import * as AllChecks from "./AllChecks.ts"
 import * as CellChecks from "./CellChecks.ts"
 import type { Check } from "./Check.ts"
-import * as DefaultReserve from "./DefaultReserve.ts"
 
 const everyMillis = 30_000
 /** The pause while something is wrong, so that its end shows soon. */
@@ -88,13 +87,9 @@ export const start = (
     // The same after a restart, so that the process withdraws what it had found before.
     const reporter = kind === "one" ? kind : `${configuration.runnerHost}:${configuration.runnerPort}`
     const round = makeRound(reporter, AllChecks.of(configuration, { kind, ...(cells && { cells }) }))
-    let isReserveKnown = false
-    const loadReserve = Effect.suspend(() =>
-      isReserveKnown ? Effect.void : Effect.map(DefaultReserve.load, () => void (isReserveKnown = true))
-    )
     yield* Jobs.start(
       { name: "checks", everyMillis, retryMillis: troubledMillis, due: Disk.changed },
       // Each refused upload opens the latch.
-      Effect.tap(Effect.andThen(loadReserve, round), Effect.sleep(1_000))
+      Effect.tap(round, Effect.sleep(1_000))
     )
   })

@@ -40,7 +40,7 @@ export const program = Effect.gen(function*() {
   const web = yield* Effect.provide(WebApp.load(configuration), Logs.layer(configuration))
   const serve = Effect.fnUntraced(function*(others: OtherDatacenters) {
     const ended = Stream.provideService(MemberExits.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
-    const settings = yield* CacheSizes.withDefault(derived, configuration, ServerDefaults.frontCount)
+    const settings = CacheSizes.withDefault(derived, configuration, ServerDefaults.frontCount)
     const ports = yield* others.connectFront(settings)
     const { readiness, setupLink } = yield* serveClients(settings, ports, ended, web)
     yield* Effect.forkScoped(StartWarnings.log(configuration))

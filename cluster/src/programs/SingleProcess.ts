@@ -137,7 +137,7 @@ export const serve = (
       )
     )
     const derived = { ...ServerDefaults.front(configuration, "one"), ...variant?.front }
-    const front = yield* Effect.provideContext(CacheSizes.withDefault(derived, configuration, 1), infrastructure)
+    const front = CacheSizes.withDefault(derived, configuration, 1)
     const web = yield* WebApp.load(configuration)
     const listening = yield* Effect.flatMap(
       others.connectFront(front),

@@ -1,7 +1,6 @@
 /** The text that `rookery start` prints when it is ready: its address, the set-up link, and commands to copy. */
 import type { Configuration } from "@rookery/config/Load"
 import { withoutPassword } from "@rookery/config/Setting"
-import { isatty } from "node:tty"
 import { prefixOf, type Where } from "../admin/CommandPrefix.ts"
 import * as CommandLine from "./CommandLine.ts"
 import * as NodeBuild from "./NodeBuild.ts"
@@ -46,7 +45,7 @@ This server has no owner yet. Open this link to become its owner and name it. It
 Or give an existing account that role: ${rookery} accounts role NAME owner
 `
 
-/** The text at the start of the one-process program. Scripts parse it, so the set-up link leads only in a terminal. */
+/** The text at the start of the one-process program. */
 export const welcome = (
   version: string,
   { frontOpsUrls = [], opsUrl, postgresBuild, setupLink, url }: Addresses,
@@ -54,12 +53,10 @@ export const welcome = (
 ): string => {
   const prefix = prefixOf(where)
   const at = (path: string) => quote(`${url}${path}`)
-  const running = `
+  return `${setup(setupLink, prefix + CommandLine.rookery)}
 Rookery ${version} is running at ${url}
 ${waysIn(url, where)}
-`
-  const owner = setup(setupLink, prefix + CommandLine.rookery)
-  return `${isatty(1) ? owner + running : running + owner}
+
 For scripts, in another terminal${hiddenPassword(where)}:
   ${prefix}${CommandLine.rookery} accounts create ada --email ada@example.org --password correct-horse
   TOKEN=$(${prefix}${CommandLine.quietRookery} accounts token ada)

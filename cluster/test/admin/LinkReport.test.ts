@@ -19,7 +19,7 @@ it("adds a line for an outage behind a link that is up", () => {
   )
 })
 
-it("keeps the words that scripts read", () => {
+it("counts in the singular and the plural", () => {
   const metrics = [
     up,
     'rookery_link_pending{datacenter="west"} 1',
@@ -28,9 +28,9 @@ it("keeps the words that scripts read", () => {
     'rookery_gossip_repaired_total{datacenter="west",kind="posts"} 12'
   ]
   assert.deepStrictEqual(linesOf(metrics, [{ origin: "west", count: 1n, reason: "unknown" }]), [
-    "west connected, 1 messages to read",
-    "1 changes applied",
-    "1 ranges differed, 12 changes repaired",
-    "1 messages refused, the latest: unknown"
+    "west connected, 1 message to read",
+    "1 change applied",
+    "1 range differed, 12 changes repaired",
+    "1 message refused, the latest: unknown"
   ])
 })

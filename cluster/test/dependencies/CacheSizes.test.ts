@@ -1,9 +1,5 @@
-import { assert, inject, it } from "@effect/vitest"
+import { assert, it } from "@effect/vitest"
 import { defaultLimits } from "@rookery/front/Settings"
-import upgrade from "@rookery/store/db/migrations/0151_cache_sizes"
-import * as TestCluster from "@rookery/testkit/TestCluster"
-import { Effect } from "effect"
-import { SqlClient } from "effect/sql"
 import * as CacheSizes from "../../src/dependencies/CacheSizes.ts"
 
 const gigabyte = 2 ** 30
@@ -24,24 +20,15 @@ it("the caches add up to the setting", () => {
   assert.closeTo(sum, gigabyte, 1_000)
 })
 
-it("without the setting, a small machine keeps the sizes of 0.8", () =>
+it("without the setting, a small machine gets the smallest sizes", () =>
   assert.deepInclude(defaultLimits, CacheSizes.byDefault(1, { total: gigabyte, heap: gigabyte })))
 
-it.live("only a new server without the setting sizes its caches by the memory", () =>
-  Effect.flatMap(TestCluster.borrow(inject("postgresUrl")), ({ pool }) =>
-    Effect.gen(function*() {
-      const sql = yield* SqlClient.SqlClient
-      const memory = { total: 64 * gigabyte, heap: 4 * gigabyte }
-      const postBytes = (cacheMegabytesMax?) =>
-        Effect.map(
-          CacheSizes.withDefault({ limits: defaultLimits }, { cacheMegabytesMax }, 1, memory),
-          ({ limits }) => limits.postCacheBytes
-        )
-      yield* sql`INSERT INTO accounts (id, shard, username, username_key) VALUES (1, 1, 'ann', 'ann')`
-      assert.deepStrictEqual([yield* postBytes(), yield* postBytes(256)], [gigabyte / 2, defaultLimits.postCacheBytes])
-      yield* upgrade
-      assert.strictEqual(yield* postBytes(), defaultLimits.postCacheBytes)
-    }).pipe(Effect.provide(pool))))
+it("without the setting, a server sizes its caches by the memory", () => {
+  const memory = { total: 64 * gigabyte, heap: 4 * gigabyte }
+  const postBytes = (cacheMegabytesMax?) =>
+    CacheSizes.withDefault({ limits: defaultLimits }, { cacheMegabytesMax }, 1, memory).limits.postCacheBytes
+  assert.deepStrictEqual([postBytes(), postBytes(256)], [gigabyte / 2, defaultLimits.postCacheBytes])
+})
 
 it("a size over half of the heap is a problem", () => {
   const memory = { total: 8 * gigabyte, heap: 2 * gigabyte }

@@ -214,16 +214,13 @@ export const serve = (
 ) =>
   Effect.gen(function*() {
     const draining = { value: false }
-    const given = settings.rateLimits ?? RequestLimits.defaults
-    const isShared = settings.sharedAddresses ?? !(yield* (yield* InstanceStore).beganBefore06())
-    const rateLimits = isShared ? given : RequestLimits.asSet(given)
-    const crowdCaching = settings.crowdCaching ?? !(yield* (yield* InstanceStore).beganBefore07())
+    const rateLimits = settings.rateLimits ?? RequestLimits.defaults
     const isWarmingUp = WarmUp.make(settings.limits.warmUpRequests)
     const overload = yield* Overload.make(settings.limits.requestWaitMillisMax, levelsByHand, isWarmingUp)
     const tables = yield* WatchedTables.start(yield* InstanceStore)
     const community = yield* Community.load(tables, settings.publicUrl)
     const instance = yield* Instance.start(
-      { ...settings, crowdCaching, rateLimits, ...others.settings, ...community.settings },
+      { ...settings, rateLimits, ...others.settings, ...community.settings },
       yield* InstanceStore,
       others.instances ?? OtherInstances.none,
       tables
@@ -248,7 +245,6 @@ export const serve = (
     const peers = Peers.make({
       limits,
       addressOf,
-      isShared,
       isProxy: ClientAddress.isAmong(trustedProxies),
       isExempt: ClientAddress.isAmong(settings.exemptAddresses ?? []),
       onRefused: warnOf("connections of an address are refused: it has too many, or opens them too fast")

@@ -75,8 +75,6 @@ export interface FrontSettings extends Addresses {
    * Addresses and networks of trusted proxies, which report the client's address in `X-Forwarded-For`. None unless set.
    */
   readonly trustedProxies?: ReadonlyArray<string>
-  /** Whether programs on this machine may read `/metrics` on the port of clients. Only for a front without a proxy. */
-  readonly servesLocalMetrics?: boolean
   /** Which requests get a line in the log. `errors` have status 400 or higher. Default: `off`. */
   readonly accessLog?: "off" | "errors" | "all"
   /** Whether answers of the API are compressed for clients that accept it. They are unless it is false. */
@@ -89,10 +87,6 @@ export interface FrontSettings extends Addresses {
   readonly exemptAccounts?: ReadonlyArray<string>
   /** How often clients may call the API. The defaults apply unless set. */
   readonly rateLimits?: RequestLimits
-  /** Whether the default limits make room for many people at one address. Unless set, they do on servers since 0.6. */
-  readonly sharedAddresses?: boolean | undefined
-  /** Whether what a crowd reads may be some seconds old. Unless set, it may on servers since 0.7. */
-  readonly crowdCaching?: boolean | undefined
   /** Maximum number of characters in a post, content warning included. */
   readonly postCharactersMax: number
   /** Whether the environment sets it. Otherwise the owner can. */

@@ -11,8 +11,6 @@ import { reasonOf } from "./ReasonOf.ts"
 /** A part of the configuration. */
 export interface Settings {
   readonly diskReserveMegabytes?: number | undefined
-  /** For writes that no earlier release made. They keep the default reserve on every server. */
-  readonly isAlwaysReserved?: boolean
 }
 
 export interface Space {
@@ -25,16 +23,11 @@ export interface Space {
 
 export const megabyte = 1_048_576
 
-let hasDefaultReserve = true
-
-/** A server from before 0.6 has none, so that it takes the uploads and imports that it took then. */
-export const setHasDefaultReserve = (has: boolean): void => void (hasDefaultReserve = has)
-
 /** The default is a fifth of the disk, up to the WAL that Postgres keeps by default. */
-const reserveOf = (totalBytes: number, { diskReserveMegabytes, isAlwaysReserved = false }: Settings): number => {
-  if (diskReserveMegabytes !== undefined) return diskReserveMegabytes * megabyte
-  return hasDefaultReserve || isAlwaysReserved ? Math.min(1_024 * megabyte, Math.floor(totalBytes / 5)) : 0
-}
+const reserveOf = (totalBytes: number, { diskReserveMegabytes }: Settings): number =>
+  diskReserveMegabytes === undefined
+    ? Math.min(1_024 * megabyte, Math.floor(totalBytes / 5))
+    : diskReserveMegabytes * megabyte
 
 /**
  * Blocks are counted in `frsize`. `bsize` is only the best size for a write, and up to 256 times larger on virtiofs and

@@ -3,7 +3,6 @@ import { Effect } from "effect"
 import { PrometheusMetrics } from "effect/observability"
 import * as Counters from "./Counters.ts"
 import * as JobStates from "./JobStates.ts"
-import { deprecationOf, oldNamesOf } from "./OldNames.ts"
 import * as ProcessMetrics from "./ProcessMetrics.ts"
 
 /** The content type of the rendered text. */
@@ -52,15 +51,8 @@ const familyLines = (metric: Counters.Registered): Array<string> => {
   return lines
 }
 
-/** A metric under its name, and under those that earlier releases gave it. */
-const withOldNames = (metric: Counters.Registered): ReadonlyArray<Counters.Registered> => [
-  metric,
-  ...oldNamesOf("metrics", metric.name).map((name) => ({ ...metric, name, help: deprecationOf(name) }))
-]
-
 /** Renders the project's own metrics only. */
-export const renderOwn = (): string =>
-  `${Array.from(Counters.registered()).flatMap(withOldNames).flatMap(familyLines).join("\n")}\n`
+export const renderOwn = (): string => `${Array.from(Counters.registered()).flatMap(familyLines).join("\n")}\n`
 
 /** Renders all metrics, for `/metrics`. */
 export const render: Effect.Effect<string> = Effect.map(PrometheusMetrics.format(), (effects) => {

@@ -4,7 +4,6 @@ import { findFreePort } from "@rookery/cluster/local/FreePort"
 import type * as Load from "@rookery/config/Load"
 import type { Setting } from "@rookery/config/Setting"
 import type * as Settings from "@rookery/config/Settings"
-import { oldNames } from "@rookery/observe/OldNames"
 import { smtpSink } from "@rookery/testkit/servers/SmtpSink"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { ConfigProvider, Effect, Redacted } from "effect"
@@ -47,8 +46,9 @@ const effective = async (version: Version, release: Version) => {
   const own = settingsOf(version)
   return Object.fromEntries(
     settingsOf(release).flatMap(([, { name, read }]) => {
-      const [key, setting] = own.find(([, one]) => [name, oldNames.settings[name]].includes(one.name)) ??
-        assert.fail(name)
+      const found = own.find(([, one]) => one.name === name)
+      if (found === undefined) return []
+      const [key, setting] = found
       const accepted = texts.filter((text) => read(text) !== undefined)
       return [[name, plain(defaults[key])], ...accepted.map((text) => [`${name} ${text}`, plain(setting.read(text))])]
     })

@@ -1,5 +1,5 @@
 /** What `rookery datacenters status` reports about one link, from the metrics of the members. */
-import { count, counted } from "../Figures.ts"
+import { counted } from "../Figures.ts"
 import * as Scrape from "../Scrape.ts"
 
 export interface LinkStatus {
@@ -71,16 +71,15 @@ const connectionOf = ({ connected, members }: LinkStatus): string => {
   return connected === 0 ? "disconnected" : `connected to ${connected} of ${members}`
 }
 
-/** Scripts may read the first four lines, so their words stay the same for any count. */
 export const describe = (link: LinkStatus): string => {
   const { applied, delay, differed, lastReason, members, outages, pending, refused, repaired } = link
   const late = delay === undefined ? "" : `, half within ${seconds(delay.p50)}, 99 % within ${seconds(delay.p99)}`
   const outage = `unavailable: its runners or fronts fail the probes of ${outages} of ${counted(members, "member")}`
   return [
-    `${link.name.padEnd(12)} ${connectionOf(link)}, ${count(pending)} messages to read`,
-    `${count(applied)} changes applied${late}`,
-    `${count(differed)} ranges differed, ${count(repaired)} changes repaired`,
-    `${count(refused)} messages refused${lastReason === undefined ? "" : `, the latest: ${lastReason}`}`,
+    `${link.name.padEnd(12)} ${connectionOf(link)}, ${counted(pending, "message")} to read`,
+    `${counted(applied, "change")} applied${late}`,
+    `${counted(differed, "range")} differed, ${counted(repaired, "change")} repaired`,
+    `${counted(refused, "message")} refused${lastReason === undefined ? "" : `, the latest: ${lastReason}`}`,
     ...outages === 0 ? [] : [outage]
   ].join(`\n${" ".repeat(13)}`)
 }

@@ -67,7 +67,7 @@ const restoreAndReport = Effect.fnUntraced(function*(checked: Restore.Checked) {
 
 /** Fails once free space falls to the reserve, since the live database may be on the same disk. */
 const failAtDiskReserve = (folder: string, { diskReserveMegabytes }: Configuration): Effect.Effect<never, AdminError> =>
-  Disk.requireRoom(folder, 0, { diskReserveMegabytes, isAlwaysReserved: true }).pipe(
+  Disk.requireRoom(folder, 0, { diskReserveMegabytes }).pipe(
     Effect.repeat(Schedule.spaced("200 millis")),
     Effect.mapError(({ message }) => new AdminError({ message: `${message}. Choose another disk with --in` })),
     Effect.andThen(Effect.never)

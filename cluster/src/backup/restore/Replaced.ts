@@ -39,7 +39,7 @@ const saveRows = Effect.gen(function*() {
   const configuration = yield* load
   const { condition, rookery } = yield* ServerText.command
   const file = SavedRows.fileBeforeRestore(configuration, yield* Clock.currentTimeMillis)
-  const size = yield* RowsFile.write(file, { ...configuration, isAlwaysReserved: true })
+  const size = yield* RowsFile.write(file, configuration)
   yield* Console.log(
     `its rows (${bytes(size)}) are kept for ${SavedRows.KEPT_DAYS} days. To undo this restore${condition}:\n` +
       `  ${rookery} restore --replace ${quote(file)}`

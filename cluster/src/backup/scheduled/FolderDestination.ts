@@ -56,9 +56,8 @@ export const make = (folder: string, settings: Disk.Settings = {}): Destination 
     new AdminError({ message: `${folder} cannot be ${what}: ${Paths.failureOf(folder, cause)}` })
   const attempt = <A>(run: () => Promise<A>, what = "written"): Effect.Effect<A, AdminError> =>
     Effect.tryPromise({ try: run, catch: cannotBe(what) })
-  const reserve: Disk.Settings = { ...settings, isAlwaysReserved: true }
   const requireRoom = (bytes: number) =>
-    Effect.mapError(Disk.requireRoom(folder, bytes, reserve), ({ message }) => new AdminError({ message }))
+    Effect.mapError(Disk.requireRoom(folder, bytes, settings), ({ message }) => new AdminError({ message }))
   const draftOf = (name: string): string => name + DRAFT
   const remove = (name: string) =>
     attempt(async () => {

@@ -24,7 +24,6 @@ import * as Find from "../../backup/scheduled/Find.ts"
 import * as Safeguards from "../../backup/scheduled/Safeguards.ts"
 import * as Manifest from "../../backup/site/Manifest.ts"
 import * as SiteFiles from "../../backup/site/SiteFiles.ts"
-import * as DefaultReserve from "../../health/DefaultReserve.ts"
 import * as Keys from "../../secrets/Keys.ts"
 
 const file = pathArgument("file", "the file of the backup")
@@ -67,8 +66,7 @@ export const backup = Command.make(
   },
   Effect.fnUntraced(function*({ acceptChangedMedia, file, withoutPictures }) {
     const options = { acceptChangedMedia, withPictures: !withoutPictures, reserve: yield* load }
-    const written = yield* DefaultReserve.load.pipe(
-      Effect.andThen(Safeguards.requireNoRealBackupAt(file)),
+    const written = yield* Safeguards.requireNoRealBackupAt(file).pipe(
       Effect.andThen(withSteps((onStep) => Backup.backup(file, { ...options, onStep }))),
       withReplicas,
       adminLayer.withMedia,

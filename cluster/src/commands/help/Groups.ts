@@ -1,4 +1,4 @@
-/** The headings of the help for people, and the commands under each. Everyday commands come first. */
+/** The headings of the help, and the commands under each. Everyday commands come first. */
 export const groups: Readonly<Record<string, ReadonlyArray<string>>> = {
   "Everyday": ["start", "demo", "install", "doctor", "status", "accounts", "config"],
   "Backups": ["backup", "backups", "restore", "recovered", "site"],

@@ -3,7 +3,7 @@ import { similarKey } from "@rookery/config/JsonFile"
 import { Effect } from "effect"
 import { Argument, Command } from "effect/cli"
 import { AdminError } from "../../admin/AdminError.ts"
-import * as ForPeople from "./ForPeople.ts"
+import * as Presenter from "./Presenter.ts"
 import * as Root from "./Root.ts"
 
 const words = Argument.String("command").pipe(
@@ -22,7 +22,7 @@ const mistakeIn = (
   const found = subcommands.find(({ alias, name }) => name === word || alias === word)
   if (found !== undefined) return mistakeIn(found, [...path, word], rest)
   const similar = similarKey(word, subcommands.map(({ name }) => name))
-  return ForPeople.unknownCommand(path, word, similar === undefined ? [] : [similar])
+  return Presenter.unknownCommand(path, word, similar === undefined ? [] : [similar])
 }
 
 /** `others` are all other commands. The help's last line names this one, so the list leaves it out. */
@@ -34,6 +34,6 @@ export const make = <Other extends Command.Command.Any>(others: ReadonlyArray<Ot
       const root = Root.make(others)
       const mistake = mistakeIn(root, [root.name], words)
       if (mistake !== undefined) return yield* new AdminError({ message: mistake })
-      yield* ForPeople.provide(Command.runWith(root, { version: "" })(["--help", ...words]))
+      yield* Presenter.provide(Command.runWith(root, { version: "" })(["--help", ...words]))
     })
   ).pipe(Command.withDescription("List the commands, or explain one"), Command.unlisted)

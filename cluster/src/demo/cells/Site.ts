@@ -2,7 +2,6 @@
 import { settings as allSettings } from "@rookery/config/Settings"
 import * as Topology from "@rookery/config/Topology"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import { oldNames } from "@rookery/observe/OldNames"
 import { Deferred, Effect } from "effect"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
@@ -24,8 +23,9 @@ const handoverMillis = 4_000
  * Postgres's programs stays, since it belongs to the machine.
  */
 const forgetSettings = (): void => {
-  const names = [...Object.values(allSettings).map(({ name }) => name), ...Object.keys(oldNames.settings)]
-  for (const name of names) if (name !== allSettings.postgresPrograms.name) delete process.env[name]
+  for (const { name } of Object.values(allSettings)) {
+    if (name !== allSettings.postgresPrograms.name) delete process.env[name]
+  }
 }
 
 /**

@@ -73,9 +73,6 @@ const names = Object.keys(defaults) as ReadonlyArray<LimitName>
 const mapNames = (allowanceOf: (name: LimitName) => Allowance | undefined): RequestLimits =>
   Object.fromEntries(names.map((name) => [name, allowanceOf(name)])) as Record<LimitName, Allowance | undefined>
 
-/** The same numbers, as if the operator had set them all ({@link isDefault}). */
-export const asSet = (limits: RequestLimits): RequestLimits => mapNames((name) => limits[name] && { ...limits[name] })
-
 export const none: RequestLimits = mapNames(() => undefined)
 
 const limitMax = 1_000_000_000

@@ -36,10 +36,8 @@ export const isAutomatic = ({ automatic = [] }: Score.Settings, what: Score.Sour
 
 /** Returns the settings in effect. What the operator has set stays. */
 export const apply = (settings: Score.Settings, tuning?: Pick<Tuning, "paceMillis" | "weights">): Score.Settings => {
-  // The settings of a program for release 0.3 lack `related_posts`, and their 0 stands for it too (RelatedPosts.ts).
-  const later = settings.weights.similar_likes === 0 ? { related_posts: 0 } : {}
-  const weights = { ...Score.defaults.weights, ...later, ...settings.weights }
-  if (tuning === undefined) return { ...settings, weights }
+  if (tuning === undefined) return settings
+  const weights = { ...settings.weights }
   for (const source of learned) if (isAutomatic(settings, source)) weights[source] = tuning.weights[source]
   if (!isAutomatic(settings, "fade")) return { ...settings, weights }
   // A reader's followees do not post faster because the server is large.

@@ -47,8 +47,6 @@ export interface PeersOptions {
   readonly isProxy: (address: string) => boolean
   /** Whether the settings exempt an address from limits. */
   readonly isExempt: (address: string) => boolean
-  /** Whether requests of accounts get room beyond the limit of their address (`SHARED_ADDRESSES`). */
-  readonly isShared?: boolean
   /** Runs for a refused connection, at most once a minute. The client only sees a reset. */
   readonly onRefused?: (address: string) => void
 }
@@ -71,8 +69,8 @@ export const flood = { refusalsMax: 1_000, banMillis: 30_000 }
  */
 const peerKey = Symbol("peer")
 
-export const make = ({ addressOf, isExempt, isProxy, isShared, limits, onRefused }: PeersOptions): Peers => {
-  const requestsMax = (isShared === true ? withAccounts : 1) * limits.requestsPerAddressMax
+export const make = ({ addressOf, isExempt, isProxy, limits, onRefused }: PeersOptions): Peers => {
+  const requestsMax = withAccounts * limits.requestsPerAddressMax
   const peers = new Map<string, Peer>()
   const opened = RateWindows.make(limits.newConnectionsMillis, addressesMax)
   const refused = RateWindows.make(1_000, addressesMax)

@@ -9,20 +9,10 @@ import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { randomUUID } from "node:crypto"
 import { request as httpRequest } from "node:http"
-import * as Front from "../../src/Front.ts"
 import * as Output from "../../src/http/Output.ts"
-import * as OtherDatacenters from "../../src/OtherDatacenters.ts"
 import { routedWithPages } from "../fixtures/ContractPaths.ts"
 import { withDatacenters } from "../fixtures/DatacentersFixture.ts"
-import {
-  type Client,
-  eventually,
-  makeClient,
-  noPages,
-  settingsOf,
-  withFront,
-  withFronts
-} from "../fixtures/FrontFixture.ts"
+import { type Client, eventually, noPages, withFront, withFronts } from "../fixtures/FrontFixture.ts"
 import { makeApply, makeOwner, password } from "../fixtures/SignUps.ts"
 
 const school = "203.0.113.7"
@@ -132,51 +122,23 @@ it.live(
 )
 
 it.live(
-  "a server that began before 0.6 counts every request, unless its operator says otherwise",
+  "the requests of accounts get room beyond those that an address may have at once",
   () =>
-    withFront((first) =>
+    withFront((client) =>
       Effect.gen(function*() {
-        const code = yield* invitationOf(first)
-        yield* (yield* SqlClient.SqlClient)`INSERT INTO cluster_settings VALUES ('predatesDiskReserve', 'true')`
-        const joins = Effect.fnUntraced(function*(frontId, sharedAddresses) {
-          const settings = settingsOf({ settings: { ...behindProxy(RequestLimits.defaults), sharedAddresses } })
-          const others = yield* OtherDatacenters.none
-          const { host, port } = yield* Front.serve({ ...settings, frontId }, others, undefined, noPages)
-          return yield* tally(6, (n) => signUp(makeClient(`http://${host}:${port}`), `${frontId}${n}`, code))
-        })
-        assert.deepStrictEqual(yield* joins("opened", true), { 303: 6 })
-        assert.deepStrictEqual(yield* joins("unchanged", undefined), { 303: 5, 429: 1 })
-      }), { web: noPages }),
-  60_000
-)
-
-it.live(
-  "on a server that began before 0.6, the requests of accounts count among those that an address may have at once",
-  () =>
-    withFront((first) =>
-      Effect.gen(function*() {
-        const { token } = yield* first.signUp("ann")
-        yield* (yield* SqlClient.SqlClient)`INSERT INTO cluster_settings VALUES ('predatesDiskReserve', 'true')`
-        const besideTwoUploads = Effect.fnUntraced(function*(frontId, sharedAddresses) {
-          const settings = settingsOf({ limits: { requestsPerAddressMax: 2 }, settings: { sharedAddresses } })
-          const { host, port } = yield* Front.serve({ ...settings, frontId }, yield* OtherDatacenters.none)
-          const client = makeClient(`http://${host}:${port}`)
-          const read = client.call("GET", "/api/v1/accounts/verify_credentials", { token })
-          const active = (count: number) => eventually(Effect.sync(() => Metrics.httpActive.value), (n) => n === count)
-          // The front then knows the token, and counts an upload for the account as soon as it begins.
-          yield* Effect.andThen(read, active(0))
-          const headers = { authorization: `Bearer ${token}`, "content-type": "multipart/form-data; boundary=b" }
-          const uploads = [1, 2].map(() => httpRequest(`${client.base}/api/v2/media`, { method: "POST", headers }))
-          for (const upload of uploads) upload.on("error", () => {}).write("--b\r\n")
-          yield* active(2)
-          const { status } = yield* read
-          for (const upload of uploads) upload.destroy()
-          return status
-        })
-        assert.strictEqual(yield* besideTwoUploads("opened", true), 200)
-        assert.strictEqual(yield* besideTwoUploads("unchanged", undefined), 429)
-      })
-    ),
+        const { token } = yield* client.signUp("ann")
+        const read = client.call("GET", "/api/v1/accounts/verify_credentials", { token })
+        const active = (count: number) => eventually(Effect.sync(() => Metrics.httpActive.value), (n) => n === count)
+        // The front then knows the token, and counts an upload for the account as soon as it begins.
+        yield* Effect.andThen(read, active(0))
+        const headers = { authorization: `Bearer ${token}`, "content-type": "multipart/form-data; boundary=b" }
+        const uploads = [1, 2].map(() => httpRequest(`${client.base}/api/v2/media`, { method: "POST", headers }))
+        for (const upload of uploads) upload.on("error", () => {}).write("--b\r\n")
+        yield* active(2)
+        const { status } = yield* read
+        for (const upload of uploads) upload.destroy()
+        assert.strictEqual(status, 200)
+      }), { limits: { requestsPerAddressMax: 2 } }),
   60_000
 )
 

@@ -3,7 +3,6 @@
  * engagements of an account are on one runner, so the results of several runners can simply be added.
  */
 import * as Score from "@rookery/domain/forYou/Score"
-import * as Tuning from "@rookery/domain/forYou/Tuning"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { byMinute, type EngagementLog } from "./EngagementLog.ts"
 import * as Tally from "./Tally.ts"
@@ -94,7 +93,7 @@ const mostPopular = ({ posts }: EngagementLog): ReadonlyArray<bigint> => {
 /** Also sets the log's rates of fading. `share` is the fraction of all accounts that the log covers. */
 export const make = (log: EngagementLog, settings: Score.Settings, share = 1): Candidates => {
   const { posts } = log
-  const { fadeMillis, paceMillis, weights } = Tuning.apply(settings)
+  const { fadeMillis, paceMillis, weights } = settings
   log.setFading(fadeMillis, paceMillis ?? Score.popularityHalfLifeMillis)
   const similarFades = byMinute((age) => Score.fade(age, paceMillis ?? fadeMillis))
   const relatedFades = byMinute((age) => Score.fade(age, relatedSlowness * (paceMillis ?? fadeMillis)))

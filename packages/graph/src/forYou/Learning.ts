@@ -109,17 +109,17 @@ export const learn = Effect.fnUntraced(
     last: Tuning.Tuning | undefined,
     now: number
   ) {
-    const given = Tuning.apply(settings)
     const paceMillis = paceOf(history)
     const kept = last?.weights ?? Score.defaults.weights
-    const current = Tuning.apply(given, { paceMillis, weights: kept })
+    const current = Tuning.apply(settings, { paceMillis, weights: kept })
     const trials = yield* replay(history, current)
     const earlier = trials.slice(0, trials.length * 0.6)
     const later = trials.slice(earlier.length)
-    const fitted = yield* fit(earlier, given, current.weights)
+    const fitted = yield* fit(earlier, settings, current.weights)
     const inUse = isBetter(later, fitted, current.weights) ? fitted : current.weights
     // A weight of the operator is not stored, or it would outlive its setting.
-    const stored = (source: keyof Tuning.Weights): number => (Tuning.isAutomatic(given, source) ? inUse : kept)[source]
+    const stored = (source: keyof Tuning.Weights): number =>
+      (Tuning.isAutomatic(settings, source) ? inUse : kept)[source]
     const tuning: Tuning.Tuning = {
       at: now,
       paceMillis,

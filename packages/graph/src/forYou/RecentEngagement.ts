@@ -2,7 +2,6 @@
  * Keeps a runner's engagement log in step with Postgres. The log is loaded for the first reader, and again when the
  * runner's shards change. It is dropped when nobody has read "For you" for an hour.
  */
-import * as RelatedPosts from "@rookery/domain/forYou/RelatedPosts"
 import * as Score from "@rookery/domain/forYou/Score"
 import * as Tuning from "@rookery/domain/forYou/Tuning"
 import * as Jobs from "@rookery/observe/Jobs"
@@ -94,17 +93,14 @@ export const start = (
     }
 
     const tune = (own: Memory, shards: number) =>
-      Effect.zipWith(
-        RelatedPosts.resolve(settings.forYou, store.areRelatedPostsTied),
-        store.tuning,
-        (given, tuning) => {
-          own.tuning.readAt = performance.now()
-          const version = `${tuning?.at} ${given.weights.related_posts}`
-          if (version === own.tuning.version) return
-          own.tuning.version = version
-          own.candidates = Candidates.make(own.log, Tuning.apply(given, tuning), shards / (shardCount ?? shards))
-        }
-      )
+      Effect.map(store.tuning, (tuning) => {
+        own.tuning.readAt = performance.now()
+        const version = `${tuning?.at}`
+        if (version === own.tuning.version) return
+        own.tuning.version = version
+        const inUse = Tuning.apply(settings.forYou, tuning)
+        own.candidates = Candidates.make(own.log, inUse, shards / (shardCount ?? shards))
+      })
 
     const update = Effect.gen(function*() {
       const shards = ownShards()

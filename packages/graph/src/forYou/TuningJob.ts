@@ -2,7 +2,6 @@
  * Learns from the latest engagement once an hour, on one runner. Without new engagement, a round ends after checking
  * for it.
  */
-import * as RelatedPosts from "@rookery/domain/forYou/RelatedPosts"
 import * as Score from "@rookery/domain/forYou/Score"
 import * as Jobs from "@rookery/observe/Jobs"
 import { EngagementStore, engagementWords } from "@rookery/store/forYou/EngagementStore"
@@ -76,8 +75,7 @@ export const round = Effect.fnUntraced(function*(settings: Score.Settings, shard
   }
   const history = yield* historyOf(found.pages)
   if (history.length === 0) return Jobs.after(everyMillis)
-  const given = yield* RelatedPosts.resolve(settings, store.areRelatedPostsTied)
-  yield* store.saveTuning(yield* learn(history, given, last, now))
+  yield* store.saveTuning(yield* learn(history, settings, last, now))
   return Jobs.after(everyMillis)
 })
 

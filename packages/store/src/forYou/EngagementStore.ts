@@ -109,7 +109,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => operations("Engagem
     ([row]) => row!
   ),
   isLearning: TuningSql.isLearning(sql),
-  areRelatedPostsTied: TuningSql.areRelatedPostsTied(sql),
   tuning: TuningSql.read(sql),
   saveTuning: (tuning: Tuning) => TuningSql.save(sql, tuning),
   read: (query: EngagementQuery): Sql<EngagementPage> => read(sql, query)

@@ -282,7 +282,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => ({
     markSeen: (reader: AccountId, postIds: Ids) => Effect.asVoid(sql`SELECT FROM ${marking(sql, reader, postIds)}`),
     /** Leaves out the pairs of accounts that are suspended or hide their follows. */
     engagers: (pairs: Pairs): Sql<ReadonlyArray<Engager>> => engagers(sql, pairs),
-    areRelatedPostsTied: TuningSql.areRelatedPostsTied(sql),
     tuning: TuningSql.read(sql),
     /** The newest posts that moderators have rejected as trends. */
     rejected: Effect.map(rejected(sql), idsOf)

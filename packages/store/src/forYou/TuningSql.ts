@@ -10,10 +10,6 @@ const isOn = "NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you_learn
 export const isLearning = (sql: SqlClient.SqlClient): Sql<boolean> =>
   Effect.map(sql<{ learns: boolean }>`SELECT ${sql.literal(isOn)} AS learns`, ([row]) => row!.learns)
 
-/** Whether the server skipped release 0.4. `RelatedPosts.ts` in `domain` says what follows from that. */
-export const areRelatedPostsTied = (sql: SqlClient.SqlClient): Sql<boolean> =>
-  Effect.map(sql`SELECT FROM server_options WHERE name = 'related_posts_tied'`, (rows) => rows.length > 0)
-
 /** Undefined until the first round of the job, and while learning is off. */
 export const read = (sql: SqlClient.SqlClient): Sql<Tuning | undefined> =>
   Effect.map(

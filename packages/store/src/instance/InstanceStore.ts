@@ -6,7 +6,6 @@ import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as LastBackup from "../backup/LastBackup.ts"
 import * as CacheChanges from "../cache/CacheChanges.ts"
-import { beganBefore06, beganBefore07 } from "../db/ServerAge.ts"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 import { isPerson } from "../groups/GroupSql.ts"
 import * as MailServerRows from "../mail/MailServerRows.ts"
@@ -175,8 +174,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       hasOwner,
       hasStaff,
       isSetupLink,
-      beganBefore06: () => beganBefore06(sql),
-      beganBefore07: () => beganBefore07(sql),
       /** What the owner's checklist needs from the database. Other people show that they have been told. */
       progress: (owner: AccountId) =>
         Effect.map(

@@ -54,7 +54,7 @@ const groupOf = (row: GroupRow, size: number): NotificationGroup => ({
   pageNewestAt: row.pageNewestAt.getTime()
 })
 
-/** The statement of a page counts groups up to this size. Larger ones have their own, which can be cached. */
+/** The statement of a page counts groups up to this size. Larger ones have their own, which is cached. */
 const exactMax = 1_000
 const sizeMillis = 10_000
 const sizesMax = 10_000
@@ -62,7 +62,7 @@ const sizesMax = 10_000
 type LargeGroup = Ranges.Owner & { readonly groupKey: string }
 type SizeOf = (group: LargeGroup) => Sql<number>
 
-export const exactSizes = (sql: SqlClient.SqlClient): SizeOf => (large) =>
+const exactSizes = (sql: SqlClient.SqlClient): SizeOf => (large) =>
   Effect.map(
     sql<{ size: number }>`${Ranges.count(sql, large, sql`group_key = ${large.groupKey}`, null)}`,
     ([row]) => row!.size

@@ -24,7 +24,7 @@ import {
   type StoredNotification,
   visibleCondition
 } from "./NotificationRows.ts"
-import type { GroupCounts, NotificationFilter, NotificationGroup, NotificationRow } from "./NotificationTypes.ts"
+import type { NotificationFilter, NotificationGroup, NotificationRow } from "./NotificationTypes.ts"
 import * as PageSearch from "./PageSearch.ts"
 
 export * from "./NotificationTypes.ts"
@@ -46,7 +46,7 @@ const hasMessage = hasRow(
 
 export const make = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  const sizes = { exact: NotificationGroups.exactSizes(sql), cached: yield* NotificationGroups.cachedSizes(sql) }
+  const sizeOf = yield* NotificationGroups.cachedSizes(sql)
   const columns = sql.literal(notificationColumns)
   const isVisible = sql.literal(visibleCondition)
 
@@ -118,16 +118,15 @@ export const make = Effect.gen(function*() {
     page,
     /**
      * Returns the groups whose newest notification is within the bounds, newest first. So no group is on two pages.
-     * Kinds that are not in `grouped` stay single.
+     * Kinds that are not in `grouped` stay single. The count of a group above 1,000 may be 10 s old.
      */
     groups: (
       account: AccountId,
       filter: NotificationFilter,
       query: CursorQuery,
-      grouped: ReadonlyArray<NotificationKind>,
-      counts: GroupCounts = "exact"
+      grouped: ReadonlyArray<NotificationKind>
     ): Sql<ReadonlyArray<NotificationGroup>> =>
-      NotificationGroups.groups(sql, sizes[counts], { account, filter, query, grouped }),
+      NotificationGroups.groups(sql, sizeOf, { account, filter, query, grouped }),
     /** Returns only the newest notification of each of these groups, which costs less. */
     heads: (
       account: AccountId,
@@ -138,8 +137,8 @@ export const make = Effect.gen(function*() {
     /** The id of the newest notification that the person has read, or 0. */
     marker: (account: AccountId): Sql<bigint> =>
       Effect.map(sql<{ id: bigint }>`SELECT ${readUpTo(sql, account)} AS id`, ([row]) => row!.id),
-    group: (account: AccountId, groupKey: string, counts: GroupCounts = "exact"): Sql<NotificationGroup | undefined> =>
-      NotificationGroups.group(sql, sizes[counts], account, groupKey),
+    group: (account: AccountId, groupKey: string): Sql<NotificationGroup | undefined> =>
+      NotificationGroups.group(sql, sizeOf, account, groupKey),
     /** Returns the people who caused a group, newest first. */
     groupAccounts: (account: AccountId, groupKey: string, limit: number): Sql<ReadonlyArray<AccountId>> =>
       NotificationGroups.groupAccounts(sql, account, groupKey, limit),

@@ -54,7 +54,4 @@ export interface NotificationGroup {
   readonly pageNewestAt: number
 }
 
-/** A cached count of a group above 1,000 may be 10 s old. */
-export type GroupCounts = "exact" | "cached"
-
 export const samplesMax = 8

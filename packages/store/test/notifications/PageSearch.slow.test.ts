@@ -26,8 +26,8 @@ const costs = Effect.fnUntraced(function*(fans) {
   const reads = {
     list: store.page(star.id, all, newest),
     mentions: store.page(star.id, { ...all, kinds: ["mention"] }, newest),
-    groups: store.groups(star.id, all, newest, groupable, "cached"),
-    upwards: store.groups(star.id, all, { ...newest, upwards: true }, groupable, "cached"),
+    groups: store.groups(star.id, all, newest, groupable),
+    upwards: store.groups(star.id, all, { ...newest, upwards: true }, groupable),
     unread: store.heads(star.id, all, newest, groupable),
     accounts: store.groupAccounts(star.id, keyFor(viral), 80)
   }

@@ -139,11 +139,11 @@ export const readThread = async (api: Api, id: string, pageSize: number, params:
 }
 
 /** The posts above a post, and the first page of its replies. */
-export const threadQuery = (api: Api, id: string, withHidden = false, order?: Order, isShort = order !== undefined) =>
+export const threadQuery = (api: Api, id: string, withHidden = false, order?: Order) =>
   queryOptions({
     queryKey: ["posts", "thread", id, ...withHidden ? ["with hidden"] : [], ...order ? [order] : []],
     queryFn: () =>
-      readThread(api, id, isShort ? repliesPageSizes.short : repliesPageSizes.usual, {
+      readThread(api, id, order === undefined ? repliesPageSizes.usual : repliesPageSizes.short, {
         ...withHidden && { with_hidden: "true" },
         ...order === "top" && { order, alternate: "true" }
       }),

@@ -73,7 +73,7 @@ const preparePost = async ({ api, params, queries, query, server }: Context): Pr
   const path = pathOfPost(shown)
   // Each post has one address. Old or mistyped names lead to it.
   if (params["name"] !== shown.account.acct || post !== shown) return moved(path)
-  await queries.prefetchQuery(threadQuery(api, shown.id, false, orderOf(shown, query), server.crowdCaching === true))
+  await queries.prefetchQuery(threadQuery(api, shown.id, false, orderOf(shown, query)))
   return found({
     kind: "article",
     title: `${titleOf(shown.account)}: ${headlineOf(shown, 60)}`,

@@ -2,8 +2,7 @@
 import { type ReactNode, Suspense } from "react"
 import "../styles/forms.css"
 import "../styles/settings.css"
-import { addressOfSetting } from "../admin/MovedPage.tsx"
-import { Moved } from "../navigation/Moved.tsx"
+import { Missing } from "../navigation/MissingPage.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
@@ -41,7 +40,7 @@ export default function SettingsPage({ params }: PageProps): ReactNode {
   const words = useWords()
   const name = params["section"]
   const section = sections.find((one) => one.name === name)
-  if (name !== undefined && section === undefined) return <Moved to={addressOfSetting(name)} />
+  if (name !== undefined && section === undefined) return <Missing />
   if (section === undefined) return <List />
   return (
     <>

@@ -18,7 +18,6 @@ export interface CommonLists {
   readonly rejected: Effect.Effect<ReadonlySet<bigint>, StoreError>
   /** Null until the server has learned something. */
   readonly tuning: Effect.Effect<Tuning.Tuning | null, StoreError>
-  readonly areRelatedPostsTied: Effect.Effect<boolean, StoreError>
 }
 
 /** An account with fewer followers is small. */
@@ -80,19 +79,6 @@ export const make = (needs: Needs): Effect.Effect<CommonLists> =>
       freshMillis,
       load: () => Effect.map(forYou.tuning, (found) => found ?? null)
     })
-    const tie = yield* SharedCache.make(sharing, {
-      name: "for-you-tie",
-      schema: Schema.Boolean,
-      freshMillis,
-      load: () => forYou.areRelatedPostsTied
-    })
     const rejected = yield* shared("for-you-rejected", () => forYou.rejected)
-    return {
-      newest,
-      small: asSet(small),
-      popular,
-      rejected: asSet(rejected),
-      tuning: tuning("now"),
-      areRelatedPostsTied: tie("now")
-    }
+    return { newest, small: asSet(small), popular, rejected: asSet(rejected), tuning: tuning("now") }
   })

@@ -1,6 +1,5 @@
 /** What the steps of "For you" know about the person who reads, and which posts they leave out. */
 import * as Controls from "@rookery/domain/forYou/Controls"
-import * as RelatedPosts from "@rookery/domain/forYou/RelatedPosts"
 import * as Score from "@rookery/domain/forYou/Score"
 import * as Tuning from "@rookery/domain/forYou/Tuning"
 import type { AccountId } from "@rookery/domain/ids/Ids"
@@ -52,18 +51,17 @@ export const load = (deps: Needs, me: Account, willRank = false): Effect.Effect<
       deps.blocksAndMutes.of(me, () => []),
       WithoutDatabase.orElse(deps.blocksAndMutes.followees(me.id), () => false),
       deps.commonLists.rejected,
-      RelatedPosts.resolve(deps.scoring, WithoutDatabase.orElse(deps.commonLists.areRelatedPostsTied, true)),
       WithoutDatabase.orElse(deps.commonLists.tuning, null),
       Effect.zipWith(Clock.currentTimeMillis, leadMillis, (now, lead) => now + lead)
     ]),
-    ([own, bits, follows, rejected, given, tuning, now]) => ({
+    ([own, bits, follows, rejected, tuning, now]) => ({
       controls: own.controls,
       showLess: own.showLess,
       me,
       bits,
       follows,
       rejected,
-      scoring: Tuning.apply(given, tuning ?? undefined),
+      scoring: Tuning.apply(deps.scoring, tuning ?? undefined),
       history: "seen" in own ? Effect.succeed(own) : Effect.suspend(() => deps.forYou.start(me.id, me.no)),
       now
     })

@@ -1,5 +1,4 @@
 /** Tells the owner what "For you" has learned, and how well it does. */
-import * as RelatedPosts from "@rookery/domain/forYou/RelatedPosts"
 import * as Score from "@rookery/domain/forYou/Score"
 import * as Tuning from "@rookery/domain/forYou/Tuning"
 import { Effect } from "effect"
@@ -44,9 +43,4 @@ export const route = (deps: Pick<Deps, "accounts"> & Pick<Reader.Needs, "forYou"
   AdminAccess.administrative(deps, "GET", "for_you", "admin:read", {
     summary: 'What "For you" has learned from this server',
     answer: ForYouSchemas.ForYouTuning
-  }, () =>
-    Effect.zipWith(
-      RelatedPosts.resolve(deps.scoring, deps.forYou.areRelatedPostsTied),
-      deps.forYou.tuning,
-      (given, tuning) => Answer.json(entity(Tuning.apply(given), tuning))
-    ))
+  }, () => Effect.map(deps.forYou.tuning, (tuning) => Answer.json(entity(deps.scoring, tuning))))

@@ -144,7 +144,7 @@ const writers: Readonly<Record<MailKind | "invitation" | "problems" | "sanction"
   "address-changes": toRecipient(({ settings }) => contactOf(settings)),
   approved: toRecipient(({ settings }) => `${settings.publicUrl}${logInPath}?next=%2Fwelcome`),
   rejected: toRecipient(({ settings }) => contactOf(settings)),
-  "applications-wait": toRecipient(({ settings }) => `${settings.publicUrl}/settings/applications`),
+  "applications-wait": toRecipient(({ settings }) => `${settings.publicUrl}/admin/applications`),
   "sign-up-surge": toRecipient(({ settings }) => `${settings.publicUrl}/admin`),
   "webhook-off": toRecipient(({ settings }, { about }) => `${settings.publicUrl}/admin/webhooks?hook=${about}`),
   problems: aboutProblems,

@@ -2,7 +2,7 @@
 import type { FilterContext } from "@rookery/domain/filters/Filters"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { groupable, type NotificationKind } from "@rookery/domain/notifications/Notification"
-import type { GroupCounts, NotificationGroup, NotificationStore } from "@rookery/store/notifications/NotificationStore"
+import type { NotificationGroup, NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
@@ -160,8 +160,6 @@ const results = (
     return `{"accounts":[${senders}],${JSON.stringify(body).slice(1, -1)},"statuses":[${texts.join(",")}]}`
   })
 
-const countsOf = ({ settings }: Needs): GroupCounts => settings.crowdCaching === true ? "cached" : "exact"
-
 const list = (deps: Needs) =>
   personal("GET", "/api/v2/notifications", "read:notifications", (request, me) =>
     Effect.gen(function*() {
@@ -170,8 +168,7 @@ const list = (deps: Needs) =>
         deps,
         me,
         pageOf(input),
-        (query) =>
-          deps.notifications.groups(me.id, filterOf(input), query, groupedOf(input.grouped_types), countsOf(deps))
+        (query) => deps.notifications.groups(me.id, filterOf(input), query, groupedOf(input.grouped_types))
       )
       const body = yield* results(deps, page, {
         withPage: true,
@@ -184,7 +181,7 @@ const list = (deps: Needs) =>
 const read = (deps: Needs) =>
   personal("GET", "/api/v2/notifications/:key", "read:notifications", (request, me) =>
     Effect.gen(function*() {
-      const group = yield* deps.notifications.group(me.id, request.params[0]!, countsOf(deps))
+      const group = yield* deps.notifications.group(me.id, request.params[0]!)
       const found = yield* visible(deps, me, group === undefined ? [] : [group], null)
       if (found.groups.length === 0) return yield* Effect.fail(notFound())
       return { status: 200, body: yield* results(deps, found, { withPage: false, partial: false }) }

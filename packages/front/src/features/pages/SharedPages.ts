@@ -57,8 +57,6 @@ const renderWith = async <Page>(render: Render<Page>, read: ReadPublic, known?: 
 /** `name` must have all that `render` depends on, other than what it reads. */
 type Pages<Page> = (name: string, read: ReadPublic, render: Render<Page>) => Promise<Rendered<Page>>
 
-export const unshared = <Page>(): Pages<Page> => (_name, read, render) => renderWith(render, read)
-
 export const make = <Page>(): Pages<Page> => {
   /** Of large pages, by name. */
   const demands = ClockCache.make<string, Demand>(bytesMax / 16)

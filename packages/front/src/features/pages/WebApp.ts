@@ -27,8 +27,6 @@ export interface ServerFacts {
   readonly registrationsOpen: boolean
   /** Paths of the style sheet with the owner's colour and logo, and of the logo. Undefined for the default look. */
   readonly theme?: { readonly style: string; readonly icon: string | undefined } | undefined
-  /** Whether the page of a post has fewer replies, as it does with `CROWD_CACHING`. */
-  readonly crowdCaching?: boolean
   /** Set for the start page of a server that has no owner yet. */
   readonly awaitsOwner?: boolean
 }

@@ -105,8 +105,7 @@ const renderBounds: FairQueue.Bounds = { atOnce: 16, waitingMax: 512, waitingPer
 /** Returns a function that renders a page when it is the client's turn. */
 const makeRender = (web: WebApp, settings: FrontSettings, reader: (request: Request) => ReadPublic) => {
   const thread = FairQueue.make(renderBounds)
-  const { crowdCaching = false } = settings
-  const pages = (crowdCaching ? SharedPages.make : SharedPages.unshared)<WebPage | undefined>()
+  const pages = SharedPages.make<WebPage | undefined>()
   // Rendering is slow, so a client pauses after every page: 2 ms for each kB that the page read from the API, and a
   // tenth of that if it was rendered already.
   const clients = ClientQueues.make(({ bytesRead, isShared }: SharedPages.Rendered<WebPage | undefined>) =>
@@ -118,15 +117,7 @@ const makeRender = (web: WebApp, settings: FrontSettings, reader: (request: Requ
     const render = Effect.promise(() => {
       const { description, publicUrl, registrationsOpen, title } = settings
       const theme = Theme.linksOf(settings)
-      const server = {
-        description,
-        publicUrl,
-        registrationsOpen,
-        title,
-        theme,
-        crowdCaching,
-        ...awaitsOwner && { awaitsOwner }
-      }
+      const server = { description, publicUrl, registrationsOpen, title, theme, ...awaitsOwner && { awaitsOwner } }
       return pages(
         JSON.stringify([path, rawQuery, server]),
         reader(request),

@@ -38,7 +38,7 @@ export const make = (
       posts: yield* PostStore,
       savedPosts,
       scheduledPosts: yield* ScheduledPostStore,
-      sharedReads: yield* SharedReads.make(yield* PostStore, deps.settings.crowdCaching === true),
+      sharedReads: yield* SharedReads.make(yield* PostStore),
       views: yield* Views.make(savedPosts, deps.settings.limits.viewCountFlushMillis)
     }
     return {

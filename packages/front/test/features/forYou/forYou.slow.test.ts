@@ -251,30 +251,6 @@ describe("For you", () => {
         assert.deepInclude(fixed.weights, { source: "similar_likes", weight: 5, origin: "default" })
       }), { ...options, settings: { forYou: scoring } }))
 
-  it.live("keeps related posts at 0 with similar likes on a server that skipped release 0.4", () => {
-    const weights = { ...Score.defaults.weights, similar_likes: 0 }
-    const given: Score.Settings = { ...Score.defaults, weights, automatic: ["related_posts", "popular"] }
-    return withFront((client) =>
-      Effect.gen(function*() {
-        const sql = yield* SqlClient.SqlClient
-        const { act, explain, hasSources } = callsOf(client)
-        const tuning = { at: Date.now(), paceMillis: 3_600_000, trials: 0, hits: 0, popularHits: 0 }
-        const learned = JSON.stringify({ ...tuning, weights: { similar_likes: 2, related_posts: 3, popular: 4 } })
-        yield* sql`INSERT INTO for_you_tuning (tuning) VALUES (${learned}::text::jsonb)`
-        yield* sql`INSERT INTO server_options VALUES ('related_posts_tied', 'true')`
-        const { fan, me, twin } = yield* people(30, "me", "twin", "fan")
-        const { nova } = yield* people(0, "nova")
-        const [seed, alike] = [yield* client.post(nova, "seed"), yield* client.post(nova, "alike")]
-        yield* act("favourite", seed, me, twin, fan)
-        yield* act("favourite", alike, twin, fan)
-        yield* hasSources(me, alike, ["popular", "related_posts", "similar_likes"])
-        const inUse = (yield* explain(me, alike)).sources.map((one: { source: string; weight: number }) =>
-          `${one.source} ${one.weight}`
-        )
-        assert.sameMembers(inUse, ["popular 4", "related_posts 0", "similar_likes 0"])
-      }), { ...options, settings: { forYou: given } })
-  })
-
   it.live("pages on any front without repeats or gaps, follows the reader's controls, and can be turned off", () =>
     withFronts(2, (clients) =>
       Effect.gen(function*() {

@@ -109,7 +109,7 @@ it.live("an applicant can do nothing and is hidden until confirmation and approv
       assert.strictEqual((yield* makeBrowser(client.base).visit(pathIn(toAnn))).status, 410)
       assert.isTrue(yield* isConfirmed)
       assert.strictEqual((yield* client.call("POST", "/api/v1/emails/confirmations", { token })).status, 403)
-      assert.strictEqual(pathIn(yield* mailTo(mails, "olga@rookery.example")), "/settings/applications")
+      assert.strictEqual(pathIn(yield* mailTo(mails, "olga@rookery.example")), "/admin/applications")
 
       const [ann] = (yield* owner.as("GET", "/api/x/admin/applications")).body
       assert.deepInclude(ann, { email: "ann@rookery.example", reason: "Birds", confirmed: true, ip: "127.0.0.1" })

@@ -1,4 +1,4 @@
-/** Marks a server that has run without `CROWD_CACHING`, so that it keeps that default (`ServerAge.ts`). */
+/** Marks a server that has run without `CROWD_CACHING`, for releases 0.7 to 0.10. */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

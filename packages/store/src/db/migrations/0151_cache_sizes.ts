@@ -1,4 +1,4 @@
-/** Marks a server that has run without `CACHE_MEGABYTES_MAX`, so that its caches keep their sizes (`ServerAge.ts`). */
+/** Marks a server that has run without `CACHE_MEGABYTES_MAX`, for releases 0.9 and 0.10. */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -73,12 +73,7 @@ const shared = <A>(
       Effect.map(cache.all([[id, author, ...rest].join(" ")]), ([value]) => value!)
   )
 
-type Admission = Pick<SharedReads, "admit" | "found">
-
-/** Turns caching off. */
-export const noCrowds: Admission = { admit: () => false, found: () => {} }
-
-const makeAdmission = (): Admission => {
+const makeAdmission = (): Pick<SharedReads, "admit" | "found"> => {
   const readers = ClockCache.make<PostId, number>(1024 * 1024)
   const readersOf = ({ id }: Post): number => {
     const slot = readers.find(id, performance.now())
@@ -98,7 +93,7 @@ const makeAdmission = (): Admission => {
 }
 
 export const make = Effect.fnUntraced(
-  function*(posts: PostStore["Service"], isCaching: boolean): Effect.fn.Return<SharedReads, never, Scope.Scope> {
+  function*(posts: PostStore["Service"]): Effect.fn.Return<SharedReads, never, Scope.Scope> {
     const ask = yield* (yield* ScatterGather).share(
       question,
       ({ author, post, screened }) => Effect.all({ candidates: posts.topReplies(post, author, screened) })
@@ -125,7 +120,7 @@ export const make = Effect.fnUntraced(
       ({ replies }) => replies.length
     )
     return {
-      ...isCaching ? makeAdmission() : noCrowds,
+      ...makeAdmission(),
       branches: (post, { from, size }) => branches(post, from, size),
       candidates: (post, isInCrowd, screened) =>
         isInCrowd ? candidates(post, screened) : gather(post.id, post.author, screened)

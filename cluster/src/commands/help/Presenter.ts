@@ -1,4 +1,4 @@
-/** Prints help and mistakes for people: commands in groups, lines of limited width, and no help after a wrong command. */
+/** Prints help and mistakes: commands in groups, lines of limited width, and no help after a mistyped command or flag. */
 import { Array as Arr, Console, Effect } from "effect"
 import { type CliError, CliOutput, type HelpDoc } from "effect/cli"
 import { stripVTControlCharacters } from "node:util"
@@ -50,25 +50,40 @@ const helpText = (doc: HelpDoc.HelpDoc, isRoot: boolean): string => {
   return text.split("\n").map(wrap).join("\n") + more
 }
 
+const suggestionOf = (similar: ReadonlyArray<string>): string =>
+  similar.length === 0 ? "" : ` Did you mean ${similar.map((name) => JSON.stringify(name)).join(" or ")}?`
+
+/** `path` begins with `rookery`. */
+const helpCommand = (path: ReadonlyArray<string>): string => [CommandLine.rookery, "help", ...path.slice(1)].join(" ")
+
 /** `parent` begins with `rookery`. */
 export const unknownCommand = (parent: ReadonlyArray<string>, word: string, similar: ReadonlyArray<string>): string => {
-  const named = (last: string): string => JSON.stringify([...parent.slice(1), last].join(" "))
-  const suggestion = similar.length === 0 ? "" : ` Did you mean ${similar.map(named).join(" or ")}?`
-  const help = [CommandLine.rookery, "help", ...parent.slice(1)].join(" ")
-  return `there is no command ${named(word)}.${suggestion}\nFor a list of the commands: ${help}`
+  const named = (last: string): string => [...parent.slice(1), last].join(" ")
+  const mistake = `there is no command ${JSON.stringify(named(word))}.${suggestionOf(similar.map(named))}`
+  return `${mistake}\nFor a list of the commands: ${helpCommand(parent)}`
 }
 
-const isUnknownCommand = (error: CliError.CliError): error is CliError.UnknownSubcommand =>
-  error._tag === "UnknownSubcommand"
+const unknownFlag = (path: ReadonlyArray<string>, { option, suggestions }: CliError.UnrecognizedOption): string => {
+  const mistake = `there is no flag ${JSON.stringify(option)}.${suggestionOf(suggestions)}`
+  return `${mistake}\nFor a list of the flags: ${helpCommand(path)}`
+}
+
+/** A wrong command comes first, since it makes its flags unknown too. */
+const typoIn = (path: ReadonlyArray<string>, errors: ReadonlyArray<CliError.CliError>): string | undefined => {
+  const command = errors.find((error) => error._tag === "UnknownSubcommand")
+  if (command !== undefined) return unknownCommand(path, command.subcommand, command.suggestions)
+  const flag = errors.find((error) => error._tag === "UnrecognizedOption")
+  return flag && unknownFlag(path, flag)
+}
 
 const present = (event: CliOutput.Presenter.Event): Effect.Effect<void> => {
   if (event._tag === "Version") return CliOutput.defaultPresenter.present(event)
   const help = Console.log(helpText(event.helpDoc, event.commandPath.length === 1))
   if (event._tag === "Help") return help
-  const unknown = event.errors.find(isUnknownCommand)
-  return unknown === undefined
+  const typo = typoIn(event.commandPath, event.errors)
+  return typo === undefined
     ? Effect.andThen(help, Console.error(CliOutput.defaultFormatter().formatErrors(event.errors)))
-    : Console.error(`rookery: ${unknownCommand(event.commandPath, unknown.subcommand, unknown.suggestions)}`)
+    : Console.error(`rookery: ${typo}`)
 }
 
 export const provide = <A, E, R>(program: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
