@@ -61,24 +61,12 @@ const setUp = Effect.gen(function*() {
 
 type Site = Effect.Success<typeof setUp>
 
-const theOption = Effect.fnUntraced(function*({ all, app, clients, onlyOpen, owner, sizes, spread }: Site) {
+const theOption = Effect.fnUntraced(function*({ app, onlyOpen, sizes, spread }: Site) {
   yield* onlyOpen(1, 2)
   yield* app.person("old")
   assert.deepStrictEqual(yield* sizes("old"), [1, 0, 0])
 
-  // A datacenter that has never said its level counts as one of an earlier version.
-  yield* query(all[0]!, "INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'early', false, '{}')")
-  const refused = yield* until(
-    "the level is low",
-    Effect.tap(spread(true), () => spread(false)),
-    ({ status }) => status === 422
-  )
-  assert.include(refused.body.error, "0.5 or later")
-  const json = { name: "other", spread_accounts: true }
-  assert.strictEqual((yield* clients[0]!.call("POST", "/api/x/admin/apps", { ...owner, json })).status, 422)
-  assert.lengthOf(yield* query(all[0]!, "SELECT FROM apps"), 1)
-  yield* query(all[0]!, "DELETE FROM gossip_datacenters WHERE number = 9")
-  yield* until("the option is on", spread(true), ({ body }) => body.spread_accounts === true)
+  assert.isTrue((yield* spread(true)).body.spread_accounts)
 })
 
 const requests = Effect.fnUntraced(function*(site: Site) {

@@ -89,12 +89,14 @@ const makeReaders = Effect.gen(function*() {
     Effect.gen(function*() {
       const received: Array<bigint> = []
       const front = `front-${by.no}`
-      yield* Effect.forkScoped(Stream.runForEach(shardOf(by).Events({ front }), (chunk) =>
-        Effect.sync(() => {
-          for (const event of EventBatch.decode(chunk)) {
-            if (event.kind === EventBatch.kinds.update) received.push(event.postId)
-          }
-        })))
+      yield* Effect.forkScoped(
+        Stream.runForEach(shardOf(by).Events({ front, sharedBy: front }), (chunk) =>
+          Effect.sync(() => {
+            for (const event of EventBatch.decode(chunk)) {
+              if (event.kind === EventBatch.kinds.update) received.push(event.postId)
+            }
+          }))
+      )
       const connect = sessions(String(by.id)).Connect({ accountNo: by.no, front })
       yield* Effect.retry(connect, { schedule: Schedule.spaced("20 millis"), times: 200 })
       return received

@@ -24,7 +24,7 @@ export const start = Effect.fnUntraced(function*(web?) {
       all,
       (at) => People.until(condition, rows(at, `SELECT WHERE ${condition}`), ({ length }) => length > 0)
     )
-  yield* everywhere("EXISTS (SELECT FROM gossip_datacenters WHERE answers_reads)")
+  yield* everywhere("EXISTS (SELECT FROM datacenter_levels)")
   const join = (name, cell) => Effect.map(People.soon(`${name} signs up`, People.signUp(urls[cell], name)), clientOf)
   const people = { ann: yield* join("ann", 0), bob: yield* join("bob", 1), cat: yield* join("cat", 1) }
   yield* everywhere("(SELECT count(*) FROM accounts WHERE username <> '') = 3")

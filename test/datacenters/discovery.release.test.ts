@@ -84,7 +84,7 @@ const setUp = Effect.gen(function*() {
     yield* Fronts.serve(west, { limits, topology: atSite(west) }),
     yield* Fronts.serve(south, { limits })
   ]
-  const isReady = "SELECT count(*) FILTER (WHERE answers_reads)::int AS asked FROM gossip_datacenters"
+  const isReady = "SELECT count(*)::int AS asked FROM datacenter_levels"
   for (const at of all) yield* becomes(at.name, rows(at, isReady), [{ asked: 2 }])
   const people = yield* Effect.forEach(
     ["ann", "bob", "cat", "dan"],

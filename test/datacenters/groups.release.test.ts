@@ -75,7 +75,7 @@ const story = Effect.gen(function*() {
     { concurrency: 5 }
   )
   const isReady = `SELECT (SELECT count(*) FROM accounts WHERE username <> '')::int AS people,
-    count(*) FILTER (WHERE answers_reads)::int AS asked FROM gossip_datacenters`
+    count(*)::int AS asked FROM datacenter_levels`
   for (const at of all) yield* becomes(at.name, rows(at, isReady), [{ people: 5, asked: 2 }])
   for (const one of [fan, outsider]) yield* one.follow(ann.id)
 

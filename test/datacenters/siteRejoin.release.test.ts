@@ -42,7 +42,7 @@ const untilLoss = Effect.fnUntraced(function*(rowMillis: number) {
       Datacenters.usernameOwnerOf(cell.running()!.replication.datacenters, name) === cell.number
     )!
   if (deployment.isSparse) {
-    for (const cell of deployment.all) yield* hasRow(cell, "gossip_datacenters WHERE answers_reads HAVING count(*) = 2")
+    for (const cell of deployment.all) yield* hasRow(cell, "datacenter_levels HAVING count(*) = 2")
   }
 
   const { ann, bob, leaver, sue } = yield* Effect.all({

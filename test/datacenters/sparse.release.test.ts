@@ -54,7 +54,7 @@ const setUp = Effect.gen(function*() {
     concurrency: 3
   })
   const isReady = `SELECT (SELECT count(*) FROM accounts WHERE username <> '')::int AS people,
-    gossip_sends_counts() AS sends, count(*) FILTER (WHERE answers_reads)::int AS asked FROM gossip_datacenters`
+    gossip_sends_counts() AS sends, count(*)::int AS asked FROM datacenter_levels`
   for (const at of all) yield* becomes(at.name, rows(at, isReady), [{ people: 3, sends: false, asked: 2 }])
   return { all, network, east, west, south, ann, bob, cat }
 })

@@ -149,6 +149,14 @@ const schemasOf = (load: Load) =>
     )
   )
 
+/** The release declares these messages only for its own predecessors. */
+const neverSent = ["Session Session Presence", "TimelineShard TimelineShard ChangeFollow"]
+  .flatMap((name) => [`@rookery/protocol/${name}`, `@rookery/protocol/${name} result`])
+
+/** The release declares `sharedBy` as optional, but always sends it. */
+const asSent = (name: string, value: unknown): unknown =>
+  name.endsWith("TimelineShard Events") ? { sharedBy: "front", ...value as object } : value
+
 /** Returns what the receiver reads, or the error's text. */
 const carry = (sender: Schema.Codec<unknown, unknown>, receiver: Schema.Codec<unknown, unknown>, value: unknown) => {
   const isHeartbeat = Predicate.isObject(value) && retiredKeys.some((key) => key in value)
@@ -234,13 +242,14 @@ describe(`${previous.version} and the current code (seed ${seed})`, () => {
         Effect.gen(function*() {
           const [known, senders, receivers] = [schemasOf(old), schemasOf(from), schemasOf(to)]
           assert.isAbove(known.size, 100)
+          for (const name of neverSent) assert.isTrue(known.delete(name), name)
           for (const [name, schema] of known) {
             const [sender, receiver] = [senders, receivers].map((all) =>
               all.get(name) ?? assert.fail(`${name} is gone`)
             )
             const values = yield* Arbitrary.sampleEffect(Arbitrary.schema(schema), { count: 10, seed })
             // The release itself loses values that JSON cannot hold, such as infinity.
-            for (const value of values) {
+            for (const value of values.map((one) => asSent(name, one))) {
               assert.deepStrictEqual(carry(sender!, receiver!, value), carry(schema, schema, value), name)
             }
           }

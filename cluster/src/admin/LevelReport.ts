@@ -6,12 +6,12 @@ import { Effect } from "effect"
 export const read = Effect.flatMap(FeatureLevelStore.make, (store) => store.read)
 
 const ofOther = (level: number | null): string =>
-  level === null ? "unknown (no answer yet, or 0.2)" : FeatureLevels.describe(level)
+  level === null ? "unknown (no answer yet)" : FeatureLevels.describe(level)
 
 /** One text for each process and each other datacenter that is behind this program. */
 export const laggards = ({ behind, others }: Levels): ReadonlyArray<string> => [
   ...behind.map(({ level, name }) => `${name} has ${FeatureLevels.describe(level)}`),
-  ...others.filter(({ level }) => (level ?? 0) < FeatureLevels.current)
+  ...others.filter(({ level }) => (level ?? FeatureLevels.oldest) < FeatureLevels.current)
     .map(({ level, name }) => `datacenter ${name} has ${ofOther(level)}`)
 ]
 

@@ -14,6 +14,7 @@ import { awaitPostgres } from "../dependencies/AwaitPostgres.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
 import { enableReplication, requireOwnIds } from "../dependencies/OtherDatacenters.ts"
 import { saveRows } from "../upgrade/BeforeMigration.ts"
+import * as EarlierProcesses from "../upgrade/EarlierProcesses.ts"
 import * as Derive from "./Derive.ts"
 
 /** What a migrated database needs before runners and fronts start. */
@@ -54,6 +55,7 @@ export const on = <E = never>(
   Effect.gen(function*() {
     // The migrator hides the error if it cannot create its own table.
     if ((yield* schemaOf) === undefined) yield* requireRights
+    yield* EarlierProcesses.refuse
     yield* before
     yield* Effect.catchTag(migrate, "MigrationError", cannotMigrate)
     // Warns if the schema is newer.

@@ -68,15 +68,15 @@ it.live("a topology that gives away a used number is refused, and changes nothin
       assert.match(yield* MachineNumbers.problemOf(cells()), /gives away machine numbers from 16 to 16/)
       assert.include(yield* doctor(), { status: "failure" })
       assert.isFalse(yield* Effect.isSuccess(GossipStore.enable(cells())))
-      const asRelease = (machines) => sql`SELECT gossip_enable('{a,b}', 0::smallint, ${int2s([...machines])})`
-      assert.match(String((yield* Effect.flip(asRelease(cells().machineOwners))).reason.cause), /gives away/)
+      const inSql = (machines) => sql`SELECT gossip_enable('{a,b}', 0::smallint, ${int2s([...machines])}, '[]')`
+      assert.match(String((yield* Effect.flip(inSql(cells().machineOwners))).reason.cause), /gives away/)
       assert.isEmpty(yield* sql`SELECT FROM gossip_datacenters`)
 
       const numbers = yield* FirstCell.numbersFor(yield* FirstCell.readUsage, 16)
       assert.deepStrictEqual(numbers, { machines: { first: 0, last: 31 } })
       const right = Datacenters.make([{ name: "a", ...numbers }, { name: "b", machines: { first: 32, last: 47 } }], "a")
       yield* GossipStore.enable(right)
-      yield* asRelease(right.machineOwners)
+      yield* inSql(right.machineOwners)
       assert.isDefined(yield* MachineNumbers.problemOf(cells()), "also as a change")
       assert.isUndefined(yield* FirstCell.readUsage, "it is not alone any more")
     })
@@ -95,9 +95,6 @@ it.live("a server that has used all numbers keeps their ids, and gives up the nu
       assert.match(yield* MachineNumbers.problemOf(cells(until(lastUse - 1))), /from 16 to 1023/)
       assert.match(yield* MachineNumbers.problemOf(cells(until(Date.now() + 60_000))), /in the future/)
       assert.match(yield* MachineNumbers.problemOf(cells(until(lastUse), "b")), /include accounts or posts of this one/)
-      yield* sql`UPDATE machine_leases SET holder = 'of 0.4', marked_holder = 'of 0.4', expires_at = 9e15 WHERE machine = 3`
-      assert.match(yield* MachineNumbers.problemOf(cells(until(lastUse))), /upgrade it first/)
-      yield* leases.release(3, "of 0.4")
 
       const numbers = yield* FirstCell.numbersFor(yield* FirstCell.readUsage, 16)
       assert.deepStrictEqual(numbers.machines, { first: 0, last: 15 })
@@ -127,7 +124,7 @@ it.live("after 0.4 gave a number away, the server starts, expiry keeps its posts
     Effect.fnUntraced(function*(sql, post) {
       yield* sql`SELECT gossip_start('{a,b}', 0::smallint, ${int2s([...cells().machineOwners])})`
       yield* GossipStore.enable(cells())
-      yield* sql`UPDATE gossip_datacenters SET answers_reads = true WHERE NOT own`
+      yield* sql`UPDATE gossip_datacenters SET answers_reads = NULL WHERE own`
       yield* Expiry.expireNow(sql, 1)
       assert.lengthOf(yield* sql`SELECT FROM gossip_datacenters WHERE expired_to > ${post}`, 1)
       assert.deepStrictEqual(yield* sql`SELECT text FROM posts`, [{ text: "Tea" }])

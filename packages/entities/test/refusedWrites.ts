@@ -19,7 +19,7 @@ shard.byNo.clear()
 // @ts-expect-error: read-only
 shard.tagReaders.get("tag")!.add(1)
 // @ts-expect-error: read-only
-shard.sessions.channels.get("front")!.pending.pop()
+shard.sessions.channels.get("front")!.shared.pending.pop()
 // @ts-expect-error: read-only
 shard.sessions.delivered.clear()
 // @ts-expect-error: read-only

@@ -97,7 +97,7 @@ export const make = (options: DeliveryQueuesOptions): DeliveryQueues => {
     schedule(round)
   }
 
-  const sendReady = RunnerMessages.make(options, now, (answered) => {
+  const sendReady = RunnerMessages.make(options, (answered) => {
     for (const queue of answered) {
       // An `onResult` may have offered a record, which made the queue ready already.
       const isKnown = queue.isInFlight || local.ready.has(queue) || remote.ready.has(queue)

@@ -6,15 +6,8 @@
 import { batchRecords, deliveryBatches, deliveryFailures } from "@rookery/observe/Metrics"
 import * as RunnerBatch from "@rookery/protocol/RunnerBatch"
 import * as RunnerRoutes from "@rookery/protocol/RunnerRoutes"
-import * as WordCodec from "@rookery/protocol/WordCodec"
 import { Effect } from "effect"
 import * as ShardQueue from "./ShardQueue.ts"
-
-/**
- * Sends one batch to one shard, and ends when the shard has processed it. Needs its own timeout. The queues report only
- * that it failed, not why.
- */
-export type SendBatch<E = unknown> = (shard: number, batch: Uint8Array) => Effect.Effect<void, E>
 
 export interface RunnerAnswer {
   /** Identifies the process that answered. */
@@ -23,19 +16,11 @@ export interface RunnerAnswer {
   readonly statuses: Uint8Array
 }
 
-/**
- * Sends a `RunnerBatch` to the runner that has `shard`. Returns undefined if that runner does not know this kind of
- * message. Needs its own timeout.
- */
-export type SendToRunner<E = unknown> = (
-  shard: number,
-  message: Uint8Array
-) => Effect.Effect<RunnerAnswer | undefined, E>
+/** Sends a `RunnerBatch` to the runner that has `shard`. Needs its own timeout. The queues do not report why it failed. */
+export type SendToRunner<E = unknown> = (shard: number, message: Uint8Array) => Effect.Effect<RunnerAnswer, E>
 
 export interface Options {
-  /** For shards on runners of an earlier release, and for all shards if there is no `sendToRunner`. */
-  readonly send: SendBatch
-  readonly sendToRunner?: SendToRunner
+  readonly sendToRunner: SendToRunner
   /** Whether the shard is in this process. Its records never wait for a timer. */
   readonly isLocal?: (shard: number) => boolean
   readonly runFork: (effect: Effect.Effect<void>) => void
@@ -54,9 +39,6 @@ export const messageBytesMax = 128 * 1024
 
 /** A larger message would gain little from waiting for more records, so the budget of messages does not count it. */
 const smallBytesMax = 32 * 1024
-
-/** How long a shard counts as being on a runner of an earlier release, in milliseconds. */
-export const earlierReleaseMillis = 10_000
 
 /** No runner has this number, and no shard has it as its route. */
 const localRoute = 0
@@ -82,36 +64,20 @@ const settle = (queues: Queues, address: number, { statuses }: RunnerAnswer) => 
 
 /** `onAnswer` gets the queues of each message that has ended. They may have more to send. */
 export const make = (
-  { isLocal = () => false, runFork, send, sendToRunner }: Options,
-  now: () => number,
+  { isLocal = () => false, runFork, sendToRunner }: Options,
   onAnswer: (queues: Queues) => void
 ): SendReady => {
   const routes = RunnerRoutes.make()
   const routesInFlight = new Set<number>()
-  /** Shards on runners that take only one shard's batch in a message, and when to try a `RunnerBatch` again. */
-  const separateUntil = new Map<number, number>()
 
-  const isSeparate = (shard: number): boolean => {
-    const until = separateUntil.get(shard)
-    if (until !== undefined && until <= now()) separateUntil.delete(shard)
-    return sendToRunner === undefined || separateUntil.has(shard)
-  }
-
-  const routeOf = (shard: number): number => isSeparate(shard) ? -shard : isLocal(shard) ? localRoute : routes.of(shard)
+  const routeOf = (shard: number): number => isLocal(shard) ? localRoute : routes.of(shard)
 
   const transmit = (route: number, queues: Queues, batches: ReadonlyArray<ShardQueue.Batch>) => {
     const address = routes.addressOf(route) ?? queues[0]!.shard
-    if (sendToRunner === undefined || separateUntil.has(-route)) {
-      return Effect.map(send(address, WordCodec.bytes(batches[0]!.out).slice()), () => finish(queues[0]!, true))
-    }
-    return Effect.map(sendToRunner(address, RunnerBatch.encode(batches)), (answer) => {
-      if (answer !== undefined) {
-        return routes.learn({ runner: answer.runner, shard: address, ...settle(queues, address, answer) })
-      }
-      separateUntil.set(address, now() + earlierReleaseMillis)
-      routes.markFailed(route)
-      queues.forEach(ShardQueue.putBack)
-    })
+    return Effect.map(
+      sendToRunner(address, RunnerBatch.encode(batches)),
+      (answer) => routes.learn({ runner: answer.runner, shard: address, ...settle(queues, address, answer) })
+    )
   }
 
   const sendMessage = (route: number, queues: Queues): void => {

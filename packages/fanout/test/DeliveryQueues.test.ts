@@ -1,10 +1,12 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
+import * as RunnerBatch from "@rookery/protocol/RunnerBatch"
 import { Deferred, Effect } from "effect"
 import { setImmediate } from "node:timers/promises"
 import * as DeliveryQueues from "../src/DeliveryQueues.ts"
 import * as Fanout from "../src/Fanout.ts"
 import * as FollowerSet from "../src/FollowerSet.ts"
+import type { SendToRunner } from "../src/RunnerMessages.ts"
 import * as ShardBitmap from "../src/ShardBitmap.ts"
 
 const one = [1]
@@ -40,17 +42,21 @@ const makeQueues = Effect.fnUntraced(function*(
 ) {
   const sent: Array<Sent> = []
   const runFork = Effect.runForkWith(yield* Effect.context<never>())
-  const send: DeliveryQueues.SendBatch = (shard, batch) => {
+  // Each shard has a runner of its own.
+  const sendToRunner: SendToRunner = (shard, message) => {
     const posts: Array<number> = []
-    DeliveryBatch.decode(batch, (entry) => posts.push(entry.lo))
+    DeliveryBatch.decode(RunnerBatch.decode(message)[0]!.batch, (entry) => posts.push(entry.lo))
     const answered = Deferred.makeUnsafe<void, string>()
     const answer = (delivered: boolean) =>
       Deferred.doneUnsafe(answered, delivered ? Effect.void : Effect.fail("the shard is moving"))
     sent.push({ shard, posts, answer })
-    return Deferred.await(answered)
+    return Effect.as(Deferred.await(answered), {
+      runner: shard + 1,
+      statuses: Uint8Array.of(RunnerBatch.statuses.delivered)
+    })
   }
   const queues = DeliveryQueues.make({
-    send,
+    sendToRunner,
     lingerMillis,
     queueBytesMax,
     runFork: (effect) => void runFork(effect),

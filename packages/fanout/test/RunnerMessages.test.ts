@@ -6,7 +6,7 @@ import { TestClock } from "effect/testing"
 import { setImmediate } from "node:timers/promises"
 import * as DeliveryQueues from "../src/DeliveryQueues.ts"
 import * as MessageBudget from "../src/MessageBudget.ts"
-import { earlierReleaseMillis, messageBytesMax } from "../src/RunnerMessages.ts"
+import { messageBytesMax } from "../src/RunnerMessages.ts"
 
 const { delivered, unavailable, wrongRunner } = RunnerBatch.statuses
 const [a, b, here] = [100, 200, 300]
@@ -26,14 +26,13 @@ const makeCluster = Effect.fnUntraced(function*(queueBytesMax = 1_000_000) {
   const clock = yield* Clock.Clock
   const runFork = Effect.runForkWith(yield* Effect.context<never>())
   const runnerOf = new Map([[1, a], [2, a], [3, a], [4, b], [5, b], [6, here]])
-  const faults = { oldRunners: new Set<number>(), deadRunners: new Set<number>(), refusing: new Set<number>() }
+  const faults = { deadRunners: new Set<number>(), refusing: new Set<number>() }
   const answers = Latch.makeUnsafe(true)
   /** Each message as `shard that gets it: shards in it`, each stored post and each failure as `shard/post`. */
   const [messages, stored, failed]: Array<Array<string>> = [[], [], []]
   const store = (shard, batch) => DeliveryBatch.decode(batch, ({ lo }) => stored.push(`${shard}/${lo}`))
   const answer = (runner, sections) => {
     if (faults.deadRunners.has(runner)) return Effect.fail("no answer")
-    if (faults.oldRunners.has(runner)) return Effect.undefined
     const statuses = Uint8Array.from(sections, ({ batch, shard }) => {
       if (runnerOf.get(shard) !== runner) return wrongRunner
       if (faults.refusing.has(shard)) return unavailable
@@ -48,11 +47,6 @@ const makeCluster = Effect.fnUntraced(function*(queueBytesMax = 1_000_000) {
     now: () => clock.currentTimeMillisUnsafe(),
     runFork: (effect) => void runFork(effect),
     isLocal: (shard) => runnerOf.get(shard) === here,
-    send: (shard, batch) =>
-      Effect.sync(() => {
-        messages.push(`old ${shard}`)
-        store(shard, batch)
-      }),
     sendToRunner: (address, message) => {
       const sections = RunnerBatch.decode(message)
       messages.push(`${address}: ${sections.map(({ shard }) => shard).join(" ")}`)
@@ -165,18 +159,6 @@ describe("deliveries to other runners", () => {
       assert.deepInclude(yield* post(1, [1, 2, 4]), { stored: ["4/1"], failed: ["1/1", "2/1"], open: 0 })
       runnerOf.set(2, b)
       assert.deepInclude(yield* post(1, [1, 2]), { messages: ["1: 1", "2: 2"], stored: ["2/1"], failed: ["1/1"] })
-    }))
-
-  it.effect("go to each shard of a runner of an earlier release, until it is upgraded", () =>
-    Effect.gen(function*() {
-      const { faults, post } = yield* makeCluster()
-      faults.oldRunners.add(a)
-      assert.deepInclude(yield* post(1, [1, 2]), { stored: ["1/1", "2/1"], failed: [], open: 0 })
-      assert.deepStrictEqual((yield* post(2, [1, 2, 4, 5])).messages, ["old 1", "old 2", "4: 4 5"])
-      faults.oldRunners.clear()
-      yield* TestClock.adjust(earlierReleaseMillis)
-      yield* post(3, [1, 2])
-      assert.deepStrictEqual((yield* post(4, [1, 2])).messages, ["1: 1 2"])
     }))
 
   it.effect("are not held back by the budget if their messages are large", () =>

@@ -21,7 +21,6 @@ import {
   RunnerSilent,
   type Unavailable
 } from "@rookery/protocol/Errors"
-import { ifActorIsUnknown } from "@rookery/protocol/IfActorIsUnknown"
 import type { LikedPost, LikeEnvelopes, NewLike } from "@rookery/protocol/likes/LikeEnvelopes"
 import type { PostBatches } from "@rookery/protocol/PostBatches"
 import { PostOwner } from "@rookery/protocol/PostOwner"
@@ -105,10 +104,6 @@ const needsPostgres = <A, E>(call: Effect.Effect<A, E>): Effect.Effect<A, E | Ap
     Outages.breakers.Postgres.refuse()
     return Effect.fail(unavailable())
   })
-
-/** Answers about the follow graph while a runner of an earlier version has the viewer. */
-const nobody: People = { count: 0, people: [] }
-const later = Effect.failSync(() => unavailable())
 
 /**
  * Who asks about the follow graph. `hidden` has the local numbers of people whom they must not see, as 32-bit words.
@@ -218,7 +213,7 @@ export interface ActorCalls {
   ) => Effect.Effect<ReadonlyArray<ReadonlyArray<bigint> | null>, ApiError>
   /** Questions about the follow graph (protocol/Relationships.ts). */
   readonly relationships: GraphCalls
-  /** Searches the recent engagement for a reader. Null if their runner is loading it, or is of an earlier version. */
+  /** Searches the recent engagement for a reader. Null if their runner is loading it. */
   readonly recommend: (reader: AccountId, request: RecommendRequest) => Effect.Effect<Recommended, ApiError>
   /** Returns the people who are connected, from a list of local numbers in one shard. Both are 32-bit words. */
   readonly online: (shard: number, people: Uint8Array) => Effect.Effect<Uint8Array, ApiError>
@@ -226,7 +221,7 @@ export interface ActorCalls {
   readonly connect: (account: AccountId, accountNo: LocalNo, front: string) => Effect.Effect<void, ApiError>
   readonly disconnect: (account: AccountId, accountNo: LocalNo, front: string) => Effect.Effect<void, ApiError>
   /** Live events of a shard. There is no timeout: the stream runs until the shard moves to another runner. */
-  readonly events: (shard: number, front: string, sharedBy?: string) => Stream.Stream<Uint8Array, Refusal | Unavailable>
+  readonly events: (shard: number, front: string, sharedBy: string) => Stream.Stream<Uint8Array, Refusal | Unavailable>
 }
 
 /** Without the envelopes, each post, like and connection is a message of its own. */
@@ -278,24 +273,15 @@ export const make = (
     return {
       relationships: {
         familiar: ({ hidden, id, no }, others, limit) =>
-          ifActorIsUnknown(
-            read(graphOf(id).Familiar({ viewer: no, hidden, others, limit })),
-            Effect.succeed(others.map(() => nobody))
-          ),
+          read(graphOf(id).Familiar({ viewer: no, hidden, others, limit })),
         common: ({ hidden, id, no }, one, other, limit) =>
-          ifActorIsUnknown(read(graphOf(id).Common({ viewer: no, hidden, one, other, limit })), later),
-        path: ({ hidden, id, no }, from, to) =>
-          ifActorIsUnknown(read(graphOf(id).Path({ viewer: no, hidden, from, to })), later),
+          read(graphOf(id).Common({ viewer: no, hidden, one, other, limit })),
+        path: ({ hidden, id, no }, from, to) => read(graphOf(id).Path({ viewer: no, hidden, from, to })),
         suggest: ({ hidden, id, isProtected = false, no }, tags, limit) =>
-          ifActorIsUnknown(
-            read(graphOf(id).Suggest({ viewer: no, hidden, tags, limit, isProtected })),
-            Effect.succeed([])
-          ),
-        dismiss: ({ id, no }, target) =>
-          ifActorIsUnknown(write(graphOf(id).Dismiss({ viewer: no, account: id, target })), later)
+          read(graphOf(id).Suggest({ viewer: no, hidden, tags, limit, isProtected })),
+        dismiss: ({ id, no }, target) => write(graphOf(id).Dismiss({ viewer: no, account: id, target }))
       },
-      recommend: (id, request) =>
-        ifActorIsUnknown(read(recommendations(shardIdOf(id)).Recommend(request)), Effect.succeed(null)),
+      recommend: (id, request) => read(recommendations(shardIdOf(id)).Recommend(request)),
       publish: (id, requestKey, draft) =>
         Effect.matchEffect(needsPostgres(postBatches({ author: id, requestKey, draft })), {
           onSuccess: (post) =>
@@ -326,7 +312,6 @@ export const make = (
       online: (shard, people) => read(timelineShard(directory.timelineShardId(shard)).Online({ people })),
       connect: setConnected(true),
       disconnect: setConnected(false),
-      events: (shard, front, sharedBy) =>
-        timelineShard(directory.timelineShardId(shard)).Events(sharedBy === undefined ? { front } : { front, sharedBy })
+      events: (shard, front, sharedBy) => timelineShard(directory.timelineShardId(shard)).Events({ front, sharedBy })
     }
   })

@@ -114,7 +114,7 @@ export const parseInvalidation = (json: string): Result.Result<Invalidation | un
 export const PublicTimelineEvent = Schema.Struct({
   kind: Schema.Literals(["update", "edit", "delete"]),
   postId: Schema.String,
-  /** The local number of the author, or of the group that delivers the post. Missing in messages of older versions. */
+  /** The local number of the author, or of the group that delivers the post. Missing if the post only left a feed. */
   authorNo: Schema.optionalKey(Schema.Int),
   topics: Schema.Array(Schema.String),
   people: Schema.Array(Schema.String)

@@ -1,7 +1,7 @@
 /**
  * Sends the items for many actors of one runner in one message, through its `Publisher`. Whatever does not succeed at
- * once is left to the caller, who sends it to the actor itself: items for shards whose runner is not known yet, for
- * runners of earlier versions, and for shards that have moved.
+ * once is left to the caller, who sends it to the actor itself: items for shards whose runner is not known yet, and
+ * for shards that have moved.
  */
 import { type Cause, Effect, FiberSet, type Scope } from "effect"
 import type { Sharding } from "effect/cluster"

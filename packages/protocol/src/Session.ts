@@ -27,16 +27,5 @@ export const Disconnect = Rpc.make("Disconnect", {
   error: Unavailable
 })
 
-/**
- * Returns whether the person is connected to any front of this datacenter.
- *
- * Fronts use `TimelineShard.Online` instead. This message stays because the releases export it.
- */
-export const Presence = Rpc.make("Presence", {
-  payload: { accountNo: LocalNo },
-  success: Schema.Struct({ online: Schema.Boolean, fronts: Schema.Int }),
-  error: Unavailable
-})
-
-export const Session = Entity.make("Session", [Connect, Disconnect, Presence])
+export const Session = Entity.make("Session", [Connect, Disconnect])
   .annotate(ClusterSchema.ClientTracingEnabled, false)

@@ -13,12 +13,13 @@ import { Unavailable } from "./Errors.ts"
 
 /**
  * Puts the posts of a `DeliveryBatch` into the windows, and then returns. Calls may be repeated or arrive out of order.
+ * Only runners of 0.10 send it, after `DeliverToRunner` has ended with a defect.
  */
 export const Deliver = Rpc.make("Deliver", { payload: { batch: Schema.Uint8Array }, error: Unavailable })
 
 /**
  * Like `Deliver`, for any shards of the same runner. `batches` is a `RunnerBatch`, and `statuses` has the result for each
- * shard. `runner` identifies the running process. Release 0.2 does not know this message.
+ * shard. `runner` identifies the running process.
  */
 export const DeliverToRunner = Rpc.make("DeliverToRunner", {
   payload: { batches: Schema.Uint8Array },
@@ -46,21 +47,6 @@ export const ReadMemory = Rpc.make("ReadMemory", {
 
 /** Sets the fan-out modes of authors. Returns when every window of the shard is ready for reads in the new modes. */
 export const ApplyModes = Rpc.make("ApplyModes", { payload: { modes: Schema.Array(ModeRow) }, error: Unavailable })
-
-/**
- * Updates the reader's window after a follow or unfollow. `followVersion` is the new version of the reader's follows.
- * Only runners of release 0.5 and earlier send it.
- */
-export const ChangeFollow = Rpc.make("ChangeFollow", {
-  payload: {
-    readerNo: LocalNo,
-    followVersion: Schema.Int,
-    followeeNo: LocalNo,
-    followee: AccountId,
-    following: Schema.Boolean
-  },
-  error: Unavailable
-})
 
 /**
  * Updates the reader's window after a block, a mute or another change of a relation. Returns when the window shows it.
@@ -106,11 +92,10 @@ export const Online = Rpc.make("Online", {
  * another runner; then the front subscribes again. The first chunk is empty. After it, the front must call
  * `Session.Connect` for all its people, also for those who were connected before.
  *
- * All streams to one runner with the same `sharedBy` send their events through one of them (decision 173). Runners of
- * earlier versions ignore it.
+ * All streams to one runner with the same `sharedBy` send their events through one of them (decision 173).
  */
 export const Events = Rpc.make("Events", {
-  payload: { front: Schema.String, sharedBy: Schema.optionalKey(Schema.String) },
+  payload: { front: Schema.String, sharedBy: Schema.String },
   success: Schema.Uint8Array,
   error: Unavailable,
   stream: true
@@ -147,7 +132,6 @@ export const TimelineShard = Entity.make("TimelineShard", [
   Read,
   ReadMemory,
   ApplyModes,
-  ChangeFollow,
   ChangeRelation,
   Backfill,
   Events,

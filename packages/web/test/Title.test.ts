@@ -31,11 +31,6 @@ it.each([
   expect(document.title).toBe(title)
 })
 
-it.each([
-  [99, 0, false],
-  [100, 0, true],
-  [1, 39, true],
-  [1, 3, false]
-])("a response with %i unread and %i read conversations is cut: %s", (unread, read, isCut) => {
-  expect(mayLackUnread(Array.from({ length: unread + read }, (_, i) => ({ unread: i < unread })))).toBe(isCut)
+it.each([[99, false], [100, true]])("a response with %i unread conversations is cut: %s", (length, isCut) => {
+  expect(mayLackUnread(Array.from({ length }, () => ({ unread: true })))).toBe(isCut)
 })

@@ -54,7 +54,6 @@ const makeQueues = ({ lingerMillis, runnerOf }: TrafficOptions, sent: { messages
       queueBytesMax: 8 * 1024 * 1024,
       runFork: (effect) => void Effect.runForkWith(services)(effect),
       deliverLocally: (shard) => runnerOf[shard] === 0,
-      send: () => Effect.die("all simulated runners take messages for several shards"),
       sendToRunner: (address, message) => {
         sent.messages++
         sent.bytes += message.byteLength

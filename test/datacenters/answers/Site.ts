@@ -45,7 +45,7 @@ export const startWith = Effect.fnUntraced(function*(options) {
       all,
       (at) => People.until(condition, rows(at, `SELECT WHERE ${condition}`), (found) => found.length > 0)
     )
-  yield* everywhere("(SELECT count(*) FROM gossip_datacenters WHERE answers_reads) = 2")
+  yield* everywhere("(SELECT count(*) FROM datacenter_levels) = 2")
 
   const join = Effect.fnUntraced(function*(name, cell) {
     const person = yield* People.soon(`${name} signs up`, People.signUp(urls[cell], name))

@@ -44,7 +44,7 @@ export const start = Effect.fnUntraced(function*({ rowMillis = week, datacenters
   const serve = (cell, more?) =>
     Effect.map(Scope.provide(Fronts.serve(cell, more), cell.running().scope), (url) => urls.set(cell, url).get(cell))
   yield* Effect.forEach(all, (cell) => serve(cell))
-  yield* everywhere(`(SELECT count(*) FROM gossip_datacenters WHERE answers_reads) = ${datacenters - 1}`)
+  yield* everywhere(`(SELECT count(*) FROM datacenter_levels) = ${datacenters - 1}`)
 
   let count = 0
   const join = Effect.fnUntraced(function*(cell, role?) {

@@ -13,7 +13,6 @@ import type { Parts } from "@rookery/domain/posts/Parts"
 import { policies } from "@rookery/domain/posts/Policies"
 import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
 import * as Reactions from "@rookery/domain/reactions/Reactions"
-import type { Feature } from "@rookery/domain/releases/FeatureLevels"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import { languageOf } from "@rookery/front/http/input/Input"
 import type { Data } from "@rookery/store/imports/ExportRows"
@@ -30,8 +29,6 @@ export interface Field<A = unknown, Stored = never> {
   readonly mostPrivate?: string
   /** Cut short, it may name another person, who or whose followers could then read private posts. */
   readonly namesReaders?: true
-  /** What all processes must understand before a line may have another value than the default. */
-  readonly feature?: Feature
   /** Where Postgres has it while lines are checked and sorted. */
   readonly column?: "id" | "person" | "other" | "otherPerson" | "at"
   /** The part of a post that stores it. */
@@ -108,7 +105,6 @@ export const fields = {
     },
     custom: {
       value: custom,
-      feature: "customFields",
       of: (person) => person.custom && CustomFields.valueOf(person.custom)
     },
     created_at: createdAt
@@ -120,7 +116,7 @@ export const fields = {
   },
   feed_follow: {
     follower: { value: personId, column: "person", isRequired: true },
-    feed: { value: feed, column: "other", isRequired: true, feature: "feeds", of: ({ tag }) => Feeds.ofTag(tag)?.name },
+    feed: { value: feed, column: "other", isRequired: true, of: ({ tag }) => Feeds.ofTag(tag)?.name },
     created_at: createdAt
   },
   post: {
@@ -141,16 +137,16 @@ export const fields = {
     language: { value: language, of: (post) => post.language },
     custom: part("custom", custom, CustomFields.valueOf),
     activity_type: part("activityType", activityType),
-    content_type: { ...part("format", format, (stored) => contentTypes[stored]), feature: "formatting" },
-    reply_policy: { ...part("replyPolicy", replyPolicy), feature: "replyRules", mostPrivate: "nobody" },
+    content_type: part("format", format, (stored) => contentTypes[stored]),
+    reply_policy: { ...part("replyPolicy", replyPolicy), mostPrivate: "nobody" },
     quote_approval_policy: { ...part("quotePolicy", quotePolicy), mostPrivate: "nobody" },
-    feeds: { ...part("feeds", feeds, Feeds.namesOf), feature: "feeds" }
+    feeds: part("feeds", feeds, Feeds.namesOf)
   },
   like: {
     person: { value: personId, column: "person", isRequired: true },
     post: { value: postId, column: "other", isRequired: true },
     post_author: { value: personId, column: "otherPerson" },
-    emoji: { value: emoji, feature: "reactions", of: (like) => like.emoji && Reactions.textOf(like.emoji) },
+    emoji: { value: emoji, of: (like) => like.emoji && Reactions.textOf(like.emoji) },
     created_at: createdAt
   }
 } as const satisfies { readonly [K in Kind]: Record<string, Field<unknown, Data[K]>> }

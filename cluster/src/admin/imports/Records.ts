@@ -5,7 +5,6 @@ import * as Audience from "@rookery/domain/posts/Audience"
 import * as CustomFields from "@rookery/domain/posts/CustomFields"
 import * as Parts from "@rookery/domain/posts/Parts"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
-import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import { type Kind, kinds, type Staged } from "@rookery/store/imports/Staging"
@@ -37,19 +36,14 @@ const valuesOf = (kind: Kind, given: Line, rules: Rules): Read<Line> => {
   const unknown = Object.keys(given).find((name) => name !== "type" && !fields.has(name))
   if (unknown !== undefined) return Result.fail(about(unknown, `a ${kind} has no such field, and it would be lost`))
   const line: Line = {}
-  for (const [name, { feature, isRequired, value }] of fields) {
+  for (const [name, { isRequired, value }] of fields) {
     if (Fields.isAbsent(given[name])) {
       if (isRequired) return Result.fail(about(name, "it is missing"))
       continue
     }
     const read = value.read(given[name], rules)
     if (Result.isFailure(read)) return Result.fail(about(name, read.failure))
-    if (read.success === undefined) continue
-    if (feature !== undefined && !FeatureLevels.has(rules.level, feature)) {
-      const needed = FeatureLevels.describe(FeatureLevels.features[feature])
-      return Result.fail(about(name, `every process of every datacenter needs the feature level ${needed}`))
-    }
-    line[name] = read.success
+    if (read.success !== undefined) line[name] = read.success
   }
   return Result.succeed(line)
 }

@@ -2,7 +2,6 @@
 import * as Options from "@rookery/domain/instance/Options"
 import * as ArtworkStore from "@rookery/store/community/ArtworkStore"
 import * as InstanceStore from "@rookery/store/instance/InstanceStore"
-import * as FeatureLevelStore from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { DateOrder } from "./Times.ts"
 
@@ -17,8 +16,6 @@ export interface Rules extends Omit<Given, "isPostLengthFixed"> {
   /** The start of the import, in milliseconds since 1970. */
   readonly now: number
   readonly app: bigint
-  /** The lowest feature level of all processes in all datacenters. */
-  readonly level: number
   readonly formatting: boolean
   /** Of the server's custom emoji. */
   readonly shortcodes: ReadonlySet<string>
@@ -32,7 +29,6 @@ export const load = Effect.fnUntraced(function*(given: Given, app: bigint, now: 
     formatting,
     dates: given.dates,
     postCharactersMax: given.isPostLengthFixed === false && saved > 0 ? saved : given.postCharactersMax,
-    level: (yield* (yield* FeatureLevelStore.make).read).everywhere,
     shortcodes: new Set((yield* (yield* ArtworkStore.make).emoji).map(({ shortcode }) => shortcode))
   }
   return rules

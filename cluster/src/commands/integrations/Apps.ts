@@ -6,7 +6,6 @@ import * as AppJson from "@rookery/front/features/apps/AppJson"
 import * as Management from "@rookery/front/features/apps/Management"
 import { ApiError } from "@rookery/front/http/Errors"
 import { type AppKey, AppStore } from "@rookery/store/apps/AppStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Console, Effect, Option } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import { AdminError } from "../../admin/AdminError.ts"
@@ -56,8 +55,7 @@ const spreads = Flag.Boolean("spread-accounts").pipe(
 
 const add = Command.make("add", { app, reason, spreads }, (input) =>
   run(Effect.fnUntraced(function*(apps) {
-    const stores = { apps, levels: yield* FeatureLevelStore }
-    const { id, name } = yield* Management.addAppWith(stores, input.app, input.spreads, {
+    const { id, name } = yield* Management.addAppWith(apps, input.app, input.spreads, {
       by: null,
       reason: input.reason
     })
@@ -71,8 +69,7 @@ const off = Flag.Boolean("off").pipe(
 
 const spread = Command.make("spread", { app, off, reason }, (input) =>
   run(Effect.fnUntraced(function*(apps) {
-    const stores = { apps, levels: yield* FeatureLevelStore }
-    yield* Management.setSpreads(stores, yield* named(apps, input.app), !input.off, { by: null, reason: input.reason })
+    yield* apps.setSpreads(yield* named(apps, input.app), !input.off, { by: null, reason: input.reason })
     return `new accounts of ${TerminalText.quoted(input.app)} ${
       input.off ? "stay in its cell" : "are spread over the cells"
     }`

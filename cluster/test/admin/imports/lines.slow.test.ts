@@ -15,7 +15,6 @@ const rules = {
   now: Date.UTC(2026, 0),
   postCharactersMax: 500,
   app: 7n,
-  level: 2,
   formatting: true,
   shortcodes: new Set(["party"])
 }
@@ -114,17 +113,9 @@ describe("a line", () => {
     assert.include(causeOf({ ...post, content_type: "text/markdown" }, { formatting: false }), "formatting")
   })
 
-  it("waits for the feature level, unless it has the defaults", () => {
-    for (const line of [
-      { ...post, content_type: "text/markdown" },
-      { ...post, reply_policy: "nobody" },
-      { ...post, feeds: ["a"] },
-      { ...like, emoji: "🎉" },
-      { type: "feed_follow", follower: 1, feed: "a" },
-      { type: "person", id: 1, username: "a", custom: { a: 1 } }
-    ]) assert.include(causeOf(line, { level: 1 }), "feature level 2 (0.5)")
+  it("takes the plain content type while formatting is off", () => {
     const plain = { ...post, content_type: "text/plain", reply_policy: "everybody", feeds: [] }
-    assert.strictEqual(causeOf(plain, { level: 0, formatting: false }), "good")
+    assert.strictEqual(causeOf(plain, { formatting: false }), "good")
   })
 })
 

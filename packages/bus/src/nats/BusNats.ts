@@ -35,8 +35,8 @@ const unflushedBytesMax = 8 * 1_024 * 1_024
 const flushBytesMin = 64 * 1_024
 
 /**
- * Milliseconds since the sender's previous message on the subject. A header, since the envelope cannot grow: earlier
- * releases read all further bytes as data.
+ * Milliseconds since the sender's previous message on the subject. A header, since the envelope cannot grow: receivers
+ * read all further bytes as data.
  */
 const pauseHeader = "Pause"
 
@@ -109,8 +109,7 @@ const makePublish = (state: State, prefix: string) => (subject: string, data: Ui
 
 /**
  * Whether the sender's previous message is older than the subscription, and so was not lost. A delay in transit can
- * only cause a false report of a loss. Senders up to 0.8 state no pause, so only their heartbeats show the loss of a
- * first message.
+ * only cause a false report of a loss.
  */
 const isFirstSince = (subscribedAt: number, envelope: Envelope.Envelope, message: Msg): boolean =>
   envelope.kind === "message" &&

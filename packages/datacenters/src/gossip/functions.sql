@@ -1,15 +1,7 @@
 -- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
 -- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
 
--- Tells the database the topology, unless topology_problem finds one. Releases up to 0.4 call the form with three arguments.
-CREATE FUNCTION gossip_enable(names text[], me smallint, machines smallint[])
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  IF EXISTS (SELECT FROM former_machines) THEN RAISE EXCEPTION 'the topology has "formerMachines", which needs Rookery 0.5 or later'; END IF;
-  PERFORM gossip_enable(names, me, machines, '[]');
-END $function$;
+-- Tells the database the topology, unless topology_problem finds one.
 CREATE FUNCTION gossip_enable(names text[], me smallint, machines smallint[], former jsonb)
  RETURNS void
  LANGUAGE plpgsql
@@ -25,6 +17,7 @@ BEGIN
   IF problem IS NOT NULL THEN RAISE EXCEPTION '%', problem; END IF;
   is_known := (SELECT count(*) FROM gossip_datacenters WHERE homes = machines) = cardinality(names);
   PERFORM gossip_start(names, me, machines);
+  UPDATE gossip_datacenters SET reads_references = NULL, answers_reads = NULL WHERE own AND answers_reads;
   IF former = coalesce((SELECT jsonb_agg(f ORDER BY datacenter) FROM former_machines f), '[]') AND (is_known OR former = '[]') THEN RETURN; END IF;
   DELETE FROM former_machines;
   FOR one IN INSERT INTO former_machines SELECT * FROM jsonb_populate_recordset(NULL::former_machines, former) RETURNING * LOOP
@@ -49,7 +42,6 @@ DECLARE
 BEGIN
   FOR added IN SELECT * FROM jsonb_populate_recordset(NULL::former_machines, former) EXCEPT SELECT * FROM former_machines LOOP
     IF added.until > millis_of(clock_timestamp()) THEN RETURN '"until" of "formerMachines" is in the future: give a time that has passed'; END IF;
-    IF NOT processes_have_level(2) THEN RETURN 'a process of 0.4 or earlier runs, which ignores "formerMachines": upgrade it first'; END IF;
     CONTINUE WHEN added.datacenter = me OR NOT EXISTS (SELECT FROM used_machines() WHERE machine BETWEEN added.first AND added.last);
     IF EXISTS (
       SELECT FROM (SELECT id FROM accounts WHERE NOT remote UNION ALL SELECT id FROM posts WHERE content <> 1) own

@@ -73,7 +73,7 @@ const follow = (
 ) =>
   Effect.gen(function*() {
     const { featureLevel = 0, isSparse = false, positions } = heartbeat
-    unsupportedGauge(topology, from).value = featureLevel < FeatureLevels.features.restrictionsFirst ? 1 : 0
+    unsupportedGauge(topology, from).value = featureLevel < FeatureLevels.oldest ? 1 : 0
     yield* levels.saveOther(from, featureLevel)
     yield* Retention.save(sql, from, isSparse)
     const cursors = yield* rows.cursors(from)

@@ -72,9 +72,8 @@ describe("beside a later version", () => {
 
         // One row is free, and a later version has put the other one into the oldest batch.
         yield* sql`
-          WITH batch AS (INSERT INTO gossip_batches (destination) VALUES (-1) RETURNING id)
           INSERT INTO gossip_outbox (destination, kind, key, payload, batch)
-          SELECT -1, 99, 1, '{}', unnest(ARRAY[id, NULL]) FROM batch`
+          SELECT -1, 99, 1, '{}', unnest(ARRAY[1, NULL])`
         const batches = yield* gossip.nextBatches(100, 1)
         assert.deepStrictEqual(batches.flatMap(({ changes }) => changes.map(({ _tag }) => _tag)), ["Account"])
         yield* gossip.acknowledgeBatches(batches.map(({ id }) => id))

@@ -216,7 +216,7 @@ describe("outgoing replication", () => {
           Effect.flatMap(
             SqlClient.SqlClient,
             (sql) =>
-              sql`SELECT gossip_enable(ARRAY['south', 'north'], 0::smallint, array_fill(-1::smallint, ARRAY[1024]))`
+              sql`SELECT gossip_enable(ARRAY['south', 'north'], 0::smallint, array_fill(-1::smallint, ARRAY[1024]), '[]')`
           )
         )
       )

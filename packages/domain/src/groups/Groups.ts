@@ -58,7 +58,7 @@ export const isPrivateAccount = (account: { readonly isGroup?: boolean; readonly
   account.isGroup === true && account.hideCollections
 
 /**
- * The username, in lower case, with which a text plainly begins. Release 0.4 and the database find no other address;
+ * The username, in lower case, with which a text plainly begins. The database finds no other address;
  * `Addressing.ts` finds all.
  */
 export const addressedName = (text: string, host: string): string | undefined => {

@@ -1,11 +1,9 @@
 /**
  * Writes pushed posts directly into the windows of shards on this runner. This needs no message, no queue and no fiber.
- * Live events wait until the end of the event loop's turn, so that the posts of one group commit share a chunk.
  */
 import type { PrefetchWindows } from "@rookery/fanout/DeliveryQueues"
 import { kinds, type RecordHeader, type RecordView } from "@rookery/protocol/DeliveryBatch"
 import type { PauseGuard } from "../PauseGuard.ts"
-import * as SessionState from "../session/SessionState.ts"
 import * as Prefetch from "../userTimeline/Prefetch.ts"
 import * as ShardWindows from "../userTimeline/ShardWindows.ts"
 
@@ -40,7 +38,6 @@ export const prefetch = (shards: LocalDeliveriesOptions["shards"]): PrefetchWind
 type Mutable<A> = { -readonly [K in keyof A]: A[K] }
 
 export const make = ({ guard, shards }: LocalDeliveriesOptions): Deliver => {
-  const unflushed = new Set<ShardWindows.ReadonlyShard>()
   const view: Mutable<RecordView> = {
     kind: kinds.push,
     lo: 0,
@@ -50,16 +47,6 @@ export const make = ({ guard, shards }: LocalDeliveriesOptions): Deliver => {
     words: new Uint32Array(0),
     from: 0,
     to: 0
-  }
-
-  const flush = (): void => {
-    for (const shard of unflushed) SessionState.flush(shard.sessions)
-    unflushed.clear()
-  }
-
-  const flushLater = (shard: ShardWindows.ReadonlyShard): void => {
-    if (unflushed.size === 0) setImmediate(flush)
-    unflushed.add(shard)
   }
 
   return (shardNo, header, numbers, from, to) => {
@@ -73,7 +60,7 @@ export const make = ({ guard, shards }: LocalDeliveriesOptions): Deliver => {
     view.words = numbers
     view.from = from
     view.to = to
-    if (ShardWindows.push(shard, view)) flushLater(shard)
+    ShardWindows.push(shard, view)
     return true
   }
 }

@@ -100,7 +100,7 @@ const apply = (
   const { cache } = runner.followedTags
   if (kind === "delete") PublicTimelineCache.remove(cache, timelines, id)
   else PublicTimelineCache.publish(cache, timelines, id)
-  // A post that only left a feed comes without its author, as do all from processes of the previous version.
+  // A post that only left a feed comes without its author.
   if (authorNo === undefined) return
   const isRepeat = RecentKeys.isRepeat(recent, id, recentMax)
   if (isRepeat && kind === "update") return

@@ -23,10 +23,8 @@ export interface ChannelSource {
 /** Opens a channel until the scope closes. The request is the payload of `TimelineShard.Events`. */
 export type OpenChannel = (
   source: ChannelSource,
-  request: { readonly front: string; readonly sharedBy?: string }
+  request: { readonly front: string; readonly sharedBy: string }
 ) => Effect.Effect<Stream.Stream<Uint8Array, Unavailable>, never, Scope.Scope>
-
-type Signals = Queue.Dequeue<Uint8Array, Unavailable>
 
 /**
  * The first chunk of every channel is empty. It tells the front to connect its people again, also when the cluster has
@@ -41,16 +39,11 @@ const channelOpened = Stream.make(new Uint8Array(0))
 const collectMillis = 50
 
 /** The cluster asks a stream for more only when the front has acknowledged the last chunk. */
-const chunksOf = (
-  channel: SharedChannel.SharedChannel,
-  member: SharedChannel.Member,
-  signals: Signals,
-  now: () => number
-) => {
+const chunksOf = ({ member, shared, signals }: SessionState.Channel, now: () => number) => {
   let chunk: Uint8Array | undefined
   const next = Effect.suspend(() => {
-    if (chunk !== undefined) SentChunks.acknowledge(channel.sent)
-    return Effect.map(Queue.take(signals), () => chunk = SharedChannel.take(channel, member, now()))
+    if (chunk !== undefined) SentChunks.acknowledge(shared.sent)
+    return Effect.map(Queue.take(signals), () => chunk = SharedChannel.take(shared, member, now()))
   })
   return Stream.filter(Stream.fromEffectRepeat(next), Predicate.isNotUndefined)
 }
@@ -86,22 +79,16 @@ export const make = ({ now, runFork }: Pick<Runtime, "now" | "runFork">): OpenCh
   }
 
   return Effect.fnUntraced(function*({ bus, isOwned, sessions, shard }, { front, sharedBy }) {
-    const queue = yield* SessionState.open(sessions, front)
-    // A channel that has been replaced already only needs to report its failure.
-    if (sharedBy === undefined || sessions.channels.get(front)?.queue !== queue) {
-      yield* Effect.addFinalizer(() => Effect.sync(() => SessionState.close(sessions, front, queue)))
-      return Stream.concat(channelOpened, Stream.fromQueue(queue))
-    }
     const channel = channels.get(sharedBy) ?? SharedChannel.make()
     channels.set(sharedBy, channel)
-    const member = SessionState.share(sessions, front, shard, channel)
+    const own = yield* SessionState.open(sessions, front, shard, channel)
     yield* Effect.addFinalizer(() =>
       Effect.sync(() => {
-        const people = SessionState.close(sessions, front, queue)
+        const people = SessionState.close(sessions, front, own)
         if (people.length > 0 && isOwned()) reportLater(bus, channel, people)
         if (channel.members.size === 0 && channels.get(sharedBy) === channel) channels.delete(sharedBy)
       })
     )
-    return Stream.concat(channelOpened, chunksOf(channel, member, queue, now))
+    return Stream.concat(channelOpened, chunksOf(own, now))
   }, Effect.uninterruptible)
 }

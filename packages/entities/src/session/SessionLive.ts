@@ -62,13 +62,7 @@ export const SessionLive = (runner: Needs) =>
 
       return Session.of({
         Connect: ({ payload }) => setConnected(payload, true),
-        Disconnect: ({ payload }) => setConnected(payload, false),
-        Presence: ({ payload }) =>
-          Effect.sync(() => {
-            const shard = runner.shards.get(runner.directory.shardOf(entityId))
-            const fronts = shard === undefined ? 0 : SessionState.frontCount(shard.sessions, payload.accountNo)
-            return { online: fronts > 0, fronts }
-          })
+        Disconnect: ({ payload }) => setConnected(payload, false)
       })
     }),
     { concurrency: "unbounded", disableFatalDefects: true }

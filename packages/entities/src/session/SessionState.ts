@@ -9,25 +9,17 @@
 import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import { liveEvents, sessions } from "@rookery/observe/Metrics"
 import { Unavailable } from "@rookery/protocol/Errors"
-import * as EventBatch from "@rookery/protocol/EventBatch"
+import type * as EventBatch from "@rookery/protocol/EventBatch"
 import { Cause, Effect, Queue } from "effect"
 import type { ReadOnly } from "../ReadOnly.ts"
 import * as SharedChannel from "./SharedChannel.ts"
 
-/**
- * Maximum chunks that wait in one channel. If a front falls further behind, the channel ends and the front must
- * subscribe again.
- */
-export const channelChunksMax = 1_024
-
-interface Channel {
-  readonly queue: Queue.Queue<Uint8Array, Unavailable>
-  pending: Array<EventBatch.LiveEvent>
-  /**
-   * If set, events go to the shared channel, and `queue` has only signals. Fronts of earlier versions do not share
-   * channels.
-   */
-  shared?: { readonly channel: SharedChannel.SharedChannel; readonly member: SharedChannel.Member }
+/** The channel of one front at this shard. Its events go to the channel that all shards of the runner share. */
+export interface Channel {
+  /** Wakes the channel's stream, and fails when the channel ends. */
+  readonly signals: Queue.Queue<void, Unavailable>
+  readonly shared: SharedChannel.SharedChannel
+  readonly member: SharedChannel.Member
 }
 
 /** Number of sent notifications that are remembered, so that a repeated outbox row sends nothing twice. */
@@ -79,11 +71,9 @@ export const connect = (table: SessionTable, person: number, front: string): boo
 export const disconnect = (table: SessionTable, person: number, front: string): void =>
   setFronts(table, person, frontsAt(table, person).filter((other) => other !== front))
 
-export const frontCount = (table: ReadOnly<SessionTable>, person: number): number => frontsAt(table, person).length
-
 export const isOnline = (table: ReadOnly<SessionTable>, person: number): boolean => table.frontsOf.has(person)
 
-/** Queues a live event for one person. Call `flush` afterwards; only shared channels flush automatically. */
+/** Queues a live event for one person. */
 export const enqueue = (
   table: SessionTable,
   person: number,
@@ -94,8 +84,7 @@ export const enqueue = (
   for (const front of frontsAt(table, person)) {
     const channel = table.channels.get(front)
     if (channel === undefined) continue
-    if (channel.shared === undefined) EventBatch.append(channel.pending, person, kind, postId, authorNo)
-    else SharedChannel.add(channel.shared.channel, person, kind, postId, authorNo)
+    SharedChannel.add(channel.shared, person, kind, postId, authorNo)
     liveEvents.value++
   }
 }
@@ -107,13 +96,11 @@ export const notify = (view: ReadOnly<SessionTable>, events: ReadonlyArray<Event
     if (RecentKeys.isRepeat(table.delivered, event.postId, deliveredMax)) continue
     for (const person of event.people) enqueue(table, person, event.kind, event.postId, event.authorNo)
   }
-  flush(table)
 }
 
 /** Returns the people who were connected through the front. */
-const dropFront = (table: SessionTable, front: string): Array<number> => {
-  const shared = table.channels.get(front)?.shared
-  if (shared !== undefined) SharedChannel.leave(shared.channel, shared.member)
+const dropFront = (table: SessionTable, front: string, { member, shared }: Channel): Array<number> => {
+  SharedChannel.leave(shared, member)
   table.channels.delete(front)
   const people = [...table.frontsOf.keys()].filter((person) => frontsAt(table, person).includes(front))
   for (const person of people) disconnect(table, person, front)
@@ -123,60 +110,34 @@ const dropFront = (table: SessionTable, front: string): Array<number> => {
 const endChannel = (table: SessionTable, front: string, reason: string): void => {
   const channel = table.channels.get(front)
   if (channel === undefined) return
-  Queue.failCauseUnsafe(channel.queue, Cause.fail(new Unavailable({ reason })))
-  dropFront(table, front)
+  Queue.failCauseUnsafe(channel.signals, Cause.fail(new Unavailable({ reason })))
+  dropFront(table, front, channel)
 }
 
-const fellBehind = "the event channel fell behind"
-
-/**
- * Sends all queued events. A full channel ends, since the front is too slow. The front reads the missed posts after
- * subscribing again.
- */
-export const flush = (view: ReadOnly<SessionTable>): void => {
-  const table = view as SessionTable
-  for (const [front, channel] of table.channels) {
-    if (channel.pending.length === 0) continue
-    const chunk = EventBatch.encode(channel.pending)
-    channel.pending = []
-    if (!Queue.offerUnsafe(channel.queue, chunk)) endChannel(table, front, fellBehind)
-  }
-}
-
-/** Opens the channel of a front. An older channel of the same front ends. */
-export const open = (table: SessionTable, front: string): Effect.Effect<Queue.Dequeue<Uint8Array, Unavailable>> =>
-  Effect.map(Queue.dropping<Uint8Array, Unavailable>(channelChunksMax), (queue) => {
-    endChannel(table, front, "another channel of this front was opened")
-    table.channels.set(front, { queue, pending: [] })
-    return queue
-  })
-
-const signal = new Uint8Array(0)
-
-/** Makes the channel that `open` has just returned a member of `channel`. */
-export const share = (
+/** Opens the channel of a front as a member of `shared`. An older channel of the same front ends. */
+export const open = (
   table: SessionTable,
   front: string,
   shard: number,
-  channel: SharedChannel.SharedChannel
-): SharedChannel.Member => {
-  const own = table.channels.get(front)!
-  const member: SharedChannel.Member = {
-    shard,
-    wake: () => void Queue.offerUnsafe(own.queue, signal),
-    end: () => endChannel(table, front, fellBehind)
-  }
-  own.shared = { channel, member }
-  SharedChannel.join(channel, member)
-  return member
-}
+  shared: SharedChannel.SharedChannel
+): Effect.Effect<Channel> =>
+  // One waiting signal is enough, since a chunk has all events that are pending.
+  Effect.map(Queue.dropping<void, Unavailable>(1), (signals) => {
+    endChannel(table, front, "another channel of this front was opened")
+    const member: SharedChannel.Member = {
+      shard,
+      wake: () => void Queue.offerUnsafe(signals, undefined),
+      end: () => endChannel(table, front, "the event channel fell behind")
+    }
+    const channel: Channel = { signals, shared, member }
+    table.channels.set(front, channel)
+    SharedChannel.join(shared, member)
+    return channel
+  })
 
-/** Closes the channel, if `queue` is still the front's current channel. Returns the people who were connected. */
-export const close = (
-  table: SessionTable,
-  front: string,
-  queue: Queue.Dequeue<Uint8Array, Unavailable>
-): ReadonlyArray<number> => table.channels.get(front)?.queue === queue ? dropFront(table, front) : []
+/** Closes the channel, if it is still the front's current one. Returns the people who were connected. */
+export const close = (table: SessionTable, front: string, channel: Channel): ReadonlyArray<number> =>
+  table.channels.get(front) === channel ? dropFront(table, front, channel) : []
 
 /** Ends all channels, because the shard moves to another runner or may have moved. */
 export const closeAll = (table: SessionTable): void => {

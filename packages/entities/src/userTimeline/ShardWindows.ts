@@ -122,7 +122,6 @@ export const noteLoaded = (shard: ShardWindows, resident: ResidentWindow): void 
     if (kind === EventBatch.kinds.update) PendingLiveEvents.take(shard.pendingEvents, readerNo, id)
     SessionState.enqueue(shard.sessions, readerNo, kind, id, authorNo)
   }
-  if (held.length > 0) SessionState.flush(shard.sessions)
 }
 
 /** Adds a followee to a loaded window, or removes one. */
@@ -175,15 +174,11 @@ const isEventPending = (
     PendingLiveEvents.take(shard.pendingEvents, readerNo, idOf(record))
 }
 
-/**
- * Adds a post to the windows of the readers `words[from…to)`, and queues live events for online readers. Returns true
- * if there are events to flush.
- */
-const pushTo = (shard: ShardWindows, record: DeliveryBatch.RecordView, from: number, to: number): boolean => {
+/** Adds a post to the windows of the readers `words[from…to)`, and queues live events for online readers. */
+const pushTo = (shard: ShardWindows, record: DeliveryBatch.RecordView, from: number, to: number): void => {
   const { authorNo, hi, lo, words } = record
   const anyoneOnline = shard.sessions.frontsOf.size > 0
   let delivered = 0
-  let hasEvents = false
   for (let i = from; i < to; i++) {
     const readerNo = words[i]!
     const resident = shard.byNo.get(readerNo)
@@ -195,26 +190,22 @@ const pushTo = (shard: ShardWindows, record: DeliveryBatch.RecordView, from: num
       SessionState.isOnline(shard.sessions, readerNo)
     ) {
       SessionState.enqueue(shard.sessions, readerNo, EventBatch.kinds.update, idOf(record), authorNo)
-      hasEvents = true
     }
   }
   deliveries.value += delivered
-  return hasEvents
 }
 
-/** Adds a post to the windows of all readers of a record. Returns true if there are live events to flush. */
-export const push = (view: ReadonlyShard, record: DeliveryBatch.RecordView): boolean => {
+/** Adds a post to the windows of all readers of a record. */
+export const push = (view: ReadonlyShard, record: DeliveryBatch.RecordView): void => {
   const shard = view as ShardWindows
   const { from, to } = record
   if (to - from <= Prefetch.smallRecordMax) return pushTo(shard, record, from, to)
-  let hasEvents = false
   for (let i = from; i < to; i += Prefetch.groupMax) {
     const end = Math.min(to, i + Prefetch.groupMax)
     Prefetch.add(shard.byNo, record.authorNo, record.words, i, end)
     Prefetch.run()
-    hasEvents = pushTo(shard, record, i, end) || hasEvents
+    pushTo(shard, record, i, end)
   }
-  return hasEvents
 }
 
 /**
@@ -339,10 +330,10 @@ export const announceToTagReaders = (
     if (comesByAuthor(resident, event)) continue
     SessionState.enqueue(shard.sessions, readerNo, event.kind, event.id, event.authorNo)
   }
-  if (readers.size > 0) SessionState.flush(shard.sessions)
 }
 
-const take = (view: ReadonlyShard, record: DeliveryBatch.RecordView): void => {
+/** Applies one record. */
+export const deliverOne = (view: ReadonlyShard, record: DeliveryBatch.RecordView): void => {
   const shard = view as ShardWindows
   if (record.kind === DeliveryBatch.kinds.push) push(shard, record)
   else if (record.kind === DeliveryBatch.kinds.refresh) refresh(shard, record)
@@ -357,8 +348,7 @@ export const deliverBatch = (shard: ReadonlyShard, batch: Uint8Array): void => {
     visit: (record) => lookAhead(shard, record),
     end: Prefetch.run
   }
-  DeliveryBatch.decode(batch, (record) => take(shard, record), look)
-  SessionState.flush(shard.sessions)
+  DeliveryBatch.decode(batch, (record) => deliverOne(shard, record), look)
 }
 
 /** Adds the readers of a small batch to the group that `Prefetch.run` loads. */
@@ -366,16 +356,8 @@ export const addToPrefetch = (shard: ReadonlyShard, batch: Uint8Array): void =>
   DeliveryBatch.decode(batch, (record) => lookAhead(shard, record))
 
 /** Like {@link deliverBatch}, after {@link addToPrefetch}. */
-export const deliverPrefetched = (shard: ReadonlyShard, batch: Uint8Array): void => {
-  DeliveryBatch.decode(batch, (record) => take(shard, record))
-  SessionState.flush(shard.sessions)
-}
-
-/** Applies one record from this process. */
-export const deliverOne = (shard: ReadonlyShard, record: DeliveryBatch.RecordView): void => {
-  take(shard, record)
-  SessionState.flush(shard.sessions)
-}
+export const deliverPrefetched = (shard: ReadonlyShard, batch: Uint8Array): void =>
+  DeliveryBatch.decode(batch, (record) => deliverOne(shard, record))
 
 /**
  * Returns a function that copies an author's feed cache into one reader's window, and raises the window's floor to the

@@ -111,8 +111,6 @@ export const TimelineShardLive = (runner: Needs, openChannel = EventChannels.mak
             return load ? Effect.andThen(TimelineReads.loadWindows(runner, shards, requests), whenReadable(read)) : read
           })),
         ApplyModes: ({ payload }) => orUnavailable(Modes.apply(runner, payload.modes)),
-        // Only `UserTimeline` actors of earlier releases send this one.
-        ChangeFollow: ({ payload }) => orUnavailable(FollowChanges.apply(runner, shard, newestOf, payload)),
         ChangeRelation: ({ payload }) => orUnavailable(FollowChanges.applyRelation(runner, shard, newestOf, payload)),
         Backfill: ({ payload }) =>
           orUnavailable(

@@ -1,18 +1,16 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { kinds } from "@rookery/protocol/DeliveryBatch"
-import * as EventBatch from "@rookery/protocol/EventBatch"
-import { Effect, Queue } from "effect"
-import { setImmediate } from "node:timers/promises"
+import { Effect } from "effect"
 import * as LocalDeliveries from "../../src/author/LocalDeliveries.ts"
 import * as SessionState from "../../src/session/SessionState.ts"
 import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
 import * as ShardWindows from "../../src/userTimeline/ShardWindows.ts"
 import * as UserTimelineState from "../../src/userTimeline/UserTimelineState.ts"
+import { drain, openChannel } from "../session/Channels.ts"
 
 const author = 5
 const header = { kind: kinds.push, lo: 100, hi: 0, authorNo: author, epoch: 1 }
-const endOfTurn = Effect.promise(() => setImmediate())
 
 const pulled = PulledAuthors.make({
   feedCacheEntriesMax: 8,
@@ -80,26 +78,15 @@ describe("LocalDeliveries", () => {
     assert.deepStrictEqual(readers.map(posts), [[], []])
   })
 
-  it.effect("sends the live events of one turn together, without a timer", () =>
+  it.effect("sends live events to connected readers", () =>
     Effect.gen(function*() {
       const { deliver, shard } = makeLocal()
-      const channel = yield* SessionState.open(shard.sessions, "front")
+      const channel = yield* openChannel(shard.sessions, "front")
       SessionState.connect(shard.sessions, 10, "front")
-      const received = Effect.map(
-        Queue.clear(channel),
-        (chunks) =>
-          chunks.map((chunk) => EventBatch.decode(chunk).map(({ people, postId }) => [Number(postId), people]))
-      )
-      const push = (lo: number) => deliver(1, { ...header, lo }, numbers, 0, 3)
-      push(100)
-      push(101)
-      assert.deepStrictEqual(yield* received, [])
-      yield* endOfTurn
-      assert.deepStrictEqual(yield* received, [[[100, [10]], [101, [10]]]])
-      push(102)
-      push(103)
-      assert.deepStrictEqual(yield* received, [])
-      yield* endOfTurn
-      assert.deepStrictEqual(yield* received, [[[102, [10]], [103, [10]]]])
+      for (const lo of [100, 101]) deliver(1, { ...header, lo }, numbers, 0, 3)
+      assert.deepStrictEqual((yield* drain(channel)).map(({ people, postId }) => [postId, people]), [
+        [100n, [10]],
+        [101n, [10]]
+      ])
     }))
 })

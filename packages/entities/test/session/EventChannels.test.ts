@@ -13,7 +13,7 @@ const { update } = EventBatch.kinds
 const start = 1_000_000
 
 /** Opens channels of the shards 1 to 3. The person 10 × shard is connected to each. */
-const setUp = Effect.fnUntraced(function*(request: { readonly sharedBy?: string } = { sharedBy: "process" }) {
+const setUp = Effect.fnUntraced(function*() {
   const clock = { now: start }
   const reports = yield* Queue.unbounded<typeof StreamMoves.Type>()
   const publish = (_: string, data: Uint8Array) =>
@@ -27,7 +27,7 @@ const setUp = Effect.fnUntraced(function*(request: { readonly sharedBy?: string 
       const sessions = SessionState.make()
       let isOwned = true
       const source = { shard, sessions, bus: { publish }, isOwned: () => isOwned }
-      const stream = yield* Scope.provide(open(source, { front: "front", ...request }), scope)
+      const stream = yield* Scope.provide(open(source, { front: "front", sharedBy: "process" }), scope)
       // As in the cluster, asking for the next chunk acknowledges the last one.
       const next = Effect.map(yield* Stream.toPull(stream), ([chunk]) => chunk)
       assert.isEmpty(yield* next)
@@ -63,17 +63,6 @@ describe("the channels of a front at one runner", () => {
         shards: [2, 3]
       })
       assert.deepStrictEqual(eventsOf(later), [[9n, [30]]])
-    }))
-
-  it.effect("stay separate for a front of an earlier version", () =>
-    Effect.gen(function*() {
-      const { two } = yield* setUp({})
-      two.post(7n)
-      SessionState.flush(two.sessions)
-      assert.deepStrictEqual(
-        yield* two.next,
-        EventBatch.encode([{ kind: update, postId: 7n, authorNo: 1, people: [20] }])
-      )
     }))
 
   it.effect("all end if the front falls too far behind", () =>

@@ -1,7 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as EventBatch from "@rookery/protocol/EventBatch"
-import { Effect, Queue } from "effect"
+import { Effect } from "effect"
 import * as SessionState from "../../src/session/SessionState.ts"
+import { drain, openChannel } from "./Channels.ts"
 
 const notification = (id: bigint, ...people: Array<number>): EventBatch.LiveEvent => ({
   kind: EventBatch.kinds.notification,
@@ -10,15 +11,11 @@ const notification = (id: bigint, ...people: Array<number>): EventBatch.LiveEven
   people
 })
 
-/** Returns the events that wait in a front's channel. */
-const drain = (channel: Queue.Dequeue<Uint8Array, unknown>) =>
-  Effect.map(Queue.clear(channel), (chunks) => chunks.flatMap((chunk) => EventBatch.decode(chunk)))
-
 describe("SessionTable", () => {
   it.effect("sends a repeated notification once to each front of its person", () =>
     Effect.gen(function*() {
       const table = SessionState.make()
-      const [one, two] = [yield* SessionState.open(table, "one"), yield* SessionState.open(table, "two")]
+      const [one, two] = [yield* openChannel(table, "one"), yield* openChannel(table, "two")]
       SessionState.connect(table, 1, "one")
       SessionState.connect(table, 1, "two")
       SessionState.connect(table, 2, "one")
@@ -33,7 +30,7 @@ describe("SessionTable", () => {
       const table = SessionState.make()
       SessionState.notify(table, Array.from({ length: 10_000 }, (_, i) => notification(BigInt(i + 1), 1)))
       assert.strictEqual(table.delivered.size, 4_096)
-      const channel = yield* SessionState.open(table, "one")
+      const channel = yield* openChannel(table, "one")
       SessionState.connect(table, 1, "one")
       SessionState.notify(table, [notification(10_000n, 1), notification(10_001n, 1)])
       assert.deepStrictEqual(yield* drain(channel), [notification(10_001n, 1)])

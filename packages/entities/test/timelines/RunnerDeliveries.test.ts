@@ -79,12 +79,11 @@ describe("a message for several shards", () => {
       assert.deepStrictEqual(runner.lengths(), [0, 0, 0])
     }))
 
-  it.effect("needs no actor on this runner, and has no answer from a runner that does not know it", () =>
+  it.effect("needs no actor on this runner", () =>
     Effect.gen(function*() {
       const runner = makeRunner()
-      const actors = { timelineShard: () => ({ DeliverToRunner: () => Effect.die(new TypeError("unknown")) }) }
+      const actors = { timelineShard: () => assert.fail("an actor was called") }
       const { sendToRunner } = DeliveryTransport.make({ ...runner, actors, token: 7 }, 1_000)
       assert.deepStrictEqual(yield* sendToRunner(1, messageFor(1)), { runner: 7, statuses: Uint8Array.of(delivered) })
-      assert.isUndefined(yield* sendToRunner(9, messageFor(9)))
     }))
 })

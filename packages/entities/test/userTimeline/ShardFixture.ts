@@ -3,12 +3,13 @@ import { onTestFinished } from "@effect/vitest"
 import type * as WindowSlab from "@rookery/domain/structures/WindowSlab"
 import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
-import * as EventBatch from "@rookery/protocol/EventBatch"
 import * as WordCodec from "@rookery/protocol/WordCodec"
-import { Effect, Queue } from "effect"
+import { Effect } from "effect"
+import type { Channel } from "../../src/session/SessionState.ts"
 import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
 import * as ShardWindows from "../../src/userTimeline/ShardWindows.ts"
 import * as UserTimelineState from "../../src/userTimeline/UserTimelineState.ts"
+import { drain } from "../session/Channels.ts"
 
 export const author = 5
 export const makeShard = (slab?: WindowSlab.Slab) => {
@@ -82,8 +83,5 @@ export class CountedWindows extends Map<number, UserTimelineState.ResidentWindow
 }
 
 /** Returns the events that the front has received, as `[kind, post, people]`. */
-export const received = (queue: Queue.Dequeue<Uint8Array, unknown>) =>
-  Effect.map(
-    Queue.clear(queue),
-    (chunks) => chunks.flatMap(EventBatch.decode).map(({ kind, people, postId }) => [kind, Number(postId), people])
-  )
+export const received = (channel: Channel) =>
+  Effect.map(drain(channel), (events) => events.map(({ kind, people, postId }) => [kind, Number(postId), people]))

@@ -8,15 +8,17 @@ import * as EventBatch from "@rookery/protocol/EventBatch"
 import * as WordCodec from "@rookery/protocol/WordCodec"
 import { Effect, Queue } from "effect"
 import * as SessionState from "../../src/session/SessionState.ts"
+import { pendingWordsMax } from "../../src/session/SharedChannel.ts"
 import * as ShardWindows from "../../src/userTimeline/ShardWindows.ts"
 import * as UserTimelineState from "../../src/userTimeline/UserTimelineState.ts"
+import { openChannel } from "../session/Channels.ts"
 import { addReader, author, CountedWindows, deliver, ids, makeShard, pull, received } from "./ShardFixture.ts"
 
 describe("ShardWindows", () => {
   it.effect("sends live events for posts below a partial window, and keeps those that arrive while it is extended", () =>
     Effect.gen(function*() {
       const shard = makeShard()
-      const channel = yield* SessionState.open(shard.sessions, "f1")
+      const channel = yield* openChannel(shard.sessions, "f1")
       const reader = addReader(shard, 10, [author], 50n)
       SessionState.connect(shard.sessions, 10, "f1")
       reader.latePosts = TimelineWindow.make(8)
@@ -35,7 +37,7 @@ describe("ShardWindows", () => {
   it.effect("sends one live event for a post that was loaded before its fan-out, if the window still has it", () =>
     Effect.gen(function*() {
       const shard = makeShard()
-      const channel = yield* SessionState.open(shard.sessions, "f1")
+      const channel = yield* openChannel(shard.sessions, "f1")
       const [reader, leaver] = [addReader(shard, 10), addReader(shard, 11)]
       for (const no of [10, 11]) SessionState.connect(shard.sessions, no, "f1")
       const [hi, lo] = [1_000_000, 7]
@@ -190,7 +192,7 @@ describe("ShardWindows", () => {
       const shard = makeShard()
       addReader(shard, 10)
       addReader(shard, 11, [])
-      const queue = yield* SessionState.open(shard.sessions, "front")
+      const queue = yield* openChannel(shard.sessions, "front")
       for (const no of [10, 11]) assert.isTrue(SessionState.connect(shard.sessions, no, "front"))
       deliver(shard, "push", 100, [10, 11])
       deliver(shard, "refresh", 100)
@@ -206,7 +208,7 @@ describe("ShardWindows", () => {
     Effect.gen(function*() {
       const shard = makeShard()
       for (const no of [10, 11, 12]) addReader(shard, no)
-      const queue = yield* SessionState.open(shard.sessions, "front")
+      const queue = yield* openChannel(shard.sessions, "front")
       for (const no of [10, 11]) SessionState.connect(shard.sessions, no, "front")
       deliver(shard, "push", 100, [10, 12])
       deliver(shard, "edit", 100)
@@ -220,12 +222,12 @@ describe("SessionTable", () => {
     Effect.gen(function*() {
       const table = SessionState.make()
       assert.isFalse(SessionState.connect(table, 1, "a"), "a front without a channel would get no events")
-      const a = yield* SessionState.open(table, "a")
-      yield* SessionState.open(table, "b")
+      const a = yield* openChannel(table, "a")
+      yield* openChannel(table, "b")
       for (const front of ["a", "b", "a"]) SessionState.connect(table, 1, front)
-      assert.strictEqual(SessionState.frontCount(table, 1), 2)
+      assert.deepStrictEqual(table.frontsOf.get(1), ["a", "b"])
       SessionState.close(table, "a", a)
-      assert.strictEqual(SessionState.frontCount(table, 1), 1)
+      assert.strictEqual(table.frontsOf.get(1), "b")
       SessionState.disconnect(table, 1, "b")
       assert.isFalse(SessionState.isOnline(table, 1))
     }))
@@ -233,16 +235,15 @@ describe("SessionTable", () => {
   it.effect("disconnects a front that does not read, and lets it connect again", () =>
     Effect.gen(function*() {
       const table = SessionState.make()
-      const queue = yield* SessionState.open(table, "slow")
+      const { signals } = yield* openChannel(table, "slow")
       SessionState.connect(table, 1, "slow")
-      for (let post = 0; post <= SessionState.channelChunksMax; post++) {
+      for (let post = 0; post <= pendingWordsMax / 16; post++) {
         SessionState.enqueue(table, 1, EventBatch.kinds.update, BigInt(post), author)
-        SessionState.flush(table)
       }
       assert.isFalse(SessionState.isOnline(table, 1))
-      const drained = yield* Effect.exit(Effect.forever(Queue.take(queue)))
+      const drained = yield* Effect.exit(Effect.forever(Queue.take(signals)))
       assert.strictEqual(drained._tag, "Failure")
-      yield* SessionState.open(table, "slow")
+      yield* openChannel(table, "slow")
       assert.isTrue(SessionState.connect(table, 1, "slow"))
     }))
 })

@@ -20,6 +20,7 @@ import * as Residency from "../../src/userTimeline/Residency.ts"
 import * as ShardWindows from "../../src/userTimeline/ShardWindows.ts"
 import * as SnapshotSaver from "../../src/userTimeline/SnapshotSaver.ts"
 import * as UserTimelineState from "../../src/userTimeline/UserTimelineState.ts"
+import { openChannel } from "../session/Channels.ts"
 import { addReader, author, deliver, ids, pull } from "./ShardFixture.ts"
 
 const shardCount = 10
@@ -34,7 +35,7 @@ const makeRunner = Effect.fnUntraced(function*(count) {
   const slab = WindowSlab.make()
   const shards = new Map(Array.from({ length: shardCount }, (_, n) => [n, ShardWindows.make(n, pulled, slab)]))
   onTestFinished(() => shards.forEach((shard) => (SessionState.closeAll(shard.sessions), ShardWindows.clear(shard))))
-  for (const { sessions } of shards.values()) yield* SessionState.open(sessions, "front")
+  for (const { sessions } of shards.values()) yield* openChannel(sessions, "front")
   const shardOf = (no) => shards.get(no % shardCount)
   const windows = Array.from({ length: count }, (_, i) => {
     const no = 100 + i

@@ -7,6 +7,7 @@ import * as SessionState from "../../src/session/SessionState.ts"
 import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
 import * as ShardWindows from "../../src/userTimeline/ShardWindows.ts"
 import * as UserTimelineState from "../../src/userTimeline/UserTimelineState.ts"
+import { openChannel } from "../session/Channels.ts"
 import { addReader, author, CountedWindows, deliver, makeShard, pull, received } from "./ShardFixture.ts"
 
 describe("live events of a pulled author", () => {
@@ -15,7 +16,7 @@ describe("live events of a pulled author", () => {
   const online = Effect.fnUntraced(function*(followers: ReadonlyArray<number>) {
     const shard = makeShard()
     pull(shard)
-    const queue = yield* SessionState.open(shard.sessions, "front")
+    const queue = yield* openChannel(shard.sessions, "front")
     const join = (no: number, followees?: ReadonlyArray<number>) => {
       SessionState.connect(shard.sessions, no, "front")
       return addReader(shard, no, followees)

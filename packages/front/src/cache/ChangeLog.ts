@@ -2,7 +2,6 @@
  * Follows the change log in Postgres, and passes its keys to the listeners of the bus. The bus is faster, but the log
  * also has what a lost message, a command or plain SQL has changed.
  */
-import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import * as Jobs from "@rookery/observe/Jobs"
 import type { CacheChanges, InstanceStore, LogPosition } from "@rookery/store/instance/InstanceStore"
 import { Effect, type Scope } from "effect"
@@ -29,25 +28,6 @@ const apply = (
   token?.forEach((tokenHash) => to.TokenRevoked?.({ _tag: "TokenRevoked", tokenHash }))
 }
 
-/** The feature level as of the last read of the log. Unlike `FeatureLevelStore`, it costs a request no statement. */
-export interface WatchedLevel {
-  /** For a listener's `onLevel`. */
-  readonly set: (level: number) => void
-  /** False until the first read. */
-  readonly allHave: (feature: FeatureLevels.Feature) => boolean
-  /** Whether a process of 0.3 or earlier runs. Those of 0.1 and 0.2 take an unknown kind of message for a broken one. */
-  readonly refusesNewMessages: () => boolean
-}
-
-export const watchLevel = (): WatchedLevel => {
-  let lowest: number | undefined
-  return {
-    set: (level) => void (lowest = level),
-    allHave: (feature) => lowest !== undefined && FeatureLevels.has(lowest, feature),
-    refusesNewMessages: () => lowest === 0
-  }
-}
-
 /** While the log is read on time, a listener that it serves completely keeps its entries during an outage of the bus. */
 export const sparedInOutages = (renewal: Renewal) => (listener: Listener): Listener =>
   listener.isLogged !== true ? listener : {
@@ -69,10 +49,7 @@ export const follow = (
   const read = Effect.suspend(() => {
     const began = performance.now()
     return Effect.map(store.cacheChanges(position), (changes) => {
-      for (const listener of listeners) {
-        apply(listener, changes.keys)
-        listener.onLevel?.(changes.level)
-      }
+      for (const listener of listeners) apply(listener, changes.keys)
       imports.isPending ||= changes.keys.imported !== undefined
       if (imports.isPending && began - imports.appliedAt >= importMillis) {
         for (const listener of listeners) listener.Imported?.({ _tag: "Imported" })

@@ -25,8 +25,6 @@ export type Listener =
     readonly onUsernames?: (buckets: ReadonlyArray<string>) => void
     readonly onRenamed?: () => void
     readonly onMarkers?: (keys: ReadonlyArray<string>) => void
-    /** Gets the feature level of this datacenter with each read of the change log. */
-    readonly onLevel?: (level: number) => void
   }
 
 type Listeners = ReadonlyArray<Listener>

@@ -4,7 +4,6 @@ import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { makeVisitor } from "../features/logIn/LogIns.ts"
 import { type DatacentersFixture, withDatacenters } from "../fixtures/DatacentersFixture.ts"
-import { eventually } from "../fixtures/FrontFixture.ts"
 import { makeApply, makeOwner, password } from "../fixtures/SignUps.ts"
 import { nextMail, smtpSink } from "../fixtures/SmtpSink.ts"
 
@@ -55,11 +54,7 @@ const story = Effect.fnUntraced(function*({ all }: DatacentersFixture) {
 
   const { mails, url } = yield* smtpSink
   const server = { host: "127.0.0.1", port: Number(new URL(url).port), sender: "office@school.example" }
-  const save = owner.as("PUT", "/api/x/admin/mail", server)
-  yield* all[0]!.sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'earlier', false, '{}')`
-  assert.include((yield* save).body.error, "0.5 or later")
-  yield* all[0]!.sql`DELETE FROM gossip_datacenters WHERE number = 9`
-  yield* eventually(save, ({ status }) => status === 200)
+  assert.strictEqual((yield* owner.as("PUT", "/api/x/admin/mail", server)).status, 200)
   const greeted = Effect.fnUntraced(function*(username: string, count: number) {
     const browser = makeBrowser(east!.base)
     yield* browser.submit(yield* browser.visit("/forgot-password"), { username })

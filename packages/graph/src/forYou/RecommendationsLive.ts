@@ -35,10 +35,10 @@ const peerMillis = 500
 /** How long the list of other runners is cached. */
 const peersMillis = 5_000
 
-/** The search for runners ends after this many shards without an answer, such as those of an earlier version. */
+/** The search for runners ends after this many shards without an answer. */
 const silentMax = 3
 
-/** A runner of an earlier version answers with a defect. */
+/** Null if the runner fails or is too slow. */
 const ifAnswered = <A, E>(call: Effect.Effect<A, E>): Effect.Effect<A | null> =>
   Effect.catchCause(
     Effect.timeout(call, peerMillis),

@@ -1,5 +1,4 @@
 /** Reads and writes the change log, in which triggers record the keys of cached data that has changed. */
-import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql } from "../db/Statement.ts"
@@ -38,8 +37,6 @@ export interface Changes {
   readonly position: Position
   /** A later release may log further kinds. */
   readonly keys: Readonly<Partial<Record<Kind, ReadonlyArray<string>>>>
-  /** The lowest feature level of this datacenter's running processes, and of this program. */
-  readonly level: number
 }
 
 /** The table is unlogged, so a crash or a failover empties it. The missing row then shows the loss. */
@@ -49,10 +46,9 @@ const beginEpoch = (sql: SqlClient.SqlClient): Sql<unknown> =>
 /** Returns what has committed since `position`, in one statement. Without a position, that is "all". */
 export const since = (sql: SqlClient.SqlClient, position: Position | undefined): Sql<Changes> => {
   const read = Effect.map(
-    sql<Position & Pick<Changes, "keys" | "level">>`
+    sql<Position & Pick<Changes, "keys">>`
       SELECT pg_current_snapshot()::text AS snapshot, to_json(now()) AS time,
         (SELECT concat_ws(' ', key, tableoid, millis_of(pg_postmaster_start_time())) FROM cache_changes WHERE id = 0) AS epoch,
-        (SELECT least(min(level), ${FeatureLevels.current}::int) FROM process_levels()) AS level,
         (SELECT coalesce(json_object_agg(kind, keys), '{}') FROM (
           SELECT kind, array_agg(key) AS keys
           FROM cache_changes_since(${position?.snapshot ?? null}::text::pg_snapshot, ${
@@ -61,9 +57,9 @@ export const since = (sql: SqlClient.SqlClient, position: Position | undefined):
           GROUP BY kind
         ) k) AS keys`,
     ([row]): Changes => {
-      const { keys, level, ...next } = row!
+      const { keys, ...next } = row!
       const isComplete = next.epoch !== null && next.epoch === position?.epoch
-      return { position: next, keys: isComplete ? keys : { all: [] }, level }
+      return { position: next, keys: isComplete ? keys : { all: [] } }
     }
   )
   return Effect.flatMap(

@@ -125,6 +125,7 @@ import cacheSizes from "./migrations/0151_cache_sizes.ts"
 import restrictionsFirst from "./migrations/0152_restrictions_first.ts"
 import cachedMarkers from "./migrations/0153_cached_markers.ts"
 import optionsCopied from "./migrations/0154_options_copied.ts"
+import earlierProcesses from "./migrations/0155_earlier_processes.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -252,5 +253,6 @@ export const migrations = {
   "0151_cache_sizes": cacheSizes,
   "0152_restrictions_first": restrictionsFirst,
   "0153_cached_markers": cachedMarkers,
-  "0154_options_copied": optionsCopied
+  "0154_options_copied": optionsCopied,
+  "0155_earlier_processes": earlierProcesses
 }

@@ -135,7 +135,6 @@ BEGIN
   INSERT INTO replicated_rows AS r VALUES (of_table, row_key, coalesce(stamp, micros), source, 0)
   ON CONFLICT (table_name, key) DO UPDATE SET
     changed_at = coalesce(stamp, greatest(micros, r.changed_at + 1)), origin = source, position = 0;
-  IF NOT processes_have_level(1) THEN PERFORM replicated_number(of_table); END IF;
 END $function$;
 
 -- Numbers the committed changes of a table. Its lock makes positions visible in order.
@@ -189,27 +188,6 @@ CREATE FUNCTION processes_have_level(wanted integer)
 AS $function$
   SELECT NOT EXISTS (SELECT FROM process_levels() WHERE level < wanted)
 $function$;
-
--- Whether a process of 0.3 or earlier runs. Only processes of 0.4 call it.
-CREATE FUNCTION earlier_process_runs()
- RETURNS boolean
- LANGUAGE sql
- STABLE
-AS $function$
-  SELECT NOT processes_have_level(1)
-$function$;
-
--- Prepares for a process of an earlier version: numbers the waiting changes, and copies quotes and links as rows again.
-CREATE FUNCTION earlier_process_started()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  UPDATE gossip_datacenters SET reads_references = false WHERE reads_references;
-  PERFORM FROM replicated_positions();
-  RETURN NULL;
-END $function$;
-CREATE TRIGGER earlier_process_started AFTER UPDATE OF holder ON machine_leases FOR EACH ROW WHEN (new.holder <> COALESCE(new.marked_holder, ''::text)) EXECUTE FUNCTION earlier_process_started();
 
 -- Whether the quote or the link of a post also travels as a row of a replicated table.
 CREATE FUNCTION is_copied_by_table(of_table text, post bigint)

@@ -857,23 +857,15 @@ CREATE TABLE former_machines (
 );
 ALTER TABLE former_machines ADD CONSTRAINT former_machines_pkey PRIMARY KEY (datacenter);
 
--- Used only by earlier releases.
-CREATE TABLE gossip_batches (
-  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
-  destination smallint NOT NULL,
-  created_at timestamp with time zone DEFAULT now() NOT NULL
-);
-ALTER TABLE gossip_batches ADD CONSTRAINT gossip_batches_pkey PRIMARY KEY (id);
-
 -- The topology, and what each datacenter stores and answers.
 CREATE TABLE gossip_datacenters (
   number smallint NOT NULL,
   name text NOT NULL,
   own boolean NOT NULL,
   homes smallint[] NOT NULL,
-  reads_references boolean,
+  reads_references boolean DEFAULT true,
   gets_all_counts boolean DEFAULT gossip_sends_counts() NOT NULL,
-  answers_reads boolean,
+  answers_reads boolean DEFAULT true,
   rows_from bigint,
   raised_at timestamp with time zone,
   expired_to bigint DEFAULT 0 NOT NULL,
@@ -1328,7 +1320,6 @@ CREATE TABLE machine_leases (
   marked_holder text
 );
 ALTER TABLE machine_leases ADD CONSTRAINT machine_leases_pkey PRIMARY KEY (machine);
-CREATE TRIGGER earlier_process_started AFTER UPDATE OF holder ON machine_leases FOR EACH ROW WHEN (new.holder <> COALESCE(new.marked_holder, ''::text)) EXECUTE FUNCTION earlier_process_started();
 
 -- Which mails about activity a person wants.
 CREATE TABLE mail_choices (
@@ -1869,8 +1860,6 @@ CREATE TABLE post_search (
 ALTER TABLE post_search ADD CONSTRAINT post_search_pkey PRIMARY KEY (post_id);
 CREATE INDEX post_search_wanted ON post_search USING btree (words_at, post_id DESC) WHERE words_at IS NOT NULL;
 CREATE INDEX post_search_words ON post_search USING gin (words);
-CREATE TRIGGER outdated_words_written AFTER INSERT ON post_search REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT EXECUTE FUNCTION outdated_words_written();
-CREATE TRIGGER post_words_written BEFORE INSERT ON post_search FOR EACH ROW WHEN (new.words::text ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text) EXECUTE FUNCTION post_words_written();
 
 -- Posts by hashtag or feed.
 CREATE TABLE post_tags (
@@ -1882,7 +1871,6 @@ CREATE TABLE post_tags (
 ALTER TABLE post_tags ADD CONSTRAINT post_tags_pkey PRIMARY KEY (post_id, tag);
 CREATE INDEX post_tags_of_author ON post_tags USING btree (author, tag, post_id DESC);
 CREATE INDEX post_tags_public ON post_tags USING btree (tag, post_id DESC) INCLUDE (author) WHERE visibility = 0;
-CREATE TRIGGER post_tag_written AFTER INSERT ON post_tags FOR EACH ROW WHEN (new.tag ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text AND new.tag <> tag_key(new.tag)) EXECUTE FUNCTION post_tag_written();
 
 -- The view count of a post.
 CREATE TABLE post_views (
@@ -2492,7 +2480,6 @@ CREATE TABLE tags (
 ) WITH (fillfactor=80);
 ALTER TABLE tags ADD CONSTRAINT tags_pkey PRIMARY KEY (tag);
 CREATE INDEX tags_posts ON tags USING btree (posts DESC);
-CREATE TRIGGER tag_counted AFTER INSERT ON tags FOR EACH ROW WHEN (new.tag ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text AND new.tag <> tag_key(new.tag)) EXECUTE FUNCTION tag_counted();
 
 -- Threads that a group's moderators have locked.
 CREATE TABLE thread_locks (

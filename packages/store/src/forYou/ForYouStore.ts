@@ -10,7 +10,6 @@ import { uniqueLookup } from "../db/Lookups.ts"
 import { int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { isOpen, isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
-import { allHereSql } from "../releases/FeatureLevelStore.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { communityPosts } from "../trends/TrendStore.ts"
 import * as TuningSql from "./TuningSql.ts"
@@ -68,7 +67,7 @@ export interface StoredList {
   readonly placed?: ReadonlyArray<bigint> | null
 }
 
-/** Earlier versions take this for an empty list. */
+/** Stands for the entries of a list in its logged row. A reader gets it if a crash has emptied the unlogged rankings. */
 export const lostEntries = "[]"
 
 /** `newest` reads this many posts, and returns at most that many. */
@@ -155,9 +154,7 @@ const addList = (sql: SqlClient.SqlClient, reader: AccountId, entries: string, s
   Effect.map(
     sql<{ id: bigint }>`
       WITH given AS MATERIALIZED (
-        SELECT ${entries}::text AS entries, ${placed.length > 0} AND ${
-          allHereSql(sql, "unloggedRankings")
-        } AS is_unlogged
+        SELECT ${entries}::text AS entries, ${placed.length > 0}::boolean AS is_unlogged
       ), trimmed AS (${trim(sql, "for_you_lists", reader, listsMax - 1)}), list AS (
         INSERT INTO for_you_lists (account, entries, placed)
         SELECT ${reader}::bigint, CASE WHEN is_unlogged THEN ${lostEntries} ELSE entries END,

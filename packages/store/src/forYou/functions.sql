@@ -71,12 +71,6 @@ DECLARE
   part_size CONSTANT integer := 100;
   added bigint[];
 BEGIN
-  IF NOT processes_have_level(2) THEN
-    INSERT INTO for_you_seen AS s (account, post_ids) VALUES (reader, marked)
-    ON CONFLICT (account) DO UPDATE SET post_ids = marked || ARRAY(
-      SELECT id FROM unnest(s.post_ids) id WHERE id >= oldest AND id <> ALL(marked) LIMIT most - cardinality(marked));
-    RETURN;
-  END IF;
   added := ARRAY(
     SELECT post FROM unnest(marked) post
     WHERE post NOT IN (SELECT unnest(post_ids) FROM for_you_seen_parts WHERE account = reader));

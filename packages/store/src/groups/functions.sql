@@ -40,7 +40,8 @@ END $function$;
 CREATE TRIGGER group_post_changed AFTER UPDATE OF version, deleted_at ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND (new.deleted_at IS NOT NULL OR new.version <> old.version)) EXECUTE FUNCTION group_post_changed();
 CREATE TRIGGER group_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL) EXECUTE FUNCTION group_post_changed();
 
--- Narrows a post that an earlier version writes to a private group, or edits there.
+-- Narrows a post that begins with the name of a private group but was not placed in it, such as a scheduled post that is
+-- older than the group. Keeps the edits of such a post from mentioning anybody.
 CREATE FUNCTION group_post_kept_private()
  RETURNS trigger
  LANGUAGE plpgsql

@@ -2,14 +2,12 @@
  * Sorts the held messages of 0.8, which stored the same for a dismissed request and for cleared notifications. Clearing
  * leaves no older notification, so an older one proves a dismissal. In doubt, a message returns to the requests.
  */
-import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import type * as TableFill from "../db/online/TableFill.ts"
 import { holdsMessage, lacksMessage } from "./Holds.ts"
 
 export const table: TableFill.Definition = {
   name: "cleared_messages",
   source: "accounts",
-  level: FeatureLevels.features.discardedMessages,
   fill: (sql, above, upTo) => sql`
     WITH owners AS MATERIALIZED (
       SELECT account, (

@@ -247,7 +247,7 @@ CREATE FUNCTION notify_of_important_post()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  IF is_remote(NEW.group_id) AND is_remote(NEW.post_id) AND processes_have_level(6) THEN
+  IF is_remote(NEW.group_id) AND is_remote(NEW.post_id) THEN
     INSERT INTO waiting_markings VALUES (NEW.id) ON CONFLICT DO NOTHING;
   ELSE
     PERFORM notify_of_marking(NEW);

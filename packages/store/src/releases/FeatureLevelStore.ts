@@ -11,7 +11,7 @@ export interface Levels {
   readonly everywhere: number
   /** Names of the running processes whose level is below this program's. */
   readonly behind: ReadonlyArray<{ readonly name: string; readonly level: number }>
-  /** The level that each other datacenter said last. Null if it never has, as one of 0.2 does not: that counts as 0. */
+  /** The level that each other datacenter said last. Null if it never has, which counts as the oldest level. */
   readonly others: ReadonlyArray<{ readonly name: string; readonly level: number | null }>
 }
 
@@ -27,12 +27,15 @@ const read = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   const behind = yield* sql<Levels["behind"][number]>`
     SELECT regexp_replace(holder, '/[^/]*$', '') AS name, level FROM process_levels()
     WHERE level < ${FeatureLevels.current}::int ORDER BY level, holder`
-  // Runners of 0.4 save only `reads_references`.
   const others = yield* sql<Levels["others"][number]>`
-    SELECT name, coalesce(level, reads_references::int) AS level
-    FROM gossip_datacenters LEFT JOIN datacenter_levels USING (number) WHERE NOT own ORDER BY number`
+    SELECT name, level FROM gossip_datacenters LEFT JOIN datacenter_levels USING (number) WHERE NOT own ORDER BY number`
   const here = behind[0]?.level ?? FeatureLevels.current
-  const levels: Levels = { here, everywhere: Math.min(here, ...others.map(({ level }) => level ?? 0)), behind, others }
+  const levels: Levels = {
+    here,
+    everywhere: Math.min(here, ...others.map(({ level }) => level ?? FeatureLevels.oldest)),
+    behind,
+    others
+  }
   return levels
 })
 

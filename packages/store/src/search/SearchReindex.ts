@@ -4,7 +4,6 @@
  * progress, so any runner can continue after a crash.
  */
 import * as PostText from "@rookery/domain/formatting/PostText"
-import * as FeatureLevels from "@rookery/domain/releases/FeatureLevels"
 import * as IndexTerms from "@rookery/domain/search/IndexTerms"
 import * as SearchText from "@rookery/domain/search/SearchText"
 import { tagsMax } from "@rookery/domain/text/TextTokens"
@@ -29,13 +28,9 @@ interface Range {
   readonly below: bigint
 }
 
-/** Waits for the last process of 0.8, whose rows cannot be told from current ones. */
-const unseparated =
-  `SELECT below FROM search_unseparated WHERE processes_have_level(${FeatureLevels.features.invisibleSeparators})`
-
 /** Condition: `reindexStep` has work. */
 export const hasBacklog = `(EXISTS (SELECT FROM search_reindex) OR EXISTS (SELECT FROM search_unstemmed)
-  OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL) OR EXISTS (${unseparated}))`
+  OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL) OR EXISTS (SELECT FROM search_unseparated))`
 
 /**
  * Computes the stored column `name_words` again. This is not replicated, since other datacenters do the same. Returns
@@ -124,7 +119,7 @@ const hasSeparatedWords = (text: string): boolean => SearchText.separatedWordsOf
 
 /** Rewrites only the posts with two readings. A row whose text is not here keeps its words. Returns false if none was left. */
 const addSeparatedWords = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
-  const [range] = yield* sql<Pick<Range, "below">>`${sql.literal(unseparated)}`
+  const [range] = yield* sql<Pick<Range, "below">>`SELECT below FROM search_unseparated`
   if (range === undefined) return false
   const part = yield* sql<{ id: bigint }>`
     SELECT post_id AS id FROM post_search WHERE post_id < ${range.below} ORDER BY post_id DESC LIMIT ${stepMax}`

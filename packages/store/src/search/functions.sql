@@ -52,32 +52,3 @@ AS $function$
     WHERE converted <> ''
   ) END
 $function$;
-
--- Converts the words of a post that an earlier release indexes.
-CREATE FUNCTION post_words_written()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-   BEGIN
-     NEW.words := search_words(NEW.words);
-     RETURN NEW;
-   END $function$;
-CREATE TRIGGER post_words_written BEFORE INSERT ON post_search FOR EACH ROW WHEN (new.words::text ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text) EXECUTE FUNCTION post_words_written();
-
--- Marks posts that an earlier release indexed, so that they are indexed again.
-CREATE FUNCTION outdated_words_written()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-   BEGIN
-     INSERT INTO search_reindex AS r SELECT 'posts', min(post_id) - 1, max(post_id) + 1 FROM new_rows
-     WHERE NOT words @@ '''=2'''::tsquery HAVING count(*) > 0
-     ON CONFLICT (subject)
-     DO UPDATE SET above = least(r.above, excluded.above), below = greatest(r.below, excluded.below);
-     INSERT INTO search_unstemmed AS r SELECT min(post_id) - 1, max(post_id) + 1 FROM new_rows
-     WHERE NOT words @@ '~:*'::tsquery HAVING count(*) > 0
-     ON CONFLICT (single)
-     DO UPDATE SET above = least(r.above, excluded.above), below = greatest(r.below, excluded.below);
-     RETURN NULL;
-   END $function$;
-CREATE TRIGGER outdated_words_written AFTER INSERT ON post_search REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT EXECUTE FUNCTION outdated_words_written();

@@ -58,7 +58,7 @@ describe("a restored database", () => {
   it.live("equals the original at the start of the backup, with its archive and its replication", () =>
     inNewDatabase(Effect.gen(function*() {
       yield* runAll([
-        "SELECT gossip_enable('{north,south}', 0::smallint, (array_fill(0, '{512}') || array_fill(1, '{512}'))::smallint[])"
+        "SELECT gossip_enable('{north,south}', 0::smallint, (array_fill(0, '{512}') || array_fill(1, '{512}'))::smallint[], '[]')"
       ])
       const [ada, bob] = [yield* account(), yield* account()]
       // It adds triggers, and gets deliveries. The restore must queue no more of them.

@@ -21,7 +21,7 @@ const undo = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   yield* sql`DROP TABLE search_letters`
   for (
-    const name of ["post_tag_written", "tag_counted", "post_words_written", "search_words", "tag_key", "search_form"]
+    const name of ["search_words", "tag_key", "search_form"]
   ) {
     yield* sql.unsafe(`DROP FUNCTION ${name} CASCADE`)
   }
@@ -64,7 +64,7 @@ layer(Database.layer, { excludeTestServices: true })("letters with and without a
       assert.deepStrictEqual(differing.slice(0, 10), [])
     }))
 
-  it.effect("are found after the upgrade, including rows that the earlier version wrote before it or still writes", () =>
+  it.effect("are found after the upgrade in the rows that the earlier version wrote", () =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
       const posts = yield* PostStore
@@ -99,28 +99,14 @@ layer(Database.layer, { excludeTestServices: true })("letters with and without a
       for (const text of ["Łódź", "#café", "أحمد"]) assert.deepStrictEqual(yield* found(text), [cafe.id], text)
       assert.deepStrictEqual(yield* found("lodz"), [], "this row is not converted yet")
 
-      // Processes of the earlier version still run, and write rows in the old form.
-      const late = yield* postAt(ann!, Date.now(), "x")
-      yield* sql`INSERT INTO post_tags (post_id, tag, author, visibility) SELECT ${late.id}, t, ${
-        ann!.id
-      }, 0 FROM unnest('{thé,the,été}'::text[]) t`
-      yield* sql`INSERT INTO tags AS t (tag, posts) VALUES ('thé', 1), ('the', 0), ('été', 1) ON CONFLICT (tag) DO UPDATE SET posts = t.posts + excluded.posts`
-      yield* sql`INSERT INTO post_search (post_id, author, visibility, version, words) VALUES (${late.id}, ${
-        ann!.id
-      }, 0, 1, ${"'gdansk':1 'łosos':2 '#thé' '#été'"}::text::tsvector || (SELECT array_to_tsvector(array_agg(lexeme)) FROM post_search, unnest(words) WHERE post_id = ${may.id} AND left(lexeme, 1) = ':'))`
-      assert.deepStrictEqual(
-        [yield* tagPage("the"), yield* tagPage("ete"), yield* countedWrong],
-        [[late.id], [late.id], []]
-      )
-
       yield* sweep({ notificationDays: 90 })
       assert.deepStrictEqual(yield* sql`SELECT FROM search_letters`, [])
       for (const text of ["Łódź", "lodz", "LODZ", "#café", "#cafe", "احمد", '"cafe in lodz"']) {
         assert.deepStrictEqual(yield* found(text), [cafe.id], text)
       }
       assert.deepStrictEqual(
-        [yield* found("losos"), yield* found("don't"), yield* found("#май"), yield* found("#маи")],
-        [[late.id], [may.id], [may.id], []]
+        [yield* found("don't"), yield* found("#май"), yield* found("#маи")],
+        [[may.id], [may.id], []]
       )
       yield* posts.remove(cafe.id)
       yield* eventuallyAnswers(found("lodz"), [])

@@ -22,7 +22,6 @@ const undo = Effect.flatMap(SqlClient.SqlClient, (sql) =>
   Effect.forEach([
     "DROP TABLE search_reindex, split_tags",
     "ALTER TABLE followed_tags DROP COLUMN is_outdated",
-    "DROP FUNCTION outdated_words_written CASCADE",
     "ALTER TABLE tags DROP COLUMN spelling, DROP COLUMN spelled_in",
     `CREATE OR REPLACE FUNCTION name_words(username text, display_name text) RETURNS tsvector LANGUAGE sql IMMUTABLE AS $$
        SELECT array_to_tsvector(array_remove(ARRAY[username, normalize(display_name, NFKD)], '')) $$`

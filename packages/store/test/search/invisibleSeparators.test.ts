@@ -25,7 +25,7 @@ layer(Database.layer, { excludeTestServices: true })("invisible characters in se
       assert.deepStrictEqual(yield* findAll(ann.id, "wi\u200bne"), [spaced.id])
     }))
 
-  it.effect("what 0.8 has indexed, also during the upgrade, is indexed again once it has stopped", () =>
+  it.effect("what 0.8 has indexed is indexed again", () =>
     Effect.gen(function*() {
       const [sql, ann] = [yield* SqlClient.SqlClient, yield* Database.account()]
       const indexJoined = Effect.gen(function*() {
@@ -39,15 +39,11 @@ layer(Database.layer, { excludeTestServices: true })("invisible characters in se
       yield* sql`
         INSERT INTO post_search (post_id, author, visibility, version, words)
         SELECT ${before}::bigint + 5000 + n, ${ann.id}, 0, 1, '=2 ~en' FROM generate_series(1, 600) n`
-      yield* sql`INSERT INTO machine_leases (machine, holder, marked_holder, expires_at)
-        VALUES (900, 'earlier', 'earlier', millis_of(now()) + 600000)`
       yield* Effect.andThen(sql`DROP TABLE search_unseparated`, migration)
-      const during = yield* indexJoined
       const state = Effect.all([findAll(ann.id, "mango"), sql`SELECT ${sql.literal(hasBacklog)} AS busy`])
-      assert.deepStrictEqual(yield* state, [[], [{ busy: false }]])
+      assert.deepStrictEqual(yield* state, [[], [{ busy: true }]])
 
-      yield* sql`DELETE FROM machine_leases WHERE machine = 900`
       yield* catchUp
-      assert.deepStrictEqual(yield* state, [[during, before], [{ busy: false }]])
+      assert.deepStrictEqual(yield* state, [[before], [{ busy: false }]])
     }))
 })

@@ -142,7 +142,6 @@ export const tables: Readonly<Record<string, Table>> = {
     technical: "id destination kind key payload created_at batch"
   },
   gossip_marks: { purpose: "Changed counters to send to other datacenters.", bound: "queue", technical: "kind key" },
-  gossip_batches: { purpose: "Used only by earlier releases.", bound: "fixed", technical: "id destination created_at" },
   gossip_refused: {
     purpose: "Messages of other datacenters that could not be applied.",
     bound: "replaced",

@@ -15,8 +15,7 @@ export interface ModeratedAccount {
   readonly id: string
   readonly username: string
   readonly email: string | null
-  /** A server of an earlier release sends none. */
-  readonly confirmed?: boolean
+  readonly confirmed: boolean
   readonly createdAt: string
   readonly role: mastodon.v1.Role
   readonly suspendedAt: string | null

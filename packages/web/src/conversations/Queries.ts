@@ -20,9 +20,9 @@ export const countUnreadChats = (conversations: ReadonlyArray<Conversation>): nu
 
 export const pageSize = 20
 
-/** Whether more conversations may be unread. A front of 0.9 ignores `only_unread`, and gives an ordinary page. */
+/** Whether more conversations may be unread than these, which are all unread. */
 export const mayLackUnread = (conversations: ReadonlyArray<Conversation>): boolean =>
-  conversations.length >= (conversations.every(({ unread }) => unread) ? unreadConversationsMax : pageSize)
+  conversations.length >= unreadConversationsMax
 
 /** Only a list with further pages needs the second request. With `enabled` false, this reads what others have loaded. */
 export const useConversations = (enabled = true) => {

@@ -79,7 +79,7 @@ const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => 
                 )}
               </dl>
               <MemberHelp id={id} />
-              {found.confirmed !== false && <ResetFactors id={id} />}
+              {found.confirmed && <ResetFactors id={id} />}
             </section>
             <AccountActions id={id} />
           </>

@@ -78,8 +78,6 @@ export const create = async (
 /** Saves a new version of a post. */
 export const edit = (api: Api, draft: Draft, id: string): Promise<Post> =>
   api.v1.statuses.$select(id).update({
-    // Fronts of release 0.3 keep a poll that is left out.
-    ...(draft.poll === undefined ? { poll: null } : {}),
     ...parametersOf(draft),
     mediaIds: draft.pictures.map((picture) => picture.id),
     mediaAttributes: draft.pictures.map((picture) => ({

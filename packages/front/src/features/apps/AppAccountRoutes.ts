@@ -6,7 +6,6 @@ import * as CustomFields from "@rookery/domain/posts/CustomFields"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { App } from "@rookery/store/apps/AppStore"
 import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -18,7 +17,6 @@ import * as AccountChanges from "../accounts/AccountChanges.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import * as CustomInput from "../activities/CustomInput.ts"
-import * as LevelGates from "../LevelGates.ts"
 import { anyAccount, found } from "../RouteSteps.ts"
 import { accountsPath, byServerKey } from "./AppAccess.ts"
 import { notForStaff } from "./AppTokens.ts"
@@ -126,15 +124,7 @@ const decode = Input.decoder(Schema.Struct({
 
 export const idField = { external_id: `The app's own id for the person. It ${Apps.externalIdRule}` }
 
-interface CustomNeeds extends Needs {
-  readonly levels: FeatureLevelStore["Service"]
-}
-
-/** A datacenter of an earlier version would store the profile without the fields, and never get them. */
-const customOf = ({ levels }: CustomNeeds, given: typeof CustomInput.Custom.Type) =>
-  Effect.tap(CustomInput.textOf(given), LevelGates.check(levels, "accountCustomFields"))
-
-const mergeCustom = (deps: CustomNeeds): Route =>
+const mergeCustom = (deps: Needs): Route =>
   forServer(
     "PATCH",
     "/:external_id/custom",
@@ -145,7 +135,7 @@ const mergeCustom = (deps: CustomNeeds): Route =>
       answer: AppAccount
     },
     Effect.fnUntraced(function*(request, app) {
-      const patch = yield* customOf(deps, (yield* CustomInput.decodeMerge(request.fields)).custom)
+      const patch = yield* CustomInput.textOf((yield* CustomInput.decodeMerge(request.fields)).custom)
       const row = yield* accountIn(deps, request, app)
       if (Roles.of(row) !== "none") return yield* Effect.fail(notForStaff)
       const problem = yield* deps.apps.mergeCustom(row.id, patch)
@@ -155,7 +145,7 @@ const mergeCustom = (deps: CustomNeeds): Route =>
     })
   )
 
-export const routes = (deps: CustomNeeds): ReadonlyArray<Route> => {
+export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const newAccounts = NewAccounts.make(deps)
   return [
     forServer(
@@ -176,7 +166,7 @@ export const routes = (deps: CustomNeeds): ReadonlyArray<Route> => {
         const { custom: given, display_name: displayName, external_id: externalId, username } = yield* decode(
           request.fields
         )
-        const custom = given ? yield* customOf(deps, given) : undefined
+        const custom = given ? yield* CustomInput.textOf(given) : undefined
         const id = (yield* lastingIdOf(deps, app, externalId)) ??
           (yield* newAccounts.exactly(app, externalId, {
             custom: CustomFields.hasAny(custom) ? custom : undefined,

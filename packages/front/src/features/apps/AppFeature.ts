@@ -2,7 +2,6 @@
 import { AppStore } from "@rookery/store/apps/AppStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
@@ -12,15 +11,14 @@ import * as MessageRoutes from "./MessageRoutes.ts"
 
 export const make = (
   deps: Deps
-): Effect.Effect<Feature, never, AppStore | FeatureLevelStore | IdSource | ModerationStore> =>
+): Effect.Effect<Feature, never, AppStore | IdSource | ModerationStore> =>
   Effect.gen(function*() {
     const needs = { ...deps, apps: yield* AppStore, ids: yield* IdSource, moderation: yield* ModerationStore }
-    const levels = yield* FeatureLevelStore
     deps.notificationSubjects.provide("app.message", (ids) => MessageRoutes.byIds(needs, ids))
     return {
       routes: [
-        ...KeyRoutes.routes({ ...needs, levels }),
-        ...AppAccountRoutes.routes({ ...needs, levels }),
+        ...KeyRoutes.routes(needs),
+        ...AppAccountRoutes.routes(needs),
         ...MessageRoutes.routes(needs)
       ]
     }

@@ -1,7 +1,6 @@
 /** The owner's routes for apps and their keys. */
 import * as Apps from "@rookery/domain/apps/Apps"
 import type { AppStore } from "@rookery/store/apps/AppStore"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -17,7 +16,6 @@ import * as Management from "./Management.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "bus" | "tokens"> {
   readonly apps: AppStore["Service"]
-  readonly levels: FeatureLevelStore["Service"]
 }
 
 const forOwner = forRole("owner")
@@ -67,7 +65,9 @@ const appRoutes = (deps: Needs): ReadonlyArray<Route> => [
     },
     Effect.fnUntraced(function*(request, me) {
       const { name, spread_accounts: spreads = false } = yield* decodeApp(request.fields)
-      return Answer.json(AppJson.app(yield* Management.addAppWith(deps, name, spreads, yield* actOf(request, me)), []))
+      return Answer.json(
+        AppJson.app(yield* Management.addAppWith(deps.apps, name, spreads, yield* actOf(request, me)), [])
+      )
     })
   ),
   forOwner(
@@ -85,7 +85,7 @@ const appRoutes = (deps: Needs): ReadonlyArray<Route> => [
     Effect.fnUntraced(function*(request, me) {
       const before = yield* appIn(deps, request)
       const { spread_accounts: spreads } = yield* decodeChange(request.fields)
-      const app = yield* Management.setSpreads(deps, before, spreads, yield* actOf(request, me))
+      const app = yield* deps.apps.setSpreads(before, spreads, yield* actOf(request, me))
       yield* deps.tokens.grants?.keys.reload ?? Effect.void
       return Answer.json(AppJson.app(app, yield* deps.apps.keys))
     })

@@ -3,13 +3,11 @@ import * as Apps from "@rookery/domain/apps/Apps"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { App, AppStore } from "@rookery/store/apps/AppStore"
 import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { generateKeyPairSync } from "node:crypto"
 import { invalid } from "../../http/Errors.ts"
 import * as Scopes from "../auth/Scopes.ts"
 import * as Secrets from "../auth/Secrets.ts"
-import * as LevelGates from "../LevelGates.ts"
 import * as KeyFormat from "./KeyFormat.ts"
 
 type Store = AppStore["Service"]
@@ -26,25 +24,11 @@ export const addApp = Effect.fnUntraced(function*(store: Store, given: string, a
   return app === "TooMany" ? yield* refuse(`There can be at most ${Apps.appsMax} apps`) : app
 })
 
-interface Stores {
-  readonly apps: Store
-  readonly levels: FeatureLevelStore["Service"]
-}
-
-export const setSpreads = (stores: Stores, app: App, spreads: boolean, audit: AuditInfo) =>
-  Effect.andThen(
-    spreads ? LevelGates.check(stores.levels, "appCells") : Effect.void,
-    stores.apps.setSpreads(app, spreads, audit)
-  )
-
 /** Like `addApp`, with the option that spreads its accounts. */
-export const addAppWith = Effect.fnUntraced(
-  function*(stores: Stores, name: string, spreads: boolean, audit: AuditInfo) {
-    if (spreads) yield* LevelGates.check(stores.levels, "appCells")
-    const app = yield* addApp(stores.apps, name, audit)
-    return spreads ? yield* stores.apps.setSpreads(app, true, audit) : app
-  }
-)
+export const addAppWith = Effect.fnUntraced(function*(store: Store, name: string, spreads: boolean, audit: AuditInfo) {
+  const app = yield* addApp(store, name, audit)
+  return spreads ? yield* store.setSpreads(app, true, audit) : app
+})
 
 export const removeApp = (store: Store, app: App, audit: AuditInfo) =>
   Effect.flatMap(

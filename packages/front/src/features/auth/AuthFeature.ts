@@ -3,7 +3,6 @@ import { RateLimits } from "@rookery/store/admission/RateLimits"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import type { Provider } from "@rookery/store/logIn/LogInStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import type { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { Effect, type Scope } from "effect"
 import * as FairQueue from "../../admission/FairQueue.ts"
@@ -39,7 +38,7 @@ export const make = (
 ): Effect.Effect<
   Feature & { readonly shared: Shared },
   never,
-  FeatureLevelStore | IdSource | OAuthStore | RateLimits | Scope.Scope | SignUpStore
+  IdSource | OAuthStore | RateLimits | Scope.Scope | SignUpStore
 > =>
   Effect.gen(function*() {
     const { limits } = deps.settings
@@ -54,7 +53,7 @@ export const make = (
       signUpHashes: FairQueue.make({ ...hashes, atOnce: limits.signUpHashesAtOnce }),
       loginThrottle: LoginThrottle.make(rateLimits, limits)
     }
-    const needs = { ...deps, ...shared, ids: yield* IdSource, levels: yield* FeatureLevelStore, rateLimits }
+    const needs = { ...deps, ...shared, ids: yield* IdSource, rateLimits }
     return {
       routes: [
         ...AppRoutes.routes(needs),

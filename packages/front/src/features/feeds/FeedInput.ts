@@ -3,20 +3,12 @@ import * as Apps from "@rookery/domain/apps/Apps"
 import * as Feeds from "@rookery/domain/feeds/Feeds"
 import type * as Parts from "@rookery/domain/posts/Parts"
 import type { Visibility } from "@rookery/domain/posts/Post"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
-import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Result, type Schema } from "effect"
 import { type ApiError, forbidden } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
 import type { Identity } from "../auth/Identity.ts"
-import * as LevelGates from "../LevelGates.ts"
-
-export interface Needs {
-  /** Programs of earlier releases pass none, and cannot start to use feeds. */
-  readonly featureLevels?: Pick<FeatureLevelStore["Service"], "allEverywhere">
-}
 
 const Name = Input.orDigits(Input.shortText(Apps.externalIdMax))
 
@@ -42,16 +34,14 @@ const unchanged = Effect.succeed({})
 
 /** Returns the change of the parts of a new or edited post. `visibility` is the one that is stored. */
 export const partsOf = (
-  deps: Needs,
   identity: Identity | undefined,
   { feeds }: Schema.Struct.Type<typeof parameters>,
   visibility: Visibility
-): Effect.Effect<Parts.Changes, ApiError | StoreError> =>
+): Effect.Effect<Parts.Changes, ApiError> =>
   feeds === undefined ? unchanged : Effect.gen(function*() {
     const names = Input.asList<string>(feeds ?? []).filter((name) => name !== "")
     if (names.length === 0) return { feeds: null }
     const part = Feeds.partOf(yield* appOf(identity), names, visibility)
     if (Result.isFailure(part)) return yield* refuse(part.failure)
-    yield* LevelGates.check(deps.featureLevels, "feeds")
     return { feeds: part.success }
   })

@@ -11,11 +11,10 @@ import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
 import * as HashtagChanges from "../hashtags/HashtagChanges.ts"
-import * as LevelGates from "../LevelGates.ts"
 import { addressOf } from "../RouteSteps.ts"
 import * as FeedInput from "./FeedInput.ts"
 
-interface Needs extends FeedInput.Needs, Pick<Deps, "blocksAndMutes" | "bus" | "calls" | "settings"> {
+interface Needs extends Pick<Deps, "blocksAndMutes" | "bus" | "calls" | "settings"> {
   readonly followedTags: FollowedTagStore["Service"]
 }
 
@@ -38,7 +37,6 @@ const setFollowed = (deps: Needs, following: boolean) =>
     (request, me) =>
       Effect.gen(function*() {
         const tag = yield* FeedInput.tagIn(request)
-        if (following) yield* LevelGates.check(deps.featureLevels, "feeds")
         const result = yield* deps.followedTags.set(me.id, tag, following)
         if (result._tag === "Full") {
           return yield* refuse(

@@ -32,8 +32,8 @@ const states = ["placed", "loaded", "estimated"] as const
 const [earlierBit, strangerBit] = [4, 8]
 
 /**
- * Signals are listed in the order of `Score.sources`, with 0 for a missing one. So add new sources at its end. Fronts
- * of release 0.3 know the first five elements, and take all entries as placed.
+ * Signals are listed in the order of `Score.sources`, with 0 for a missing one. So add new sources at its end. Lists
+ * that release 0.3 stored have only the first five elements.
  */
 type Stored = readonly [
   id: string,

@@ -4,7 +4,6 @@ import { IdSource } from "@rookery/store/ids/IdSource"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
 import { RelationStore } from "@rookery/store/relations/RelationStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -20,7 +19,7 @@ import * as ImportantPostRoutes from "./ImportantPostRoutes.ts"
 import * as JoinLinkRoutes from "./JoinLinkRoutes.ts"
 import * as MemberRoutes from "./MemberRoutes.ts"
 
-type Stores = FeatureLevelStore | IdSource | ModerationStore | PublicTimelineStore | RelationStore | SavedPostStore
+type Stores = IdSource | ModerationStore | PublicTimelineStore | RelationStore | SavedPostStore
 
 export const make = (
   deps: Deps & AuthFeature.Shared & MediaFeature.Shared & TimelineFeature.Shared
@@ -29,7 +28,6 @@ export const make = (
     const needs = {
       ...deps,
       ids: yield* IdSource,
-      levels: yield* FeatureLevelStore,
       moderation: yield* ModerationStore,
       publicTimelines: yield* PublicTimelineStore,
       relations: yield* RelationStore,

@@ -75,7 +75,6 @@ const fields = {
 
 const changeOf = Effect.fnUntraced(function*(deps: Needs, given: Schema.Struct.Type<typeof settings>) {
   const { joining, posting, rules, ...profile } = given
-  if (posting === "moderators") yield* deps.reader.threads.checkLevel
   const change: Change = {
     ...Struct.pick(yield* ProfileInput.changeOf(profile), ["displayName", "note", "discoverable"]),
     ...(joining ? { joining } : {}),

@@ -1,7 +1,6 @@
 /** Important posts: moderators mark them, members acknowledge them, and moderators see who has not. */
 import { membersMax, perDayMax } from "@rookery/domain/groups/ImportantPosts"
 import { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema, type Scope } from "effect"
 import * as ScatterGather from "../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../Deps.ts"
@@ -12,7 +11,6 @@ import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route } from "../../http/Route.ts"
 import { visiting } from "../../read/Relationships.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as LevelGates from "../LevelGates.ts"
 import { accountList, addressOf, found } from "../RouteSteps.ts"
 import * as GroupAccess from "./GroupAccess.ts"
 import { makeRoomForPin, moderatedPost } from "./GroupPostRoutes.ts"
@@ -20,7 +18,6 @@ import { path } from "./GroupRoutes.ts"
 import * as GroupSchemas from "./GroupSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "groups" | "hydration" | "reader" | "settings"> {
-  readonly levels: FeatureLevelStore["Service"]
 }
 
 const postPath = `${path}/:id/important/:status`
@@ -80,7 +77,6 @@ const mark = Effect.fnUntraced(function*(deps: Needs) {
   return personal("PUT", postPath, "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const { group, post } = yield* moderatedPost(deps, request, me, "mark as important")
-      yield* LevelGates.check(deps.levels, "importantPosts")
       // The rows of a private group's posts stay wherever it has members, and belong nowhere else.
       if (group.visibility === "public") yield* keep(post.id)
       yield* makeRoomForPin(deps, me, group, post.id)

@@ -2,7 +2,6 @@
 import * as Roles from "@rookery/domain/accounts/Roles"
 import * as Refusals from "@rookery/domain/groups/Refusals"
 import * as SignUp from "@rookery/domain/signUp/SignUp"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import type { Invitation } from "@rookery/store/signUp/SignUpStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -13,7 +12,6 @@ import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as LevelGates from "../LevelGates.ts"
 import { checkSecondFactor } from "../moderation/AdminAccess.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import * as Addressee from "../signUp/invitations/Addressee.ts"
@@ -28,7 +26,6 @@ import * as MembershipChanges from "./MembershipChanges.ts"
 
 interface Needs extends GroupJson.Needs, InvitedGroups.Needs, Pick<Deps, "registry"> {
   readonly joining: Joining.Joining
-  readonly levels: FeatureLevelStore["Service"]
 }
 
 const linkPath = `${path}/:id/link`
@@ -78,7 +75,6 @@ const create = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Ac
   if (group.row.disabledAt !== null) {
     return yield* Effect.fail(withCode(forbidden("This group is suspended"), "group_closed"))
   }
-  yield* LevelGates.check(deps.levels, "joinLinks")
   // If it is the caller's role on the server that lets people sign up, the staff's rule for second factors applies.
   const lowest = optionsOf(deps.settings).invitations_by
   const role = Roles.of(yield* anyAccount(deps, me.id))

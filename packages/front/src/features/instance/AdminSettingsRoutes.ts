@@ -3,7 +3,6 @@ import { AccountId } from "@rookery/domain/ids/Ids"
 import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
 import { fileMegabytesMax } from "@rookery/domain/instance/OptionLimits"
 import * as SignUp from "@rookery/domain/signUp/SignUp"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -12,7 +11,6 @@ import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
 import { megabyte } from "../files/AcceptedFiles.ts"
-import * as LevelGates from "../LevelGates.ts"
 import type { Detail } from "../logIn/passwords/NewPassword.ts"
 import { forRole } from "../moderation/AdminAccess.ts"
 import { modeOf } from "../signUp/Joining.ts"
@@ -23,8 +21,6 @@ import { fieldNames, read, readOptions } from "./SettingsInput.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly instance: Instance
-  /** Programs of earlier releases pass none. */
-  readonly featureLevels?: FeatureLevelStore["Service"]
 }
 
 const decode = Input.decoder(Schema.Struct({
@@ -59,15 +55,6 @@ const fixed = (variable: string): Detail => ({
   error: "ERR_FIXED",
   description: `is set by the environment variable ${variable}`
 })
-
-/** An earlier front that edits a message would make a mention of a name in its code. */
-const formattingProblem = ({ featureLevels, settings }: Needs) =>
-  featureLevels === undefined || optionsOf(settings).formatting
-    ? Effect.undefined
-    : LevelGates.check(featureLevels, "formatting").pipe(
-      Effect.as(undefined),
-      Effect.catchTag("ApiError", ({ error }) => Effect.succeed<Detail>({ error: "ERR_INVALID", description: error }))
-    )
 
 const noAccount = (id: string): Detail => ({ error: "ERR_INVALID", description: `names ${id}, which is no account` })
 
@@ -111,12 +98,10 @@ const update = (deps: Needs) =>
       const isTooOpen = deps.instance.isSignUpLimited === true &&
         SignUp.admitsStrangers(options.change.sign_up ?? "closed")
       const isLengthFixed = deps.settings.isPostLengthFixed === true && options.change.post_characters_max !== undefined
-      const tooEarly = options.change.formatting === true ? yield* formattingProblem(deps) : undefined
       const unknown = yield* unknownAmong(deps, options.change.suggested_accounts ?? [])
       const refused = [
         ...unknown.slice(0, 1).map((id) => ["suggested_accounts", [noAccount(id)]] as const),
         ...isLengthFixed ? [["post_characters_max", [fixed("POST_TEXT_MAX")]] as const] : [],
-        ...tooEarly ? [["formatting", [tooEarly]] as const] : [],
         ...fileSizeProblems(deps, options.change.file_megabytes),
         ...isTooOpen ? [["sign_up", [fixed("REGISTRATIONS_OPEN")]] as const] : [],
         ...[...problems, ...overridden].map(({ detail, name }) => [fieldNames[name], [detail]] as const),

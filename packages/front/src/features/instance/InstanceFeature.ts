@@ -1,7 +1,6 @@
 /** What the server says about itself, its set-up, and its owner's settings. */
 import { SharedResults } from "@rookery/store/cache/SharedResults"
 import { IdSource } from "@rookery/store/ids/IdSource"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type * as AuthFeature from "../auth/AuthFeature.ts"
@@ -22,7 +21,7 @@ export interface Shared {
 export const make = (
   deps: Deps & AuthFeature.Shared & { readonly instance: Instance },
   hasWebApp: boolean
-): Effect.Effect<Feature & { readonly shared: Shared }, never, FeatureLevelStore | IdSource | SharedResults> =>
+): Effect.Effect<Feature & { readonly shared: Shared }, never, IdSource | SharedResults> =>
   Effect.gen(function*() {
     const sharing = { results: yield* SharedResults, isSaving: deps.overload.isSaving }
     const accounts = deps.remotePosts.discovery.accounts(deps.accounts)
@@ -33,7 +32,7 @@ export const make = (
       const current = hold.current()
       return current !== undefined && current.networks.length === 0 && current.endsAt.getTime() > Date.now()
     }
-    const needs = { ...deps, activity, featureLevels: yield* FeatureLevelStore, ids: yield* IdSource, totals }
+    const needs = { ...deps, activity, ids: yield* IdSource, totals }
     return {
       routes: [
         ...InstanceRoutes.routes({ ...needs, holdsAllSignUps }),

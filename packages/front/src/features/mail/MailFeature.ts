@@ -6,7 +6,6 @@ import { ProblemStore } from "@rookery/store/health/ProblemStore"
 import { MailStore } from "@rookery/store/mail/MailStore"
 import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
 import * as PendingWork from "@rookery/store/PendingWork"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -22,7 +21,7 @@ export interface Shared {
   readonly mailSender: MailSender.MailSender
 }
 
-type Stores = FeatureLevelStore | MailStore | OAuthStore | ProblemStore | RateLimits | SanctionStore | SignUpStore
+type Stores = MailStore | OAuthStore | ProblemStore | RateLimits | SanctionStore | SignUpStore
 
 export const make = (
   deps: Deps,
@@ -49,6 +48,6 @@ export const make = (
       // Problems wait for a mail server.
       Effect.suspend(() => deps.settings.mail === undefined ? Effect.void : problems.queueMails)
     )
-    const needs = { ...deps, instance, outlet, featureLevels: yield* FeatureLevelStore, rateLimits: yield* RateLimits }
+    const needs = { ...deps, instance, outlet, rateLimits: yield* RateLimits }
     return { routes: ServerRoutes.routes(needs), outlet, shared: { mails, mailSender } }
   })

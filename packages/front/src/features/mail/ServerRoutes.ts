@@ -2,7 +2,6 @@
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import type { RateLimits } from "@rookery/store/admission/RateLimits"
 import { encryptedMark, type MailServerChange } from "@rookery/store/instance/InstanceStore"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import { isIP } from "node:net"
 import { domainToASCII } from "node:url"
@@ -14,7 +13,6 @@ import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import type { Route } from "../../http/Route.ts"
 import type { Instance } from "../instance/Instance.ts"
-import * as LevelGates from "../LevelGates.ts"
 import { forRole } from "../moderation/AdminAccess.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import { needsConfirmation } from "../signUp/Joining.ts"
@@ -24,7 +22,6 @@ import * as OwnersServer from "./OwnersServer.ts"
 import type { Mail, MailSettings } from "./Smtp.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
-  readonly featureLevels: FeatureLevelStore["Service"]
   readonly instance: Pick<Instance, "reload" | "store">
   readonly outlet: Outlet
   readonly rateLimits: RateLimits["Service"]
@@ -112,7 +109,6 @@ const save = (deps: Needs): Route =>
       }
       const problem = problemOf(deps, change)
       if (problem !== undefined) return yield* Effect.fail(invalid(`Validation failed: ${problem}`))
-      yield* LevelGates.check(deps.featureLevels, "ownersMailServer")
       yield* deps.instance.store.saveMailServer(change, { by: me.id, reason: "" })
       return yield* shown(deps)
     }))

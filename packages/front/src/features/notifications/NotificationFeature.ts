@@ -1,7 +1,6 @@
 /** Notifications, their groups, and the notification policy. */
 import { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
 import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
@@ -13,11 +12,10 @@ import * as SafetyRoutes from "./SafetyRoutes.ts"
 
 export const make = (
   deps: Deps
-): Effect.Effect<Feature, never, FeatureLevelStore | NotificationPolicyStore | NotificationStore> =>
+): Effect.Effect<Feature, never, NotificationPolicyStore | NotificationStore> =>
   Effect.gen(function*() {
     const needs = {
       ...deps,
-      levels: yield* FeatureLevelStore,
       notificationPolicies: yield* NotificationPolicyStore,
       notifications: yield* NotificationStore
     }

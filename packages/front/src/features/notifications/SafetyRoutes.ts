@@ -1,7 +1,6 @@
 /** A member's means against a pile-on: safety mode, and blocking the senders of many notification requests. */
 import * as SafetyMode from "@rookery/domain/notifications/SafetyMode"
 import type { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import { Propagation } from "../../datacenters/Propagation.ts"
 import type { Deps } from "../../Deps.ts"
@@ -10,11 +9,9 @@ import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as LevelGates from "../LevelGates.ts"
 import * as RelationChanges from "../relations/RelationChanges.ts"
 
 interface Needs extends Pick<Deps, "blocksAndMutes" | "calls" | "hydration"> {
-  readonly levels: FeatureLevelStore["Service"]
   readonly notificationPolicies: NotificationPolicyStore["Service"]
 }
 
@@ -40,7 +37,6 @@ const start = (deps: Needs) =>
   personal("PUT", path, "write:accounts", (request, me) =>
     Effect.gen(function*() {
       const { duration, hold_recent: holdsRecent } = yield* decodeStart(request.fields)
-      yield* LevelGates.check(deps.levels, "safetyMode")
       yield* deps.notificationPolicies.startSafetyMode(me.id, SafetyMode.hours[duration])
       yield* deps.notificationPolicies.holdUnread(me.id)
       if (holdsRecent === true) yield* deps.notificationPolicies.holdRecent(me.id)

@@ -29,7 +29,6 @@ export interface Needs
   extends
     ClipsInPosts.Needs,
     Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">,
-    FeedInput.Needs,
     GroupInput.Needs,
     QuoteInput.Needs
 {}
@@ -87,8 +86,8 @@ export const decideAudience = Effect.fnUntraced(function*(
   const placed = yield* GroupInput.ofNew(deps, me, { ...text, ...format, groupId, mentions, parent, quoted })
   const quoting = yield* QuoteInput.ofPlaced(deps, me, input, quoted, placed, preferences?.defaultQuotePolicy)
   const audience = Audience.from(quoting.visibility, placed.group !== undefined)
-  const replying = yield* ReplyInput.ofNew(deps, input, audience, parent !== undefined)
-  const feeds = yield* FeedInput.partsOf(deps, identity, input, quoting.visibility)
+  const replying = yield* ReplyInput.ofNew(input, audience, parent !== undefined)
+  const feeds = yield* FeedInput.partsOf(identity, input, quoting.visibility)
   return { placed, quoting, replying, feeds }
 })
 

@@ -3,9 +3,7 @@ import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
 import { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, type Scope } from "effect"
-import * as ChangeLog from "../../cache/ChangeLog.ts"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import type * as ListFeature from "../lists/ListFeature.ts"
@@ -21,20 +19,18 @@ import * as StatusRoutes from "./StatusRoutes.ts"
 import * as SharedReads from "./threads/SharedReads.ts"
 import * as Views from "./Views.ts"
 
-type Stores = AttachmentStore | FeatureLevelStore | PostStore | SavedPostStore | ScheduledPostStore
+type Stores = AttachmentStore | PostStore | SavedPostStore | ScheduledPostStore
 
 export const make = (
   deps: Deps & ListFeature.Shared & MediaFeature.Shared & TimelineFeature.Shared
 ): Effect.Effect<Feature, never, Stores | Scope.Scope> =>
   Effect.gen(function*() {
     const savedPosts = yield* Views.widen(yield* SavedPostStore)
-    const level = ChangeLog.watchLevel()
     const needs = {
       ...deps,
       // A reply from another datacenter may arrive apart from the invalidation of its parent.
-      areRepliesAnnounced: () => !deps.hydration.hasRemotePosts && level.allHave("announcedReadingState"),
+      areRepliesAnnounced: () => !deps.hydration.hasRemotePosts,
       attachments: yield* AttachmentStore,
-      featureLevels: yield* FeatureLevelStore,
       posts: yield* PostStore,
       savedPosts,
       scheduledPosts: yield* ScheduledPostStore,
@@ -50,6 +46,6 @@ export const make = (
         ...SavedPostRoutes.routes(needs),
         ...PostRoutes.routes(needs)
       ],
-      listener: { ...PostChanges.listener(deps), onLevel: level.set }
+      listener: PostChanges.listener(deps)
     }
   })

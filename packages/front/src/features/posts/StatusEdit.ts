@@ -36,7 +36,6 @@ import * as StatusInput from "./StatusInput.ts"
 
 type Needs =
   & ClipsInPosts.Needs
-  & FeedInput.Needs
   & GroupInput.Needs
   & Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">
 
@@ -78,7 +77,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const givenPoll = replaces(input) ? PollInput.asReplacement(input.poll) : input.poll
   const poll = yield* PollInput.editOf(givenPoll, current.poll, hasMedia, now)
   const quoting = yield* QuoteInput.ofEdit(input, current)
-  const replying = yield* ReplyInput.ofChange(deps, input, current)
+  const replying = yield* ReplyInput.ofChange(input, current)
   // An import can make a post that has only custom fields and a content warning.
   const warnsOfCustom = current.text.trim() === "" && current.spoiler !== "" &&
     CustomInput.replacesText({ ...input, spoiler_text: "" }, current)
@@ -96,7 +95,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
   if (refusal !== undefined) return refusal
   const placed = yield* GroupInput.ofEdit(deps, me, current, { mentions, spoiler, text, ...format })
-  const feeds = yield* FeedInput.partsOf(deps, identity, input, current.visibility)
+  const feeds = yield* FeedInput.partsOf(identity, input, current.visibility)
   const parts = yield* PartsInput.patchOf(input, { ...feeds, ...formatParts, ...quoting, ...replying, ...placed.parts })
   return yield* deps.calls.edit(id, {
     by: me.id,

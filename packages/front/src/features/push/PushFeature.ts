@@ -2,7 +2,6 @@
 import * as RateWindows from "@rookery/domain/structures/RateWindows"
 import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import { PushStore } from "@rookery/store/push/PushStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as GuardedClient from "../../outgoing/GuardedClient.ts"
@@ -30,13 +29,12 @@ const withoutSecret = Effect.as(
 export const make = (
   deps: Deps,
   serverKeys: ServerKeys
-): Effect.Effect<Feature, never, FeatureLevelStore | NotificationStore | PushStore | Scope.Scope> =>
+): Effect.Effect<Feature, never, NotificationStore | PushStore | Scope.Scope> =>
   Effect.gen(function*() {
     const { settings } = deps
     const needs = {
       ...deps,
       client: GuardedClient.make(settings.outgoing, limits),
-      levels: yield* FeatureLevelStore,
       makeRequest: PushRequest.make(() => contactOf(settings), (to) => UnsubscribeUrl.of(to, settings)),
       notifications: yield* NotificationStore,
       push: yield* PushStore,

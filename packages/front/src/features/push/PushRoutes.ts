@@ -1,7 +1,6 @@
 /** The Web Push subscription of the caller's token, or of a device of an app's user. */
 import * as Notification from "@rookery/domain/notifications/Notification"
 import { deviceName, type PushStore, type Subscription } from "@rookery/store/push/PushStore"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, type Redacted } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -12,7 +11,6 @@ import * as Output from "../../http/Output.ts"
 import { documented, open, personal, type Request, type Route, route } from "../../http/Route.ts"
 import * as AddressRule from "../../outgoing/AddressRule.ts"
 import * as Secrets from "../auth/Secrets.ts"
-import * as LevelGates from "../LevelGates.ts"
 import { idIn } from "../RouteSteps.ts"
 import * as PushInput from "./PushInput.ts"
 import * as PushSchemas from "./PushSchemas.ts"
@@ -21,7 +19,6 @@ import * as ServerKeys from "./ServerKeys.ts"
 import * as UnsubscribeUrl from "./UnsubscribeUrl.ts"
 
 interface Needs extends Pick<Deps, "settings"> {
-  readonly levels: FeatureLevelStore["Service"]
   readonly push: PushStore["Service"]
   readonly serverKeys: ServerKeys.ServerKeys
   readonly tokenSecret: Effect.Effect<Redacted.Redacted | undefined>
@@ -71,7 +68,6 @@ const subscribe = (needs: Needs): Route => {
   return personal("POST", path, "push", (request, me) =>
     Effect.gen(function*() {
       const { key } = request.identity!
-      if (key !== undefined) yield* LevelGates.check(needs.levels, "appPush")
       const { withToken, ...device } = yield* PushInput.deviceOf(request.fields, isAllowed)
       const { alerts = [], policy = "all" } = yield* PushInput.choicesOf(request.fields)
       const saved = yield* needs.push.subscribe({

@@ -111,7 +111,7 @@ const setPolicy = (deps: Needs) =>
       const byDefault = input.reply_policy ? undefined : account?.row.defaultQuotePolicy ?? "public"
       const given = input.quote_approval_policy ?? byDefault
       const quotePolicy = given && Quotes.storedPolicy(given, visibility)
-      const replying = yield* ReplyInput.ofChange(deps, input, item.rendered.post)
+      const replying = yield* ReplyInput.ofChange(input, item.rendered.post)
       const parts = Result.getOrThrow(Parts.patchOf({ quotePolicy, ...replying }))
       const post = yield* deps.calls.setParts(id, { by: me.id, parts })
       PostChanges.edited(deps, id)

@@ -71,11 +71,8 @@ const listOf = (deps: Needs, name: "endorsements" | "followers" | "following", r
  */
 const endorsements = (deps: Needs): Read => (account, query) =>
   Effect.gen(function*() {
-    const sent = yield* FeaturedProfiles.remotePeopleOf(deps, account)
-    if (sent === undefined) return yield* deps.relations.list("endorsements", account, query)
-    // A datacenter of release 0.4 sends private groups too.
-    const hidden = new Set((yield* deps.accounts.byIds(sent)).filter(Groups.isPrivateAccount).map(({ id }) => id))
-    const people = sent.filter((id) => !hidden.has(id))
+    const people = yield* FeaturedProfiles.remotePeopleOf(deps, account)
+    if (people === undefined) return yield* deps.relations.list("endorsements", account, query)
     const listed = people.map((id, i) => ({ id, cursor: BigInt(people.length - i) }))
     const { after = 0n, before = BigInt(people.length + 1), limit } = query
     return { accounts: listed.filter(({ cursor }) => cursor > after && cursor < before).slice(0, limit) }

@@ -27,20 +27,18 @@ type Checked<A> = Effect.Effect<A, ApiError | StoreError>
 const unchanged = Effect.succeed({})
 
 export const ofNew = (
-  { reader }: Pick<Deps, "reader">,
   { reply_policy: policy }: Given,
   audience: Audience.Audience,
   isReply: boolean
 ): Checked<Parts.Changes> =>
   !policy ? unchanged : Result.match(ReplyRules.storedPolicy(policy, { audience, isReply }), {
     onFailure: refuse,
-    onSuccess: (replyPolicy) =>
-      Effect.as(replyPolicy === null ? Effect.void : reader.threads.checkLevel, { replyPolicy })
+    onSuccess: (replyPolicy) => Effect.succeed({ replyPolicy })
   })
 
 /** For an edit, and for a change of the policy alone. */
-export const ofChange = (deps: Pick<Deps, "reader">, given: Given, post: Post): Checked<Parts.Changes> =>
-  ofNew(deps, given, Audience.of(post), post.replyTo !== null)
+export const ofChange = (given: Given, post: Post): Checked<Parts.Changes> =>
+  ofNew(given, Audience.of(post), post.replyTo !== null)
 
 interface Needs extends Pick<Deps, "calls" | "reader"> {
   readonly posts: Pick<PostStore["Service"], "byRequestKey">

@@ -94,7 +94,6 @@ const hide = (deps: Needs, isHidden: boolean) =>
       Effect.gen(function*() {
         const id = yield* Input.postId(request.params[0]!)
         const first = (isHidden ? undefined : yield* hidingPostOf(deps, me, id)) ?? (yield* ownThreadOf(deps, me, id))
-        if (isHidden) yield* deps.reader.threads.checkLevel
         yield* Effect.retry(setHidden(deps, me, first, id, isHidden), {
           while: (error) => error._tag === "ApiError" && error.error === editedMeanwhile,
           times: retriesMax
@@ -114,7 +113,6 @@ const lock = (deps: Needs, isLocked: boolean) =>
       Effect.gen(function*() {
         const { threads } = deps.reader
         const { group, item } = yield* moderatedPost(deps, request, me, isLocked ? "lock" : "unlock")
-        if (isLocked) yield* threads.checkLevel
         yield* deps.threadStore.setLocked(yield* threads.firstPostOf(item), group.id, isLocked)
         yield* threads.reloadLocks
         return Answer.json({})

@@ -6,7 +6,6 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { ApiError } from "../../http/Errors.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
-import * as LevelGates from "../LevelGates.ts"
 
 export type Thread = NonNullable<Hydrated["thread"]>
 
@@ -24,8 +23,6 @@ export interface Threads {
   readonly check: (author: AccountId, draft: PostDraft) => Effect.Effect<void, ApiError | StoreError>
   /** The same, but only if another datacenter has the policy, so that the commit cannot know it. */
   readonly checkRemote: Threads["check"]
-  /** Fails with 422 while some process or datacenter would ignore a rule. */
-  readonly checkLevel: Effect.Effect<void, ApiError | StoreError>
 }
 
 /** For a reader that was made without this part. It sets no rules, and the commit still enforces those that exist. */
@@ -36,8 +33,7 @@ export const none: Threads = {
   locksAmong: () => Effect.succeed(new Map()),
   reloadLocks: Effect.void,
   check: () => Effect.void,
-  checkRemote: () => Effect.void,
-  checkLevel: LevelGates.check(undefined, "replyRules")
+  checkRemote: () => Effect.void
 }
 
 /** Lets the status of a post tell the rules of its thread. A first post does so by itself. */

@@ -7,7 +7,6 @@ import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as Quotes from "@rookery/domain/quotes/Quotes"
 import * as Refusals from "@rookery/domain/replies/Refusals"
 import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { type Locks, ThreadStore } from "@rookery/store/replies/ThreadStore"
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
@@ -16,7 +15,6 @@ import { forbidden, notFound, withCode } from "../../http/Errors.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import * as RemotePosts from "../../read/RemotePosts.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
-import * as LevelGates from "../LevelGates.ts"
 import type { Threads } from "./Threads.ts"
 
 type Needs = Pick<Deps, "follows" | "hydration" | "remotePosts" | "tables">
@@ -123,7 +121,7 @@ const checksOf = ({ follows, hydration, remotePosts }: Needs, store: Store, firs
 }
 
 export const make = Effect.fnUntraced(function*(deps: Needs) {
-  const [levels, store] = [yield* FeatureLevelStore, yield* ThreadStore]
+  const store = yield* ThreadStore
   const locks = yield* makeLocks(deps, store)
   const firstPostOf = yield* makeFirstPostOf(deps, store)
   const threads: Threads = {
@@ -136,8 +134,7 @@ export const make = Effect.fnUntraced(function*(deps: Needs) {
       const choices = root?.rendered.replyChoices
       const lockedBy = ((root ?? item).group === undefined ? noLocks : yield* locks.locksAmong([id])).get(id)
       return choices === undefined && lockedBy === undefined ? undefined : { choices, lockedBy }
-    }),
-    checkLevel: LevelGates.check(levels, "replyRules")
+    })
   }
   return threads
 })

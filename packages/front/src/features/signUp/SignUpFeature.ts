@@ -1,7 +1,6 @@
 /** Approval, invitations, e-mail addresses and blocks. The sign-up itself is in SignUpRoutes.ts. */
 import { RateLimits } from "@rookery/store/admission/RateLimits"
 import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type * as AuthFeature from "../auth/AuthFeature.ts"
@@ -26,10 +25,10 @@ export const make = (
 ): Effect.Effect<
   Feature & { readonly networkAccess: NetworkAccess.NetworkAccess },
   never,
-  FeatureLevelStore | RateLimits | Scope.Scope | StaffStore
+  RateLimits | Scope.Scope | StaffStore
 > =>
   Effect.gen(function*() {
-    const needs = { ...deps, levels: yield* FeatureLevelStore, rateLimits: yield* RateLimits, staff: yield* StaffStore }
+    const needs = { ...deps, rateLimits: yield* RateLimits, staff: yield* StaffStore }
     yield* Cells.serve(deps)
     const domainBlocks = yield* RefusalHistory.widen(deps.joining.store.emailBlocks.domains)
     const change = AddressChanges.make(needs)

@@ -9,7 +9,6 @@ import type { MarkersSaved } from "@rookery/protocol/BusMessages"
 import type { Marker, NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
 import { Effect } from "effect"
 import { isDeepStrictEqual } from "node:util"
-import * as ChangeLog from "../../cache/ChangeLog.ts"
 import type * as Invalidations from "../../cache/Invalidations.ts"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import * as PackedValues from "../../cache/PackedValues.ts"
@@ -50,10 +49,9 @@ const messageOf = (account: AccountId, markers: Markers): typeof MarkersSaved.Ty
 
 export const make = Effect.fnUntraced(function*(
   deps: Pick<Deps, "bus" | "settings">,
-  store: Pick<Store, "markers" | "markersOfAll" | "setMarkers">
+  store: Pick<Store, "markersOfAll" | "setMarkers">
 ): Effect.fn.Return<CachedMarkers> {
   const { accountMillis, viewerCacheBytes } = deps.settings.limits
-  const level = ChangeLog.watchLevel()
   const cache = yield* LoadingCache.make<bigint, Markers>({
     bytesMax: viewerCacheBytes / 2,
     sizeOf: ({ length }) => arrayBytes + length * markerBytes,
@@ -89,27 +87,19 @@ export const make = Effect.fnUntraced(function*(
 
   return {
     markers: (account, named) =>
-      Effect.suspend(() =>
-        level.allHave("announcedReadingState")
-          ? Effect.map(
-            cache.all([account]),
-            ([known]) => known!.filter(({ timeline }) => named.includes(timeline))
-          )
-          : store.markers(account, named)
-      ),
+      Effect.map(cache.all([account]), ([known]) => known!.filter(({ timeline }) => named.includes(timeline))),
     setMarkers: (account, positions) =>
       Effect.tap(store.setMarkers(account, positions), (markers) => {
         const message = messageOf(account, markers)
         // This front must show the write also while the bus is unavailable.
         onSaved(message)
-        return level.refusesNewMessages() ? Effect.void : TimelineChanges.markersSaved(deps, message)
+        return TimelineChanges.markersSaved(deps, message)
       }),
     listener: {
       MarkersSaved: onSaved,
       onMarkers: (keys) => keys.forEach(onLogged),
       // A move brings the account's marker of home.
       AccountChanged: ({ accountIds }) => accountIds.forEach((id) => cache.invalidate(BigInt(id))),
-      onLevel: level.set,
       isLogged: true,
       clear: cache.clear
     }

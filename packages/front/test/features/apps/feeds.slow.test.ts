@@ -219,12 +219,6 @@ it.live(
       yield* refuses(send(bob, feed("soup", "/follow")), 422, /feeds and hashtags \(200\)/)
 
       const { body: before } = yield* post(ann, {})
-      // A datacenter that has never said its level counts as one of an earlier version.
-      yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'early', false, '{}')`
-      yield* eventually(send(ann, feed("soup", "/follow")), ({ status }) => status === 422)
-      yield* refuses(post(ann, {}), 422, /0\.5 or later/)
-      yield* sql`DELETE FROM gossip_datacenters WHERE number = 9`
-
       // After a rollback, a runner of an earlier release deletes the rows of feeds in an edit. The next edit mends that.
       yield* sql`DELETE FROM post_tags`
       yield* edit(ann, before, { status: "More soup" })

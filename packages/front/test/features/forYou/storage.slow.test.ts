@@ -9,7 +9,7 @@ import { withFront } from "../../fixtures/FrontFixture.ts"
 
 const ids = (list: ReadonlyArray<{ id: string }>) => list.map(({ id }) => id)
 
-it.live("For you continues a list whose ranking Postgres has lost, and stores all as 0.4 does while that runs", () =>
+it.live("For you continues a list whose ranking Postgres has lost, and reads the seen posts that 0.4 stored", () =>
   withFront((client) =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
@@ -35,16 +35,9 @@ it.live("For you continues a list whose ranking Postgres has lost, and stores al
       for (const query of ["mark_seen=false", "earlier=true", "earlier=true"]) yield* readLosing(query)
 
       yield* sql`DELETE FROM for_you_seen_parts`
-      yield* sql`INSERT INTO machine_leases (machine, holder, marked_holder, expires_at)
-          VALUES (900, '0.4', '0.4', millis_of(now()) + 600000)`
-      const first = yield* firstPage(client, me, 2)
-      const [stored] = yield* sql<{ entries: string; seen: ReadonlyArray<bigint> }>`
-          SELECT entries, post_ids AS seen FROM for_you_lists JOIN for_you_seen USING (account) ORDER BY id DESC LIMIT 1`
-      assert.sameMembers(JSON.parse(stored!.entries).map(([id]: [string]) => id), ids(posts))
-      assert.deepStrictEqual(stored!.seen.map(String), ids(first.body))
-      yield* sql`DELETE FROM machine_leases WHERE machine = 900`
-      const later = (yield* rest([client], me, nextOf(first.headers))).flat()
-      assert.sameMembers(ids([...first.body, ...later]), ids(posts))
+      const seen = ids(posts.slice(0, 2))
+      yield* sql`INSERT INTO for_you_seen VALUES (${BigInt(me.id)}, ${`{${seen.join()}}`}::text::bigint[])`
+      assert.sameMembers([...seen, ...ids((yield* firstPage(client, me)).body)], ids(posts))
       assert.deepStrictEqual((yield* firstPage(client, me)).body, [], "seen posts count in both forms")
 
       const store = yield* ForYouStore.make

@@ -160,12 +160,7 @@ it.live("no marks widen a post (I20), whether the owner has formatting on or off
     assert.strictEqual(yield* send({ status: "_only for you, @bob_", ...direct }), 422)
     assert.strictEqual(yield* send({ status: "@class *secret*", ...markdown }), "class")
 
-    const sql = yield* SqlClient.SqlClient
-    const turnOn = owner.as("PATCH", "/api/x/admin/settings", { formatting: true })
-    yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'earlier', false, '{}')`
-    assert.include((yield* turnOn).body.error, "0.5 or later")
-    yield* sql`DELETE FROM gossip_datacenters WHERE number = 9`
-    yield* eventually(turnOn, ({ body }) => body.formatting === true)
+    assert.isTrue((yield* owner.as("PATCH", "/api/x/admin/settings", { formatting: true })).body.formatting)
   })))
 
 it.live("the owner sets the length of posts, unless the environment does", () =>

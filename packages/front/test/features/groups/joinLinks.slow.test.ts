@@ -30,13 +30,8 @@ const links = Effect.fnUntraced(function*(client: Client) {
   yield* appoint("moderator")
   yield* owner.options({ sign_up: "invitation", members_only: true })
 
-  // Earlier releases would take the link for an invitation to the server.
-  yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'old', false, '{}')`
-  assert.strictEqual(yield* statusOf(group.call(mod, "POST", "/link")), 503)
-  yield* sql`DELETE FROM gossip_datacenters WHERE number = 9`
   assert.isNull(yield* link(mod, "GET"))
-  const { code, newcomers } =
-    (yield* eventually(group.call(mod, "POST", "/link"), ({ status }) => status === 200)).body.link
+  const { code, newcomers } = yield* link(mod, "POST")
   assert.strictEqual((yield* link(teacher, "POST")).code, code)
   for (const method of ["GET", "POST", "DELETE"]) {
     for (const one of [ann, ben]) assert.strictEqual(yield* statusOf(group.call(one, method, "/link")), 403)

@@ -207,8 +207,9 @@ it.live("tells other datacenters of public links and attribution domains", () =>
   withDatacenters(({ all: [east, west] }) =>
     Effect.gen(function*() {
       const site = yield* startNews
-      // These datacenters have no gossip. Beside one of release 0.2, links travel as rows.
-      yield* west!.sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'earlier', false, '{}')`
+      // These datacenters have no gossip. Beside one that does not read references, links travel as rows.
+      yield* west!
+        .sql`INSERT INTO gossip_datacenters (number, name, own, homes, reads_references) VALUES (9, 'other', false, '{}', false)`
       const [ann, bob] = [yield* east!.client.signUp("ann"), yield* west!.client.signUp("bob")]
       const json = { attribution_domains: ["site.test"] }
       yield* east!.client.ok("PATCH", "/api/v1/accounts/update_credentials", { token: ann.token, json })

@@ -1,11 +1,9 @@
 /** The cookie from which the web app gets its token back. */
 import { assert, it } from "@effect/vitest"
-import { markersIn } from "@rookery/domain/accounts/LoginMarkers"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
+import { markersIn, nameOf, textOf } from "@rookery/domain/accounts/LoginMarkers"
 import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
-import { SqlClient } from "effect/sql"
-import { eventually, noPages, withFront } from "../../fixtures/FrontFixture.ts"
+import { noPages, withFront } from "../../fixtures/FrontFixture.ts"
 import { makeVisitor, password } from "./LogIns.ts"
 
 const options = { web: noPages, settings: { publicUrl: "https://rookery.example" } }
@@ -103,23 +101,25 @@ it.live("only the renewal's path gets the token, and a sibling domain can neithe
     options
   ))
 
-it.live("the cookies of 0.8 are replaced once it has stopped, and every account stays logged in", () =>
+it.live("the cookies of 0.8 are replaced, and every account stays logged in", () =>
   withFront(
     Effect.fnUntraced(function*(client) {
-      const [sql, levels] = [yield* SqlClient.SqlClient, yield* FeatureLevelStore]
       const names = ["ann", "bob", "cy", "dee"]
       const ids = (yield* Effect.forEach(names, (name) => client.signUp(name))).map(({ id }) => id)
-      yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'earlier', false, '{}')`
-      yield* levels.saveOther(9, 4)
-      yield* eventually(levels.allEverywhere("boundCookies"), (all) => !all)
       const phone = makePhone(client)
       const tokens = yield* Effect.forEach(names, (name) => phone.logIn(name))
       const unbound = () => phone.names("__Host-rookery_renewal_").map((name) => phone.jar.get(name))
       const markers = () => markersIn([...phone.jar].map((pair) => pair.join("=")).join("; "))
-      assert.deepStrictEqual(unbound(), tokens.map((token) => `${token}.renewal`))
+      for (const marker of markers()) {
+        const { account } = marker
+        for (const name of [`bound_renewal_${account}`, `binding_${account}`].flatMap(phone.names)) {
+          phone.jar.delete(name)
+        }
+        phone.jar.set(`__Host-rookery_renewal_${account}`, `${tokens[ids.indexOf(account)]}.renewal`)
+        phone.jar.set(phone.names(nameOf(account))[0], textOf({ ...marker, isBound: false }))
+      }
+      assert.lengthOf(unbound(), 4)
 
-      yield* sql`DELETE FROM gossip_datacenters WHERE number = 9`
-      yield* eventually(levels.allEverywhere("boundCookies"), (all) => all)
       for (const left of [1, 0]) {
         yield* phone.post("/log-in/remember", { access_token: tokens[3] })
         assert.lengthOf(unbound(), left)
@@ -127,11 +127,6 @@ it.live("the cookies of 0.8 are replaced once it has stopped, and every account 
         assert.deepStrictEqual(yield* Effect.forEach(ids, phone.renew), tokens)
       }
       assert.deepStrictEqual(markers().map(({ account }) => account), ids.toReversed())
-
-      yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (10, 'silent', false, '{}')`
-      yield* eventually(levels.allEverywhere("boundCookies"), (all) => !all)
-      yield* phone.post("/log-in/remember", { access_token: tokens[3] })
-      assert.isEmpty(unbound(), "a datacenter that has not answered unbinds nothing")
     }),
     options
   ))

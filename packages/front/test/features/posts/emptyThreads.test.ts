@@ -8,7 +8,6 @@ import * as SentStatements from "@rookery/testkit/caches/SentStatements"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { drain } from "../../fixtures/Background.ts"
-import * as EarlierProcess from "../../fixtures/EarlierProcess.ts"
 import { eventually, withFronts } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
 
@@ -156,17 +155,13 @@ it.live("imported replies show with the next read of the log, even if they are m
     forImports
   ))
 
-it.live("the threads of old posts, and all threads beside a process of 0.9, come from Postgres", () =>
+it.live("the threads of old posts come from Postgres", () =>
   withThreads(
-    Effect.fnUntraced(function*({ bob, emptyThread, imported, replies, reply, sql, warmCost }) {
+    Effect.fnUntraced(function*({ bob, imported, replies, reply, warmCost }) {
       const old = yield* imported(Date.now() - 30 * day)
       assert.strictEqual(yield* warmCost(old), 1)
       const { id } = yield* reply(bob, old, { visibility: "private" })
       assert.deepStrictEqual(yield* replies(old), [id])
-
-      const root = yield* emptyThread()
-      assert.strictEqual(yield* Effect.andThen(EarlierProcess.start(sql, 5), warmCost(root)), 1)
-      assert.strictEqual(yield* Effect.andThen(EarlierProcess.stop(sql), warmCost(root)), 0)
     }),
     forImports
   ))

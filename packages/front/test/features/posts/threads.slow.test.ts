@@ -5,7 +5,6 @@ import * as Metrics from "@rookery/observe/Metrics"
 import * as ManyReplies from "@rookery/testkit/ManyReplies"
 import { Effect } from "effect"
 import { loneReadersMax } from "../../../src/features/posts/threads/SharedReads.ts"
-import * as ThreadPages from "../../../src/features/posts/threads/ThreadPages.ts"
 import { type Client, type Someone, withFront, withFronts } from "../../fixtures/FrontFixture.ts"
 
 const idsOf = (posts) => posts.map(({ id }) => id)
@@ -219,40 +218,3 @@ it.live(
       })),
   120_000
 )
-
-it.live("an owner of release 0.4 is asked for no more than it allows, and its replies are put in order", () =>
-  Effect.gen(function*() {
-    // The post is 1. Its first reply, 2, is answered by the last one.
-    const ids = Array.from({ length: 200 }, (_, i) => BigInt(i + 2))
-    const hydrated = (id) => ({
-      rendered: {
-        id,
-        quoteOf: null,
-        post: { id, author: 8n, replyTo: id === 201n ? 2n : 1n },
-        prefix: "",
-        slots: "",
-        tail: ""
-      },
-      author: { json: "", row: {} }
-    })
-    const deps = {
-      posts: {
-        ancestors: () => Effect.succeed([]),
-        branches: () => Effect.succeed({ replies: [], next: null, isCut: false })
-      },
-      sharedReads: { admit: () => false, found: () => {} },
-      reader: {
-        visible: (_viewer, wanted) => Effect.succeed(wanted.map(hydrated)),
-        owners: {
-          thread: (_post, { descendantsMax }, local) => {
-            assert.isAtMost(descendantsMax, 200)
-            return Effect.succeed({ isPartial: false, value: { ...local, descendants: ids } })
-          }
-        }
-      }
-    }
-    const post = { id: 1n, author: 7n }
-    const page = yield* ThreadPages.read(deps, { viewer: undefined, post, cursor: undefined, limit: 4_096 })
-    assert.deepStrictEqual(page.descendants.map(({ rendered }) => rendered.id), [2n, 201n, ...ids.slice(1, -1)])
-    assert.isTrue(page.isCut)
-  }))

@@ -204,9 +204,4 @@ it.live("streams follow the posts that a client names, and counts follow every w
       const steps = yield* Stream.runCollect(checkCounters({ repair: true }))
       assert.lengthOf(steps.flatMap(({ wrong }) => wrong), 2)
       assert.deepStrictEqual(yield* CountCheck.differences, [])
-
-      yield* sql`INSERT INTO machine_leases (machine, holder, marked_holder, expires_at)
-        VALUES (900, '0.4', '0.4', millis_of(now()) + 600000)`
-      const { body } = yield* eventually(react(cyd, "🎉"), ({ status }) => status === 422)
-      assert.match(body.error, /0\.5 or later/)
     })))

@@ -312,22 +312,6 @@ it.live("moderators lock threads, and keep new ones to themselves", () =>
       yield* group.ok(staff, "DELETE", `/locks/${below.id}`)
       assert.lengthOf(yield* sql`SELECT FROM moderation_log WHERE action = 'change_group'`, 1)
       assert.deepStrictEqual(yield* ann.tries({ in_reply_to_id: below.id }), accepted)
-
-      // While a datacenter would ignore rules, they can only be lifted.
-      const answer = yield* ben.reply(outside)
-      yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'old', false, '{}')`
-      const [, notYet] = yield* eventually(ann.tries({ reply_policy: "nobody" }), ([status]) => status === 422)
-      const changes = (isSet) => [
-        ann.call("PUT", `v1/statuses/${outside.id}/interaction_policy`, {
-          reply_policy: isSet ? "nobody" : "everybody"
-        }),
-        ann.call(isSet ? "PUT" : "DELETE", `x/statuses/${answer.id}/hidden`),
-        group.call(mod, isSet ? "PUT" : "DELETE", `/locks/${below.id}`),
-        group.call(mod, "PATCH", "", { posting: isSet ? "moderators" : "members" })
-      ]
-      assert.include(notYet, "0.5")
-      for (const change of changes(true)) assert.deepStrictEqual(outcomeOf(yield* change), [422, notYet])
-      for (const change of changes(false)) assert.deepStrictEqual(outcomeOf(yield* change), accepted)
     }, Effect.scoped),
     { settings: Receivers.settings }
   ))

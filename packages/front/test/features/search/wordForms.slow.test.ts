@@ -95,6 +95,8 @@ it.live("finds other forms of a word on request, also in rows that 0.6 has index
       yield* sql`
         INSERT INTO post_search (post_id, author, visibility, version, words)
         SELECT (SELECT max(post_id) FROM post_search) + n, 0, 0, 1, '=2' FROM generate_series(1, 600) n`
+      // As the migration 0135 marks the rows that it finds.
+      yield* sql`INSERT INTO search_unstemmed SELECT 0, max(post_id) + 1 FROM post_search`
       assert.lengthOf((yield* search("cancel")).statuses, 1)
       yield* index
       assert.deepStrictEqual(yield* rows, stemmed)

@@ -79,7 +79,7 @@ describe("a stream without a cursor", () => {
       // A second channel with the same name ends that of the front, as a move of the shard does.
       const directory = yield* ShardDirectory.make
       const shard = (yield* TimelineShard.client)(directory.timelineShardId(directory.shardOf(bob.id)))
-      yield* Effect.flip(Stream.runDrain(shard.Events({ front: "front-1" })))
+      yield* Effect.flip(Stream.runDrain(shard.Events({ front: "front-1", sharedBy: "other" })))
       yield* Streams.events(socket, "notification", 1)
       assert.deepStrictEqual(namesOf(socket.received), missed)
     }, Effect.scoped)))

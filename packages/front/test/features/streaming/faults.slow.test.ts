@@ -139,7 +139,7 @@ describe("an open stream", () => {
       // A second channel with the same name ends that of the front, as the end of a runner does.
       const directory = yield* ShardDirectory.make
       const shard = (yield* TimelineShard.client)(directory.timelineShardId(directory.shardOf(bob.id)))
-      yield* Effect.flip(Stream.runDrain(shard.Events({ front: "front-2" })))
+      yield* Effect.flip(Stream.runDrain(shard.Events({ front: "front-2", sharedBy: "other" })))
       yield* failed
       fault.on = undefined
       yield* sql`UPDATE outbox SET claimed_until = now()`

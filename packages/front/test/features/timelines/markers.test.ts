@@ -9,7 +9,6 @@ import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Invalidations from "../../../src/cache/Invalidations.ts"
-import * as EarlierProcess from "../../fixtures/EarlierProcess.ts"
 import { withFronts } from "../../fixtures/FrontFixture.ts"
 
 const both = "timeline[]=home&timeline[]=notifications"
@@ -117,26 +116,6 @@ it.live("an announcement that was overtaken does not bring an older marker back"
       }
     )
     assert.deepStrictEqual(yield* read(front), newest)
-  })))
-
-it.live("beside a front of 0.9, which announces nothing, markers come from Postgres", () =>
-  withMarkers(Effect.fnUntraced(function*({ ann, fronts: [front], loadsOf, read, readLogs, sql, store }) {
-    const saveThere = (lastReadId) => store.setMarkers(BigInt(ann.id), [{ timeline: "home", lastReadId }])
-    const position = Effect.map(read(front), ({ home }) => home?.last_read_id)
-    yield* Effect.all([position, EarlierProcess.start(sql, 5), readLogs])
-    assert.strictEqual(yield* Effect.andThen(saveThere(7n), position), "7")
-    yield* Effect.all([saveThere(8n), EarlierProcess.stop(sql), readLogs])
-    assert.strictEqual(yield* position, "8")
-    assert.strictEqual(yield* loadsOf(position), 0)
-  })))
-
-it.live("beside a process of 0.2, a save is not announced, and reaches the caches through the log", () =>
-  withMarkers(Effect.fnUntraced(function*({ fronts: [writer, reader], loadsOf, read, readLogs, save, sql }) {
-    yield* Effect.all([read(reader), EarlierProcess.start(sql, 0), readLogs])
-    const saved = yield* save(writer, "home", 5)
-    yield* Effect.andThen(EarlierProcess.stop(sql), readLogs)
-    assert.strictEqual(yield* loadsOf(read(reader)), 1)
-    assert.deepStrictEqual(yield* read(reader), saved)
   })))
 
 it.live("the audit finds and drops a marker whose change was not logged", () =>

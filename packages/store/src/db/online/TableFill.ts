@@ -12,8 +12,6 @@ export interface Definition {
   readonly name: string
   /** A table with the primary key `id`. */
   readonly source: string
-  /** The fill, and the changes after it, wait until all processes have this feature level. */
-  readonly level?: number
   /** Handles the rows in this range of ids. The trigger may have seen some of them. */
   readonly fill: (sql: SqlClient.SqlClient, above: bigint, upTo: bigint) => Sql<unknown>
 }
@@ -23,10 +21,10 @@ const rowsPerStep = 20_000
 /** SQL condition: the table may still lack rows, so reads must not rely on it. */
 export const isUnfinished = ({ name }: Definition): string => `EXISTS (SELECT FROM table_fills WHERE name = '${name}')`
 
-const step = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, { fill, level = 0, name, source }: Definition) {
+const step = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, { fill, name, source }: Definition) {
   const [range] = yield* sql<{ above: bigint; upTo: bigint }>`
     SELECT done_to AS above, last_id AS "upTo" FROM table_fills
-    WHERE name = ${name} AND processes_have_level(${level}::int) FOR UPDATE SKIP LOCKED`
+    WHERE name = ${name} FOR UPDATE SKIP LOCKED`
   if (range === undefined) return false
   const [end] = yield* sql<{ id: bigint }>`
     SELECT id FROM ${

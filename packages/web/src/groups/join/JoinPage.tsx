@@ -4,7 +4,7 @@ import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"
 import { useApi } from "../../api/ApiContext.ts"
-import { responseOf, unlessMissing } from "../../api/Errors.ts"
+import { responseOf } from "../../api/Errors.ts"
 import { type SignedIn, useMe } from "../../auth/Accounts.ts"
 import { NoSuchPage } from "../../navigation/MissingPage.tsx"
 import { Moved } from "../../navigation/Moved.tsx"
@@ -57,10 +57,9 @@ const ForMember = ({ code, me }: CodeProps & { readonly me: SignedIn }): ReactNo
     queryFn: async () => {
       const [groups, whose] = await Promise.all([
         call("GET", path),
-        call("GET", `${path}/invitee`).catch(unlessMissing)
+        call("GET", `${path}/invitee`)
       ])
-      // A front of release 0.6 lacks the second route.
-      return { groups: groups.data, invitee: null, ...whose?.data as object | undefined } as Offer
+      return { groups: groups.data, ...whose.data as object } as Offer
     },
     gcTime: 0,
     retry: false

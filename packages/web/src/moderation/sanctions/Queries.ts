@@ -19,8 +19,7 @@ export interface Sanction {
   readonly action: SanctionKind
   readonly text: string
   readonly rules: ReadonlyArray<string>
-  /** A server of an earlier release sends none. */
-  readonly posts?: ReadonlyArray<CitedPost>
+  readonly posts: ReadonlyArray<CitedPost>
   readonly targetAccount: Account
   readonly appeal: { readonly text: string; readonly state: AppealState } | null
   readonly createdAt: string

@@ -18,7 +18,7 @@ interface SanctionCardProps {
 export const SanctionCard = ({ children, header, sanction }: SanctionCardProps): ReactNode => {
   const texts = useTexts("sanctions", sanctions)
   const { code } = useLocale()
-  const { action, active, appeal, createdAt, endsAt, liftedAt, posts = [], reportId, rules, text } = sanction
+  const { action, active, appeal, createdAt, endsAt, liftedAt, posts, reportId, rules, text } = sanction
   const timeOf = (time: string): string => Times.full(Date.parse(time), code)
   const term = endsAt === null ? texts.forGood : texts.until(timeOf(endsAt))
   // A warning restricts nothing, so "no end date" would only alarm.

@@ -5,21 +5,16 @@
  *
  * Browsers send cookies to every port of a host, so the token's cookie is limited to `renewPath`. A sibling domain can
  * set such a cookie too. It therefore counts only with its binding: a `__Host-` cookie with a hash of the token.
- * Release 0.8 knows only the unbound cookie, which holds the token for all paths.
+ * Browsers may still hold the unbound cookie of release 0.8, which has the token for all paths. It is read and replaced.
  */
 import * as LoginMarkers from "@rookery/domain/accounts/LoginMarkers"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
-import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
 import type { Deps } from "../../../Deps.ts"
 import * as Secrets from "../../auth/Secrets.ts"
 import * as Cookies from "../Cookies.ts"
 
-export interface Needs extends Pick<Deps, "settings"> {
-  /** Without it, cookies are unbound. */
-  readonly levels?: Pick<FeatureLevelStore["Service"], "allEverywhere"> | undefined
-}
+export type Needs = Pick<Deps, "settings">
 
 type SetCookies = ReadonlyArray<string>
 
@@ -77,27 +72,25 @@ export const clear = (deps: Needs, account: string): SetCookies => {
   ]
 }
 
-const cookiesOf = (deps: Needs, marker: LoginMarkers.Marker, token: string): SetCookies => {
-  const { binding, bound, unbound } = namesOf(marker.account)
-  const forScripts = Cookies.setForScripts(
-    deps,
-    LoginMarkers.nameOf(marker.account),
-    LoginMarkers.textOf(marker),
-    seconds
-  )
-  if (!marker.isBound) return [...Cookies.set(deps, unbound, token + ending, seconds), ...forScripts]
+const cookiesOf = (
+  deps: Needs,
+  { account, setAt }: Omit<LoginMarkers.Marker, "isBound">,
+  token: string
+): SetCookies => {
+  const { binding, bound, unbound } = namesOf(account)
+  const marker = LoginMarkers.textOf({ account, setAt, isBound: true })
   return [
     ...Cookies.setForPath(renewPath)(deps, bound, token + ending, seconds),
     ...Cookies.set(deps, binding, bindingOf(token), seconds),
     ...Cookies.set(deps, unbound, "", 0),
-    ...forScripts
+    ...Cookies.setForScripts(deps, LoginMarkers.nameOf(account), marker, seconds)
   ]
 }
 
 const bindSome = (deps: Needs, headers: IncomingHttpHeaders, markers: ReadonlyArray<LoginMarkers.Marker>): SetCookies =>
   markers.flatMap((marker) => {
     const token = marker.isBound ? undefined : tokenIn(deps, headers, marker.account)
-    return token === undefined ? [] : [cookiesOf(deps, { ...marker, isBound: true }, token)]
+    return token === undefined ? [] : [cookiesOf(deps, marker, token)]
   }).slice(0, boundAtOnce).flat()
 
 /**
@@ -109,16 +102,13 @@ export const set = Effect.fnUntraced(function*(
   headers: IncomingHttpHeaders,
   account: string,
   token: string
-): Effect.fn.Return<SetCookies, StoreError> {
-  const allCanBind = deps.levels !== undefined && (yield* deps.levels.allEverywhere("boundCookies"))
+): Effect.fn.Return<SetCookies> {
   const setAt = yield* Clock.currentTimeMillis
   const markers = LoginMarkers.markersIn(headers.cookie)
-  // A new datacenter has no level until it answers, which must not expose the token again.
-  const isBound = allCanBind || markers.some((marker) => marker.isBound)
   const others = markers.filter((marker) => marker.account !== account)
   return [
-    ...cookiesOf(deps, { account, setAt, isBound }, token),
-    ...allCanBind ? bindSome(deps, headers, others.slice(0, accountsMax - 1)) : [],
+    ...cookiesOf(deps, { account, setAt }, token),
+    ...bindSome(deps, headers, others.slice(0, accountsMax - 1)),
     ...others.length >= accountsMax ? clear(deps, others.at(-1)!.account) : []
   ]
 })

@@ -3,7 +3,6 @@ import type { Role } from "@rookery/domain/accounts/Roles"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Batches from "@rookery/domain/moderation/Batches"
 import type { Batch, SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
@@ -12,14 +11,12 @@ import { refuse } from "../../../http/input/Checks.ts"
 import * as Input from "../../../http/input/Input.ts"
 import * as Output from "../../../http/Output.ts"
 import type { Route } from "../../../http/Route.ts"
-import * as LevelGates from "../../LevelGates.ts"
 import { found, idIn } from "../../RouteSteps.ts"
 import * as Lists from "../../signUp/Lists.ts"
 import { actOf, decodeReason, forRole, moderating } from "../AdminAccess.ts"
 import { AccountBatch } from "./BatchSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
-  readonly levels: FeatureLevelStore["Service"]
   readonly sanctions: SanctionStore["Service"]
 }
 
@@ -59,7 +56,6 @@ const create = (deps: Needs): Route =>
     Effect.gen(function*() {
       const input = yield* decodeNew(request.fields)
       const ids = yield* idsIn(Input.asList<string>(input.account_ids))
-      if (input.action === "vouch") yield* LevelGates.check(deps.levels, "vouching")
       const batch = yield* deps.sanctions.batches.create(input.action, ids, { ...yield* actOf(request, me), role })
       return Answer.json(entityOf(batch))
     }))

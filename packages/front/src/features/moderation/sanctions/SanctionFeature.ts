@@ -3,7 +3,6 @@ import { RateLimits } from "@rookery/store/admission/RateLimits"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
 import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
-import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type * as AuthFeature from "../../auth/AuthFeature.ts"
@@ -19,13 +18,12 @@ import * as StatusPageRoutes from "./StatusPageRoutes.ts"
 export const make = (
   deps: Deps & AuthFeature.Shared,
   hasWebApp: boolean
-): Effect.Effect<Feature, never, FeatureLevelStore | ModerationStore | RateLimits | SanctionStore | StaffStore> =>
+): Effect.Effect<Feature, never, ModerationStore | RateLimits | SanctionStore | StaffStore> =>
   Effect.gen(function*() {
     const sanctions = yield* SanctionStore
     const needs = {
       ...deps,
       sanctions,
-      levels: yield* FeatureLevelStore,
       moderation: yield* ModerationStore,
       rateLimits: yield* RateLimits,
       staff: yield* StaffStore

@@ -2,7 +2,6 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as Reactions from "@rookery/domain/reactions/Reactions"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { Addresses } from "../../../http/Addresses.ts"
@@ -10,11 +9,9 @@ import type { ApiError } from "../../../http/Errors.ts"
 import { refuse } from "../../../http/input/Checks.ts"
 import type { Fields } from "../../../http/input/Fields.ts"
 import * as Input from "../../../http/input/Input.ts"
-import * as LevelGates from "../../LevelGates.ts"
 import * as ReactionJson from "./ReactionJson.ts"
 
 export interface Needs extends Pick<Deps, "hydration" | "remotePosts" | "settings"> {
-  readonly featureLevels: FeatureLevelStore["Service"]
 }
 
 export const fields = { emoji: Input.shortText(100) }
@@ -42,7 +39,6 @@ export const checkRoom = ({ reactions }: Post, name: string, addresses: Addresse
 /** Returns the name of the emoji, unless it is certain that the post cannot get it. */
 export const admit = Effect.fnUntraced(function*(deps: Needs, input: Fields, id: PostId) {
   const name = yield* nameIn(input, deps.settings)
-  yield* LevelGates.check(deps.featureLevels, "reactions")
   // Of a remote post, the commit may know only the reactions of people here.
   const [remote] = deps.remotePosts.isRemote(id) ? yield* deps.hydration.posts([id]) : []
   if (remote !== undefined) yield* checkRoom(remote.rendered.post, name, deps.settings)

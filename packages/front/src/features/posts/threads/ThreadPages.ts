@@ -5,7 +5,6 @@ import * as Replies from "@rookery/domain/posts/Replies"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Array as Arrays, Effect } from "effect"
 import type { Hydrated } from "../../../read/Hydration.ts"
-import type { Thread } from "../../../read/Owners.ts"
 import * as Presentation from "../../../read/Presentation.ts"
 import type { Account } from "../../auth/Identity.ts"
 import * as LeadingReplies from "./LeadingReplies.ts"
@@ -65,23 +64,6 @@ const firstOf = (deps: Needs, viewer: Account | undefined, items: ReadonlyArray<
 
 const visible = (deps: Needs, { viewer }: ThreadQuery, ids: ReadonlyArray<PostId>) =>
   deps.reader.visible(viewer, ids, "offered", "thread")
-
-/** An owner of release 0.4 names no parents, so they are read from the posts. If one is hidden, the post stands in. */
-const branchesOf = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, own: Replies.Branches, thread: Thread) {
-  const { branches = own, descendants } = thread
-  if (descendants.length === 0) return branches
-  const known = new Set(branches.replies.map(({ id }) => id))
-  const posts = (yield* visible(deps, query, descendants.filter((id) => !known.has(id)))).map((one) =>
-    one.rendered.post
-  )
-  for (const { id } of posts) known.add(id)
-  const replies = posts.map(({ author, id, replyTo }) => ({
-    id,
-    parent: replyTo !== null && known.has(replyTo) ? replyTo : query.post.id,
-    isByAuthor: author === query.post.author
-  }))
-  return Replies.merge(branches, { replies, next: null, isCut: descendants.length >= ownerLimits.descendantsMax })
-})
 
 /**
  * Returns the replies of hidden branches. Only the author of a hidden reply keeps its branch. For others it stays
@@ -151,7 +133,7 @@ const readIds = Effect.fnUntraced(function*(
     { ...ownerLimits, branches: wanted },
     { ancestors, descendants: [], branches: own }
   )
-  const branches = yield* branchesOf(deps, query, own, value)
+  const branches = value.branches ?? own
   const all = Replies.withLeading(Replies.inOrder(id, from, branches), from, leading)
   // If that reply is gone without a trace, its branch comes again. So nothing is skipped.
   const start = all.findIndex((place) => place.id === after) + 1

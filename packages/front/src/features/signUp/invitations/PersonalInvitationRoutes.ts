@@ -3,7 +3,6 @@ import { keyOf } from "@rookery/domain/accounts/EmailSpellings"
 import type { Role } from "@rookery/domain/accounts/Roles"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Personal from "@rookery/domain/signUp/PersonalInvitations"
-import type { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import type { Invitation } from "@rookery/store/signUp/SignUpStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
@@ -17,7 +16,6 @@ import type { Account } from "../../auth/Identity.ts"
 import * as Scopes from "../../auth/Scopes.ts"
 import * as GroupAccess from "../../groups/GroupAccess.ts"
 import * as InvitedGroups from "../../groups/InvitedGroups.ts"
-import * as LevelGates from "../../LevelGates.ts"
 import { administrative } from "../../moderation/AdminAccess.ts"
 import * as Lists from "../Lists.ts"
 import * as SignUpSchemas from "../SignUpSchemas.ts"
@@ -27,7 +25,6 @@ import type { Checked } from "./InviteeChecks.ts"
 import * as InviteeChecks from "./InviteeChecks.ts"
 
 interface Needs extends InviteeChecks.Needs, Pick<Deps, "accounts" | "settings"> {
-  readonly levels: FeatureLevelStore["Service"]
 }
 
 const path = "personal_invitations"
@@ -114,7 +111,6 @@ const tooManyForMembers = withCode(
 const checkList = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account, role: Role) {
   const refusal = refusalFor(deps, role)
   if (refusal !== undefined) return yield* Effect.fail(refusal)
-  yield* LevelGates.check(deps.levels, "personalInvitations")
   const input = yield* decodePeople(request.fields)
   const common = yield* Effect.forEach(
     Input.asList<bigint>(input.group_ids ?? undefined),
