@@ -153,9 +153,11 @@ const schemasOf = (load: Load) =>
 const neverSent = ["Session Session Presence", "TimelineShard TimelineShard ChangeFollow"]
   .flatMap((name) => [`@rookery/protocol/${name}`, `@rookery/protocol/${name} result`])
 
-/** The release declares `sharedBy` as optional, but always sends it. */
-const asSent = (name: string, value: unknown): unknown =>
-  name.endsWith("TimelineShard Events") ? { sharedBy: "front", ...value as object } : value
+/** The release declares `sharedBy` and `branches` as optional, but always sends them. */
+const asSent = (name: string, value: unknown): unknown => {
+  if (name.endsWith("thread request")) return { branches: { author: 1n, from: 0n, size: 1 }, ...value as object }
+  return name.endsWith("TimelineShard Events") ? { sharedBy: "front", ...value as object } : value
+}
 
 /** Returns what the receiver reads, or the error's text. */
 const carry = (sender: Schema.Codec<unknown, unknown>, receiver: Schema.Codec<unknown, unknown>, value: unknown) => {

@@ -26,36 +26,8 @@ const repeat = <E>(name: string, what: string, everyMillis: number, round: Effec
     Effect.catch(Effect.map(round, Jobs.after), (error) => isUnreachable(error) ? Effect.void : Effect.fail(error))
   )
 
-const abilityChecksMax = 20
-const abilityCheckMillis = 500
-
-/**
- * Returns a check of whether comparisons with `origin` may begin. A new sparse datacenter would copy all posts of an
- * origin that has not said yet that it answers reads. That takes a second or two after the link is up. Origins of
- * earlier versions never say it, so the wait is limited.
- */
-const readiness = (context: GossipContext, origin: number) => {
-  let checks = 0
-  return Effect.gen(function*() {
-    if (checks >= abilityChecksMax) return true
-    const { askedOwners, isSparse } = yield* context.gossip.retention
-    if (!isSparse || askedOwners.has(origin)) checks = abilityChecksMax
-    else if (context.links.state(nameOf(context, origin)).connected) checks++
-    return checks >= abilityChecksMax
-  })
-}
-
-/**
- * Skips `round` until `origin` is ready. The job runs meanwhile, so that monitoring lists the job while the link is
- * down.
- */
-const whenReady = <E>(context: GossipContext, origin: number, round: Effect.Effect<number, E>) =>
-  Effect.flatMap(readiness(context, origin), (isReady) => isReady ? round : Effect.succeed(abilityCheckMillis))
-
 /** Compares all records with `origin` once, however many requests that takes. */
 export const catchUp = Effect.fnUntraced(function*(context: GossipContext, listener: ApplyListener, origin: number) {
-  const isReady = readiness(context, origin)
-  while (!(yield* isReady)) yield* Effect.sleep(abilityCheckMillis)
   const { everything } = rangesAt(context, origin, yield* Clock.currentTimeMillis, yield* leadMillis)
   yield* Repair.compare({ ...Repair.pass(context, listener, origin), asksMax: Infinity }, everything())
 })
@@ -94,10 +66,10 @@ const recent = (state: ScanState.ScanState) => {
 }
 
 const loops = (state: ScanState.ScanState) => {
-  const { context, name, origin } = state
+  const { context, name } = state
   const { fullScanMillis, repairMillis } = context.settings
   const loaded = <E>(round: Effect.Effect<number, E>) =>
-    whenReady(context, origin, Effect.andThen(Effect.suspend(() => ScanState.load(state)), round))
+    Effect.andThen(Effect.suspend(() => ScanState.load(state)), round)
   return Effect.all([
     repeat(`repair-recent:${name}`, `comparing recent records with ${name}`, repairMillis, loaded(recent(state))),
     repeat(`repair-all:${name}`, `comparing all records with ${name}`, fullScanMillis, loaded(FullScan.round(state)))

@@ -53,11 +53,10 @@ const merged = (
 }
 
 /** Direct posts, and replies that have not reached the owner yet, come from the local rows. */
-const mergedThread = (local: Thread, { ancestors, branches, descendants }: ThreadAnswer): Thread => ({
+const mergedThread = (local: Thread, { ancestors, branches }: ThreadAnswer): Thread => ({
   ...local,
   // Both are chains that end at the parent.
   ancestors: ancestors.length > local.ancestors.length ? ancestors : local.ancestors,
-  descendants: ascending([...local.descendants, ...descendants]),
   ...branches && local.branches &&
     { branches: Replies.merge(local.branches, { ...branches, replies: ReplyList.decode(branches.replies) }) }
 })
@@ -184,7 +183,7 @@ export const make = Effect.fnUntraced(
       Effect.flatMap(firstPostOf(post), (first) =>
         atOwnerOf(first, local, (owner) =>
           Effect.map(
-            ask.thread(owner, { post, ...limits }),
+            ask.thread(owner, { post, ...limits, descendantsMax: 1 }),
             (answer) => ({ value: answer === undefined ? local : mergedThread(local, answer), isPartial: !answer })
           )))
 

@@ -67,9 +67,8 @@ export const start = Effect.fnUntraced(function*(context: GossipContext) {
   yield* answer(
     context,
     ReadRequests.thread,
-    Effect.fnUntraced(function*({ ancestorsMax, branches, descendantsMax, post }) {
+    Effect.fnUntraced(function*({ ancestorsMax, branches, post }) {
       const ancestors = yield* posts.ancestors(post, ancestorsMax)
-      if (branches === undefined) return { ancestors, descendants: yield* posts.descendants(post, descendantsMax) }
       const found = yield* posts.branches(post, branches)
       return { ancestors, descendants: [], branches: { ...found, replies: ReplyList.encode(found.replies) } }
     })

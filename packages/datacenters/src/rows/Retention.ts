@@ -72,13 +72,10 @@ export const sendsCounts = (sql: SqlClient.SqlClient): Sql<boolean> =>
 export const save = Effect.fnUntraced(
   function*(sql: SqlClient.SqlClient, datacenter: number, isSparse: boolean) {
     const [change] = yield* sql<{ didSend: boolean }>`
-      SELECT gossip_sends_counts() AS "didSend" FROM gossip_datacenters WHERE number = ${datacenter}
-        AND (gets_all_counts = ${isSparse} OR answers_reads IS NOT TRUE OR reads_references IS NOT TRUE)`
+      SELECT gossip_sends_counts() AS "didSend" FROM gossip_datacenters WHERE number = ${datacenter} AND gets_all_counts = ${isSparse}`
     if (change === undefined) return
     yield* sql.withTransaction(Effect.gen(function*() {
-      yield* sql`
-        UPDATE gossip_datacenters SET gets_all_counts = ${!isSparse}, answers_reads = true, reads_references = true
-        WHERE number = ${datacenter}`
+      yield* sql`UPDATE gossip_datacenters SET gets_all_counts = ${!isSparse} WHERE number = ${datacenter}`
       if (change.didSend || isSparse) return
       yield* sql`
         INSERT INTO gossip_marks (kind, key) SELECT 0, post_id FROM post_counts UNION ALL SELECT 1, account FROM readers

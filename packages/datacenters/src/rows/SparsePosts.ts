@@ -138,7 +138,7 @@ export const make = Effect.fnUntraced(function*(
     }
   })
 
-  /** Owners up to release 0.3 answer no requests for states, and all their posts have rows here. */
+  /** Asks owners only for the posts that may have no row here. */
   const byIds: PostContents["byIds"] = (ids) =>
     Effect.map(
       Effect.forEach(

@@ -55,7 +55,6 @@ it.live("quotes and links arrive with their posts, in any order, and repair find
   Effect.gen(function*() {
     const { count, gossip, hosts, north, quote, quoted, south } = yield* setUp
     for (const one of [north, south]) {
-      yield* query(one, "UPDATE gossip_datacenters SET reads_references = true WHERE NOT own")
     }
     const [first, second] = [yield* quote, yield* quote]
     yield* setCard(south, first, 1, "https://one.test/a")

@@ -38,18 +38,15 @@ export type Completion = (
   local: ReadonlyArray<bigint>
 ) => Effect.Effect<Completed<ReadonlyArray<bigint>>, StoreError>
 
-/** Both lists have the oldest post first. */
+/** The oldest ancestor comes first. */
 export interface Thread {
   readonly ancestors: ReadonlyArray<PostId>
-  /** Replies that are not in `branches`. An owner of release 0.4 names only these. */
-  readonly descendants: ReadonlyArray<PostId>
   readonly branches?: Branches
 }
 
 export interface ThreadLimits {
   readonly ancestorsMax: number
-  readonly descendantsMax: number
-  readonly branches?: BranchQuery
+  readonly branches: BranchQuery
 }
 
 /** Each read takes what the local rows give as `local`, and adds what the owners have. */

@@ -97,12 +97,12 @@ const BranchQuery = Schema.Struct({
 const Branches = Schema.Struct({ replies: ReplyList.Bytes, next: Schema.NullOr(Post), isCut: Schema.Boolean })
 
 /**
- * Goes to the owner of the thread's first post, who has rows for all replies. Both lists have the oldest first. An
- * owner that is asked for `branches` sends them instead of `descendants`; release 0.4 does not know the key.
+ * Goes to the owner of the thread's first post, who has rows for all replies. Ancestors come oldest first.
+ * `descendantsMax` and `descendants` mean nothing, but 0.10 refuses a message without them.
  */
 export const thread = runnerRead(
   "thread",
-  { post: Post, ancestorsMax: Limit, descendantsMax: Limit, branches: Schema.optionalKey(BranchQuery) },
+  { post: Post, ancestorsMax: Limit, descendantsMax: Limit, branches: BranchQuery },
   { ancestors: list(Post, postsMax), descendants: list(Post, postsMax), branches: Schema.optionalKey(Branches) }
 )
 

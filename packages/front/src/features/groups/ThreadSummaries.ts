@@ -47,8 +47,8 @@ const atOwner = ({ reader, remotePosts }: Needs, group: AccountId, { author, ren
   !remotePosts.isRemote(group) ? Effect.succeed({ ...noBranches, isPartial: false }) : Effect.map(
     reader.owners.thread(
       rendered.id,
-      { ancestorsMax: 1, descendantsMax: 1, branches: { author: author.row.id, from: 0n, size: repliesMax } },
-      { ancestors: [], descendants: [], branches: noBranches }
+      { ancestorsMax: 1, branches: { author: author.row.id, from: 0n, size: repliesMax } },
+      { ancestors: [], branches: noBranches }
     ),
     ({ isPartial, value }) => ({ ...value.branches ?? noBranches, isPartial })
   )

@@ -36,7 +36,6 @@ export interface ThreadPage {
 }
 
 /** Datacenters of release 0.4 refuse to be asked for more than 200 of either. */
-const ownerLimits = { ancestorsMax: Replies.ancestorsMax, descendantsMax: 200 }
 /** Maximum size of the ancestors, and of the descendants, in bytes. */
 const bytesMax = 2 * 1024 * 1024
 /**
@@ -125,13 +124,13 @@ const readIds = Effect.fnUntraced(function*(
   const { author, id, replyTo } = query.post
   const wanted = { author, from, size }
   const [ancestors, own] = yield* Effect.all([
-    from === 0n && replyTo !== null ? deps.posts.ancestors(id, ownerLimits.ancestorsMax) : Effect.succeed([]),
+    from === 0n && replyTo !== null ? deps.posts.ancestors(id, Replies.ancestorsMax) : Effect.succeed([]),
     isWithoutReplies(deps, query.post) ? noBranches : localBranches(deps, query, wanted, isInCrowd)
   ], { concurrency: 2 })
   const { isPartial, value } = yield* deps.reader.owners.thread(
     id,
-    { ...ownerLimits, branches: wanted },
-    { ancestors, descendants: [], branches: own }
+    { ancestorsMax: Replies.ancestorsMax, branches: wanted },
+    { ancestors, branches: own }
   )
   const branches = value.branches ?? own
   const all = Replies.withLeading(Replies.inOrder(id, from, branches), from, leading)
