@@ -4,7 +4,6 @@ import { createRequire } from "node:module"
 import { join } from "node:path"
 import { afterAll, beforeAll, beforeEach } from "vitest"
 import { checkoutOf, hasCommit } from "../cluster/PreviousVersion.ts"
-import { previous } from "./Releases.ts"
 
 /** Returns a module by the specifier that it has today. The type is that of its current form. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the specifier is known only at run time
@@ -31,6 +30,5 @@ export const released = (commit: string): Load => {
     skip(folder === undefined, `NOT tested: git does not have commit ${commit}. Use a full clone`)
   )
   afterAll(() => Effect.runPromise(Scope.close(scope, Exit.void)))
-  return (specifier) =>
-    createRequire(join(folder!, "package.json"))(commit === previous.commit ? inRelease(specifier) : specifier)
+  return (specifier) => createRequire(join(folder!, "package.json"))(inRelease(specifier))
 }

@@ -54,8 +54,6 @@ const setUp = Effect.gen(function*() {
 it.live("quotes and links arrive with their posts, in any order, and repair finds those that were dropped", () =>
   Effect.gen(function*() {
     const { count, gossip, hosts, north, quote, quoted, south } = yield* setUp
-    for (const one of [north, south]) {
-    }
     const [first, second] = [yield* quote, yield* quote]
     yield* setCard(south, first, 1, "https://one.test/a")
     const early = yield* gossip
