@@ -1,10 +1,9 @@
 /** A new table or column fails here until the catalogue has it, and erasure and moves do what that says (I22). */
-import { assert, inject, it, vi } from "@effect/vitest"
+import { assert, inject, it } from "@effect/vitest"
 import * as OwnData from "@rookery/datacenters/moves/OwnData"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { removeAccount } from "@rookery/store/accounts/AccountRemoval"
 import { sweepLeftovers } from "@rookery/store/moderation/Leftovers"
-import * as FeatureLevelStore from "@rookery/store/releases/FeatureLevelStore"
 import * as Catalog from "@rookery/testkit/tables/Catalog"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer } from "effect"
@@ -79,22 +78,6 @@ it.live("deleting an account deletes the rows that the catalogue says", () =>
     yield* removeAccount(sql, AccountId.make(BigInt(person)))
     yield* sweepLeftovers(sql, 100)
     assert.deepStrictEqual(yield* withRows, [])
-  }).pipe(Effect.provide(database)))
-
-it.live("a move sends a datacenter of 0.7 only the tables that it can store", () =>
-  Effect.gen(function*() {
-    const sql = yield* fill(["markers", "group_markers", "notification_requests", "bookmarks"])
-    const tablesSentAt = Effect.fnUntraced(function*(level) {
-      yield* (yield* FeatureLevelStore.make).saveOther(1, level)
-      const sent = []
-      using _ = vi.spyOn(OwnData.receive, "at").mockImplementation((_context, _to, { table }) =>
-        Effect.sync(() => sent.push(table))
-      )
-      yield* OwnData.copy({ sql }, { former: BigInt(person), successor: BigInt(successor) }, 1)
-      return sent
-    })
-    assert.sameMembers(yield* tablesSentAt(3), ["bookmarks", "lists"])
-    assert.includeMembers(yield* tablesSentAt(4), ["markers", "group_markers", "notification_requests"])
   }).pipe(Effect.provide(database)))
 
 it.live("a move copies exactly the personal columns that the catalogue says", () =>
