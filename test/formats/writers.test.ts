@@ -31,7 +31,15 @@ describe("the CSV writer", () => {
       CsvWriter.lineOf(["ann@example.org", "'tis", -1.5, 2n ** 60n, true]),
       "ann@example.org,'tis,-1.5,1152921504606846976,true\n"
     )
-    assert.strictEqual(CsvWriter.lineOf(["a;=1", "=1", "'=1"]), "\"a;=1\",'=1,''=1\n")
+    assert.strictEqual(CsvWriter.lineOf(["a;=1", "=1", "'=1"]), "\"a;'=1\",'=1,''=1\n")
+  })
+
+  it("writes no formula for a spreadsheet that splits at semicolons or tabs, and so sees no quotes", () => {
+    for (const text of ["a;=1+1;", "a\t@b", "a\n=1", "a; \r\n +1", 'a;"=1', "a;'=1", " \n=1"]) {
+      const line = CsvWriter.lineOf(["id", text])
+      for (const cell of line.split(/[;\t\r\n]/)) assert.notMatch(cell, /^[\s"]*[=+@-]/, text)
+      assert.strictEqual(CsvWriter.unescapeFormula(parse(line, { record_delimiter: "\n" })[0][1]), text)
+    }
   })
 })
 

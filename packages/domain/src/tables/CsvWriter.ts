@@ -10,15 +10,25 @@ export type Cell = string | number | bigint | boolean
  */
 const formula = /^'*(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/
 
-/** Puts an apostrophe before a text that looks like a formula. */
-const escapeFormula = (text: string): string => formula.test(text) ? `'${text}` : text
+/**
+ * A formula inside a text. A spreadsheet that splits at semicolons or tabs does not see the quotes around the text, so
+ * it begins a cell after each of these separators and after each line break.
+ */
+const innerFormula = /([;\t\r\n])('*)(?=(?:[^\S\t\r\n]|")*[=+\-@＝＋－＠])/g
+
+/** Puts an apostrophe before each part of a text that looks like a formula. */
+const escapeFormula = (text: string): string => {
+  const inside = text.replaceAll(innerFormula, "$1'$2")
+  return formula.test(inside) ? `'${inside}` : inside
+}
 
 /**
  * Restores the text of a cell that {@link lineOf} wrote and a CSV parser read. Other cells, such as `'tis`, stay as
  * they are.
  */
 export const unescapeFormula = (cell: string): string =>
-  cell.startsWith("'") && formula.test(cell) ? cell.slice(1) : cell
+  (cell.startsWith("'") && formula.test(cell) ? cell.slice(1) : cell)
+    .replaceAll(innerFormula, (_, separator: string, apostrophes: string) => separator + apostrophes.slice(1))
 
 /**
  * Besides what RFC 4180 quotes: separators that readers guess, spaces that they trim, and signs that start a comment.

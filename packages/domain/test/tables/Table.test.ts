@@ -66,7 +66,8 @@ describe("a table", () => {
       const table = tableFrom(
         random,
         seed % 50 === 0 ? 1_500 : random.int(8),
-        () => cellFrom(random).replace(/^'+/, "")
+        // Without apostrophes that the reader takes for the escape of a formula.
+        () => cellFrom(random).replaceAll(/(^|[;\t\n])'+/g, "$1")
       )
       const [separator, end] = [random.pick([",", ";", "\t", "|"]), random.pick(["\n", "\r\n", "\r"])]
       const [quotesAll, padding] = [random.chance(0.3), random.pick(["", "", " "])]
