@@ -113,11 +113,12 @@ const patternOf = ({ keyword, wholeWord }: FilterKeyword): string => {
 /** Whether a keyword has no visible character. It would match nothing, or everything. */
 export const isBlank = (keyword: string): boolean => Invisible.isBlank(searchable(keyword))
 
-/**
- * The length of a keyword, before or after folding, whichever is more. Folding drops invisible characters, and makes
- * some others longer.
- */
-export const sizeOf = ({ keyword }: FilterKeyword): number => Math.max(keyword.length, searchable(keyword).length)
+/** Borders, accents and the letters of Hangul syllables make an ordinary keyword up to this many times as long. */
+const foldingFactorMax = 3
+
+/** The characters of a keyword. A ligature that folding spells out as several words counts as more than one. */
+export const sizeOf = ({ keyword }: FilterKeyword): number =>
+  Math.max(Array.from(keyword).length, Math.ceil(searchable(keyword).length / foldingFactorMax))
 
 /** The filters of one account, ready to match many posts. */
 export interface FilterMatcher {

@@ -6,11 +6,12 @@ import type { Bus } from "@rookery/bus/Bus"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { type CallError, NotFound, Refused, refused } from "@rookery/protocol/Errors"
 import type { EdgeRow } from "@rookery/store/relations/FollowStore"
-import type {
-  RelationChange,
-  RelationResult,
-  RelationStore,
-  WindowChange
+import {
+  blocksAndMutesMax,
+  type RelationChange,
+  type RelationResult,
+  type RelationStore,
+  type WindowChange
 } from "@rookery/store/relations/RelationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
@@ -122,7 +123,9 @@ export const make = (runner: Needs, deps: RelationWriterDeps): RelationWriter =>
       case "NotFound":
         return Effect.fail(new NotFound({ what: "account or request" }))
       case "Full":
-        return Effect.fail(refused("the list is full", "list_full"))
+        return Effect.fail(
+          refused(`the list of blocks or mutes is full (maximum is ${blocksAndMutesMax})`, "list_full")
+        )
     }
   }
 

@@ -4,6 +4,7 @@
  */
 import { Bus } from "@rookery/bus/Bus"
 import { AccountId, type LocalNo } from "@rookery/domain/ids/Ids"
+import { followeesMax } from "@rookery/domain/Limits"
 import { type CallError, NotFound, Refused, refused, Unavailable } from "@rookery/protocol/Errors"
 import { type FollowFlags, UserTimeline } from "@rookery/protocol/UserTimeline"
 import { ticketOf } from "@rookery/protocol/WriteTickets"
@@ -180,7 +181,9 @@ const actors = (runner: Needs, follows: FollowCommits.FollowCommits) =>
           case "Blocked":
             return Effect.fail(refused("one of the two blocks the other", "cannot_follow"))
           case "Full":
-            return Effect.fail(refused("this account follows the maximum number of accounts", "too_many_follows"))
+            return Effect.fail(
+              refused(`this account follows the maximum number of accounts (${followeesMax})`, "too_many_follows")
+            )
         }
       }
 

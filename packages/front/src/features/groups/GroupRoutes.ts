@@ -93,7 +93,10 @@ const refusalFor = Effect.fnUntraced(function*(deps: Needs, me: Account) {
     return withCode(forbidden(`Creating a group needs at least the role ${lowest}`), "role_required")
   }
   if (row.following + (row.privateGroups ?? 0) >= Limits.followeesMax) {
-    return withCode(forbidden("You follow the maximum number of accounts and groups"), "too_many_follows")
+    return withCode(
+      forbidden(`You follow the maximum number of accounts and groups (${Limits.followeesMax})`),
+      "too_many_follows"
+    )
   }
   return role === "none" && (yield* deps.groups.store.ownedCount(me.id)) >= Groups.ownedMax
     ? withCode(forbidden(`You own ${Groups.ownedMax} groups already`), "too_many_groups", Groups.ownedMax)
