@@ -69,6 +69,11 @@ describe("a file to import", () => {
   it("has mutes with their setting", async () => {
     expect(await planOf("a.csv", "Account address,Hide notifications\nbob@here.example,false\n"))
       .toMatchObject({ actions: ["mute"], entries: [{ name: "bob", hidesNotifications: false }] })
+    const timed = "Account address,Hide notifications,Expires at\nbob@here.example,true,2030-01-02T03:04:05.000Z\n"
+    expect(await planOf("a.csv", `${timed}cyd@here.example,true,\ndan@here.example,true,soon\n`)).toMatchObject({
+      entries: [{ name: "bob", expiresAt: Date.UTC(2030, 0, 2, 3, 4, 5) }, { name: "cyd" }],
+      unread: [{ line: 4 }]
+    })
   })
 
   it("has lists with any title, as Rookery and Mastodon write them", async () => {
@@ -209,6 +214,9 @@ describe("an import", () => {
       notify: true
     }])
     expect(await sentFor("mute", {}, { hidesNotifications: false })).toEqual([{ notifications: false }])
+    const [timed] = await sentFor("mute", {}, { expiresAt: Date.now() + 3_600_000 })
+    expect(timed.duration).toBeCloseTo(3_600, -2)
+    expect(await sentFor("mute", {}, { expiresAt: Date.now() - 1 })).toEqual([])
     expect(await sentFor("mute", { muting: true, mutingNotifications: true }, { hidesNotifications: false })).toEqual(
       []
     )

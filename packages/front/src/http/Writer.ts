@@ -1,12 +1,12 @@
 /** Writes answers and errors to Node's responses. */
 import * as ErrorCodes from "@rookery/domain/errors/ErrorCodes"
 import type { ServerResponse } from "node:http"
-import { pipeline, type Readable } from "node:stream"
 import type { Answer } from "./Answer.ts"
 import * as BufferPool from "./BufferPool.ts"
 import * as Cors from "./Cors.ts"
 import { type ApiError, bodyOf } from "./Errors.ts"
 import * as SecurityHeaders from "./SecurityHeaders.ts"
+import * as StreamedBody from "./StreamedBody.ts"
 import * as RequestId from "./telemetry/RequestId.ts"
 import * as Vary from "./Vary.ts"
 
@@ -16,20 +16,8 @@ const base: ReadonlyArray<string> = [...Cors.headers, ...SecurityHeaders.headers
 
 const none: ReadonlyArray<string> = []
 
-/** How long a client may read nothing of a stream before we close the connection, in milliseconds. */
-const stalledMillisMax = 30_000
-
 const sizeOf = ({ body, stream }: Answer): number | undefined =>
   stream !== undefined ? stream.size : typeof body === "string" ? Buffer.byteLength(body) : body.byteLength
-
-/**
- * Sends a stream. If it fails, the connection closes, and the client sees that the body is shorter than
- * `content-length`.
- */
-const send = (response: ServerResponse, bytes: Readable): void => {
-  response.setTimeout(stalledMillisMax, () => response.destroy())
-  pipeline(bytes, response, () => {})
-}
 
 /**
  * Ends the response. Releases a pooled body once the kernel has taken all its bytes. After an error the kernel may
@@ -65,7 +53,7 @@ export const answer = (
   const isGone = response.destroyed || response.headersSent
   if (!isGone) writeHead(response, all, own)
   if (all.stream === undefined) return isGone ? undefined : end(response, all, head)
-  if (!isGone && !head) return send(response, all.stream.bytes)
+  if (!isGone && !head) return StreamedBody.send(response, all.stream.bytes)
   all.stream.bytes.destroy()
   if (!isGone) response.end()
 }

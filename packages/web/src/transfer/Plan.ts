@@ -21,6 +21,8 @@ export interface Entry {
   /** Only the settings that the file has. */
   readonly follow?: { readonly reblogs?: boolean; readonly notify?: boolean; readonly languages?: Array<string> }
   readonly hidesNotifications?: boolean
+  /** The end of a mute, in milliseconds since 1970. */
+  readonly expiresAt?: number
   /** The title of a list. */
   readonly list?: string
   readonly note?: string

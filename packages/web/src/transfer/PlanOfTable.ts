@@ -12,6 +12,7 @@ const settingNames = {
   notify: ["notifyonnewposts"],
   languages: ["languages"],
   hidesNotifications: ["hidenotifications"],
+  expiresAt: ["expiresat"],
   list: ["list", "listname", "listtitle"]
 }
 
@@ -48,6 +49,9 @@ const meaningOf = (columns: Columns, hasHeader: boolean, fileName: string): Mean
 
 const languageCode = /^[a-z]{2,3}(?:-[a-z0-9]{1,8}){0,2}$/i
 
+/** Other forms leave open which number is the day. */
+const isoDate = /^\d{4}-\d\d-\d\d/
+
 /** Returns the settings in a row, or undefined if one cannot be read. An empty switch is left as it is. */
 const settingsIn = (cells: ReadonlyArray<string>, columns: Columns): Omit<Entry, "name"> | undefined => {
   const cellOf = (name: keyof Columns): string | undefined =>
@@ -56,6 +60,9 @@ const settingsIn = (cells: ReadonlyArray<string>, columns: Columns): Omit<Entry,
   const [reblogs, notify, hidesNotifications] = switches.map(booleanIn)
   const languages = cellOf("languages")?.split(/[\s,;]+/).filter((code) => code !== "")
   const list = cellOf("list")?.trim().normalize("NFC")
+  const end = cellOf("expiresAt") ?? ""
+  const expiresAt = isoDate.test(end) ? Date.parse(end) : NaN
+  if (end !== "" && Number.isNaN(expiresAt)) return undefined
   if (switches.some((cell) => cell !== "" && booleanIn(cell) === undefined)) return undefined
   if (languages?.some((code) => !languageCode.test(code)) === true || list === "") return undefined
   const follow = {
@@ -66,6 +73,7 @@ const settingsIn = (cells: ReadonlyArray<string>, columns: Columns): Omit<Entry,
   return {
     ...(Object.keys(follow).length === 0 ? {} : { follow }),
     ...(hidesNotifications === undefined ? {} : { hidesNotifications }),
+    ...(end === "" ? {} : { expiresAt }),
     ...(list === undefined ? {} : { list })
   }
 }

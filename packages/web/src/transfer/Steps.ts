@@ -37,9 +37,12 @@ export const makeSteps = (api: Api): Readonly<Record<Action, Step>> => {
       const { blocking, id } = await relationshipTo(name)
       if (!blocking) await person(id).block()
     },
-    mute: async ({ hidesNotifications = true, name }) => {
+    mute: async ({ expiresAt, hidesNotifications: notifications = true, name }) => {
       const { id, muting } = await relationshipTo(name)
-      if (!muting) await person(id).mute({ notifications: hidesNotifications })
+      if (muting) return
+      if (expiresAt === undefined) return void await person(id).mute({ notifications })
+      const duration = Math.ceil((expiresAt - Date.now()) / 1_000)
+      if (duration > 0) await person(id).mute({ notifications, duration })
     },
     list: async ({ list, name }) => {
       const { id } = await api.v1.accounts.lookup({ acct: name })

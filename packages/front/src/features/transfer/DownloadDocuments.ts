@@ -18,15 +18,12 @@ interface WithPictures {
   readonly media_attachments: ReadonlyArray<{ readonly url: string; readonly file?: Named }>
 }
 
-/** Windows cannot unpack a name with these. */
-const reserved = /["*:<>?|]/g
-
 /** Attached files may have the same name, so each gets a folder. */
 export const addKey = (pictures: Pictures, key: string, file?: Named): void => {
   if (pictures.size >= picturesMax) return
   const path = file === undefined
     ? `pictures/${key.split("/")[1]}`
-    : `files/${Media.idOf(key)}/${FileName.saved(file).replaceAll(reserved, "_")}`
+    : `files/${Media.idOf(key)}/${FileName.archived(file)}`
   pictures.set(key, path)
 }
 
@@ -114,7 +111,6 @@ export const featuredAccounts = listing(async function*(sources: Sources) {
   }
 })
 
-/** Mastodon's table of mutes has no column for their end. */
 export const temporaryMutes = listing(async function*(sources: Sources) {
   for await (const page of relatedPages(sources, "/api/v1/mutes")) {
     const mutes = page.map(([account, { muting_expires_at }]) => ({ account, expires_at: muting_expires_at }))

@@ -45,8 +45,14 @@ export const following = (sources: Sources): AsyncGenerator<string> =>
     (one) => [one.showing_reblogs, one.notifying, (one.languages ?? []).join(", ")]
   )
 
+/** Mastodon has no column for the end of a mute, and ignores ours. */
 export const muted = (sources: Sources): AsyncGenerator<string> =>
-  related(sources, "/api/v1/mutes", ["Hide notifications"], (one) => [one.muting_notifications])
+  related(
+    sources,
+    "/api/v1/mutes",
+    ["Hide notifications", "Expires at"],
+    (one) => [one.muting_notifications, one.muting_expires_at ?? ""]
+  )
 
 /** Addresses of posts, one a line. */
 export const savedPosts = async function*({ read }: Sources, path: string): AsyncGenerator<string> {

@@ -11,8 +11,8 @@ export interface ZipEntry {
 }
 
 /**
- * Reads one file after the other, as fast as the ZIP file is read. Calls `onFailure` if a file cannot be read; then the
- * ZIP file breaks off.
+ * Reads one file after the other, as fast as the ZIP file is read. Calls `onFailure` if the ZIP file breaks off, because
+ * a file cannot be read or the connection has ended.
  */
 export const zipOf = (files: AsyncIterable<ZipEntry>, onFailure: (error: unknown) => void): Readable => {
   const zip = new ZipFile()
@@ -29,11 +29,7 @@ export const zipOf = (files: AsyncIterable<ZipEntry>, onFailure: (error: unknown
     }
     zip.end()
   }
-  output.on("error", () => {})
-  addAll().catch((error: unknown) => {
-    // If the reader has left, reading fails too.
-    if (!output.destroyed) onFailure(error)
-    output.destroy(error as Error)
-  })
+  output.on("error", onFailure)
+  addAll().catch((error: unknown) => output.destroy(error as Error))
   return output
 }

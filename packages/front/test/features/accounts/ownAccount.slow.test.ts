@@ -180,7 +180,7 @@ describe("one's own account", () => {
         )
         assert.strictEqual(
           text("muted_accounts.csv"),
-          "Account address,Hide notifications\nbob@rookery.example,false\n"
+          "Account address,Hide notifications,Expires at\nbob@rookery.example,false,\n"
         )
         assert.strictEqual(text("lists.csv"), '"Near, ""dear""",bob@rookery.example\n')
         assert.deepStrictEqual([text("followers.csv"), text("blocked_accounts.csv")], ["bob@rookery.example\n", ""])
