@@ -127,7 +127,15 @@ it.live(
       const { by, east } = server
       const plain = yield* fill(server)
       const { leftOut, text, written } = yield* exportFrom(east, "jsonl")
-      assert.deepStrictEqual(written, { person: 3, follow: 2, feed_follow: 1, post: many + 14, like: 5 })
+      assert.deepStrictEqual(written, {
+        person: 3,
+        follow: 2,
+        feed_follow: 1,
+        post: many + 14,
+        like: 5,
+        block: 0,
+        mute: 0
+      })
       assert.deepInclude(Object.fromEntries(leftOut), {
         "suspended people, with all that is theirs": 1,
         "follows that refer to something that is not in the file": 1,

@@ -216,8 +216,23 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, network, sizes 
     assert.deepStrictEqual(steps.flatMap(({ wrong }) => wrong), [], at.name)
   }
 
+  const hidden = ids.slice(2).flatMap((id) => [
+    { type: "block", blocker: id, blocked: "cook1" },
+    { type: "mute", muter: id, muted: "bob", expires_at: "2100-01-01" }
+  ])
+  yield* run(hidden)
+  const relations = Effect.flatMap(
+    Effect.forEach(ids.slice(2), (id) => client!.ok("GET", Apps.mePath, as(id))),
+    (all) =>
+      client!.ok("GET", `/api/v1/accounts/relationships?${all.map(({ id }) => `id[]=${id}`).join("&")}`, as("cook1"))
+  )
+  yield* until("all block cook1", relations, (all) => all.filter((one) => one.blocked_by).length === 7)
+
   const { leftOut, text, written: exported } = yield* exportFrom(east!, "jsonl")
-  assert.deepStrictEqual([exported, [...leftOut]], [{ person: 13, follow: 8, feed_follow: 9, post: 11, like: 18 }, []])
+  assert.deepStrictEqual(
+    [exported, [...leftOut]],
+    [{ person: 13, follow: 8, feed_follow: 9, post: 11, like: 18, block: 7, mute: 7 }, []]
+  )
   assert.match(text, /"id":"tasty".*"in_reply_to":"soup","in_reply_to_author":"ann"/)
   assert.deepStrictEqual([/"emoji":"🎉"/g, /"custom":/g].map((field) => text.match(field)?.length), [9, 9])
   network.cut("east", "south")

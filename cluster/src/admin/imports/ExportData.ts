@@ -1,5 +1,5 @@
 /**
- * Exports an app's people, follows, posts and likes as the import reads them. The file depends only on what an import
+ * Exports an app's data as the import reads it. The file depends only on what an import
  * keeps, so exporting what was imported gives it again.
  */
 import * as Audience from "@rookery/domain/posts/Audience"

@@ -148,6 +148,18 @@ export const fields = {
     post_author: { value: personId, column: "otherPerson" },
     emoji: { value: emoji, of: (like) => like.emoji && Reactions.textOf(like.emoji) },
     created_at: createdAt
+  },
+  block: {
+    blocker: { value: personId, column: "person", isRequired: true, namesReaders: true },
+    blocked: { value: personId, column: "other", isRequired: true, namesReaders: true },
+    created_at: createdAt
+  },
+  mute: {
+    muter: { value: personId, column: "person", isRequired: true },
+    muted: { value: personId, column: "other", isRequired: true },
+    notifications: { value: Values.flag, of: (mute) => mute.notifications },
+    expires_at: { value: Values.anyTime, of: ({ expiresAt }) => expiresAt && new Date(expiresAt).toISOString() },
+    created_at: createdAt
   }
 } as const satisfies { readonly [K in Kind]: Record<string, Field<unknown, Data[K]>> }
 

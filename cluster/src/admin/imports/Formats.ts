@@ -1,4 +1,5 @@
 /** The two formats of an app's data. */
+import * as TerminalText from "@rookery/domain/text/TerminalText"
 import { chunksOf, type TableFile } from "../tables/TableFile.ts"
 import * as CsvLines from "./CsvLines.ts"
 import * as JsonLines from "./JsonLines.ts"
@@ -16,7 +17,11 @@ export const names = ["jsonl", "csv"] as const
 export type Name = (typeof names)[number]
 
 export const formats: Record<Name, Format> = {
-  jsonl: { batchesOf: JsonLines.batchesOf, head: "", textOf: (line) => `${JSON.stringify(line)}\n` },
+  jsonl: {
+    batchesOf: JsonLines.batchesOf,
+    head: "",
+    textOf: (line) => `${TerminalText.escaped(JSON.stringify(line))}\n`
+  },
   csv: CsvLines
 }
 

@@ -1,14 +1,16 @@
 /**
- * Imports an app's people, follows, posts and likes. Each batch is one transaction, and what the app has already is skipped.
+ * Imports an app's people, follows, posts, likes, blocks and mutes. What the app has already is skipped.
  * So an interrupted import can simply be run again. Running servers watch the progress, and reload what changed.
  */
 import * as PostText from "@rookery/domain/formatting/PostText"
 import { type AccountId, AppId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import * as TerminalText from "@rookery/domain/text/TerminalText"
 import type { Threshold } from "@rookery/domain/timelines/FanoutMode"
 import { languageOf } from "@rookery/front/http/input/Input"
 import { AppStore } from "@rookery/store/apps/AppStore"
+import type { Hiding } from "@rookery/store/imports/ImportHiding"
 import * as ImportPosts from "@rookery/store/imports/ImportPosts"
 import * as ImportWriter from "@rookery/store/imports/ImportWriter"
 import type * as ImportWrites from "@rookery/store/imports/ImportWrites"
@@ -48,7 +50,9 @@ export const plurals: Record<Staging.Kind, string> = {
   follow: "follows",
   feed_follow: "follows of feeds",
   post: "posts",
-  like: "likes"
+  like: "likes",
+  block: "blocks",
+  mute: "mutes"
 }
 
 /** Lines in one transaction. New posts of their authors wait for it. */
@@ -125,7 +129,7 @@ const stage = Effect.fnUntraced(
     const counts = yield* staging.check
     const isEmpty = Staging.kinds.every((kind) => counts[kind] === 0)
     const describe = (lines: ReadonlyArray<Staging.BadLine>) =>
-      lines.map(({ line, reason }) => `  line ${line}: ${reason}`)
+      lines.map(({ line, reason }) => `  line ${line}: ${TerminalText.escaped(reason)}`)
     if (!isEmpty && (counts.bad === 0 || skipBadLines)) {
       yield* Stream.runForEach(staging.badLines(null), (lines) => Console.error(describe(lines).join("\n")))
       return counts
@@ -166,6 +170,13 @@ const edgesOf = (batch: ReadonlyArray<Staging.Resolved>) =>
 
 const feedFollowsOf = (batch: ReadonlyArray<Staging.Resolved>) =>
   batch.flatMap(({ account, other }) => account === null ? [] : [{ account, tag: other! }])
+
+const hidingsOf = (kind: "block" | "mute", batch: ReadonlyArray<Staging.Resolved>): ReadonlyArray<Hiding> =>
+  batch.flatMap(({ account, data, otherAccount: target }) => {
+    if (account === null || target === null) return []
+    const { expires_at: expiresAt = null, notifications = true } = JSON.parse(data) as Line<"mute">
+    return [{ account, target, ...kind === "mute" && { mute: { notifications, expiresAt } } }]
+  })
 
 /** The post that a line replies to or likes. Undefined if there is none, or its author is gone. */
 const referenceOf = ({ other, otherAccount, otherPerson }: Staging.Resolved): ImportPosts.Reference | undefined =>
@@ -274,7 +285,7 @@ export const importData = Effect.fnUntraced(
       yield* Stream.runForEach(staging.everybody, (some) => site.awaitPeople(some.map(({ id }) => id)))
     }
     yield* staging.analyzePeople
-    const tooMany = { follow: 0, feed_follow: 0, like: 0 }
+    const tooMany = { follow: 0, feed_follow: 0, like: 0, block: 0, mute: 0 }
     const tally = (kind: keyof typeof tooMany) => (written: ImportWrites.Limited): number => {
       tooMany[kind] += written.tooMany
       return written.count
@@ -282,7 +293,7 @@ export const importData = Effect.fnUntraced(
     const follows = yield* writeAll(
       "follows",
       counts.follow,
-      staging.follows,
+      staging.pairs("follow"),
       (batch) => Effect.map(writer.follows(edgesOf(batch)), tally("follow"))
     )
     const feeds = yield* writeAll(
@@ -307,7 +318,16 @@ export const importData = Effect.fnUntraced(
       staging.likes,
       (batch) => Effect.map(writeLikes(writer, batch), tally("like"))
     )
-    return { people: persons, follows, feeds, posts, likes, badLines: counts.bad, orphans: counts.orphans, tooMany }
+    const hide = (kind: "block" | "mute") =>
+      writeAll(
+        plurals[kind],
+        counts[kind],
+        staging.pairs(kind),
+        (batch) => Effect.map(writer.blocksAndMutes(hidingsOf(kind, batch)), tally(kind))
+      )
+    const [blocks, mutes] = [yield* hide("block"), yield* hide("mute")]
+    const { bad: badLines, orphans } = counts
+    return { people: persons, follows, feeds, posts, likes, blocks, mutes, badLines, orphans, tooMany }
   },
   Effect.scoped
 )

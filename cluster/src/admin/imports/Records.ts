@@ -79,7 +79,9 @@ const problemOfPost = (post: Fields.Line<"post">, { app, postCharactersMax }: Ru
 /** The rules that concern several fields. Each returns the cause, or undefined for a good line. */
 const problems: { readonly [K in Kind]?: (line: Fields.Line<K>, rules: Rules) => string | undefined } = {
   follow: ({ followee, follower }) => follower === followee ? "people cannot follow themselves" : undefined,
-  post: problemOfPost
+  post: problemOfPost,
+  block: ({ blocked, blocker }) => blocker === blocked ? "people cannot block themselves" : undefined,
+  mute: ({ muted, muter }) => muter === muted ? "people cannot mute themselves" : undefined
 }
 
 /** Fails with the cause. The `data` of the result is the JSON of a `Fields.Line`. */

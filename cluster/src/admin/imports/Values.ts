@@ -110,17 +110,15 @@ export const list = <A>(item: Value<A>): Value<ReadonlyArray<A>> => ({
 const EARLIEST = Date.UTC(1970, 0, 2)
 
 /** In milliseconds since 1970. */
-export const time: Value<number> = {
-  read: (given, { dates, now }) => {
+export const anyTime: Value<number> = {
+  read: (given, { dates }) => {
     const spelled = typeof given === "string" || isNumeric(given) ? String(given) : JSON.stringify(given)
-    return Result.match(Times.millisOf(spelled, dates), {
-      onFailure: (cause) => Result.fail(`${cause}: ${BrokenLines.shown(spelled)}`),
-      onSuccess: (at) =>
-        at > now ?
-          Result.fail("it is in the future")
-          : at < EARLIEST ?
-          Result.fail("it is before 2 January 1970")
-          : Result.succeed(at)
-    })
+    return Result.mapError(Times.millisOf(spelled, dates), (cause) => `${cause}: ${BrokenLines.shown(spelled)}`)
   }
 }
+
+/** A time of the past. */
+export const time: Value<number> = refined(anyTime, (at, { now }) => {
+  if (at > now) return Result.fail("it is in the future")
+  return at < EARLIEST ? Result.fail("it is before 2 January 1970") : Result.succeed(at)
+})

@@ -1,6 +1,7 @@
 /** Collects the lines of a table that cannot be imported, and describes them. */
 import type { Row } from "@rookery/domain/tables/Records"
 import { isRoundedId } from "@rookery/domain/tables/Values"
+import * as TerminalText from "@rookery/domain/text/TerminalText"
 
 export interface BrokenLine {
   readonly line: number
@@ -21,7 +22,7 @@ export const WRONG_QUOTES = 'its quotes (") are not closed, or text follows them
 export const TOO_MANY_CELLS = "more cells than the header has; put quotes around values that contain the separator"
 export const KEEP_IDS_AS_TEXT = "start again from the original file, and open the ids as text"
 
-export const shown = (text: string): string => JSON.stringify(text.slice(0, SHOWN_MAX))
+export const shown = (text: string): string => TerminalText.quoted(text.slice(0, SHOWN_MAX))
 
 /** Explains an id that has lost digits. Undefined for other cells. */
 export const roundingOf = (cell: string): string | undefined =>

@@ -1,5 +1,6 @@
 /** Writes the files of exports, plain or gzipped. */
 import * as Paths from "@rookery/config/Paths"
+import * as TerminalText from "@rookery/domain/text/TerminalText"
 import { Effect } from "effect"
 import { once } from "node:events"
 import { createWriteStream } from "node:fs"
@@ -69,7 +70,8 @@ export const standardOutput: Effect.Effect<Output> = Effect.sync(() => ({
   write: (text) =>
     trying("standard output", () =>
       new Promise((resolve, reject) => {
-        process.stdout.write(text, (error) => error ? reject(error) : resolve())
+        const shown = process.stdout.isTTY ? text.split("\n").map(TerminalText.escaped).join("\n") : text
+        process.stdout.write(shown, (error) => error ? reject(error) : resolve())
       })),
   finish: Effect.void
 }))

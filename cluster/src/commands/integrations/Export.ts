@@ -42,4 +42,4 @@ export const command = Command.make(
     ]
     messages.log(report.join("\n"))
   }, Effect.scoped)
-).pipe(Command.withDescription('Export an app\'s people, follows, posts and likes, as "rookery import" reads them'))
+).pipe(Command.withDescription('Export an app\'s data, as "rookery import" reads it'))

@@ -2,6 +2,7 @@
 import { load } from "@rookery/config/Load"
 import { kindsMax } from "@rookery/domain/reactions/Reactions"
 import { hostOf } from "@rookery/front/http/Addresses"
+import { tooManyHidden } from "@rookery/store/imports/ImportHiding"
 import { tooManyFeeds, tooManyFollows } from "@rookery/store/imports/ImportWrites"
 import { Console, Effect, Option, Result } from "effect"
 import { Command, Flag } from "effect/cli"
@@ -16,7 +17,7 @@ import * as TableFile from "../../admin/tables/TableFile.ts"
 import * as Derive from "../../programs/Derive.ts"
 
 const flags = {
-  path: pathArgument("file", "people, follows, posts and likes as JSON Lines or CSV, plain or gzipped"),
+  path: pathArgument("file", "people, follows, posts, likes, blocks and mutes as JSON Lines or CSV, plain or gzipped"),
   app: Flag.String("app").pipe(Flag.withDescription("the app whose ids the file uses")),
   skipBadLines: Flag.Boolean("skip-bad-lines").pipe(
     Flag.withDefault(false),
@@ -62,13 +63,17 @@ export const command = Command.make(
       DiskReserve.stopImport(configuration),
       AdminLayer.withIds
     )
-    const { badLines, feeds, follows, likes, orphans, people, posts, tooMany } = done
+    const { badLines, blocks, feeds, follows, likes, mutes, orphans, people, posts, tooMany } = done
     const report = [
       describe("people", people),
       describe("follows", { ...follows, lines: follows.lines - tooMany.follow }),
       feeds.lines > 0 && describe("follows of feeds", { ...feeds, lines: feeds.lines - tooMany.feed_follow }),
       describe("posts", posts),
       likes.lines > 0 && describe("likes", likes),
+      blocks.lines > 0 && describe("blocks", { ...blocks, lines: blocks.lines - tooMany.block }),
+      mutes.lines > 0 && describe("mutes", { ...mutes, lines: mutes.lines - tooMany.mute }),
+      tooMany.block + tooMany.mute > 0 &&
+      `further blocks and mutes: ${count(tooMany.block + tooMany.mute)} left out, since ${tooManyHidden}`,
       orphans > 0 && `replies without their post: ${count(orphans)} taken as posts`,
       tooMany.follow > 0 && `further follows: ${count(tooMany.follow)} left out, since ${tooManyFollows}`,
       tooMany.feed_follow > 0 &&
@@ -81,6 +86,6 @@ export const command = Command.make(
   })
 ).pipe(
   Command.withDescription(
-    "Import an app's people, follows, posts and likes with their original times. Nobody is notified. If interrupted, run it again"
+    "Import an app's people, follows, posts, likes, blocks and mutes. Nobody is notified. If interrupted, run it again"
   )
 )

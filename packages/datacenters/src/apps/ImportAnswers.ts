@@ -150,6 +150,12 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
       return yield* (yield* writerFor(app, false)).likes(likes)
     })
   )
+  yield* on(
+    AppRequests.blocksAndMutes,
+    Effect.fnUntraced(function*(app, sent) {
+      return yield* (yield* writerFor(app, false)).blocksAndMutes(yield* writable(app, sent, ({ account }) => account))
+    })
+  )
   yield* answerCells(
     topology,
     AppRequests.exportRows,

@@ -188,6 +188,7 @@ export const make = Effect.fnUntraced(
           Effect.andThen(Effect.mapError(keepLiked(some), explain), here.likes(some))
         return yield* byOwner(likes, ({ account }) => account, write, AppRequests.likes)
       }),
+      blocksAndMutes: (all) => byOwner(all, ({ account }) => account, here.blocksAndMutes, AppRequests.blocksAndMutes),
       refresh: (authors) =>
         Effect.asVoid(
           byCell(

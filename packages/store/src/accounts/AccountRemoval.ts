@@ -243,7 +243,8 @@ const manyOf: ReadonlyArray<Rows> = [
   ["endorsements", "target"],
   ["account_notes", "account"],
   ["account_notes", "target"],
-  ["list_members", "account", "owner"]
+  ["list_members", "account", "owner"],
+  ["app_undos", "account"]
 ]
 
 const rest = (name: string, sql: SqlClient.SqlClient, id: AccountId) =>

@@ -126,6 +126,7 @@ import restrictionsFirst from "./migrations/0152_restrictions_first.ts"
 import cachedMarkers from "./migrations/0153_cached_markers.ts"
 import optionsCopied from "./migrations/0154_options_copied.ts"
 import earlierProcesses from "./migrations/0155_earlier_processes.ts"
+import appUndos from "./migrations/0162_app_undos.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -254,5 +255,6 @@ export const migrations = {
   "0152_restrictions_first": restrictionsFirst,
   "0153_cached_markers": cachedMarkers,
   "0154_options_copied": optionsCopied,
-  "0155_earlier_processes": earlierProcesses
+  "0155_earlier_processes": earlierProcesses,
+  "0162_app_undos": appUndos
 }

@@ -331,6 +331,15 @@ CREATE TABLE app_placements (
 ALTER TABLE app_placements ADD CONSTRAINT app_placements_pkey PRIMARY KEY (app);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_placements DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app');
 
+-- The likes, follows of feeds, blocks and mutes that an app's people took back, which no import restores.
+CREATE TABLE app_undos (
+  account bigint NOT NULL,
+  kind text NOT NULL,
+  key text NOT NULL
+);
+ALTER TABLE app_undos ADD CONSTRAINT app_undos_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE app_undos ADD CONSTRAINT app_undos_pkey PRIMARY KEY (account, kind, key);
+
 -- Appeals against sanctions.
 CREATE TABLE appeals (
   sanction bigint NOT NULL,

@@ -6,6 +6,7 @@ import { SqlClient, type SqlError } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { operations, type Sql, storable } from "../db/Statement.ts"
 import { isFeed } from "../feeds/FeedSql.ts"
+import * as Undos from "../imports/Undos.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import { reloadWindow } from "../timelines/WindowReload.ts"
 
@@ -35,7 +36,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   const unfollow = (account: AccountId, tag: string) =>
     Effect.map(
-      sql`DELETE FROM followed_tags WHERE account = ${account} AND tag = ${tag} RETURNING 1`,
+      sql`
+        WITH ended AS (DELETE FROM followed_tags WHERE account = ${account} AND tag = ${tag} RETURNING account, tag),
+          feeds AS (SELECT * FROM ended WHERE ${sql.literal(isFeed("tag"))}),
+          ${sql.literal(Undos.record("feed_follow", "feeds", "tag"))}
+        SELECT FROM ended`,
       (rows) => rows.length > 0
     )
 

@@ -9,19 +9,20 @@ import type { Sql } from "../db/Statement.ts"
 import { isFeed } from "../feeds/FeedSql.ts"
 import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { postsOf } from "../posts/PostRows.ts"
+import { isMuteActive } from "../relations/RelationRules.ts"
 import type { ImportingApp } from "./ImportWrites.ts"
 import type { Kind } from "./Staging.ts"
 
 /** Where a page ends. Rows are in the order of both. */
 export interface Place {
   readonly account: AccountId
-  /** The id of the followee, of the post, or of the row. */
+  /** The id of the other account, of the post, or of the row. */
   readonly key: string
 }
 
 /** It is JSON apart from `account`, so that another cell can send it. */
 export interface Row<Data = unknown> extends Place {
-  /** In milliseconds since 1970. Likes and follows of feeds have no time, but a number that rises. */
+  /** In milliseconds since 1970. Likes, follows of feeds, blocks and mutes have no time, but a number that rises. */
   readonly at: number
   readonly data: Data
 }
@@ -54,6 +55,8 @@ export interface Data {
   readonly feed_follow: { readonly tag: string }
   readonly post: PostData
   readonly like: { readonly emoji: string | null }
+  readonly block: object
+  readonly mute: { readonly notifications: boolean; readonly expiresAt: number | null }
 }
 
 /** Returns the rows after a place, or the first ones. Only an empty page is the end. */
@@ -152,6 +155,13 @@ export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
     like: (after) =>
       owned(
         `SELECT post_id, id, json_build_object('emoji', ${shownEmoji}) FROM ${likes} WHERE account = m.account`,
+        after
+      ),
+    block: (after) => owned("SELECT target, id, '{}'::json FROM blocks WHERE account = m.account", after),
+    mute: (after) =>
+      owned(
+        `SELECT target, id, json_build_object('notifications', notifications, 'expiresAt', millis_of(expires_at))
+        FROM (SELECT * FROM mutes m WHERE ${isMuteActive}) active WHERE account = m.account`,
         after
       )
   }

@@ -28,6 +28,10 @@ const columns =
 
 const withAuthors = "(collected_post q JOIN collected_person b ON b.account = q.account)"
 
+const hidden = (kind: "block" | "mute"): string => `
+  SELECT a.id AS person, b.id AS other, NULL AS at, r.data FROM collected_${kind} r
+  JOIN collected_person a USING (account) JOIN collected_person b ON b.account::text = r.key ORDER BY a.id, r.at`
+
 /** Each has the columns of `Exported`. `a` is the person whose row it is. */
 const queries: Record<Kind, string> = {
   person: "SELECT id, at, data FROM collected_person ORDER BY at, id",
@@ -45,7 +49,9 @@ const queries: Record<Kind, string> = {
   like: `
     SELECT a.id AS person, q.id AS other, b.id AS "otherPerson", NULL AS at, r.data
     FROM collected_like r JOIN collected_person a USING (account) JOIN ${withAuthors} ON q.key = r.key
-    ORDER BY a.id, r.at`
+    ORDER BY a.id, r.at`,
+  block: hidden("block"),
+  mute: hidden("mute")
 }
 
 /** Keeps one connection until the scope closes. */

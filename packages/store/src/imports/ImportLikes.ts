@@ -8,6 +8,7 @@ import { isInAudience, isOpenToFollowers } from "../posts/AudienceSql.ts"
 import { surplusOf } from "../reactions/ReactionSql.ts"
 import { blockedText } from "../relations/RelationRules.ts"
 import type { Limited } from "./ImportWrites.ts"
+import { isUndone } from "./Undos.ts"
 
 export interface EarlierLike {
   readonly account: AccountId
@@ -51,6 +52,7 @@ export const write = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike
         SELECT i.* FROM ${given(sql, likes)} JOIN post p ON p.id = i.post
         WHERE (${sql.literal(isOpenToFollowers("p"))} OR ${sql.literal(isInAudience("i.account", "p"))})
           AND NOT ${sql.literal(blockedText("i.account", "i.author"))}
+          AND NOT ${sql.literal(isUndone("like", "i.account", "i.post"))}
           AND NOT EXISTS (SELECT FROM remote_likes r WHERE r.account = i.account AND r.post_id = i.post OFFSET 0)
           AND NOT EXISTS (
             SELECT FROM notifications n WHERE n.account = i.author AND n.kind = ${notificationKind.favourite}::smallint

@@ -10,6 +10,7 @@ import type { Sql } from "../db/Statement.ts"
 import * as BulkImport from "../graph/BulkImport.ts"
 import type { StoreError } from "../StoreError.ts"
 import { withoutWebhooks } from "../webhooks/Silence.ts"
+import * as ImportHiding from "./ImportHiding.ts"
 import * as ImportLikes from "./ImportLikes.ts"
 import * as ImportPosts from "./ImportPosts.ts"
 import * as ImportWrites from "./ImportWrites.ts"
@@ -34,6 +35,7 @@ export interface Writer<E> {
   /** Returns the posts with these ids of the app. */
   readonly find: (externalIds: ReadonlyArray<string>) => Write<ReadonlyArray<ImportPosts.Found>, E>
   readonly likes: (likes: ReadonlyArray<ImportLikes.EarlierLike>) => Write<ImportWrites.Limited, E>
+  readonly blocksAndMutes: (all: ReadonlyArray<ImportHiding.Hiding>) => Write<ImportWrites.Limited, E>
   /** Makes the timelines with posts of these authors load again. */
   readonly refresh: (authors: ReadonlyArray<AccountId>) => Write<void, E>
 }
@@ -120,6 +122,7 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
     posts: (posts) => commit(ImportPosts.write(sql, app, propose, posts), ({ count }) => count),
     find: (externalIds) => ImportPosts.find(sql, app, externalIds),
     likes: (likes) => commit(ImportLikes.write(sql, likes), ({ count }) => count),
+    blocksAndMutes: (all) => ImportHiding.write(sql, all),
     refresh: (authors) => commit(BulkImport.invalidateWindows(authors), () => authors.length)
   }
 }

@@ -10,6 +10,7 @@ import { bools, int8s, type Sql, storable, texts } from "../db/Statement.ts"
 import type * as BulkImport from "../graph/BulkImport.ts"
 import { countedFollows } from "../relations/RelationLimits.ts"
 import { blockedText } from "../relations/RelationRules.ts"
+import { isUndone } from "./Undos.ts"
 
 export interface ImportingApp {
   readonly id: bigint
@@ -129,6 +130,7 @@ export const followFeeds = (sql: SqlClient.SqlClient, follows: ReadonlyArray<Fee
           FROM unnest(${accounts}, ${texts(follows.map(({ tag }) => tag))}) WITH ORDINALITY AS i (account, tag, ord)
           WHERE EXISTS (SELECT FROM readers r WHERE r.account = i.account)
             AND NOT EXISTS (SELECT FROM followed_tags t WHERE t.account = i.account AND t.tag = i.tag)
+            AND NOT ${sql.literal(isUndone("feed_follow", "i.account", "i.tag"))}
           GROUP BY account, tag
         ), made AS (
           INSERT INTO followed_tags (account, tag) SELECT account, tag FROM fresh WHERE fits ORDER BY ord RETURNING account

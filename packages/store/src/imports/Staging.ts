@@ -14,8 +14,11 @@ import { type Found, postsNamed } from "./ImportPosts.ts"
 import { type ImportingApp, tooManyFeeds, tooManyFollows } from "./ImportWrites.ts"
 import * as Scratch from "./Scratch.ts"
 
-/** In the order in which they are written: each refers only to earlier kinds, and to itself. */
-export const kinds = ["person", "follow", "feed_follow", "post", "like"] as const
+/**
+ * In the order in which they are written: each refers only to earlier kinds, and to itself. Blocks follow likes, because
+ * a block refuses new likes, but leaves earlier ones.
+ */
+export const kinds = ["person", "follow", "feed_follow", "post", "like", "block", "mute"] as const
 export type Kind = (typeof kinds)[number]
 
 /** A line of the file. All ids are the app's own. */
@@ -24,9 +27,9 @@ export interface Staged {
   readonly line: number
   /** Of a person or post. */
   readonly id: string | null
-  /** Who follows, has written or likes. */
+  /** Who follows, has written, likes, blocks or mutes. */
   readonly person: string | null
-  /** The key of a person's username, the followee, the tag of a feed, or the post that is replied to or liked. */
+  /** The key of a person's username, the other person, the tag of a feed, or the post that is replied to or liked. */
   readonly other: string | null
   /** The author of that post. Only with it is a post's id sure to be unique. */
   readonly otherPerson?: string | null
@@ -44,7 +47,7 @@ export interface BadLine {
 /** The accounts are null if they are deleted. */
 export interface Resolved extends Staged {
   readonly account: AccountId | null
-  /** The followee, or the account of `otherPerson`. That is always set for a post of the file. */
+  /** The other person, or the account of `otherPerson`. That is always set for a post of the file. */
   readonly otherAccount: AccountId | null
 }
 
@@ -98,7 +101,7 @@ const accountsOf = (sql: SqlClient.SqlClient, app: ImportingApp) => sql`accounts
 
 type Check = readonly [table: string, query: Statement.Fragment]
 
-/** Each query selects `line` and `reason`. A line without a reason repeats another, and is only dropped. */
+/** Each query selects `line` and `reason`. A line without a reason is only dropped: another repeats or overrules it. */
 const checks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<Check> => {
   const isKnown = (id: string) => sql`EXISTS (SELECT FROM ${mappingOf(sql, app, id)})`
   const repeats = (table: string) =>
@@ -140,6 +143,17 @@ const checks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<Chec
     unknown("staged_post", "person", "author"),
     unknown("staged_feed_follow", "person", "follower"),
     unknown("staged_like", "person", "person"),
+    unknown("staged_block", "person", "blocker"),
+    unknown("staged_block", "other", "blocked"),
+    unknown("staged_mute", "person", "muter"),
+    unknown("staged_mute", "other", "muted"),
+    [
+      "staged_follow",
+      sql`
+      SELECT line, NULL::text AS reason FROM staged_follow f JOIN (
+        SELECT person, other FROM staged_block UNION SELECT other, person FROM staged_block
+      ) b USING (person, other)`
+    ],
     [
       "staged_follow",
       sql`
@@ -262,11 +276,14 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
     everybody: batchesOf<{ readonly id: string }>(sql`
       SELECT id FROM staged_person UNION SELECT person FROM staged_post
       UNION SELECT person FROM staged_follow UNION SELECT other FROM staged_follow
-      UNION SELECT person FROM staged_feed_follow UNION SELECT person FROM staged_like`),
+      UNION SELECT person FROM staged_feed_follow UNION SELECT person FROM staged_like
+      UNION SELECT person FROM staged_block UNION SELECT other FROM staged_block
+      UNION SELECT person FROM staged_mute UNION SELECT other FROM staged_mute`),
     /** Oldest first. Read it when the people are written, as the next ones. */
-    follows: batchesOf<Resolved>(sql`
-      WITH ${accounts} SELECT f.*, a.account, b.account AS "otherAccount" FROM staged_follow f
-      LEFT JOIN accounts_of_app a ON a.id = f.person LEFT JOIN accounts_of_app b ON b.id = f.other ORDER BY at, line`),
+    pairs: (kind: "follow" | "block" | "mute") =>
+      batchesOf<Resolved>(sql`
+        WITH ${accounts} SELECT f.*, a.account, b.account AS "otherAccount" FROM ${sql(`staged_${kind}`)} f
+        LEFT JOIN accounts_of_app a ON a.id = f.person LEFT JOIN accounts_of_app b ON b.id = f.other ORDER BY at, line`),
     feedFollows: batchesOf<Resolved>(sql`
       WITH ${accounts} SELECT f.*, a.account, NULL AS "otherAccount" FROM staged_feed_follow f
       LEFT JOIN accounts_of_app a ON a.id = f.person ORDER BY at, line`),

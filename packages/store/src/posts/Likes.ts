@@ -6,6 +6,7 @@ import type { SqlClient, Statement } from "effect/sql"
 import { notRevoked } from "../cluster/WriteFence.ts"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { bools, int8s, type Sql, texts } from "../db/Statement.ts"
+import * as Undos from "../imports/Undos.ts"
 import {
   announceEach,
   announceTogether,
@@ -60,7 +61,7 @@ const unlikes = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
   unset AS (
     DELETE FROM likes WHERE ctid = ANY(ARRAY(SELECT known FROM input WHERE NOT liked AND known IS NOT NULL))
     RETURNING account, post_id
-  ), ${withdrawNotifications(sql, sql.literal(undone))}`
+  ), ${sql.literal(Undos.record("like", "unset", "post_id"))}, ${withdrawNotifications(sql, sql.literal(undone))}`
 const noUnlikes = "unset AS (SELECT * FROM set_now WHERE false)"
 
 /**

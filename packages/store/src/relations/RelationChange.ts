@@ -10,6 +10,7 @@ import type { SqlClient, SqlError } from "effect/sql"
 import { notRevoked } from "../cluster/WriteFence.ts"
 import { int8s } from "../db/Statement.ts"
 import * as GroupEvents from "../groups/GroupEvents.ts"
+import * as Undos from "../imports/Undos.ts"
 import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { deleteNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
@@ -109,14 +110,21 @@ const fits = (sql: SqlClient.SqlClient, table: "blocks" | "mutes", { account, ot
     ([row]) => Number(row!.count) < blocksAndMutesMax
   )
 
+/** Ends a block or a mute. */
+const end = (sql: SqlClient.SqlClient, kind: "block" | "mute", { account, other }: Input): Sql<Done["outcome"]> =>
+  Effect.map(
+    sql`
+      WITH ended AS (DELETE FROM ${sql(`${kind}s`)} WHERE account = ${account} AND target = ${other} RETURNING *),
+        ${sql.literal(Undos.record(kind, "ended", "target"))}
+      SELECT FROM ended`,
+    (rows) => rows.length > 0 ? "changed" : "same"
+  )
+
 const setBlock = (sql: SqlClient.SqlClient, input: Input, blocked: boolean): Sql<Done> =>
   Effect.gen(function*() {
     const { account, other } = input
     const readers = [account, other]
-    if (!blocked) {
-      const ended = yield* sql`DELETE FROM blocks WHERE account = ${account} AND target = ${other} RETURNING 1 AS one`
-      return { outcome: ended.length > 0 ? "changed" : "same", readers, edges: [] }
-    }
+    if (!blocked) return { outcome: yield* end(sql, "block", input), readers, edges: [] }
     if (!(yield* fits(sql, "blocks", input))) return { outcome: "full", readers, edges: [] }
     const made = yield* sql`
       INSERT INTO blocks (account, target, account_no, target_no)
@@ -145,12 +153,6 @@ const setMute = (sql: SqlClient.SqlClient, input: Input, notifications: boolean,
       ON CONFLICT (account, target) DO UPDATE SET notifications = excluded.notifications, expires_at = excluded.expires_at`
     return { outcome: "changed", readers: [account], edges: [] }
   })
-
-const unmute = (sql: SqlClient.SqlClient, { account, other }: Input): Sql<Done> =>
-  Effect.map(
-    sql`DELETE FROM mutes WHERE account = ${account} AND target = ${other} RETURNING 1 AS one`,
-    (rows) => ({ outcome: rows.length > 0 ? "changed" : "same", readers: [account], edges: [] })
-  )
 
 /**
  * Accepts or rejects the follow request of `other`, and deletes it. If there is no request, it may have been accepted
@@ -199,7 +201,7 @@ const carryOut = (sql: SqlClient.SqlClient, input: Input, change: RelationChange
     case "Mute":
       return setMute(sql, input, change.notifications, change.millis)
     case "Unmute":
-      return unmute(sql, input)
+      return Effect.map(end(sql, "mute", input), (outcome) => ({ outcome, readers: [input.account], edges: [] }))
     case "Answer":
       return answer(sql, input, change.accepted, change.again)
     case "RemoveFollower":

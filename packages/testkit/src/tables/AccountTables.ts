@@ -236,6 +236,12 @@ export const tables: Readonly<Record<string, Table>> = {
     personal: [{ columns: "month days", move: "staysAsRecord", download: "active_days.json" }],
     technical: "account"
   },
+  app_undos: {
+    purpose: "The likes, follows of feeds, blocks and mutes that an app's people took back, which no import restores.",
+    bound: "forGood",
+    erasure: { deletedBy: "account" },
+    technical: "account kind key"
+  },
   app_active_days: {
     purpose: "A bit for each day on which a person has used an app's key or signed token.",
     bound: "expiry",

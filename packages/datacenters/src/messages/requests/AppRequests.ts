@@ -78,6 +78,14 @@ const Like = Schema.Struct({ account: Account, post: Post, author: Account, emoj
 export const likers = batch("likers", Like, {})
 export const likes = batch("likes", Like, limited)
 
+const Mute = Schema.Struct({ notifications: Schema.Boolean, expiresAt: Schema.NullOr(Schema.Number) })
+
+export const blocksAndMutes = batch(
+  "hiding",
+  Schema.Struct({ account: Account, target: Account, mute: Schema.optionalKey(Mute) }),
+  limited
+)
+
 const place = { account: Account, key: Schema.String }
 
 /** Asks a cell for the next page of an export. */
