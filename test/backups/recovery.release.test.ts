@@ -75,41 +75,49 @@ it.live(
   LIMIT_MS
 )
 
-it.live("--replace says what is lost, can be undone, and erases again what was deleted", () =>
-  Effect.gen(function*() {
-    const folder = yield* Program.folder
-    const [DATA_DIR, file] = [join(folder, "data"), join(folder, "file")]
-    const [env, rookery] = [{ DATA_DIR }, commandOn(DATA_DIR)]
-    const { one, url } = yield* startOne(DATA_DIR)
-    const [ada, bob] = [yield* makeToken(env, "ada"), yield* makeToken(env, "bob")]
-    yield* post(url, ada, "saved")
-    yield* post(url, bob, "goes with its account")
-    const regretted = yield* post(url, ada, "regretted")
-    yield* output(["backup", file], env)
-    yield* post(url, ada, "later")
-    for (
-      const args of [["posts", "delete", regretted], ["accounts", "delete", "bob"], ["accounts", "free-name", "bob"]]
-    ) {
-      yield* output(args, env)
-    }
-    yield* rookery(["restore", file], 1, /not empty: \S+data has a server without a name with 1 account.*rehearse/)
-    yield* stop(one)
+it.live(
+  "--replace says what is lost, can be undone, and keeps deletions unless it is --exact",
+  () =>
+    Effect.gen(function*() {
+      const folder = yield* Program.folder
+      const [DATA_DIR, file] = [join(folder, "data"), join(folder, "file")]
+      const [env, rookery] = [{ DATA_DIR }, commandOn(DATA_DIR)]
+      const { one, url } = yield* startOne(DATA_DIR)
+      const [ada, bob] = [yield* makeToken(env, "ada"), yield* makeToken(env, "bob")]
+      yield* post(url, ada, "saved")
+      yield* post(url, bob, "goes with its account")
+      const regretted = yield* post(url, ada, "regretted")
+      yield* output(["backup", file], env)
+      yield* post(url, ada, "later")
+      for (
+        const args of [["posts", "delete", regretted], ["accounts", "delete", "bob"], ["accounts", "free-name", "bob"]]
+      ) {
+        yield* output(args, env)
+      }
+      yield* rookery(["restore", file], 1, /not empty: \S+data has a server without a name with 1 account.*rehearse/)
+      yield* stop(one)
 
-    const said = yield* output(["restore", "--replace", file], env)
-    assert.match(said, /replacing the database: \S+data has .* after the backup: 1 post and 0 accounts are lost/)
-    assert.match(said, /now back: 1 account \(bob\) and 1 post\./)
-    assert.match(said, new RegExp(`DATA_DIR=${DATA_DIR} .* accounts delete bob\n.* posts delete ${regretted}\n`))
-    yield* rookery(["accounts", "list"], 0, /bob/)
+      const said = yield* output(["restore", "--replace", file], env)
+      assert.match(said, /replacing the database: \S+data has .* after the backup: 1 post and 0 accounts are lost/)
+      assert.include(said, "kept from after the backup:\n  deleted accounts and groups: 1\n  deleted posts: 1\n")
+      const restored = yield* startOne(DATA_DIR)
+      assert.deepStrictEqual(yield* homeAt(restored.url, ada), ["<p>saved</p>"])
+      yield* stop(restored.one)
 
-    const [, saved] = /restore --replace (\S+)/.exec(said)
-    yield* output(["restore", "--replace", saved], env)
-    assert.notInclude(yield* output(["accounts", "list"], env), "bob")
-    const full = { DISK_RESERVE_MEGABYTES: "1000000" }
-    yield* rookery(["restore", "--replace", "--erase-again", file], 0, /rows are not saved[^]*erased them again/, full)
-    assert.lengthOf(readdirSync(join(DATA_DIR, "before-restore")), 2)
-    assert.notInclude(yield* output(["accounts", "list"], env), "bob")
-    assert.deepStrictEqual(yield* homeAt((yield* startOne(DATA_DIR)).url, ada), ["<p>saved</p>"])
-  }), LIMIT_MS)
+      const [undo] = /restore --replace \S+ --exact/.exec(said)
+      yield* output(undo.split(" "), env)
+      assert.notInclude(yield* output(["accounts", "list"], env), "bob")
+      const undone = yield* startOne(DATA_DIR)
+      assert.deepStrictEqual(yield* homeAt(undone.url, ada), ["<p>later</p>", "<p>saved</p>"])
+      yield* stop(undone.one)
+
+      assert.notInclude(yield* output(["restore", "--replace", "--exact", file], env), "kept from")
+      assert.lengthOf(readdirSync(join(DATA_DIR, "before-restore")), 3)
+      assert.include(yield* output(["accounts", "list"], env), "bob")
+      assert.deepStrictEqual(yield* homeAt((yield* startOne(DATA_DIR)).url, ada), ["<p>regretted</p>", "<p>saved</p>"])
+    }),
+  LIMIT_MS
+)
 
 it.live("neither an empty server nor a restored copy hides or replaces the real backups", () =>
   Effect.gen(function*() {

@@ -230,7 +230,12 @@ layer(Layer.effect(Site, twoCells), { excludeTestServices: true, timeout: 300_00
       yield* site(["restore", backup, "--replace"], 1, "backup of another site", { ...ofOther, ...otherTopology })
       assert.lengthOf(yield* queryAt(a.database.DATABASE_URL!, "SELECT FROM posts WHERE text = 'too late'"), 1)
 
-      yield* site(["restore", backup, "--replace"], 0, "all cells agree")
+      yield* site(["restore", backup, "--replace"], 0, "deleted posts: 1")
+      for (const { database } of [a, b]) {
+        const shown = `SELECT FROM posts WHERE id = ${saved.id} AND deleted_at IS NULL`
+        assert.isEmpty(yield* queryAt(database.DATABASE_URL!, shown))
+      }
+      yield* site(["restore", backup, "--replace", "--exact"], 0, "all cells agree")
       yield* isAsInBackup("after the restore")
 
       // The data folder is lost, and a comes back on an embedded Postgres.

@@ -1,6 +1,7 @@
 /** Restores a backup. The database changes in one transaction, so a failure or Ctrl-C changes no rows. */
 import * as Load from "@rookery/config/Load"
 import { reasonOf } from "@rookery/observe/ReasonOf"
+import * as LaterChanges from "@rookery/store/backup/later/LaterChanges"
 import { hasData, load } from "@rookery/store/backup/Load"
 import { isKnownSchema } from "@rookery/store/db/Migrate"
 import { requireRights } from "@rookery/store/db/ServerChecks"
@@ -131,13 +132,25 @@ const hintsAtLocks = (error: unknown): boolean =>
   Predicate.isObject(error) &&
   (String(error["hint"]).includes("max_locks_per_transaction") || hintsAtLocks(error["cause"]))
 
+const refuseUnreadable = ({ cause }: LaterChanges.Unreadable) =>
+  new AdminError({
+    message: `the changes since the backup cannot be read from the database (${reasonOf(cause)}), so nothing was ` +
+      "restored. To restore without them, add --exact: deleted posts then return, and old passwords work again"
+  })
+
+interface Options {
+  readonly replace: boolean
+  /** Keeps no changes from after the backup. */
+  readonly exact?: boolean
+  readonly onStep: OnStep
+}
+
 /**
- * Replaces the database, and adds the pictures to the media store. Returns the tables and columns that are not
- * Rookery's and were left out.
+ * Replaces the database, and adds the pictures to the media store. Returns the later changes that it has kept, and as
+ * `leftOut` the tables and columns that are not Rookery's.
  */
 export const restore = Effect.fnUntraced(
-  function*({ header, path, source }: Checked, options: { readonly replace: boolean; readonly onStep: OnStep }) {
-    const { onStep, replace } = options
+  function*({ header, path, source }: Checked, { exact = false, onStep, replace }: Options) {
     yield* requireRights
     if (!replace) yield* requireEmpty
     const media = yield* MediaStore
@@ -150,9 +163,14 @@ export const restore = Effect.fnUntraced(
       }),
       Stream.filter((entry) => entry.kind === "rows")
     )
-    return yield* Lineage.assignIdAfter(load(header.layout, rows, (share) => onStep("indexes", share)))
+    const { kept, result: leftOut } = yield* LaterChanges.keepAcross(
+      Lineage.assignIdAfter(load(header.layout, rows, (share) => onStep("indexes", share))),
+      { backupAt: Date.parse(header.createdAt), isExact: exact }
+    )
+    return { kept, leftOut }
   },
   Effect.scoped,
   whileStopped,
-  explainFullLockTable
+  explainFullLockTable,
+  Effect.catchTag("Unreadable", refuseUnreadable)
 )

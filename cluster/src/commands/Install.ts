@@ -9,7 +9,7 @@ import { pathFlag } from "../admin/PathArgument.ts"
 import { install } from "../install/Install.ts"
 import * as Machine from "../install/Machine.ts"
 import { packaged } from "../programs/Packaged.ts"
-import { acceptLostMedia, eraseAgain, identity, toggle } from "./backup/Backup.ts"
+import { acceptLostMedia, eraseAgain, exact, identity, toggle } from "./backup/Backup.ts"
 
 const flags = {
   domain: Flag.String("domain").pipe(
@@ -28,7 +28,8 @@ const flags = {
     )
   ),
   identity,
-  replace: toggle("replace", "with --restore: delete everything that the installed server has"),
+  replace: toggle("replace", "with --restore: replace the data of the installed server"),
+  exact,
   withoutKey: toggle("without-key", "with --restore: give up the secrets of a lost ENCRYPTION_KEY"),
   eraseAgain,
   acceptLostMedia,
@@ -45,7 +46,7 @@ export const command = Command.make(
   Effect.fnUntraced(function*({ domain, dryRun, fronts, identity, restore, root, ...toggles }) {
     if (Option.isNone(restore) && (identity !== undefined || Object.values(toggles).includes(true))) {
       return yield* new AdminError({
-        message: "--identity, --replace, --without-key, --erase-again and --accept-lost-media need --restore"
+        message: "--identity, --replace, --exact, --without-key, --erase-again and --accept-lost-media need --restore"
       })
     }
     if (packaged === undefined) {

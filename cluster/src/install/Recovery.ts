@@ -24,7 +24,7 @@ export interface Options {
   readonly identity: string | undefined
   readonly replace: boolean
   readonly withoutKey: boolean
-  readonly eraseAgain: boolean
+  readonly exact: boolean
   readonly acceptLostMedia: boolean
 }
 
@@ -83,7 +83,7 @@ export const plan = async (
   { isInstalled, release, settings }: { isInstalled: boolean; release: string; settings: Settings }
 ) => {
   if (!machine.isRunning) throw refuse("--restore needs a running machine, and does not work with --root")
-  const { acceptLostMedia, address, eraseAgain, identity, replace, withoutKey } = options
+  const { acceptLostMedia, address, exact, identity, replace, withoutKey } = options
   const { backup, lostKeys } = await describe(options, settings)
   const requireEmpty = async () => {
     const { description, hasAccounts } = await Commands.askDatabase(machine, release)
@@ -97,7 +97,7 @@ export const plan = async (
     ...identity === undefined ? [] : ["--identity", identity],
     ...replace ? ["--replace"] : [],
     ...withoutKey ? ["--without-key"] : [],
-    ...eraseAgain ? ["--erase-again"] : [],
+    ...exact ? ["--exact"] : [],
     ...acceptLostMedia ? ["--accept-lost-media"] : []
   ]
   const restore = () =>

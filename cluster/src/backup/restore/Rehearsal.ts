@@ -52,7 +52,7 @@ const findMissingMedia = Effect.gen(function*() {
 })
 
 const restoreAndReport = Effect.fnUntraced(function*(checked: Restore.Checked) {
-  const leftOut = yield* withSteps((onStep) => Restore.restore(checked, { replace: false, onStep }))
+  const { leftOut } = yield* withSteps((onStep) => Restore.restore(checked, { replace: false, onStep }))
   const summary = yield* Contents.summary
   const { posts } = yield* Contents.madeSince(0)
   const media = yield* findMissingMedia

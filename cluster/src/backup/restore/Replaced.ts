@@ -14,17 +14,15 @@ import * as SavedRows from "../../upgrade/SavedRows.ts"
 import * as Restore from "../Restore.ts"
 import * as ServerText from "./ServerText.ts"
 
-const noDeletions: Contents.Deletions = { accounts: [], posts: [] }
-
 /** Turns a failure into a warning: a restore must also work with a damaged database or a full disk. */
 const orWarn = <B>(what: string, otherwise: B) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.catch(effect, (error) => Effect.as(Console.warn(`warning: ${what} (${reasonOf(error)})`), otherwise))
 
-/** Prints what will be lost, and returns the deletions since the backup. Undefined for an empty database. */
+/** Prints what will be lost. Returns false for an empty database. */
 const announce = Effect.fnUntraced(function*({ header }: Restore.Checked) {
   const summary = yield* Contents.summary
   const backupAt = Date.parse(header.createdAt)
-  if (summary?.newestAt === undefined) return undefined
+  if (summary?.newestAt === undefined) return false
   const { accounts, posts } = yield* Contents.madeSince(backupAt)
   const loss = summary.newestAt <= backupAt
     ? "It has no newer account or post than the backup"
@@ -32,8 +30,8 @@ const announce = Effect.fnUntraced(function*({ header }: Restore.Checked) {
       counted(accounts, "account")
     } are lost`
   yield* Console.log(`replacing the database: ${yield* ServerText.describe}. ${loss}`)
-  return yield* Contents.deletionsSince(backupAt)
-}, orWarn("the database that is replaced cannot be read", noDeletions))
+  return true
+}, orWarn("the database that is replaced cannot be read", true))
 
 const saveRows = Effect.gen(function*() {
   const configuration = yield* load
@@ -42,20 +40,19 @@ const saveRows = Effect.gen(function*() {
   const size = yield* RowsFile.write(file, configuration)
   yield* Console.log(
     `its rows (${bytes(size)}) are kept for ${SavedRows.KEPT_DAYS} days. To undo this restore${condition}:\n` +
-      `  ${rookery} restore --replace ${quote(file)}`
+      `  ${rookery} restore --replace ${quote(file)} --exact`
   )
   return file
 }).pipe(orWarn("its rows are not saved, so this restore cannot be undone", undefined))
 
-/** Runs `restore`, which replaces the database. Also returns the deletions since the backup. */
+/** Runs `restore`, which replaces the database. */
 export const withUndoFile = Effect.fnUntraced(
   function*<A, E, R>(checked: Restore.Checked, restore: Effect.Effect<A, E, R>) {
     // Fails if a server is running, before anything is printed or saved.
     yield* Restore.whileStopped(Effect.void)
-    const deletions = yield* announce(checked)
-    const file = deletions === undefined ? undefined : yield* saveRows
+    const file = (yield* announce(checked)) ? yield* saveRows : undefined
     // After an error of the database, such as a lost connection, the commit may have happened all the same.
-    const result = yield* Effect.tapError(
+    return yield* Effect.tapError(
       restore,
       (error) =>
         file === undefined || SqlError.isSqlError(error) ? Effect.void : Effect.andThen(
@@ -63,6 +60,5 @@ export const withUndoFile = Effect.fnUntraced(
           Console.log("the database is unchanged, so that file was deleted")
         )
     )
-    return { result, deletions: deletions ?? noDeletions }
   }
 )

@@ -16,7 +16,7 @@ import { AdminError } from "../../admin/AdminError.ts"
 import * as Database from "../../admin/Database.ts"
 import * as Keys from "../../secrets/Keys.ts"
 import * as Restore from "../Restore.ts"
-import * as Erased from "../restore/Erased.ts"
+import * as KeptReport from "../restore/KeptReport.ts"
 import * as Replaced from "../restore/Replaced.ts"
 import * as Cells from "./Cells.ts"
 import * as Manifest from "./Manifest.ts"
@@ -55,6 +55,7 @@ export const check = Effect.fnUntraced(function*(path: string) {
 
 export interface Options extends SiteRejoin.Options {
   readonly replace: boolean
+  readonly exact: boolean
   readonly withoutKey: boolean
   /** Accepts a site whose links have other passwords. */
   readonly otherSite: boolean
@@ -102,7 +103,7 @@ const requireStopped = Restore.whileStopped(Effect.void)
 const requireReplaceable = Effect.fnUntraced(function*({ createdAt }: Checked, { replace }: Options) {
   yield* requireRights
   if (replace || !(yield* hasData) || (yield* Restored.siteBackup) === createdAt) return
-  return yield* refuse("its database is not empty: add --replace to delete everything in it")
+  return yield* refuse("its database is not empty: add --replace to replace it")
 })
 
 const hasNoDatabase = ({ configuration: { dataDir, databaseUrl } }: Cells.Cell): boolean =>
@@ -127,34 +128,34 @@ const prepare = Effect.fnUntraced(function*(backup: Checked, options: Options) {
 
   const restoreCell = Effect.fnUntraced(function*(cell: Cells.Cell) {
     const open = existing.get(cell) ?? (yield* Cells.open(cell, { mustExist: false }))
-    yield* Console.log(`${cell.name}: ${yield* open.run(load(backup, cell))}`)
+    yield* Console.log(`${cell.name}: ${yield* open.run(load(backup, cell, options))}`)
     return open
   })
   return Effect.flatMap(Effect.forEach(cells, restoreCell, { concurrency: CELLS_AT_ONCE }), rejoin)
 })
 
 /** Restores the database of a cell. Returns a message for the operator. */
-const load = Effect.fnUntraced(function*(backup: Checked, cell: Cells.Cell) {
+const load = Effect.fnUntraced(function*(backup: Checked, cell: Cells.Cell, { exact }: Options) {
   const sql = yield* SqlClient.SqlClient
   const part = partOf(backup, cell)
   if ((yield* Restored.siteBackup) === backup.createdAt) return "restored by an earlier run"
-  const inTransaction = <E, R>(change: Effect.Effect<ReadonlyArray<string>, E, R>) =>
+  const inTransaction = <A, E, R>(change: Effect.Effect<A, E, R>) =>
     sql.withTransaction(Effect.tap(
       change,
       cell.configuration.links === undefined ? Effect.void : Restored.noteSiteBackup(backup.createdAt)
     ))
   if (part === undefined) {
     return yield* Effect.as(
-      inTransaction(Effect.as(migrate, [])),
+      inTransaction(migrate),
       "it was added after the backup, and keeps what it has"
     )
   }
-  const { deletions, result: leftOut } = yield* Replaced.withUndoFile(
+  const { kept, leftOut } = yield* Replaced.withUndoFile(
     part,
-    inTransaction(Restore.restore(part, { replace: true, onStep }))
+    inTransaction(Restore.restore(part, { replace: true, exact, onStep }))
   )
-  yield* Erased.offer(deletions, false)
-  return leftOut.length === 0 ? "restored" : `restored without ${leftOut.join(", ")}, which are not Rookery's`
+  const result = leftOut.length === 0 ? "restored" : `restored without ${leftOut.join(", ")}, which are not Rookery's`
+  return [result, ...KeptReport.linesOf(kept)].join("\n  ")
 })
 
 /** If a check fails, the data folder is unchanged too. */

@@ -1,6 +1,7 @@
 /** `rookery backup FILE`, `rookery restore FILE`, `rookery recovered` */
 import { load } from "@rookery/config/Load"
 import * as Paths from "@rookery/config/Paths"
+import { forgetKeptUntil } from "@rookery/store/backup/later/History"
 import { markRestored, mustRejoin } from "@rookery/store/backup/Restored"
 import { checkShardCount } from "@rookery/store/db/Migrate"
 import { Console, Effect, Option } from "effect"
@@ -18,7 +19,7 @@ import * as BackupFile from "../../backup/BackupFile.ts"
 import * as MediaScan from "../../backup/media/MediaScan.ts"
 import * as PooledFiles from "../../backup/pool/PooledFiles.ts"
 import * as Restore from "../../backup/Restore.ts"
-import * as Erased from "../../backup/restore/Erased.ts"
+import * as KeptReport from "../../backup/restore/KeptReport.ts"
 import * as Replaced from "../../backup/restore/Replaced.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
 import * as Safeguards from "../../backup/scheduled/Safeguards.ts"
@@ -96,7 +97,7 @@ export const backup = Command.make(
 interface RestoreOptions {
   readonly replace: boolean
   readonly withoutKey: boolean
-  readonly eraseAgain: boolean
+  readonly exact: boolean
   /** Whether the command has picked the backup from a folder or a bucket. */
   readonly isChosen: boolean
 }
@@ -104,20 +105,20 @@ interface RestoreOptions {
 /** Calls `onRestored` once the database has changed. */
 const restoreChecked = Effect.fnUntraced(
   function*(checked: Restore.Checked, options: RestoreOptions, onRestored: () => void) {
-    const { eraseAgain, isChosen, replace, withoutKey } = options
+    const { exact, isChosen, replace, withoutKey } = options
     yield* BackupOwner.requireSettings(checked.owner, yield* load)
     const missing = yield* Restore.requireKeys(checked, withoutKey)
     yield* Effect.gen(function*() {
       yield* BackupOwner.requireDatabase(checked.owner)
       if (!replace) yield* Restore.requireEmpty
       else if (isChosen) yield* Safeguards.requireNoEmptyReplacement(checked)
-      const { deletions, result: leftOut } = yield* Replaced.withUndoFile(
+      const { kept, leftOut } = yield* Replaced.withUndoFile(
         checked,
-        withSteps((onStep) => Restore.restore(checked, { replace, onStep }))
+        withSteps((onStep) => Restore.restore(checked, { replace, exact, onStep }))
       )
       onRestored()
       if (leftOut.length > 0) yield* Console.log(`left out, since they are not Rookery's: ${leftOut.join(", ")}`)
-      yield* Erased.offer(deletions, eraseAgain)
+      for (const line of KeptReport.linesOf(kept)) yield* Console.log(line)
       yield* printWithNextStep("restored", missing.length === 0)
       for (const id of missing) yield* Console.log(`Rookery starts only with the key ${id}. ${Keys.ifLost(id)}`)
       yield* Effect.catchTag(
@@ -131,7 +132,12 @@ const restoreChecked = Effect.fnUntraced(
 
 export const withoutKey = toggle("without-key", "restore although an encryption key of the backup is lost")
 
-export const eraseAgain = toggle("erase-again", "with --replace: delete the accounts and posts that were deleted since")
+export const exact = toggle(
+  "exact",
+  "with --replace: also undo later deletions, password changes, blocks and sanctions"
+)
+
+export const eraseAgain = toggle("erase-again", "has no effect: --replace keeps later deletions by itself")
 
 /** Finds and verifies the backup at `address`, and prints a summary. */
 export const findAndCheck = Effect.fnUntraced(
@@ -166,7 +172,8 @@ export const restore = Command.make(
   {
     file: pathArgument("file", "the file of the backup, or a folder or s3://BUCKET/PATH with scheduled backups"),
     identity,
-    replace: toggle("replace", "delete everything that is in the database now"),
+    replace: toggle("replace", "replace the database, but keep the later changes that protect people"),
+    exact,
     check: toggle("check", "only check the file; change nothing"),
     withoutKey,
     eraseAgain,
@@ -183,12 +190,16 @@ export const restore = Command.make(
   }, withLostMedia)
 ).pipe(Command.withDescription("Restore a backup, while Rookery is stopped"))
 
-export const recovered = Command.make("recovered", {}, () =>
-  Restore.whileStopped(markRestored).pipe(
-    Effect.andThen(printWithNextStep("ids and timelines of the lost time will not be used again")),
-    adminLayer.withStores
-  )).pipe(
-    Command.withDescription(
-      "Prepare a database that went back in time by point-in-time recovery, before Rookery starts"
+export const recovered = Command.make(
+  "recovered",
+  {},
+  () =>
+    Restore.whileStopped(Effect.andThen(markRestored, forgetKeptUntil)).pipe(
+      Effect.andThen(printWithNextStep("ids and timelines of the lost time will not be used again")),
+      adminLayer.withStores
     )
+).pipe(
+  Command.withDescription(
+    "Prepare a database that went back in time by point-in-time recovery, before Rookery starts"
   )
+)

@@ -14,7 +14,7 @@ import * as NewestOfCells from "../../backup/site/NewestOfCells.ts"
 import * as SiteBackup from "../../backup/site/SiteBackup.ts"
 import type * as SiteRejoin from "../../backup/site/SiteRejoin.ts"
 import * as SiteRestore from "../../backup/site/SiteRestore.ts"
-import { acceptChangedMedia, acceptLostMedia, identity, toggle, withLostMedia, withoutKey } from "./Backup.ts"
+import { acceptChangedMedia, acceptLostMedia, exact, identity, toggle, withLostMedia, withoutKey } from "./Backup.ts"
 
 const folder = pathArgument("folder", "the folder of the backup")
 
@@ -81,7 +81,8 @@ const restore = Command.make(
       Flag.atLeast(0),
       Flag.withDescription("a cell that has no scheduled backup, and keeps what it has; may be repeated")
     ),
-    replace: toggle("replace", "delete everything that is in the databases of the cells now"),
+    replace: toggle("replace", "replace the databases of the cells, but keep the later changes that protect people"),
+    exact,
     check: toggle("check", "only check the backup; change nothing"),
     withoutKey,
     otherSite: toggle("other-site", "restore although the links of this site have other passwords than the backup's"),

@@ -1,10 +1,8 @@
 /** Says what a database has, for an operator who replaces it or tries a backup. It works with the schema of every release. */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import { accountDeletions } from "@rookery/domain/moderation/Moderation"
 import { Effect, Option, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { schemaOf } from "../db/Migrate.ts"
-import { int8s, texts } from "../db/Statement.ts"
 import { states } from "../media/MediaRows.ts"
 
 /** Runs a query, unless this schema lacks its table. */
@@ -45,48 +43,6 @@ export const madeSince = Effect.fnUntraced(function*(millis: number) {
     SELECT (SELECT count(*) FROM accounts WHERE id >= ${first} AND NOT gone)::float8 AS accounts,
       (SELECT count(*) FROM posts WHERE id >= ${first} AND deleted_at IS NULL)::float8 AS posts`
   return row!
-})
-
-export interface Deletions {
-  readonly accounts: ReadonlyArray<bigint>
-  readonly posts: ReadonlyArray<bigint>
-}
-
-/** A backup reads its snapshot a moment before it notes its time, and on another machine's clock. */
-const marginMillis = 3_600_000
-
-/**
- * The accounts that this database has deleted, and the posts that it has deleted since a backup of this time. A missing
- * account proves nothing: the database may itself come from an earlier backup.
- */
-export const deletionsSince = Effect.fnUntraced(function*(millis: number) {
-  const sql = yield* SqlClient.SqlClient
-  type Row = { readonly id: bigint }
-  const moved = yield* from("account_moves", sql<Row>`SELECT former AS id FROM account_moves`)
-  const deleted = [
-    ...yield* from("retired_usernames", sql<Row>`SELECT account AS id FROM retired_usernames`),
-    ...yield* from("account_removals", sql<Row>`SELECT account AS id FROM account_removals`),
-    // It still knows those whose names were freed.
-    ...yield* sql<Row>`
-      SELECT account AS id FROM moderation_log WHERE action = ANY(${texts(accountDeletions)}) AND account IS NOT NULL`
-  ]
-  const posts = yield* sql<Row>`SELECT id FROM posts WHERE deleted_at >= ${new Date(millis - marginMillis)}`
-  const accounts = new Set(deleted.map(({ id }) => id))
-  for (const { id } of moved) accounts.delete(id)
-  const found: Deletions = { accounts: [...accounts], posts: posts.map(({ id }) => id) }
-  return found
-})
-
-/** Those that this database has, and is not deleting. Posts of these accounts are left out, since they go with them. */
-export const stillHere = Effect.fnUntraced(function*(deletions: Deletions) {
-  const sql = yield* SqlClient.SqlClient
-  const accounts = yield* sql<{ username: string }>`
-    SELECT username FROM accounts a WHERE id = ANY(${int8s(deletions.accounts)}) AND NOT remote
-      AND NOT EXISTS (SELECT FROM account_removals WHERE account = a.id) ORDER BY username_key`
-  const posts = yield* sql<{ id: bigint }>`
-    SELECT id FROM posts WHERE id = ANY(${int8s(deletions.posts)}) AND deleted_at IS NULL AND repost_of IS NULL
-      AND NOT is_remote(id) AND author <> ALL(${int8s(deletions.accounts)}) ORDER BY id`
-  return { usernames: accounts.map(({ username }) => username), posts: posts.map(({ id }) => id) }
 })
 
 const mediaPerPage = 1_000

@@ -93,7 +93,7 @@ const shownAction = `CASE WHEN l.action <> 'suspend' OR l.actor IS NOT NULL THEN
   WHEN l.reason = 'the group was deleted' THEN 'delete_group' ELSE l.action END`
 
 /** The log stays for good, so it does not name people who leave by themselves or through their app. */
-const hideDeleted = (
+export const hideDeleted = (
   sql: SqlClient.SqlClient,
   account: AccountId,
   action: AccountDeletion,
