@@ -27,8 +27,7 @@ export const media = {
   }),
   mediaBaseUrl: url("MEDIA_BASE_URL", ["http:", "https:"], {
     example: "https://media.example.org",
-    doc:
-      "Start of the URLs of pictures. Set it if a CDN serves PUBLIC_URL/media or the bucket. Default: PUBLIC_URL/media"
+    doc: "Start of the URLs of public pictures. Set it if a CDN serves PUBLIC_URL/media. Default: PUBLIC_URL/media"
   }),
   mediaMaxBytes: integer("MEDIA_MAX_BYTES", 65_536, 67_108_864, {
     fallback: 41_943_040,

@@ -4,6 +4,7 @@ import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"
+import { ask } from "./One.ts"
 import { typeAt, upload } from "./Pictures.ts"
 import * as Program from "./Program.ts"
 
@@ -43,7 +44,9 @@ describe("pictures", () => {
       const [, url] = yield* one.says(/is running at (http:\S+)/)
       const token = yield* makeToken(dataDir)
       const picture = yield* upload(url!, token)
-      const keys = [picture.url, picture.preview_url].map((address) => address.replace("https://cdn.example/m/", ""))
+      const { body: post } = yield* ask(`${url}/api/v1/statuses`, token, { "media_ids[]": picture.id })
+      const [shown] = post.media_attachments
+      const keys = [shown.url, shown.preview_url].map((address) => address.replace("https://cdn.example/m/", ""))
       assert.sameMembers([...server.objects.keys()], keys)
       assert.strictEqual(yield* typeAt(`${url}/media/${keys[0]}`), "200 image/webp")
       assert.strictEqual(

@@ -9,7 +9,9 @@ interface Intended {
 
 /** Each entry is a break of a promise, or the correction of a wrong result. It also belongs in the changelog. */
 const intended: Readonly<Record<"requests" | "settings", ReadonlyArray<Intended>>> = {
-  requests: [],
+  requests: [
+    { where: /\/(?:upload|below)\.body\.preview_url$/, why: "the preview of an upload has a link that expires" }
+  ],
   settings: [
     { where: /^(?:SHARED_ADDRESSES|CROWD_CACHING)\b/, why: "every server makes room for crowds" }
   ]

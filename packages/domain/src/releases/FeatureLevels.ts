@@ -7,7 +7,10 @@
  * The level that added each feature that the previous release lacks. Give a new feature the level of the version that is
  * being made, and add that version to `releases` if it is the first. Delete a feature when `oldest` reaches its level.
  */
-export const features = {} as const
+export const features = {
+  /** Signs the URLs of pictures and clips that are not in an open post, so that unsigned ones can be refused. */
+  signedPictures: 7
+} as const
 
 export type Feature = keyof typeof features
 

@@ -17,11 +17,11 @@ export interface Addresses {
     readonly tokenFor: (subject: string) => string
     readonly isToken: (subject: string, token: string) => boolean
   }
-  /** Signs and checks the URLs of attached files that are not in an open post. */
+  /** Signs and checks the URLs of attachments that are not in an open post. */
   readonly fileLinks?: {
     readonly queryFor: (key: string) => string
     readonly secondsLeft: (key: string, query: Fields) => number
-  } | undefined
+  }
   /** Returns the custom emoji as they are now, by shortcode. Entities list the URLs of those that they use. */
   readonly customEmoji?: () => ReadonlyMap<string, CustomEmoji>
 }

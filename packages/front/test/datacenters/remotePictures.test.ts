@@ -3,7 +3,8 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Media from "@rookery/domain/media/Media"
 import { Effect } from "effect"
 import { cutOff, withDatacenters } from "../fixtures/DatacentersFixture.ts"
-import { added, fetched } from "../fixtures/Pictures.ts"
+import { eventually } from "../fixtures/FrontFixture.ts"
+import { added, fetched, unsigned } from "../fixtures/Pictures.ts"
 
 const limit = 120_000
 
@@ -16,6 +17,10 @@ describe("a picture at a front of another datacenter", () => {
           const [east, west] = fixture.all as [typeof fixture.all[0], typeof fixture.all[0]]
           const ann = yield* east.client.signUp("ann")
           const media = yield* added(east.client, ann)
+          const atWest = (url: string) => fetched(west.client, west.client.base + url.slice(url.indexOf("/media/")))
+          assert.strictEqual((yield* atWest(media.url)).status, 200)
+          yield* eventually(atWest(unsigned(media).url), ({ status }) => status === 404)
+          yield* east.client.post(ann, "", { media_ids: [media.id] })
           const path = new URL(media.url).pathname
           const get = (headers: Record<string, string> = {}) =>
             Effect.promise(async () => {

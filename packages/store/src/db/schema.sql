@@ -1419,7 +1419,8 @@ CREATE TABLE media (
   expires_at timestamp with time zone,
   failure text,
   group_id bigint,
-  bytes bigint
+  bytes bigint,
+  open_until timestamp with time zone
 );
 ALTER TABLE media ADD CONSTRAINT media_pkey PRIMARY KEY (id);
 CREATE INDEX media_expiring ON media USING btree (expires_at) WHERE expires_at IS NOT NULL;

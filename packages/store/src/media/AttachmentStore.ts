@@ -71,6 +71,8 @@ export interface Access {
   readonly no: LocalNo
   /** The private group whose members alone may load it. */
   readonly group: AccountId | null
+  /** Whether it needs no signed URL: it belongs to a profile, a link preview, or an open post, also one just deleted. */
+  readonly isOpen: boolean
   /** It is in no post, and may get into one at any moment. */
   readonly isUnused: boolean
   readonly post?: PostId | null
@@ -78,14 +80,6 @@ export interface Access {
   readonly groupNo?: LocalNo | null
   readonly isOfProfile?: boolean
 }
-
-/**
- * Condition: the group `g` is not deleted, though it may be suspended. Both disable its account, and only its own
- * datacenter has the request to remove it.
- */
-const isGroupAlive = `(NOT g.gone AND (g.disabled_at IS NULL
-  OR EXISTS (SELECT FROM restrictions WHERE account = g.id AND suspended_at IS NOT NULL OFFSET 0)
-    AND NOT EXISTS (SELECT FROM account_removals WHERE account = g.id OFFSET 0)))`
 
 export interface AttachedFile {
   readonly file: File
@@ -165,13 +159,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       sql<Access & { id: MediaId }>`
         SELECT m.id, coalesce(a.no, ${noOwner}::int) AS no, m.post_id IS NULL AND m.purpose = ${purposes.post} AS "isUnused",
           m.post_id AS post, g.no AS "groupNo", m.purpose IN (${purposes.avatar}, ${purposes.header}) AS "isOfProfile",
-          CASE WHEN m.post_id IS NULL THEN m.group_id WHEN p.is_private THEN p.group_id END AS "group"
+          CASE WHEN m.post_id IS NULL THEN m.group_id WHEN p.is_private THEN p.group_id END AS "group",
+          m.purpose <> ${purposes.post} OR coalesce(p.is_open, m.open_until > now(), false) AS "isOpen"
         FROM media m LEFT JOIN accounts a ON a.id = m.account LEFT JOIN LATERAL (
-          SELECT ${sql.literal(groupOf("p"))} AS group_id, ${sql.literal(isInPrivateGroup("p"))} AS is_private
+          SELECT ${sql.literal(groupOf("p"))} AS group_id, ${sql.literal(isInPrivateGroup("p"))} AS is_private,
+            ${sql.literal(isOpen("p"))} AS is_open
           FROM posts p WHERE p.id = m.post_id OFFSET 0
         ) p ON true LEFT JOIN accounts g ON g.id = p.group_id
         WHERE m.id = ANY(${int8s(ids)}) AND (a.no IS NOT NULL OR m.purpose = ${purposes.card})
-          AND (p.group_id IS NULL OR ${sql.literal(isGroupAlive)})
+          AND (p.group_id IS NULL OR NOT g.gone)
           AND m.state <> ${states.expired} AND (m.state <> ${states.detached}
           OR m.expires_at > now() + ${unusedHours}::int * interval '1 hour' - ${detachedMinutes}::int * interval '1 minute')`,
       (rows) => new Map(rows.map(({ id, ...rest }) => [id, rest]))

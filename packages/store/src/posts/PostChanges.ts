@@ -11,7 +11,7 @@ import { notRevoked } from "../cluster/WriteFence.ts"
 import { hasRow } from "../db/Lookups.ts"
 import { int8s, type Sql, storable, texts } from "../db/Statement.ts"
 import { mentionedMembers, unlessSilenced } from "../groups/GroupWrites.ts"
-import { unusedHours } from "../media/AttachmentStore.ts"
+import { detachedMinutes, unusedHours } from "../media/AttachmentStore.ts"
 import { changeText, states } from "../media/MediaRows.ts"
 import { isFree } from "../media/PublishMedia.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
@@ -20,7 +20,7 @@ import { insertNotifications, notificationKind } from "../notifications/Notifica
 import { holdEdited } from "../notifications/SafetyModes.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import { changePoll } from "../polls/PollWrites.ts"
-import { isMessageOrInPrivateGroup, isPublic } from "./AudienceSql.ts"
+import { isMessageOrInPrivateGroup, isOpen, isPublic } from "./AudienceSql.ts"
 import { deleteReferences } from "./PostReferences.ts"
 import { isDeletedAmong, pollOptionsOf, postsOf, unprunedMatch } from "./PostRows.ts"
 import type { EditChange } from "./PostTypes.ts"
@@ -235,7 +235,10 @@ export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo, 
         UPDATE media m SET post_id = NULL, expires_at = now() + ${
           keepsMedia ? unusedHours : 0
         }::int * interval '1 hour',
-          state = ${keepsMedia ? states.detached : states.expired}::smallint
+          state = ${keepsMedia ? states.detached : states.expired}::smallint,
+          open_until = CASE WHEN ${
+            sql.literal(isOpen("changed"))
+          } THEN now() + ${detachedMinutes}::int * interval '1 minute' END
         FROM changed WHERE m.post_id = changed.id
       ), audited AS (
         INSERT INTO moderation_log (actor, action, account, post_id, reason)

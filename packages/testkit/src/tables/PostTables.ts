@@ -162,7 +162,7 @@ export const tables: Readonly<Record<string, Table>> = {
       move: "staysWithPosts",
       download: "unposted_pictures.json"
     }],
-    technical: "id account purpose state post_id expires_at failure group_id bytes"
+    technical: "id account purpose state post_id expires_at failure group_id bytes open_until"
   },
   media_conversions: {
     purpose: "The queue of video and audio to convert.",

@@ -16,7 +16,7 @@ import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import { extend } from "../../read/ViewerState.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { Account } from "../auth/Identity.ts"
-import { ofOpenPost, withTicket } from "../media/MediaJson.ts"
+import { withTicket } from "../media/MediaJson.ts"
 
 const readTicket = Input.tokens("ticket")
 
@@ -33,7 +33,6 @@ const ticketFor = ({ mediaLinks }: Addresses, group: AccountId, viewer: Account)
 
 /** The addresses with which this viewer can load the files of a post that they may see. */
 export const addressesFor = (addresses: Addresses, viewer: Account | undefined, item: Hydrated): Addresses => {
-  if (Audience.isOpen(audienceOf(item))) return ofOpenPost(addresses)
   const group = privateGroupOf(item)
   return group === undefined || viewer === undefined
     ? addresses

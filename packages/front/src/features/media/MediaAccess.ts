@@ -1,6 +1,6 @@
 /**
  * Decides which pictures are served. A picture's key does not contain its owner, so the owner comes from the picture's
- * row and is cached. Pictures of suspended or deleted accounts, and those in deleted groups, are refused.
+ * row and is cached. Pictures of suspended or deleted accounts and groups are refused.
  * Most answers cost two look-ups in memory.
  *
  * An owner in the key would save the look-up, but tell everybody whose picture it is. A refusal is a 404 with
@@ -14,12 +14,21 @@ import { Effect } from "effect"
 import type { Listener } from "../../cache/Invalidations.ts"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Hydration } from "../../read/Hydration.ts"
-import type { RemotePosts } from "../../read/RemotePosts.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
 
+/** Who may load a picture. */
+export type Readers =
+  | "anybody"
+  /** Anybody, but only for minutes: its open post was deleted, and may be drafted anew for fewer readers. */
+  | "anybodyForNow"
+  /** Whoever has a signed URL. */
+  | "linkHolders"
+  /** The members of this private group. */
+  | AccountId
+
 export interface MediaAccess {
-  /** Who may load it: everybody, nobody, or the members of this private group. */
-  readonly readersOf: (id: MediaId) => Effect.Effect<boolean | AccountId, StoreError>
+  /** Returns undefined if nobody may load the picture. Pictures of other datacenters are not served here. */
+  readonly readersOf: (id: MediaId) => Effect.Effect<Readers | undefined, StoreError>
   readonly listener?: Listener
 }
 
@@ -40,14 +49,12 @@ const loadsMax = 2
 
 type Store = AttachmentStore["Service"]
 
+const readersIn = ({ group, isOpen, isUnused }: Access): Readers =>
+  group ?? (isOpen ? isUnused ? "anybodyForNow" : "anybody" : "linkHolders")
+
 export const make = (
   attachments: Pick<Store, "access">,
-  { accounts }: Pick<Hydration, "accounts">,
-  /**
-   * Pictures of other datacenters have no row here. Their objects may still be here, in a bucket that all datacenters
-   * share.
-   */
-  { isRemote }: Pick<RemotePosts, "isRemote">
+  { accounts }: Pick<Hydration, "accounts">
 ): Effect.Effect<MediaAccess> =>
   Effect.gen(function*() {
     // Every way of deleting announces the post, but not its pictures.
@@ -72,22 +79,21 @@ export const make = (
       load: (ids) => Effect.tap(attachments.access(ids), (found) => Effect.sync(() => remember(found)))
     })
     const readersOf: MediaAccess["readersOf"] = Effect.fnUntraced(function*(id) {
-      if (isRemote(id)) return true
       const [access] = yield* owners.all([id])
-      if (access === undefined) return false
-      const { group, groupNo = null, isOfProfile, isUnused, no } = access
-      // Its next post may be one of a private group.
+      if (access === undefined) return undefined
+      const { groupNo = null, isOfProfile, isUnused, no } = access
+      // Its next post decides who may load it.
       if (isUnused) owners.invalidate(id)
-      if (no === noOwner) return true
-      const [owner, itsGroup] = yield* accounts(groupNo === null ? [no] : [no, groupNo])
-      if (owner?.row.disabledAt !== null) return false
-      const isCurrent = isOfProfile
-        ? [owner.row.avatar, owner.row.header].some((key) => key && Media.idOf(key) === id)
-        : groupNo === null || itsGroup?.row.disabledAt === null
-      if (isCurrent) return group ?? true
-      // Only its row tells whether it was replaced or removed, and whether its group is suspended or deleted.
+      if (no === noOwner) return "anybody"
+      const [owner, group] = yield* accounts(groupNo === null ? [no] : [no, groupNo])
+      if (owner?.row.disabledAt !== null || (groupNo !== null && group?.row.disabledAt !== null)) return undefined
+      const isCurrent = !isOfProfile ||
+        [owner.row.avatar, owner.row.header].some((key) => key && Media.idOf(key) === id)
+      if (isCurrent) return readersIn(access)
+      // Only its row tells whether a profile picture was replaced or removed.
       owners.invalidate(id)
-      return (yield* owners.all([id]))[0] !== undefined && (group ?? true)
+      const [reloaded] = yield* owners.all([id])
+      return reloaded && readersIn(reloaded)
     })
     const listener: Listener = {
       PostChanged: ({ likes, mediaIds, postIds }) => {

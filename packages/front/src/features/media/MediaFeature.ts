@@ -3,6 +3,7 @@ import type { MediaId } from "@rookery/domain/ids/Ids"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import { MediaStore } from "@rookery/store/media/MediaStore"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { optionsOf } from "../../Settings.ts"
@@ -20,7 +21,7 @@ export interface Shared {
   readonly clipUpload: ClipUpload
 }
 
-type Stores = AttachmentStore | IdSource | MediaStore
+type Stores = AttachmentStore | FeatureLevelStore | IdSource | MediaStore
 
 export const make = (
   deps: Deps & FileFeature.Shared & VideoFeature.Shared
@@ -29,7 +30,7 @@ export const make = (
     const stores = { attachments: yield* AttachmentStore, ids: yield* IdSource, objects: yield* MediaStore }
     const quotaMegabytes = () => optionsOf(deps.settings).quota_megabytes
     const mediaUpload = MediaUpload.make(stores, { ...deps.settings.limits, quotaMegabytes })
-    const mediaAccess = yield* MediaAccess.make(stores.attachments, deps.hydration, deps.remotePosts)
+    const mediaAccess = yield* MediaAccess.make(stores.attachments, deps.hydration)
     const shared = { mediaUpload, clipUpload: deps.makeClipUpload(mediaUpload) }
     const needs = { ...deps, ...stores, ...shared, mediaAccess, fileUpload: deps.makeFileUpload(mediaUpload) }
     const findFile = Effect.fnUntraced(function*(id: MediaId) {
@@ -38,11 +39,12 @@ export const make = (
       const [item] = yield* deps.hydration.posts([found.archivedPost])
       return item?.rendered.post.media.some((one) => one.id === id) === true ? found : undefined
     })
+    const areAllLinksSigned = (yield* FeatureLevelStore).allEverywhere("signedPictures")
     return {
       listener: mediaAccess.listener!,
       routes: [
         ...MediaRoutes.routes(needs),
-        ...MediaFileRoutes.routes({ ...needs, findFile })
+        ...MediaFileRoutes.routes({ ...needs, areAllLinksSigned, findFile })
       ],
       shared
     }

@@ -1,8 +1,6 @@
 /**
- * Serves pictures and clips to browsers and to a CDN in front of this server. URLs cannot be guessed, so anybody who
- * knows one may load the picture. Pictures of suspended accounts and deleted posts are not served. Those of
- * private groups need a ticket (GroupMedia.ts). Attached files are downloads, and need a signature unless their post
- * is open.
+ * Serves pictures, clips and attached files. Those of profiles and open posts have permanent URLs, and a CDN may keep
+ * them, except for attached files. Those of private groups need a ticket (GroupMedia.ts), and all others a signed URL.
  */
 import type { MediaId } from "@rookery/domain/ids/Ids"
 import * as Media from "@rookery/domain/media/Media"
@@ -15,13 +13,15 @@ import { type ApiError, notFound, unavailable } from "../../http/Errors.ts"
 import { core, documented, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as FileDownload from "../files/FileDownload.ts"
 import * as GroupMedia from "../groups/GroupMedia.ts"
-import type { MediaAccess } from "./MediaAccess.ts"
+import type { MediaAccess, Readers } from "./MediaAccess.ts"
 import { path } from "./MediaJson.ts"
 import * as MediaSchemas from "./MediaSchemas.ts"
 
 interface Needs extends Pick<Deps, "groups" | "settings"> {
   readonly mediaAccess: MediaAccess
   readonly objects: Pick<MediaStore["Service"], "get">
+  /** False while fronts of 0.10 give out unsigned URLs for the pictures of posts that are not open. */
+  readonly areAllLinksSigned: Effect.Effect<boolean, StoreError>
   /** Without it, no attached files are served. */
   readonly findFile?: (id: MediaId, request: Request) => Effect.Effect<FoundFile | undefined, ApiError | StoreError>
 }
@@ -78,11 +78,21 @@ const answerOf = (
   }
 }
 
+const isSigned = ({ settings }: Needs, request: Request, key: string): boolean =>
+  (settings.fileLinks?.secondsLeft(key, request.fields) ?? 0) > 0
+
+const isAmong = (deps: Needs, request: Request, key: string, readers: Readers) => {
+  if (typeof readers === "bigint") return GroupMedia.opens(deps, readers, request.fields)
+  return readers !== "linkHolders" || isSigned(deps, request, key)
+    ? Effect.succeed(true)
+    : Effect.map(deps.areAllLinksSigned, (areSigned) => !areSigned)
+}
+
 /** Returns the attached file with this key, if the request may load it. A group's ticket stands for a signature. */
 const fileOf = Effect.fnUntraced(function*(deps: Needs, request: Request, key: string, hasTicket: boolean) {
   const found = deps.findFile && (yield* deps.findFile(Media.idOf(key), request))
   const isAllowed = found?.file.key === key &&
-    (found.isOpen || hasTicket || (deps.settings.fileLinks?.secondsLeft(key, request.fields) ?? 0) > 0)
+    (found.isOpen || hasTicket || isSigned(deps, request, key))
   return isAllowed ? found.file : yield* Effect.fail(notFound())
 })
 
@@ -101,13 +111,13 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
             const key = `${folder}/${name}`
             if (!Media.isKey(key)) return yield* Effect.fail(notFound())
             const readers = yield* deps.mediaAccess.readersOf(Media.idOf(key))
-            const isAllowed = typeof readers === "boolean"
-              ? readers
-              : yield* GroupMedia.opens(deps, readers, request.fields)
-            if (!isAllowed) return yield* Effect.fail(notFound())
-            const file = Media.isAsUploaded(key) ? yield* fileOf(deps, request, key, readers !== true) : undefined
-            // A member's device asks again each time, since they may have left. No proxy keeps a deleted document.
-            const cache = readers === true && file === undefined ? Media.cacheControl : "private, no-cache"
+            if (readers === undefined || !(yield* isAmong(deps, request, key, readers))) {
+              return yield* Effect.fail(notFound())
+            }
+            const hasTicket = typeof readers === "bigint"
+            const file = Media.isAsUploaded(key) ? yield* fileOf(deps, request, key, hasTicket) : undefined
+            // A reader's device asks again each time, since access can end. No proxy keeps a deleted document.
+            const cache = readers === "anybody" && file === undefined ? Media.cacheControl : "private, no-cache"
             if (isUnchanged(request, tagOf(name!))) {
               return { status: 304, body: "", cache, headers: headersOf(name!, file) }
             }

@@ -27,12 +27,9 @@ export const withTicket = (addresses: Addresses, ticket: string): Addresses => (
   mediaQuery: (key) => [addresses.mediaQuery?.(key) ?? [], `ticket=${ticket}`].flat().join("&")
 })
 
-/** The URLs in a post that everybody may read. Its files need no signature. */
-export const ofOpenPost = (addresses: Addresses): Addresses => ({ ...addresses, fileLinks: undefined })
-
-/** Always this server's own: a CDN would neither check the signature nor give the file its name. */
-const fileUrlOf = (key: string, { fileLinks, mediaQuery, publicUrl }: Addresses): string => {
-  const query = mediaQuery?.(key) ?? fileLinks?.queryFor(key)
+/** This server's own URL, since a CDN would neither check a signature nor give an attached file its name. */
+const ownUrlOf = (key: string, { fileLinks, mediaQuery, publicUrl }: Addresses, isOpen: boolean): string => {
+  const query = mediaQuery?.(key) ?? (isOpen ? undefined : fileLinks?.queryFor(key))
   return `${publicUrl}/media/${key}${query === undefined ? "" : `?${query}`}`
 }
 
@@ -53,16 +50,20 @@ const metaOf = ({ bitrate, frames, seconds: duration }: Media.Clip) => ({
   original: { ...(frames && { ...detail(frames), frame_rate: frameRateOf(frames.rate) }), duration, bitrate }
 })
 
-/** The `MediaAttachment` entity. Animations are of type `image` too, because they are not stored as video. */
-export const entity = (media: Media.Media, addresses: Addresses) => {
+/**
+ * The `MediaAttachment` entity. Animations are of type `image` too, because they are not stored as video. Its URLs
+ * expire unless `isOpen` says that everybody may read its post.
+ */
+export const entity = (media: Media.Media, addresses: Addresses, isOpen: boolean = false) => {
   const { blurhash, clip, description, extension, file, focus, id, original, small, stem } = media
+  const linkTo = (key: string): string => isOpen ? urlOf(key, addresses) : ownUrlOf(key, addresses, false)
   return {
     id: String(id),
     type: clip?.type ?? (file ? "unknown" : "image"),
     url: file
-      ? fileUrlOf(file.key, addresses)
-      : urlOf(clip?.key ?? Media.keyOf(stem, "original", extension), addresses),
-    preview_url: urlOf(Media.keyOf(stem, "small", extension), addresses),
+      ? ownUrlOf(file.key, addresses, isOpen)
+      : linkTo(clip?.key ?? Media.keyOf(stem, "original", extension)),
+    preview_url: linkTo(Media.keyOf(stem, "small", extension)),
     remote_url: null,
     preview_remote_url: null,
     text_url: null,

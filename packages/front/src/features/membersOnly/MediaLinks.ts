@@ -1,5 +1,5 @@
 /**
- * Signs the URLs of media for a members-only server, and of the files of posts that are not open. Apps load them without
+ * Signs the URLs of media for a members-only server, and of the attachments of posts that are not open. Apps load them without
  * their token, so the URL itself must prove that a reader got it.
  */
 import type { InstanceStore } from "@rookery/store/instance/InstanceStore"

@@ -1,5 +1,6 @@
 /** Details of a status: its thread, its earlier versions, and who liked and reposted it. */
 import * as PostText from "@rookery/domain/formatting/PostText"
+import * as Audience from "@rookery/domain/posts/Audience"
 import * as Replies from "@rookery/domain/posts/Replies"
 import type { PostEdit } from "@rookery/store/posts/PostStore"
 import { Effect, Schema } from "effect"
@@ -10,7 +11,7 @@ import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Route, route } from "../../http/Route.ts"
-import type { Hydrated } from "../../read/Hydration.ts"
+import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import * as JsonBytes from "../../read/json/JsonBytes.ts"
 import { visiting } from "../../read/Relationships.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
@@ -89,8 +90,14 @@ const context = (deps: Needs) =>
       return Answer.partial(Answer.bytes(body, link), page.isPartial)
     }))
 
-/** The `StatusEdit` entity. */
-export const editEntity = (edit: PostEdit, account: unknown, names: TextHtml.Names, addresses: Addresses) => ({
+/** The `StatusEdit` entity. `isOpen`: everybody may read the post. */
+export const editEntity = (
+  edit: PostEdit,
+  account: unknown,
+  names: TextHtml.Names,
+  addresses: Addresses,
+  isOpen: boolean = false
+) => ({
   content: TextHtml.ofReading(PostText.read(edit), names),
   spoiler_text: edit.spoiler,
   sensitive: edit.sensitive,
@@ -98,7 +105,7 @@ export const editEntity = (edit: PostEdit, account: unknown, names: TextHtml.Nam
   account,
   poll: edit.poll === null ? null : { options: edit.poll.map((title) => ({ title })) },
   ...PartsJson.ofVersion(edit.parts, addresses),
-  media_attachments: edit.media.map((media) => MediaJson.entity(media, addresses)),
+  media_attachments: edit.media.map((media) => MediaJson.entity(media, addresses, isOpen)),
   emojis: Emoji.of(addresses, edit, ({ poll, spoiler, text }) => [spoiler, text, ...poll ?? []])
 })
 
@@ -115,6 +122,7 @@ const history = (deps: Needs) =>
       const edits = yield* deps.remotePosts.history(rendered.post) ?? deps.posts.history(rendered.post.id)
       const names = namesOf(rendered.post, deps.settings.publicUrl)
       const addresses = GroupMedia.addressesFor(deps.settings, viewerOf(request), item)
+      const isOpen = Audience.isOpen(audienceOf(item))
       const current = new Set(edits.at(-1)?.media.map(({ id }) => id))
       // The download of a person's own data has all that is stored.
       const showsAll = viewerOf(request)?.isDownloading === true
@@ -122,7 +130,7 @@ const history = (deps: Needs) =>
         const media = edit.media.filter(({ file, id }) => file === undefined || current.has(id) || showsAll)
         const removed = edit.media.length - media.length
         return {
-          ...editEntity({ ...edit, media }, account, names, addresses),
+          ...editEntity({ ...edit, media }, account, names, addresses, isOpen),
           quote,
           ...removed > 0 && { removed_files: removed }
         }

@@ -240,9 +240,7 @@ const writeMedia = (post: Post, addresses: Addresses): void => {
     const own = MediaJson.withTicket(addresses, "")
     return JsonBytes.list(post.media, (media) => JsonBytes.object(MediaJson.entity(media, own), writers))
   }
-  const hasOpenFiles = Audience.isOpen(audience) && post.media.some(({ file }) => file)
-  const own = hasOpenFiles ? MediaJson.ofOpenPost(addresses) : addresses
-  writeList(post.media, (media) => MediaJson.entity(media, own))
+  writeList(post.media, (media) => MediaJson.entity(media, addresses, Audience.isOpen(audience)))
 }
 
 const writeOptional = (optional: Optional, liveCard: CardJson.LiveCard | undefined): void => {

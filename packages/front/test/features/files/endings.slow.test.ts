@@ -72,14 +72,20 @@ it.live("every way of deleting ends the addresses at once", () =>
     assert.deepStrictEqual(served, [])
   })), 60_000)
 
-it.live("a group's suspension keeps the addresses of its members' pictures, as in 0.6, and its deletion ends them", () =>
+it.live("a group's suspension ends the addresses of its members' pictures and files, until it is lifted", () =>
   withFront(Effect.fnUntraced(function*(client) {
     const owner = yield* Staff.member(client, yield* SqlClient.SqlClient, "olga", "owner")
-    const group = yield* Groups.make(client, owner, "choir", { visibility: "public" })
-    const { id, url } = yield* added(client, owner)
-    yield* client.post(owner, "", { media_ids: [id], group_id: group.id })
-    yield* client.ok("POST", `/api/x/admin/accounts/${group.id}/suspend`, owner)
-    assert.strictEqual((yield* fetched(client, url)).status, 200)
-    yield* client.ok("DELETE", `/api/v1/admin/accounts/${group.id}`, owner)
-    assert.strictEqual((yield* fetched(client, url)).status, 404)
+    for (const visibility of ["public", "private"]) {
+      const group = yield* Groups.make(client, owner, `${visibility}_choir`, { visibility })
+      const file = (yield* upload(client, owner, pdf(), {}, { filename: "a.pdf" })).body
+      const media_ids = Groups.idsOf([yield* added(client, owner), file])
+      const post = yield* client.post(owner, "", { media_ids, group_id: group.id })
+      const urls = post.media_attachments.flatMap(({ preview_url, url }) => [url, preview_url])
+      const statuses = Effect.forEach(urls, (url) => Effect.map(fetched(client, url), ({ status }) => status))
+      assert.deepStrictEqual(yield* statuses, [200, 200, 200, 200])
+      yield* client.ok("POST", `/api/x/admin/accounts/${group.id}/suspend`, owner)
+      assert.deepStrictEqual(yield* statuses, [404, 404, 404, 404])
+      yield* client.ok("POST", `/api/x/admin/accounts/${group.id}/unsuspend`, owner)
+      assert.deepStrictEqual(yield* statuses, [200, 200, 200, 200])
+    }
   })))

@@ -38,7 +38,7 @@ describe("an uploaded picture", () => {
         assert.deepStrictEqual(media.meta.focus, { x: 0.5, y: -1 })
         assert.deepInclude(media.meta.original, { width: 1_941, height: 4_271 })
         assert.isAtMost(media.meta.small.width * media.meta.small.height, 640 * 360)
-        assert.match(media.url, /^https:\/\/rookery\.example\/media\/[0-9a-f]{2}\/\d+-[0-9a-f]{32}-original\.jpg$/)
+        assert.match(media.url, /^https:\/\/rookery\.example\/media\/[0-9a-f]{2}\/\d+-[0-9a-f]{32}-original\.jpg\?/)
         for (const [url, size] of [[media.url, media.meta.original], [media.preview_url, media.meta.small]]) {
           const { bytes, headers, status } = yield* fetched(client, url)
           assert.strictEqual(status, 200)
@@ -54,7 +54,7 @@ describe("an uploaded picture", () => {
           assert.deepInclude(Object.fromEntries(headers), {
             "content-type": "image/jpeg",
             "content-length": String(bytes.length),
-            "cache-control": "public, max-age=31536000, immutable",
+            "cache-control": "private, no-cache",
             "x-content-type-options": "nosniff",
             "content-security-policy": "default-src 'none'; base-uri 'none'; frame-ancestors 'none'; sandbox"
           })
@@ -243,7 +243,8 @@ describe("a stored picture", () => {
     withFront((client) =>
       Effect.gen(function*() {
         const ann = yield* client.signUp("ann")
-        const { url } = yield* added(client, ann)
+        const post = yield* client.post(ann, "", { media_ids: [(yield* added(client, ann)).id] })
+        const [{ url }] = post.media_attachments
         const whole = yield* fetched(client, url)
         const tag = whole.headers.get("etag")!
         const part = yield* fetched(client, url, { range: "bytes=2-9" })

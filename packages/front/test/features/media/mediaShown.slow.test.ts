@@ -6,7 +6,7 @@ import { SqlClient } from "effect/sql"
 import { problems } from "../../fixtures/Contract.ts"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
-import { added, apng, bytesOf, drawn, fetched, metadataOf, send } from "../../fixtures/Pictures.ts"
+import { added, apng, bytesOf, drawn, fetched, metadataOf, send, unsigned } from "../../fixtures/Pictures.ts"
 
 const ids = (list: ReadonlyArray<{ readonly id: string }>) => list.map((one) => one.id)
 
@@ -16,7 +16,7 @@ describe("a status with pictures", () => {
       Effect.gen(function*() {
         const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
         yield* client.ok("POST", `/api/v1/accounts/${ann.id}/follow`, { token: bob.token })
-        const [a, b] = [yield* added(client, ann, { description: "a" }), yield* added(client, ann)]
+        const [a, b] = [yield* added(client, ann, { description: "a" }), yield* added(client, ann)].map(unsigned)
         const post = yield* client.post(ann, "", { media_ids: [b.id, a.id], spoiler_text: "look" })
         assert.deepStrictEqual([problems("Status", post), post.spoiler_text, post.sensitive], [[], "look", true])
         assert.deepStrictEqual(post.media_attachments, [b, a])
@@ -114,7 +114,7 @@ describe("a status with pictures", () => {
     withFront((client) =>
       Effect.gen(function*() {
         const ann = yield* client.signUp("ann")
-        const media = yield* added(client, ann)
+        const media = unsigned(yield* added(client, ann))
         const post = yield* client.post(ann, "", { media_ids: [media.id] })
         const deleted = yield* client.ok("DELETE", `/api/v1/statuses/${post.id}`, { token: ann.token })
         assert.deepStrictEqual([deleted.text, deleted.media_attachments], ["", [media]])
@@ -268,7 +268,10 @@ describe("the server", () => {
           })
           assert.include(instance.configuration.media_attachments.supported_mime_types, "image/png")
         }
-        const media = yield* added(client, yield* client.signUp("ann"))
+        const ann = yield* client.signUp("ann")
+        const { id, url } = yield* added(client, ann)
+        assert.match(url, /^https:\/\/rookery\.example\/media\//, "a CDN would not check the signature")
+        const [media] = (yield* client.post(ann, "", { media_ids: [id] })).media_attachments
         assert.match(media.url, /^https:\/\/cdn\.example\/m\/[0-9a-f]{2}\//)
         assert.strictEqual(
           (yield* fetched(client, media.url.replace("https://cdn.example/m", "https://rookery.example/media"))).status,

@@ -46,7 +46,7 @@ it.live("no route shows anything of a member to a visitor or an app, on any fron
       const set = (members_only: boolean) =>
         first!.ok("PATCH", "/api/x/admin/settings", { token: owner.token, json: { members_only } })
       const { call, ok } = client!
-      const picture = yield* Pictures.added(client!, owner)
+      const picture = Pictures.unsigned(yield* Pictures.added(client!, owner))
       const post = yield* client!.post(owner, "zelda's words #zelda", { media_ids: [picture.id] })
       const postPath = `/api/v1/statuses/${post.id}`
       // Now the second front has the post in its cache, with the plain URL.

@@ -4,7 +4,7 @@ import { longestEmoji } from "@rookery/testkit/AwkwardText"
 import { Effect } from "effect"
 import { createRestAPIClient } from "masto"
 import { type Client, type Someone, withFront, withFronts } from "../../fixtures/FrontFixture.ts"
-import { added, bytesOf, drawn } from "../../fixtures/Pictures.ts"
+import { added, bytesOf, drawn, unsigned } from "../../fixtures/Pictures.ts"
 
 const as = (client: Client, { token }: Someone) => (method: string, path: string, json?: object) =>
   client.ok(method, `/api/${path}`, { token, json })
@@ -36,7 +36,7 @@ describe("an edit", () => {
 
         const picture = yield* added(client, ann, { description: "one" })
         const shown = yield* client.post(ann, "see", { sensitive: true, media_ids: [picture.id] })
-        assert.deepInclude(yield* edit(shown, { status: "" }), { ...plain, media_attachments: [picture] })
+        assert.deepInclude(yield* edit(shown, { status: "" }), { ...plain, media_attachments: [unsigned(picture)] })
         const quoting = yield* client.post(ann, "so", { quoted_status_id: asked.id, quote_approval_policy: "nobody" })
         const edited = yield* edit(quoting, { status: "thus" })
         assert.strictEqual(edited.quote.quoted_status.id, asked.id)

@@ -154,7 +154,7 @@ describe("the download of a person's data", () => {
         ])
         assert.include(text("scheduled_posts.json"), `"in_reply_to_id":${edited.id}`)
         for (const picture of [replaced, later, unposted]) {
-          assert.isTrue(files.has(`pictures/${picture.url.split("/").at(-1)}`))
+          assert.isTrue(files.has(`pictures/${new URL(picture.url).pathname.split("/").at(-1)}`))
         }
         assert.strictEqual(read("settings.json").notification_policy.for_not_following, "filter")
         assert.lengthOf(read("lists.json"), 2)

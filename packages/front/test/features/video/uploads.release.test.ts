@@ -12,7 +12,7 @@ import sharp from "sharp"
 import { problems } from "../../fixtures/Contract.ts"
 import { withDatacenters } from "../../fixtures/DatacentersFixture.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
-import { added, fetched } from "../../fixtures/Pictures.ts"
+import { added, fetched, unsigned } from "../../fixtures/Pictures.ts"
 import * as SearchAndTrends from "../../fixtures/SearchAndTrends.ts"
 import { unzip } from "../../fixtures/Unzip.ts"
 
@@ -117,7 +117,7 @@ describe("a server with ffmpeg", () => {
           const tag = Buffer.from("49443304000000000000", "hex")
           for (const name of ["sound.flac", "sound.wav", "sound.aac", "sound.m4a"] as const) {
             const bytes = Buffer.concat([name === "sound.aac" ? tag : Buffer.alloc(0), yield* clips.made(name)])
-            assert.match((yield* upload(client, ann, bytes)).body.url, /\.mp3$/, name)
+            assert.match((yield* upload(client, ann, bytes)).body.url, /\.mp3\?/, name)
           }
 
           const size = phone.bytes.length
@@ -230,7 +230,7 @@ describe("a server without ffmpeg", () => {
           const both = { token, json: { media_ids: [id, sounds[0].id] } }
           assert.match((yield* client.call("POST", "/api/v1/statuses", both)).body.error, /must be the only attachment/)
           const post = yield* client.post(ann, "Look", { media_ids: [id] })
-          assert.deepStrictEqual(post.media_attachments, [video])
+          assert.deepStrictEqual(post.media_attachments, [unsigned(video)])
           const path = `/api/v1/statuses/${post.id}`
           assert.match((yield* client.call("PUT", path, both)).body.error, /must be the only attachment/)
           const dataUrl = `data:image/png;base64,${(yield* Effect.promise(green)).toString("base64")}`
@@ -238,13 +238,13 @@ describe("a server without ffmpeg", () => {
             token,
             json: { media_attributes: [{ id, thumbnail: dataUrl }] }
           })
-          assert.strictEqual(edited.media_attachments[0].url, video.url)
-          assert.notStrictEqual(edited.media_attachments[0].preview_url, video.preview_url)
+          assert.strictEqual(edited.media_attachments[0].url, unsigned(video).url)
+          assert.notStrictEqual(edited.media_attachments[0].preview_url, unsigned(video).preview_url)
           assert.strictEqual((yield* fetched(client, edited.media_attachments[0].preview_url)).status, 200)
 
           const { url } = yield* client.ok("POST", "/api/x/account/archive", { token })
           const files = unzip(yield* bytesAt(client, url))
-          const nameOf = (address: string) => `pictures/${address.split("/").at(-1)}`
+          const nameOf = (address: string) => `pictures/${new URL(address).pathname.split("/").at(-1)}`
           assert.deepStrictEqual(files.get(nameOf(video.url)), bytes)
           assert.isTrue(files.has(nameOf(sounds[0].url)))
 

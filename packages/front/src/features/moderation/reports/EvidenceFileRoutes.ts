@@ -44,7 +44,8 @@ export const routes = ({ groups, moderation, objects, settings }: Needs): Readon
     groups,
     settings,
     objects,
-    mediaAccess: { readersOf: () => Effect.succeed(true) },
+    mediaAccess: { readersOf: () => Effect.succeed("anybody") },
+    areAllLinksSigned: Effect.succeed(true),
     findFile: (_, request) => fileOf(request)
   })
   const read = route("GET", EvidenceLinks.path, open, (request) =>

@@ -173,7 +173,7 @@ it.live("reported content outlives edits and deletions for moderators only, unti
       )
       assert.include(kept.evidence.account.avatar, "/reported-media/")
       assert.strictEqual((yield* fetched(client, kept.evidence.account.avatar)).status, 200)
-      const key = picture.url.split("/media/")[1]
+      const key = new URL(picture.url).pathname.slice("/media/".length)
       const [stored] = yield* sql<{ secret: string; copy: string }>`
         SELECT secret::text, copy FROM report_files JOIN kept_files USING (key) WHERE key = ${key}`
       assert.notInclude([...file.headers.values()].join(), stored!.copy.slice(3))
