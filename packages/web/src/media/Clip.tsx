@@ -11,6 +11,14 @@ import { kindOf } from "./Kind.ts"
 const isDetached = (video: HTMLVideoElement & { readonly webkitDisplayingFullscreen?: boolean }): boolean =>
   document.pictureInPictureElement === video || video.webkitDisplayingFullscreen === true
 
+/** The link with which a clip has begun, or with which it continues after that link has expired. */
+interface Source {
+  readonly url: Picture["url"]
+  /** In seconds. */
+  readonly from?: number
+  readonly plays?: boolean
+}
+
 /** `children` gives the frame its proportions. */
 export const Clip = ({ children, clip }: { readonly clip: Picture; readonly children: ReactNode }): ReactNode => {
   const words = useWords()
@@ -29,14 +37,22 @@ export const Clip = ({ children, clip }: { readonly clip: Picture; readonly chil
     // Pages stay in the document when the reader leaves them.
     return () => (inView.disconnect(), element.pause())
   }, [isLoop])
+  // A link that expires changes when its post is read again, and a new `src` would restart the clip.
+  const [source, setSource] = useState<Source>()
+  const continueWithNewLink = (): void => {
+    const { currentTime, paused } = player.current!
+    if (source !== undefined && source.url !== clip.url) setSource({ url: clip.url, from: currentTime, plays: !paused })
+  }
   // The controls know the length only when the file has begun to load.
-  const [hasBegun, setBegun] = useState(false)
+  const hasBegun = source !== undefined
   const seconds = (clip.meta?.original as { readonly duration?: number } | undefined)?.duration
   const length = seconds !== undefined && !hasBegun && <span className="clip-length">{clipLength(seconds)}</span>
   const shared = {
-    "onPlay": () => setBegun(true),
+    "onPlay": () => setSource(source ?? { url: clip.url }),
+    "onError": continueWithNewLink,
     "ref": player,
-    "src": clip.url ?? undefined,
+    "src": source?.from === undefined ? (source ?? clip).url ?? undefined : `${source.url}#t=${source.from}`,
+    "autoPlay": source?.plays,
     "controls": true,
     "preload": "none",
     "aria-label": clip.description || kindOf(clip, words)

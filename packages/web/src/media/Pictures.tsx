@@ -65,7 +65,7 @@ const PictureLink = ({ isAlone, onOpen, picture }: PictureLinkProps): ReactNode 
       onClick={(event) => (event.preventDefault(), onOpen())}
     >
       {proportionsOf(picture, isAlone)}
-      {wantsStillPictures() && address.endsWith(movingEnding)
+      {wantsStillPictures() && address.split("?")[0]!.endsWith(movingEnding)
         ? <StillPicture address={address} description={description} />
         : (
           <img

@@ -6,7 +6,7 @@ import { codeOf } from "../parts/ExplainFailure.ts"
 import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
 import { useLocale } from "../words/Words.ts"
-import type { Draft, DraftPicture, Part } from "../write/drafts/Draft.ts"
+import { type Draft, type DraftPicture, type Part, pictureOf } from "../write/drafts/Draft.ts"
 import { changePart, partsOf } from "../write/drafts/ThreadParts.ts"
 import { bytesMaxOf, isClipType, type Limits, mayBePicture, takesFiles } from "../write/Limits.ts"
 import { slotsOf, withPicture } from "./PictureOrder.ts"
@@ -42,8 +42,13 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
   const findGone = useEffectEvent(() => {
     if (!mayBeGone) return
     for (const part of partsOf(draft)) {
-      for (const { id } of part.pictures) {
-        api.v1.media.$select(id).fetch().catch((error: unknown) => {
+      for (const { id, url: saved } of part.pictures) {
+        api.v1.media.$select(id).fetch().then((attachment) => {
+          // The saved link may have expired.
+          const { url } = pictureOf(attachment)
+          if (url === saved) return
+          changePictures(part.id, (pictures) => pictures.map((one) => one.id === id ? { ...one, url } : one))
+        }, (error: unknown) => {
           if (!isMissing(error)) return
           changePictures(part.id, (pictures) => pictures.filter((picture) => picture.id !== id))
           setNotice(words.pictureGone)

@@ -24,9 +24,17 @@ export const revalidateScreen = (queries: QueryClient, token?: string): () => vo
   }
 }
 
+/** Links to media that are not public are valid for at least six hours. */
+const linksMillis = 3 * 3_600_000
+
 export const useRevalidation = (): void => {
   const queries = useQueryClient()
   const { token } = useMe()!
   const { data: gaps } = useQuery<number>({ queryKey: gapsKey, queryFn: skipToken })
+  // No event renews an expiring link. So posts also become stale in a tab that never has a gap.
+  useEffect(() => {
+    const timer = setTimeout(() => queries.setQueryData(gapsKey, (gaps ?? 0) + 1), linksMillis)
+    return () => clearTimeout(timer)
+  }, [gaps, queries])
   useEffect(() => gaps === undefined ? undefined : revalidateScreen(queries, token), [gaps, queries, token])
 }

@@ -16,6 +16,7 @@ import { useLocale, useWords } from "../../words/Words.ts"
 import { type ScheduledPost, scheduledQuery } from "../Queries.ts"
 import { empty } from "./Draft.ts"
 import { DraftAudience } from "./DraftAudience.tsx"
+import { DraftImage } from "./DraftImage.tsx"
 import { isTooSoon, localTime } from "./Schedule.ts"
 import { keyOf, list, remove } from "./StoredDrafts.ts"
 import { partsOf } from "./ThreadParts.ts"
@@ -24,7 +25,7 @@ interface RowProps {
   readonly title: ReactNode
   readonly audience: ReactNode
   readonly text: string
-  readonly pictures: ReadonlyArray<string>
+  readonly pictures: ReadonlyArray<{ readonly id: string; readonly url: string }>
   readonly children: ReactNode
 }
 
@@ -38,7 +39,7 @@ const Row = ({ audience, children, pictures, text, title }: RowProps): ReactNode
         {text.trim() === "" ? <span className="quiet">{words.empty}</span> : text}
       </p>
       {pictures.length > 0 && (
-        <p className="draft-row-pictures">{pictures.map((url) => <img key={url} src={url} alt="" />)}</p>
+        <p className="draft-row-pictures">{pictures.map(({ id, url }) => <DraftImage key={id} id={id} url={url} />)}</p>
       )}
       <p className="draft-row-buttons">{children}</p>
     </li>
@@ -75,7 +76,7 @@ const SavedDrafts = ({ me }: { readonly me: SignedIn }): ReactNode => {
             title={<Time at={new Date(at).toISOString()} />}
             audience={<DraftAudience draft={draft} target={target} />}
             text={partsOf(draft).map(({ text }) => text).join("\n\n")}
-            pictures={partsOf(draft).flatMap(({ pictures }) => pictures.map(({ url }) => url))}
+            pictures={partsOf(draft).flatMap(({ pictures }) => pictures)}
           >
             <a className="button" href={addressOf(target)}>{words.continue}</a>
             <button type="button" className="button button-danger" onClick={() => discard(target)}>
@@ -141,7 +142,7 @@ const ScheduledRow = (
       title={<time dateTime={at}>{Times.full(Date.parse(at), code)}</time>}
       audience={<DraftAudience draft={{ ...empty, group: params.group_id, visibility: params.visibility }} />}
       text={params.spoiler_text || params.text}
-      pictures={media.map((one) => one.preview_url)}
+      pictures={media.map((one) => ({ id: one.id, url: one.preview_url }))}
     >
       {isOpen
         ? <TimeForm post={post} onDone={() => (setOpen(false), onChange())} />
