@@ -3,7 +3,7 @@ import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
 import * as ClusterSockets from "@rookery/cluster/sharding/ClusterSockets"
 import { defaultKnobs } from "@rookery/cluster/sharding/ShardingSettings"
-import * as TestDatabase from "@rookery/testkit/TestDatabase"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Context, Effect, Latch, Layer, Redacted, Schema } from "effect"
 import { Entity, Sharding, Snowflake } from "effect/cluster"
 import { Rpc } from "effect/rpc"
@@ -25,11 +25,7 @@ const freePort = Effect.callback<number>((resume) => {
   })
 })
 
-const database = Effect.suspend(() => TestDatabase.make({
-  serverUrl: inject("postgresUrl"),
-  template: "cluster_members",
-  migrate: () => Effect.void
-}))
+const database = Effect.suspend(() => TestCluster.database(inject("postgresUrl")))
 
 /** Starts a member and waits until it has a machine number. */
 const startMember = Effect.fnUntraced(function*(url: string, holdsShards: boolean) {

@@ -1,8 +1,9 @@
 /**
  * Connects a member to a real cluster: shards are spread over processes that talk through TCP sockets.
  *
- * It is built like `NodeClusterSocket.layer`, with five differences that have no options there:
+ * It is built like `NodeClusterSocket.layer`, with six differences that have no options there:
  * - Nagle's algorithm is off on both sides. With it, a stream of single items took 86 ms an item.
+ * - Both sides of a connection prove the cluster's secret (`MemberProof`).
  * - Each member has a unique machine number.
  * - `RunnerProbe` detects dead runners.
  * - `Handover` moves shards with short pauses.
@@ -29,6 +30,7 @@ import * as FencedWrites from "./FencedWrites.ts"
 import * as GuardedRunners from "./GuardedRunners.ts"
 import * as Handover from "./Handover.ts"
 import * as LostShards from "./LostShards.ts"
+import * as MemberProof from "./MemberProof.ts"
 import * as MemberStorage from "./MemberStorage.ts"
 import * as ReadOnlyShards from "./ReadOnlyShards.ts"
 import * as RunnerConnections from "./RunnerConnections.ts"
@@ -40,7 +42,7 @@ import { clusterConfig, type Knobs, type Member } from "./ShardingSettings.ts"
 const CLOSE_LIMIT_MS = 2000
 
 /**
- * Needs a `SqlClient`, and uses a `Bus` if there is one. `registered` opens when the process may send messages. Wait
+ * Needs a migrated database, and uses a `Bus` if there is one. `registered` opens when the process may send messages. Wait
  * for it before serving clients.
  */
 export const layer = (knobs: Knobs, member: Member, registered: Latch.Latch) => {
@@ -55,7 +57,10 @@ export const layer = (knobs: Knobs, member: Member, registered: Latch.Latch) => 
       )
     )
   )
-  const server = RunnerServer.layer.pipe(Layer.provide(RpcServer.layerProtocolSocketServer))
+  const server = RunnerServer.layer.pipe(
+    Layer.provide(RpcServer.layerProtocolSocketServer),
+    Layer.provide(MemberProof.layerServer(RunnerProbe.nameOf(address)))
+  )
   const watch = member.holdsShards ? RunnerProbe.layerWatch(address) : Layer.empty
   // Runners repeat their messages from the outbox, and send one delivery at a time to each shard. So they need no
   // breakers.
@@ -70,7 +75,7 @@ export const layer = (knobs: Knobs, member: Member, registered: Latch.Latch) => 
     Layer.provideMerge(Layer.provideMerge(sharding, Layer.provide(FencedWrites.layer, RunnerConnections.layer))),
     // Listen before registering: other members connect as soon as a member is registered.
     Layer.provide(closesWithin(listening, CLOSE_LIMIT_MS)),
-    Layer.provide([RunnerProbe.layerHealth, MessageStorage.layerNoop]),
+    Layer.provide([RunnerProbe.layerHealth, MessageStorage.layerNoop, MemberProof.layer]),
     Layer.provideMerge(Layer.provide(Handover.layer(member.handoverMillis), MemberStorage.layer(registered))),
     Layer.provide(RpcSerialization.layerSchemaBinary()),
     Layer.provideMerge(ShardingConfig.layer(clusterConfig(knobs, member)))

@@ -8,47 +8,70 @@
 import * as NodeSocket from "@effect/platform-node/NodeSocket"
 import { Effect, Equal, Layer } from "effect"
 import { type RunnerAddress, Runners, RunnerStorage } from "effect/cluster"
+import { constVoid } from "effect/Function"
 import { RpcClient, RpcSerialization } from "effect/rpc"
 import { Socket } from "effect/socket"
+import { once } from "node:events"
+import { connect } from "node:net"
+import { MemberProof } from "./MemberProof.ts"
 import * as RunnerProbe from "./RunnerProbe.ts"
 
 const OPEN_LIMIT_MS = 1000
-/** A client closes an idle connection after this time. Runners ping much more often. */
-const IDLE_LIMIT_MS = 5500
 /** A runner that has left the cluster may finish its answers if it answers a ping within this time. */
 const PING_LIMIT_MS = 500
 
 /** The open connections, each with the means to close it. */
 type Connections = Map<AbortController, RunnerAddress.RunnerAddress>
 
+const cannotOpen = (cause: unknown) =>
+  new Socket.SocketError({ reason: new Socket.SocketOpenError({ kind: "Unknown", cause }) })
+
+/** The handshake has a longer time limit of its own, since a runner that pauses must not count as unreachable. */
+const open = Effect.fnUntraced(
+  function*(address: RunnerAddress.RunnerAddress, signal: AbortSignal, proof: MemberProof["Service"]) {
+    const socket = yield* Effect.acquireRelease(
+      // An error also closes the socket, which the handshake and Effect's reader notice.
+      Effect.sync(() =>
+        connect({ host: address.host, port: address.port, noDelay: true, signal }).on("error", constVoid)
+      ),
+      (opened) => Effect.sync(() => opened.connecting ? opened.destroy() : opened.destroySoon())
+    )
+    yield* Effect.tryPromise({ try: () => once(socket, "connect"), catch: cannotOpen }).pipe(
+      Effect.timeoutOrElse({
+        duration: OPEN_LIMIT_MS,
+        orElse: () => Effect.fail(cannotOpen(new Error("the connection timed out")))
+      })
+    )
+    if (yield* proof.admitOutgoing(socket, RunnerProbe.nameOf(address))) return socket
+    return yield* cannotOpen(new Error("the runner did not prove the cluster's secret"))
+  }
+)
+
 const makeProtocol = (connections: Connections) =>
-  Effect.map(RpcSerialization.RpcSerialization, (serialization) =>
-    Runners.RpcClientProtocol.of({
-      codecFor: serialization.codecFor,
-      make: Effect.fnUntraced(function*(address: RunnerAddress.RunnerAddress) {
-        const closer = new AbortController()
-        yield* Effect.acquireRelease(
-          Effect.sync(() => connections.set(closer, address)),
-          () => Effect.sync(() => connections.delete(closer))
-        )
-        const socket = yield* NodeSocket.makeNet({
-          host: address.host,
-          port: address.port,
-          openTimeout: OPEN_LIMIT_MS,
-          timeout: IDLE_LIMIT_MS,
-          noDelay: true,
-          signal: closer.signal
-        })
-        return yield* RpcClient.makeProtocolSocket().pipe(
-          Effect.provideService(Socket.Socket, socket),
-          Effect.provideService(RpcClient.ConnectionHooks, {
-            onConnect: Effect.void,
-            onDisconnect: RunnerProbe.suspect
-          }),
-          Effect.provideService(RpcSerialization.RpcSerialization, serialization)
-        )
-      }, Effect.orDie)
-    }))
+  Effect.zipWith(
+    RpcSerialization.RpcSerialization,
+    MemberProof,
+    (serialization, proof) =>
+      Runners.RpcClientProtocol.of({
+        codecFor: serialization.codecFor,
+        make: Effect.fnUntraced(function*(address: RunnerAddress.RunnerAddress) {
+          const closer = new AbortController()
+          yield* Effect.acquireRelease(
+            Effect.sync(() => connections.set(closer, address)),
+            () => Effect.sync(() => connections.delete(closer))
+          )
+          const socket = yield* NodeSocket.fromDuplex(open(address, closer.signal, proof))
+          return yield* RpcClient.makeProtocolSocket().pipe(
+            Effect.provideService(Socket.Socket, socket),
+            Effect.provideService(RpcClient.ConnectionHooks, {
+              onConnect: Effect.void,
+              onDisconnect: RunnerProbe.suspect
+            }),
+            Effect.provideService(RpcSerialization.RpcSerialization, serialization)
+          )
+        }, Effect.orDie)
+      })
+  )
 
 /** Replaces `Runners.layerRpc`. */
 export const layer = Layer.unwrap(Effect.sync(() => {

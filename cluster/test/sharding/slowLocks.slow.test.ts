@@ -8,7 +8,7 @@ import * as LinkFlow from "@rookery/cluster/servers/LinkFlow"
 import * as LinkProxy from "@rookery/cluster/servers/LinkProxy"
 import { state } from "@rookery/observe/ClusterHealth"
 import * as Client from "@rookery/store/db/Client"
-import * as TestDatabase from "@rookery/testkit/TestDatabase"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Context, Effect, Latch, Layer, Redacted, Schedule } from "effect"
 import { ShardId, Sharding } from "effect/cluster"
 import { SqlClient } from "effect/sql"
@@ -24,11 +24,7 @@ const until = (condition) => Effect.repeat(condition, { until: Boolean, schedule
 const connect = (url, applicationName) => Client.layer({ url: Redacted.make(url), maxConnections: 4, applicationName })
 
 const setUp = Effect.gen(function*() {
-  const direct = yield* TestDatabase.make({
-    serverUrl: inject("postgresUrl"),
-    template: "empty",
-    migrate: () => Effect.void
-  })
+  const direct = yield* TestCluster.database(inject("postgresUrl"))
   const sql = Context.get(yield* Layer.build(connect(direct, "test")), SqlClient.SqlClient)
   const url = new URL(direct)
   const target = { host: url.hostname, port: Number(url.port) }

@@ -80,6 +80,7 @@ export const names = {
   runnerGone: "a runner is gone; others take its shards",
   runnerSilent: "a runner does not answer; others take its shards when its locks expire",
   runnerBack: "a runner answers again",
+  memberRefused: "a connection between members was closed: the peer did not prove the cluster's secret",
   busLost: "messages on the bus may have been lost",
   busMessageBroken: "a message on the bus could not be read",
   linkLost: "another datacenter does not answer",

@@ -9,7 +9,9 @@
  */
 export const features = {
   /** Signs the URLs of pictures and clips that are not in an open post, so that unsigned ones can be refused. */
-  signedPictures: 7
+  signedPictures: 7,
+  /** Members of a cluster prove its secret when they connect. */
+  memberProof: 7
 } as const
 
 export type Feature = keyof typeof features

@@ -1,6 +1,7 @@
 /** Reads a whole database as it is at one moment, while servers use it. */
 import { Effect, Option, Stream } from "effect"
 import { SqlClient, type SqlConnection, type SqlError } from "effect/sql"
+import * as MemberSecret from "../cluster/MemberSecret.ts"
 import { SchemaMismatch, schemaOf } from "../db/Migrate.ts"
 import { schemaLock } from "../db/Partitions.ts"
 import { states } from "../media/MediaRows.ts"
@@ -46,11 +47,12 @@ const fetchAll = (sql: SqlClient.SqlClient, cursor: string) =>
 
 const rowsOf = (sql: SqlClient.SqlClient, { columns, name }: Layout["tables"][number]) => {
   const texts = columns.map((column) => `${quoted(column)}::text`).join(", ")
+  const source = name === "cluster_settings" ? `${name} WHERE name <> '${MemberSecret.setting}'` : quoted(name)
   return fetchAll(sql, "backup_rows").pipe(
     Stream.map((rows) => ({ table: name, json: `[${rows.join(",")}]`, count: rows.length })),
     Stream.onStart(
       runAll([
-        `DECLARE backup_rows NO SCROLL CURSOR FOR SELECT to_json(ARRAY[${texts}])::text AS value FROM ${quoted(name)}`
+        `DECLARE backup_rows NO SCROLL CURSOR FOR SELECT to_json(ARRAY[${texts}])::text AS value FROM ${source}`
       ])
     ),
     Stream.onEnd(runAll(["CLOSE backup_rows"]))
