@@ -78,33 +78,77 @@ const collect = Effect.fnUntraced(function*(sent) {
   return () => received
 })
 
-it.live("the doctor passes, and posts arrive on both kinds of stream", () =>
-  Effect.gen(function*() {
-    const [DATA_DIR, port] = [yield* Program.folder, yield* findFreePort]
-    const { url } = yield* startNginx(port)
-    const env = { DATA_DIR, PUBLIC_URL: url, TRUSTED_PROXIES: "127.0.0.1", WEB_APP: "false" }
-    yield* startOne(DATA_DIR, { ...env, PORT: String(port) })
-    const { line } = yield* examine(env)
-    assert.match(line("Proxy headers"), /^ok .*reports the client 127.0.0.1 and https$/)
-    assert.match(line("WebSockets"), /^ok /)
-    assert.match(line("Large uploads"), /^ok .*a file of 99 MB/)
+/** Returns the status, and the `error` of a JSON body or else the content type. */
+const refusalOf = (url: string, options?: RequestInit) =>
+  Effect.promise(async () => {
+    const response = await fetch(url, options)
+    const [type, body] = [response.headers.get("content-type"), await response.text()]
+    return [response.status, type?.startsWith("application/json") ? JSON.parse(body).error : type]
+  })
 
-    const token = yield* makeToken(env, "ada")
-    const headers = { authorization: `Bearer ${token}` }
-    const events = yield* collect(request(`${url}/api/v1/streaming/user`, { headers }).end())
-    const socket = new WebSocket(`${url}/api/v1/streaming?stream=user`, token)
-    yield* Effect.addFinalizer(() => Effect.sync(() => socket.close()))
-    let frames = ""
-    socket.addEventListener("message", ({ data }) => frames += data)
-    // An open socket may not have its subscription yet, so this posts until both streams have a post.
-    yield* Effect.promise(() =>
-      soon(async () => {
-        const body = new URLSearchParams({ status: "Through nginx" })
-        await (await fetch(`${url}/api/v1/statuses`, { method: "POST", headers, body })).text()
-        for (const received of [events(), frames]) assert.include(received, "Through nginx")
-      })
+it.live("the longest query passes, and nginx's own refusals are JSON", () =>
+  Effect.gen(function*() {
+    const { url } = yield* beforeStandIn((request, response) =>
+      request.url === "/fails" ? request.destroy() : response.setHeader("content-type", "text/plain").end()
     )
-  }), 240_000)
+    const long = "a".repeat(defaultLimits.headerBytesMax - 500)
+    assert.deepStrictEqual(
+      yield* Effect.all([
+        refusalOf(`${url}/?${long}`),
+        refusalOf(url, { headers: { cookie: long } }),
+        refusalOf(`${url}/?${long.repeat(3)}`),
+        refusalOf(url, { headers: { cookie: long.repeat(3) } }),
+        refusalOf(`${url}/fails`, { method: "POST" })
+      ]),
+      [
+        [200, "text/plain"],
+        [200, "text/plain"],
+        [431, "The headers are too large"],
+        [431, "The headers are too large"],
+        [502, "The server is unavailable"]
+      ]
+    )
+  }), 60_000)
+
+it.live(
+  "the doctor passes, a large upload gets Rookery's refusal, and posts arrive on both kinds of stream",
+  () =>
+    Effect.gen(function*() {
+      const [DATA_DIR, port] = [yield* Program.folder, yield* findFreePort]
+      const { url } = yield* startNginx(port)
+      const env = { DATA_DIR, PUBLIC_URL: url, WEB_APP: "false" }
+      yield* startOne(DATA_DIR, { ...env, PORT: String(port) })
+      const { line } = yield* examine(env)
+      assert.match(line("Proxy headers"), /^ok .*reports the client 127.0.0.1 and https$/)
+      assert.match(line("WebSockets"), /^ok /)
+      assert.match(line("Large uploads"), /^ok .*a file of 99 MB/)
+
+      const token = yield* makeToken(env, "ada")
+      const headers = { authorization: `Bearer ${token}` }
+      // Rookery refuses these by their announced length, while the client still sends.
+      const file = new Blob([Buffer.alloc(120 * 1_024 ** 2)])
+      for (let round = 0; round < 3; round++) {
+        const body = new FormData()
+        body.set("file", file, "large.mp4")
+        const [status, error] = yield* refusalOf(`${url}/api/v2/media`, { method: "POST", headers, body })
+        assert.deepStrictEqual([status, /maximum is/.test(error)], [413, true], error)
+      }
+      const events = yield* collect(request(`${url}/api/v1/streaming/user`, { headers }).end())
+      const socket = new WebSocket(`${url}/api/v1/streaming?stream=user`, token)
+      yield* Effect.addFinalizer(() => Effect.sync(() => socket.close()))
+      let frames = ""
+      socket.addEventListener("message", ({ data }) => frames += data)
+      // An open socket may not have its subscription yet, so this posts until both streams have a post.
+      yield* Effect.promise(() =>
+        soon(async () => {
+          const body = new URLSearchParams({ status: "Through nginx" })
+          await (await fetch(`${url}/api/v1/statuses`, { method: "POST", headers, body })).text()
+          for (const received of [events(), frames]) assert.include(received, "Through nginx")
+        })
+      )
+    }),
+  240_000
+)
 
 it.live(
   "a request keeps its encoded path and its host, but not the address that it claims",

@@ -6,6 +6,7 @@ import { awaitReady } from "@rookery/cluster/servers/Readiness"
 import { spawn } from "@rookery/cluster/servers/ServerProcess"
 import * as KeyFormat from "@rookery/front/features/apps/KeyFormat"
 import * as Secrets from "@rookery/front/features/auth/Secrets"
+import { defaultLimits } from "@rookery/front/Settings"
 import { eventually } from "@rookery/testkit/runner/Waiting"
 import { Effect } from "effect"
 import { once } from "node:events"
@@ -102,7 +103,7 @@ const startSite = Effect.fnUntraced(function*(configure, frontCount: number) {
     // HAProxy may hold back even the headers from a client that does not read, so wait at the fronts.
     yield* eventually(Effect.sync(totalHeld), (held) => held === expected)
   })
-  return { fronts, frontsFor, holdHundred }
+  return { fronts, frontsFor, holdHundred, url }
 })
 
 it.live.each([{ name: "Caddy", configure: caddy }, { name: "HAProxy", configure: haproxy }])(
@@ -112,6 +113,22 @@ it.live.each([{ name: "Caddy", configure: caddy }, { name: "HAProxy", configure:
       const { frontsFor, holdHundred } = yield* startSite(configure, 1)
       yield* Effect.replicateEffect(holdHundred("/media/1/picture.jpg"), 11)
       assert.deepStrictEqual([yield* frontsFor(), yield* frontsFor(Secrets.mint())], ["0000", "0000"])
+    }),
+  120_000
+)
+
+it.live.each([{ name: "Caddy", configure: caddy }, { name: "HAProxy", configure: haproxy }])(
+  "$name passes the longest query, and answers in JSON without a front",
+  ({ configure }) =>
+    Effect.gen(function*() {
+      const { fronts, url } = yield* startSite(configure, 1)
+      const get = (path: string) => Effect.promise(() => fetch(url + path))
+      assert.strictEqual((yield* get(`/?${"a".repeat(defaultLimits.headerBytesMax - 500)}`)).status, 200)
+      fronts[0].isReady = false
+      const response = yield* eventually(get("/api/v1/timelines/home"), ({ ok }) => !ok)
+      assert.oneOf(response.status, [502, 503])
+      assert.include(response.headers.get("content-type") ?? "", "application/json")
+      assert.deepStrictEqual(yield* Effect.promise(() => response.json()), { error: "The server is unavailable" })
     }),
   120_000
 )

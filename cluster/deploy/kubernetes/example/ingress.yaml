@@ -4,6 +4,13 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: rookery
+  # For ingress-nginx, which by default refuses bodies over 1 MB, and responses with over 4 kB of headers. Its limit for
+  # long queries has no annotation: set large-client-header-buffers to "4 32k" in the controller's ConfigMap.
+  annotations:
+    nginx.ingress.kubernetes.io/proxy-body-size: "0"
+    nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
+    nginx.ingress.kubernetes.io/proxy-buffer-size: 16k
+    nginx.ingress.kubernetes.io/proxy-read-timeout: "600"
 spec:
   tls:
     - { hosts: [social.example], secretName: rookery-tls }
