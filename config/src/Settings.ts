@@ -60,6 +60,20 @@ const limiting = {
   })
 }
 
+const proxyList = list("TRUSTED_PROXIES", (item) => item === "none" || isNetwork(item), {
+  fallback: ["127.0.0.1", "::1"],
+  countMax: 64,
+  allowed: "none, or at most 64 IP addresses or networks such as 10.0.0.0/8, separated by commas",
+  doc: "Proxies that may set X-Forwarded-For. A list replaces the default"
+})
+
+/** "none" may stand beside addresses, since a cell adds those of the other cells to the operator's value. */
+const trustedProxies: Setting<ReadonlyArray<string>> = {
+  ...proxyList,
+  read: (text) => proxyList.read(text)?.filter((item) => item !== "none"),
+  show: (items) => items.join() || "none"
+}
+
 const serving = {
   host: host("HOST", { fallback: "127.0.0.1", doc: "Address on which the HTTP server listens" }),
   port: integer("PORT", 0, 65_535, { fallback: 8_080, doc: "Port of the HTTP server; 0 means any free port" }),
@@ -79,11 +93,7 @@ const serving = {
     example: "https://example.org",
     doc: "The URL under which clients reach the server. Default: http://HOST:PORT"
   })),
-  trustedProxies: list("TRUSTED_PROXIES", isNetwork, {
-    countMax: 64,
-    allowed: "at most 64 IP addresses or networks such as 10.0.0.0/8, separated by commas",
-    doc: "Proxies that may set X-Forwarded-For"
-  }),
+  trustedProxies,
   shutdownDelayMillis: integer("SHUTDOWN_DELAY_MILLIS", 0, 10_000, {
     fallback: 5_000,
     doc:

@@ -4,6 +4,7 @@
  */
 import { loadOne } from "@rookery/config/Load"
 import * as Paths from "@rookery/config/Paths"
+import { settings as allSettings } from "@rookery/config/Settings"
 import { ConfigProvider, Effect } from "effect"
 import { existsSync } from "node:fs"
 import { readFile } from "node:fs/promises"
@@ -45,13 +46,17 @@ export const quoted = (value: string): string => {
   return quote + value + quote
 }
 
+const proxiesIn = (...all: ReadonlyArray<Environment>): ReadonlyArray<string> => [
+  ...new Set(all.flatMap((one) => one["TRUSTED_PROXIES"] ? one["TRUSTED_PROXIES"].split(",") : []))
+]
+
 const heading = "# The settings of this cell. You may add others. Those of the environment win.\n"
 
 /** Returns the text of the file with these settings, or undefined if it has them. Other lines and proxies stay. */
 export const changed = Effect.fnUntraced(function*(dataDir: string, settings: Environment) {
   const before = yield* readText(dataDir)
   const known = parseEnv(before)
-  const { TRUSTED_PROXIES } = merge({ TRUSTED_PROXIES: settings["TRUSTED_PROXIES"] }, known)
+  const TRUSTED_PROXIES = proxiesIn(known, settings).join()
   const changes = withValues({ ...settings, TRUSTED_PROXIES }).filter(([name, value]) => known[name] !== value)
   if (changes.length === 0) return undefined
   const kept = (before || heading).trimEnd().split("\n")
@@ -59,10 +64,14 @@ export const changed = Effect.fnUntraced(function*(dataDir: string, settings: En
   return `${[...kept, ...changes.map(([name, value]) => `${name}=${value}`)].join("\n")}\n`
 })
 
-/** The environment wins. Proxies add up, since the file names the other cells, and the environment the operator's own. */
+/**
+ * The environment wins. Proxies add up, since the file names the other cells, and the environment the operator's own.
+ * So the file does not replace the default, unless it says "none".
+ */
 export const merge = (file: Environment, env: Environment): Environment => {
-  const proxies = new Set([env, file].flatMap((one) => one["TRUSTED_PROXIES"] ? one["TRUSTED_PROXIES"].split(",") : []))
-  return { ...file, ...Object.fromEntries(withValues(env)), TRUSTED_PROXIES: [...proxies].join() }
+  const keepsDefault = !env["TRUSTED_PROXIES"] && !proxiesIn(file).includes("none")
+  const own = keepsDefault ? { TRUSTED_PROXIES: allSettings.trustedProxies.fallback.join() } : env
+  return { ...file, ...Object.fromEntries(withValues(env)), TRUSTED_PROXIES: proxiesIn(own, file).join() }
 }
 
 /** The environment may mean another server than this folder's, although it runs in the same working folder. */

@@ -13,6 +13,7 @@ const intended: Readonly<Record<"requests" | "settings", ReadonlyArray<Intended>
     { where: /\/(?:upload|below)\.body\.preview_url$/, why: "the preview of an upload has a link that expires" }
   ],
   settings: [
+    { where: /^TRUSTED_PROXIES$/, why: "a proxy on loopback is trusted by default" },
     { where: /^(?:SHARED_ADDRESSES|CROWD_CACHING)\b/, why: "every server makes room for crowds" }
   ]
 }
