@@ -12,6 +12,7 @@ import * as CellFolder from "@rookery/cluster/local/CellFolder"
 import type * as ClusterFile from "@rookery/cluster/local/ClusterFile"
 import type * as ControlServer from "@rookery/cluster/local/ControlServer"
 import * as DataFolder from "@rookery/cluster/local/DataFolder"
+import * as FolderAccess from "@rookery/cluster/local/FolderAccess"
 import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
 import { datacentersMax } from "@rookery/cluster/local/LocalDatacenters"
 import * as Operator from "@rookery/cluster/local/Operator"
@@ -94,6 +95,7 @@ const run = Effect.fnUntraced(function*(given: Given) {
     return yield* new AdminError({ message: `${folder} is the data folder of a cell: choose another with --data` })
   }
   const options = optionsOf(given, folder)
+  yield* FolderAccess.close(folder, undefined)
   yield* DataFolder.lock(folder)
   yield* ensureServers(["redis-server", "nats-server"], say)
   const lost = yield* Deferred.make<never, ServerError>()

@@ -9,6 +9,7 @@ import type { SqlClient } from "effect/sql"
 import { isatty } from "node:tty"
 import { awaitPostgres } from "../dependencies/AwaitPostgres.ts"
 import * as MediaStorage from "../dependencies/MediaStorage.ts"
+import * as FolderAccess from "../local/FolderAccess.ts"
 import { findFreePort } from "../local/FreePort.ts"
 import * as Derive from "../programs/Derive.ts"
 import * as Keys from "../secrets/Keys.ts"
@@ -93,7 +94,9 @@ export const withAnyShardCount = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
 export const withAnySchema = (options: { readonly mustExist: boolean }) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, layerPool(options.mustExist, () => Effect.void, true)).pipe(Effect.provide(layerLogs))
 
-const layerMedia = Layer.unwrap(Effect.map(Effect.flatMap(load, Database.findMedia), MediaStorage.layer))
+const layerMedia = Layer.unwrap(
+  load.pipe(Effect.tap(FolderAccess.closeIfNew), Effect.flatMap(Database.findMedia), Effect.map(MediaStorage.layer))
+)
 
 /** Provides the store of pictures. */
 export const withMedia = <A, E, R>(effect: Effect.Effect<A, E, R>) => Effect.provide(effect, layerMedia)

@@ -8,6 +8,7 @@ import { Effect, type Scope } from "effect"
 import { existsSync } from "node:fs"
 import { join } from "node:path"
 import * as ClusterFile from "../local/ClusterFile.ts"
+import * as FolderAccess from "../local/FolderAccess.ts"
 import * as SingleProcessFile from "../local/SingleProcessFile.ts"
 import * as Derive from "../programs/Derive.ts"
 import { packaged } from "../programs/Packaged.ts"
@@ -47,7 +48,7 @@ export const findRunning = Effect.fnUntraced(function*(configuration: Configurat
 
 /** With `mustExist`, it fails instead of creating an embedded database. */
 export const find = Effect.fnUntraced(function*(configuration: Configuration, mustExist: boolean = false) {
-  return (yield* findRunning(configuration)) ?? (yield* startEmbedded(configuration.dataDir, mustExist))
+  return (yield* findRunning(configuration)) ?? (yield* startEmbedded(configuration, mustExist))
 })
 
 const severalMessage = (datacenters: ReadonlyArray<{ readonly name: string; readonly envFile: string }>): string =>
@@ -109,7 +110,11 @@ const sleepingMessage = (folder: string, start: string): string =>
     packaged === undefined ? "" : " (in a checkout)"
   }, or choose another database with DATA_DIR or DATABASE_URL`
 
-const startEmbedded = (dataDir: string, mustExist: boolean): Effect.Effect<Database, AdminError, Scope.Scope> => {
+const startEmbedded = (
+  configuration: Configuration,
+  mustExist: boolean
+): Effect.Effect<Database, AdminError, Scope.Scope> => {
+  const { dataDir } = configuration
   const folder = embeddedFolder(dataDir)
   const isNew = !existsSync(folder)
   const asleep = sleeping.find((one) => isNew && existsSync(one.folder(dataDir)))
@@ -121,7 +126,8 @@ const startEmbedded = (dataDir: string, mustExist: boolean): Effect.Effect<Datab
       new AdminError({ message: `${dataDir} has no database: set DATA_DIR or DATABASE_URL as for the server` })
     )
   }
-  return EmbeddedPostgres.start({ folder }).pipe(
+  return (isNew ? FolderAccess.closeDataDir(configuration) : Effect.void).pipe(
+    Effect.andThen(EmbeddedPostgres.start({ folder })),
     Effect.mapError((error) => new AdminError({ message: error.message })),
     Effect.map(({ url }) => ({
       url,

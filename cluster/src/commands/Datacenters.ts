@@ -140,7 +140,7 @@ const describeAdded = (
     `the files are in ${folder}. Next:`,
     `1. start ${
       names.join(", ")
-    }, with DATACENTER=NAME, TOPOLOGY=topology.json and LINK_CREDENTIALS=NAME/links.json; NATS reads NAME/nats.conf`,
+    }, with DATACENTER=NAME, TOPOLOGY=topology.json and LINK_CREDENTIALS=NAME/links.json; NATS reads NAME/nats.conf. ${GrowthSteps.busLogin}`,
     ...isNewSite ? [] : datacenters.length === names.length ?
       [`2. if ${names[0]} is a server that runs already, restart it with these settings`] :
       [

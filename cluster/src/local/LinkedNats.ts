@@ -6,10 +6,10 @@ import type { LinkCredentials } from "@rookery/config/LinkCredentials"
 import * as LinkNames from "@rookery/datacenters/nats/LinkNames"
 import * as ServerConfiguration from "@rookery/datacenters/nats/ServerConfiguration"
 import { Effect, type Scope } from "effect"
-import { randomBytes } from "node:crypto"
 import { rm } from "node:fs/promises"
 import { join } from "node:path"
 import * as NatsServer from "../servers/NatsServer.ts"
+import * as Password from "../servers/Password.ts"
 import type { ServerError } from "../servers/ServerProcess.ts"
 import type { Supervision } from "../servers/Supervise.ts"
 import { findFreePort } from "./FreePort.ts"
@@ -19,8 +19,10 @@ export interface LinkedNats {
   readonly name: string
   readonly port: number
   readonly leafPort: number
-  /** URL for the links. The bus uses it too, without a user. */
+  /** URL for the links, without a login. */
   readonly url: string
+  /** The same with the login of the bus. */
+  readonly busUrl: string
   /** URL for the servers of other datacenters. On this machine they connect through proxies instead. */
   readonly leafUrl: string
   /** For the datacenters that are linked at the moment. */
@@ -37,8 +39,6 @@ export interface LinkedNats {
  */
 const refusing = "127.0.0.1:1"
 
-const secret = (): string => randomBytes(24).toString("hex")
-
 /**
  * Prepares the servers without starting them. The proxies between them run until the scope ends. A server knows the
  * datacenters that are in `linked` when it starts.
@@ -53,7 +53,7 @@ export const make = Effect.fnUntraced(
     const { datacenters } = network
     const passwords = Object.fromEntries(datacenters.map((origin) => [
       origin,
-      Object.fromEntries(datacenters.map((reader) => [reader, secret()]))
+      Object.fromEntries(datacenters.map((reader) => [reader, Password.random()]))
     ]))
     const ports = new Map<string, { readonly port: number; readonly leafPort: number }>()
     for (const name of datacenters) ports.set(name, { port: yield* findFreePort, leafPort: yield* findFreePort })
@@ -80,6 +80,7 @@ const makeOne = Effect.fnUntraced(function*(plan: Plan, own: string) {
     const target = () => ({ host: "127.0.0.1", port: plan.ports.get(origin)!.leafPort })
     leafRemotes[origin] = `127.0.0.1:${(yield* plan.network.proxy(own, origin, target)).port}`
   }
+  const busUser = { user: "bus", password: Password.random() }
   const links = (): ServerConfiguration.NatsLinks => ({
     own,
     datacenters: plan.linked,
@@ -87,7 +88,7 @@ const makeOne = Effect.fnUntraced(function*(plan: Plan, own: string) {
     leafListen: `127.0.0.1:${leafPort}`,
     leafAdvertise: refusing,
     leafRemotes: Object.fromEntries(Object.entries(leafRemotes).filter(([origin]) => plan.linked.includes(origin))),
-    busUser: { user: "bus", password: secret() }
+    busUser
   })
   const folder = plan.folderOf(own)
   const one: LinkedNats = {
@@ -95,6 +96,7 @@ const makeOne = Effect.fnUntraced(function*(plan: Plan, own: string) {
     port,
     leafPort,
     url: `nats://127.0.0.1:${port}`,
+    busUrl: `nats://${busUser.user}:${busUser.password}@127.0.0.1:${port}`,
     leafUrl: `nats-leaf://127.0.0.1:${leafPort}`,
     get credentials() {
       return credentialsOf(plan, own)

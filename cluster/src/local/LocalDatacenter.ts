@@ -9,6 +9,7 @@ import { join, resolve } from "node:path"
 import * as EmbeddedPostgres from "../servers/EmbeddedPostgres.ts"
 import * as LinkFlow from "../servers/LinkFlow.ts"
 import * as LinkProxy from "../servers/LinkProxy.ts"
+import * as Password from "../servers/Password.ts"
 import * as RedisServer from "../servers/RedisServer.ts"
 import type { ServerError } from "../servers/ServerProcess.ts"
 import { findFreePort } from "./FreePort.ts"
@@ -65,6 +66,7 @@ interface State {
   readonly name: string
   readonly options: LocalCluster.Options
   readonly ports: { readonly postgres: number; readonly redis: number }
+  readonly redisPassword: string
   /** Ends with the whole object. The running servers and members have a scope below it. */
   readonly scope: Scope.Scope
   running: Running | undefined
@@ -86,6 +88,7 @@ export const make = Effect.fnUntraced(function*(shared: SharedParts, name: strin
     name,
     options,
     ports: { postgres: yield* findFreePort, redis: yield* findFreePort },
+    redisPassword: Password.random(),
     scope: yield* Effect.scope,
     running: undefined,
     members: { runners: 1, fronts: 1 }
@@ -94,7 +97,7 @@ export const make = Effect.fnUntraced(function*(shared: SharedParts, name: strin
   const datacenter: LocalDatacenter & { readonly prepare: Effect.Effect<void> } = {
     name,
     frontsUrl: frontUrls.get(name)!,
-    natsUrl: shared.nats.get(name)!.url,
+    natsUrl: shared.nats.get(name)!.busUrl,
     envFile: join(options.folder, "datacenter.env"),
     prepare: Effect.promise(() => writeFiles(state, frontUrls)),
     env: () => state.running?.env,
@@ -172,7 +175,8 @@ const start = (state: State, members: Members): Effect.Effect<void, StartError> 
     })
   })
 
-const startServers = Effect.fnUntraced(function*({ name, options, ports, shared }: State, scope: Scope.Closeable) {
+const startServers = Effect.fnUntraced(function*(state: State, scope: Scope.Closeable) {
+  const { name, options, ports, redisPassword, shared } = state
   const nats = yield* Scope.fork(scope)
   const all = yield* Effect.all(
     {
@@ -181,14 +185,18 @@ const startServers = Effect.fnUntraced(function*({ name, options, ports, shared 
         port: ports.postgres,
         settings: options.postgresSettings ?? {}
       }, options.supervision).pipe(Scope.provide(scope)),
-      redis: RedisServer.start({ folder: join(options.folder, "redis"), port: ports.redis }, options.supervision).pipe(
+      redis: RedisServer.start(
+        { folder: join(options.folder, "redis"), port: ports.redis, password: redisPassword },
+        options.supervision
+      ).pipe(
         Scope.provide(scope)
       ),
       nats: shared.nats.get(name)!.start.pipe(Scope.provide(nats))
     },
     { concurrency: "unbounded" }
   )
-  return { nats, urls: { postgresUrl: all.postgres.socketUrl, redisUrl: all.redis.url, natsUrl: all.nats.url } }
+  const natsUrl = shared.nats.get(name)!.busUrl
+  return { nats, urls: { postgresUrl: all.postgres.socketUrl, redisUrl: all.redis.url, natsUrl } }
 })
 
 const envOf = (state: State, urls: LocalCluster.ServerUrls): Readonly<Record<string, string>> => ({

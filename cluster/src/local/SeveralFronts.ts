@@ -20,6 +20,7 @@ import * as ServerDefaults from "../programs/ServerDefaults.ts"
 import { welcome } from "../programs/Welcome.ts"
 import { requireServers } from "../servers/Debian.ts"
 import * as NatsServer from "../servers/NatsServer.ts"
+import * as Password from "../servers/Password.ts"
 import * as RedisServer from "../servers/RedisServer.ts"
 import { supervise, type Supervision } from "../servers/Supervise.ts"
 import * as StartLog from "../telemetry/StartLog.ts"
@@ -56,8 +57,8 @@ const requireUnserved = Effect.zip(DatabaseLock.singleProcessSession, DatabaseLo
 
 const startServers = ({ dataDir, natsUrl, redisUrl }: Configuration, supervision: Supervision) => {
   const args = ["--maxmemory", "1gb", "--maxmemory-policy", "allkeys-lru"]
-  const redis = RedisServer.start({ folder: join(dataDir, "redis"), args }, supervision)
-  const nats = NatsServer.start({ folder: join(dataDir, "nats") }, supervision)
+  const redis = RedisServer.start({ folder: join(dataDir, "redis"), password: Password.random(), args }, supervision)
+  const nats = NatsServer.start({ folder: join(dataDir, "nats"), password: Password.random() }, supervision)
   const urlOf = (given: string | undefined, start: typeof redis) =>
     given === undefined ? Effect.map(start, ({ url }) => url) : Effect.succeed(given)
   return Effect.all({ REDIS_URL: urlOf(redisUrl, redis), NATS_URL: urlOf(natsUrl, nats) }, { concurrency: 2 })

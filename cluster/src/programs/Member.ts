@@ -15,6 +15,7 @@ import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
 import * as OtherDatacenters from "../dependencies/OtherDatacenters.ts"
 import * as ProcessName from "../dependencies/ProcessName.ts"
 import * as Storage from "../dependencies/Storage.ts"
+import * as FolderAccess from "../local/FolderAccess.ts"
 import * as Keys from "../secrets/Keys.ts"
 import * as ClusterSockets from "../sharding/ClusterSockets.ts"
 import { Handover } from "../sharding/Handover.ts"
@@ -91,6 +92,7 @@ export const run = <E>(
     yield* Effect.logInfo(Logs.names.starting).pipe(
       Effect.annotateLogs({ kind, address: addressOf(configuration), version: describeVersion() })
     )
+    yield* FolderAccess.closeIfUsed(configuration)
     const infrastructure = yield* Layer.build(
       layerInfrastructure(configuration, storage, kind === "runner", registered)
     )

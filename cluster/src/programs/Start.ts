@@ -10,6 +10,7 @@ import { AdminError } from "../admin/AdminError.ts"
 import { embeddedFolder } from "../admin/Database.ts"
 import * as CellFolder from "../local/CellFolder.ts"
 import * as DataFolder from "../local/DataFolder.ts"
+import * as FolderAccess from "../local/FolderAccess.ts"
 import * as EmbeddedPostgres from "../servers/EmbeddedPostgres.ts"
 import * as PostgresBuild from "../servers/PostgresBuild.ts"
 import type { Supervision } from "../servers/Supervise.ts"
@@ -61,6 +62,7 @@ export const run = Effect.fnUntraced(function*(given: Configuration, onReady?: O
   // Loading blocks this thread, so PostgreSQL is spawned first. Only the creation of a database takes longer than
   // loading.
   if (isEmbedded && !existsSync(embeddedFolder(configuration.dataDir))) preloadServer()
+  yield* FolderAccess.closeDataDir(configuration)
   if (isEmbedded || given.linkNatsConfig !== "") yield* DataFolder.lock(configuration.dataDir)
   const { build, url } = yield* startServers(configuration, supervision, { onSpawned: preloadServer })
   const { serve } = yield* Effect.promise(loadServer)
@@ -72,6 +74,7 @@ const runFronts = Effect.fnUntraced(function*(given: Configuration, fronts: numb
   const SeveralFronts = yield* Effect.promise(() => import("../local/SeveralFronts.ts"))
   yield* SeveralFronts.requireMachine(configuration, fronts)
   const { lost, supervision } = yield* makeSupervision(configuration)
+  yield* FolderAccess.closeDataDir(configuration)
   yield* DataFolder.lock(configuration.dataDir)
   const settings = SeveralFronts.postgresSettings(configuration, fronts)
   const { build: postgresBuild, url: postgresUrl } = yield* startServers(configuration, supervision, { settings })

@@ -3,6 +3,7 @@ import { Effect, type Scope } from "effect"
 import { join } from "node:path"
 import * as EmbeddedPostgres from "./EmbeddedPostgres.ts"
 import * as NatsServer from "./NatsServer.ts"
+import * as Password from "./Password.ts"
 import * as RedisServer from "./RedisServer.ts"
 import type { ServerError } from "./ServerProcess.ts"
 import type { Supervision } from "./Supervise.ts"
@@ -31,8 +32,8 @@ export const start = (
   Effect.all(
     {
       postgres: EmbeddedPostgres.start({ folder: join(folder, "postgres"), settings: postgresSettings }, supervision),
-      redis: RedisServer.start({ folder: join(folder, "redis") }, supervision),
-      nats: NatsServer.start({ folder: join(folder, "nats") }, supervision)
+      redis: RedisServer.start({ folder: join(folder, "redis"), password: Password.random() }, supervision),
+      nats: NatsServer.start({ folder: join(folder, "nats"), password: Password.random() }, supervision)
     },
     { concurrency: "unbounded" }
   )

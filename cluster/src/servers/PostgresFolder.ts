@@ -5,13 +5,13 @@
  * the folder, and `build` the programs that run it (`PostgresBuild.ts`).
  */
 import { execFile } from "node:child_process"
-import { randomBytes } from "node:crypto"
 import { chmod, chown, mkdir, mkdtemp, readFile, rename, rm, stat, writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { setTimeout as delay } from "node:timers/promises"
 import { promisify } from "node:util"
 import * as FolderGuards from "./FolderGuards.ts"
 import { hasUserName, lendUserName } from "./Ownership.ts"
+import * as Password from "./Password.ts"
 import type { PostgresBinaries } from "./PostgresBinaries.ts"
 import { isPostgresOf, startTime } from "./ProcessIdentity.ts"
 
@@ -155,7 +155,7 @@ const initArguments = (data: string): ReadonlyArray<string> => {
 }
 
 const makePassword = async (folder: string): Promise<string> => {
-  const password = randomBytes(24).toString("hex")
+  const password = Password.random()
   await writeWhole(join(folder, "password"), password)
   return password
 }

@@ -1,7 +1,9 @@
 /** A private Redis server on loopback. Rookery can rebuild everything in it, so it writes nothing to disk. */
 import { makeFolder } from "@rookery/store/media/MakeFolder"
 import { Effect, type Scope } from "effect"
+import { join } from "node:path"
 import { type Program, requireServer } from "./Debian.ts"
+import { writeWhole } from "./PostgresFolder.ts"
 import { answers, awaitReady, onPort } from "./Readiness.ts"
 import { ServerError, type ServerProcess, spawn } from "./ServerProcess.ts"
 import { supervise, type Supervision } from "./Supervise.ts"
@@ -13,11 +15,14 @@ export interface Options {
   readonly port?: number | undefined
   /** The server's binary. By default it is searched on this machine. */
   readonly program?: Program | undefined
+  /** From `Password.random`. Without it, every user of the machine can use the server. */
+  readonly password?: string
   /** Additional arguments, such as `--maxmemory`. */
   readonly args?: ReadonlyArray<string>
 }
 
 export interface RedisServer {
+  /** With the password. */
   readonly url: string
   readonly port: number
   /** Process id of the first run, like `process`. After a restart the server has another one. */
@@ -26,6 +31,8 @@ export interface RedisServer {
 }
 
 const READY_LIMIT_MS = 15_000
+/** The password is in a file, since all users can read a command line. */
+const CONFIG = "redis.conf"
 
 /** Starts a Redis server until the scope closes. With `supervision` it is restarted after a crash. */
 export const start = (
@@ -45,13 +52,14 @@ const startOnce = (options: Options) => onPort("Redis", options.port, (port) => 
 const startOn = Effect.fnUntraced(function*(options: Options, port: number) {
   const program = options.program ?? (yield* requireServer("redis-server"))
   yield* Effect.tryPromise({
-    try: () => makeFolder(options.folder),
+    try: () => prepare(options),
     catch: (cause) => new ServerError({ server: "Redis", reason: String(cause) })
   })
   const server = yield* spawn({
     name: "Redis",
     file: program.file,
     args: [
+      CONFIG,
       "--port",
       `${port}`,
       "--bind",
@@ -68,6 +76,12 @@ const startOn = Effect.fnUntraced(function*(options: Options, port: number) {
     env: program.env,
     stop: [["SIGTERM", 5000]]
   })
-  yield* awaitReady(server, () => answers(port, "PING\r\n", "+PONG"), READY_LIMIT_MS)
-  return { url: `redis://127.0.0.1:${port}`, port, pid: server.pid, process: server }
+  const [login, answer] = options.password === undefined ? ["", "+PONG"] : [`:${options.password}@`, "-NOAUTH"]
+  yield* awaitReady(server, () => answers(port, "PING\r\n", answer), READY_LIMIT_MS)
+  return { url: `redis://${login}127.0.0.1:${port}`, port, pid: server.pid, process: server }
 })
+
+const prepare = async ({ folder, password }: Options): Promise<void> => {
+  await makeFolder(folder)
+  await writeWhole(join(folder, CONFIG), password === undefined ? "" : `requirepass ${password}\n`)
+}

@@ -7,6 +7,7 @@ import { PgClient } from "@effect/sql-pg"
 import { Effect, Redacted } from "effect"
 import { Reactivity } from "effect/reactivity"
 import * as BareServer from "../baselines/BareServer.ts"
+import * as OwnRedis from "../baselines/OwnRedis.ts"
 import * as RespClient from "../baselines/RespClient.ts"
 import * as Sockets from "../live/Sockets.ts"
 import * as Probing from "../memory/Probing.ts"
@@ -68,7 +69,7 @@ const connectPostgres = Effect.fnUntraced(function*(url: string) {
 export const bareSide = Effect.fnUntraced(function*(setup: Setup, sample: string, collector: FrameCollector) {
   const { cluster } = setup
   const sql = yield* connectPostgres(cluster.postgresUrl).pipe(Effect.provide(Reactivity.layer))
-  const redisPort = cluster.servers!.redis.port
+  const { pid: redisPid, port: redisPort } = yield* OwnRedis.start()
   const redis = yield* Effect.acquireRelease(
     Effect.promise(() => RespClient.open(redisPort)),
     (client) => Effect.sync(client.close)
@@ -90,7 +91,7 @@ export const bareSide = Effect.fnUntraced(function*(setup: Setup, sample: string
     watched: [
       { name: "ws", pid: server.pid },
       { name: "postgres", pid: cluster.servers!.postgres.pid },
-      { name: "redis", pid: cluster.servers!.redis.pid }
+      { name: "redis", pid: redisPid }
     ],
     ledger,
     slots: 256,

@@ -5,6 +5,7 @@
 import { Effect } from "effect"
 import * as BareServer from "../baselines/BareServer.ts"
 import * as BareSockets from "../baselines/BareSockets.ts"
+import * as OwnRedis from "../baselines/OwnRedis.ts"
 import * as RespClient from "../baselines/RespClient.ts"
 import type { BenchOptions } from "../harness/Bench.ts"
 import * as Probing from "../memory/Probing.ts"
@@ -20,7 +21,7 @@ export const measureBare = Effect.fnUntraced(function*(
   rates: ReadonlyArray<number>,
   options: BenchOptions
 ) {
-  const { redis } = cluster.servers!
+  const redis = yield* OwnRedis.start()
   const server = yield* BareServer.start(redis.port, Probing.environment(cluster.probeFolder))
   const publisher = yield* Effect.acquireRelease(
     Effect.promise(() => RespClient.open(redis.port)),

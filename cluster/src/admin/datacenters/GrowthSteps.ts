@@ -31,14 +31,16 @@ const stepsHere = (cell: Cell, own: string, isRunning: boolean): ReadonlyArray<s
   return [`${what}:\n${startCommand(cell, own)}`]
 }
 
+export const busLogin = 'For a cluster, NATS_URL needs the login of the user "bus" in that nats.conf.'
+
 const stepsOfNew = ({ entry: { fronts, name }, folder }: Cell): ReadonlyArray<string> => [
-  `Copy ${folder} to the machines of ${name}, and start its NATS server with the nats.conf in it.`,
+  `Copy ${folder} to the machines of ${name}, and start its NATS server with the nats.conf in it. ${busLogin}`,
   `Start ${name} with that folder as DATA_DIR, its own DATABASE_URL, and the same other settings as this server: ` +
   `"rookery start", or "rookery migrate", runners and fronts. The other cells must reach it at ${fronts!.join(", ")}.`
 ]
 
 const stepsOfFirst = ({ dataDir, entry: { fronts, name }, folder }: Cell): ReadonlyArray<string> => [
-  `Start or restart the NATS server of ${name} with ${join(folder, "nats.conf")}.`,
+  `Start or restart the NATS server of ${name} with ${join(folder, "nats.conf")}. ${busLogin}`,
   `Restart all processes of ${name} with DATA_DIR=${CommandLine.quote(dataDir!)}. Other machines need cell.env, ` +
   `site/topology.json and site/${name} from that folder. The other cells must reach it at ${fronts!.join(", ")}.`
 ]

@@ -40,7 +40,7 @@ export interface NatsLinks {
     /** The same for all of them. */
     readonly password: string
   }
-  /** User for connections to the bus without a login. If undefined, a login is required. */
+  /** The login of the bus. Undefined if the server is only for the links. */
   readonly busUser?: { readonly user: string; readonly password: string }
   /** Paths of PEM files, for clients, for leaf connections and within the cluster. */
   readonly tls?: { readonly cert: string; readonly key: string; readonly ca: string }
@@ -131,7 +131,6 @@ export const make = (links: NatsLinks, storeFolder: string, includesParts = fals
     ...bus,
     ...(includesParts ? [`  include ${quote(accountsFile)}`] : accountLines(links)),
     "}",
-    ...(busUser === undefined ? [] : [`no_auth_user: ${quote(busUser.user)}`]),
     // A silent connection counts as lost after two pings.
     'ping_interval: "5s"',
     "ping_max: 2",
