@@ -12,7 +12,9 @@ export const readText = (path: string): Effect.Effect<string, string> =>
   Effect.tryPromise({
     try: async () => {
       if ((await stat(path)).size > BYTES_MAX) throw new Error("it is larger than 1 MB")
-      return unicodeText(await readFile(path))
+      const text = unicodeText(await readFile(path))
+      if (text === undefined) throw new Error("it is not valid Unicode; save it as UTF-8")
+      return text
     },
     catch: (cause) =>
       cause instanceof Error && "code" in cause && cause.code === "ENOENT"

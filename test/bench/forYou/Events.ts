@@ -80,7 +80,8 @@ const numbering = () => {
 /** Reads lines of `seconds person item` in any order, plain or in gzip. Throws an error that names the cause. */
 export const parse = (file: Buffer): ReadonlyArray<Event> => {
   const bytes = file[0] === 0x1f && file[1] === 0x8b ? gunzipSync(file) : file
-  const rows = rowsIn(unicodeText(bytes))
+  // Ids are only compared with each other, so any legacy encoding can be read as Latin-1.
+  const rows = rowsIn(unicodeText(bytes) ?? bytes.toString("latin1"))
   if (rows.length === 0) throw new RangeError("it has no events")
   const times = secondsIn(rows)
   const order = rows.map((_, at) => at).sort((a, b) => times[a]! - times[b]!)

@@ -1,7 +1,7 @@
 /** Reads a file of JSON Lines of any size, plain or gzipped, in UTF-8 or UTF-16. */
 import { Predicate, Result } from "effect"
 import { isUtf8 } from "node:buffer"
-import { chunksOf, type TableFile, textsOf } from "../tables/TableFile.ts"
+import { chunksOf, type TableFile } from "../tables/TableFile.ts"
 import type { Given } from "./Records.ts"
 
 /** Longer lines are not kept, so that they do not fill the memory. */
@@ -9,10 +9,11 @@ const BYTES_MAX = 1024 * 1024
 const NEWLINE = 0x0a
 
 /** Keeps bytes that are not UTF-8, so that only their lines are bad. */
-async function* bytesOf(file: TableFile): AsyncGenerator<Buffer> {
-  if (file.encoding.startsWith("utf-16")) {
-    for await (const text of textsOf(file)) yield Buffer.from(text)
-  } else yield* chunksOf(file.path)
+async function* bytesOf({ encoding, path }: TableFile): AsyncGenerator<Buffer> {
+  const decoder = encoding.startsWith("utf-16") ? new TextDecoder(encoding) : undefined
+  for await (const chunk of chunksOf(path)) {
+    yield decoder === undefined ? chunk : Buffer.from(decoder.decode(chunk, { stream: true }))
+  }
   yield Buffer.of(NEWLINE)
 }
 

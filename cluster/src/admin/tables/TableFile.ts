@@ -1,10 +1,9 @@
 /** Reads tables from files of any size, plain or gzipped. The first bytes say which, not the file name. */
 import * as Paths from "@rookery/config/Paths"
-import { encodingOf } from "@rookery/domain/tables/Encoding"
+import { unicodeFormOf } from "@rookery/domain/tables/Encoding"
 import type { Row } from "@rookery/domain/tables/Records"
 import * as Table from "@rookery/domain/tables/Table"
 import { Effect, Stream } from "effect"
-import { isAscii } from "node:buffer"
 import { createHash } from "node:crypto"
 import { createReadStream, type Stats } from "node:fs"
 import { stat } from "node:fs/promises"
@@ -44,9 +43,6 @@ export async function* chunksOf(path: string): AsyncGenerator<Buffer> {
 
 const versionOf = ({ ino, mtimeMs, size }: Stats): string => `${ino} ${mtimeMs} ${size}`
 
-/** So many bytes decide about the encoding. */
-const SAMPLE_BYTES = 2 ** 20
-
 /**
  * Reads the whole file once, to find its hash and its encoding. Ids and usernames are the same in all legacy encodings,
  * and labels are only compared with each other. So Windows-1252, which keeps all bytes apart, stands for all of them.
@@ -58,50 +54,48 @@ export const open = async (path: string): Promise<TableFile> => {
     throw new Error("it is a pipe or a device, which cannot be read twice; save its content as a file")
   }
   const hash = createHash("sha256")
-  const sample: Array<Buffer> = []
-  let sampleBytes = 0
+  let decoder: InstanceType<typeof TextDecoder> | undefined
+  let isUnicode = true
   let lines = 1
-  for await (const chunk of chunksOf(path)) {
-    hash.update(chunk)
-    // The first accent may come after millions of rows, so the sample skips the ASCII between the start and there.
-    if (sampleBytes <= SAMPLE_BYTES && (sample.length !== 1 || !isAscii(sample[0]!) || !isAscii(chunk))) {
-      sample.push(chunk)
-      sampleBytes += chunk.length
+  const check = (chunk?: Buffer): void => {
+    try {
+      if (isUnicode) decoder?.decode(chunk, { stream: chunk !== undefined })
+    } catch {
+      if (decoder?.encoding !== "utf-8") throw new Error("its UTF-16 text is cut off or damaged")
+      isUnicode = false
     }
+  }
+  for await (const chunk of chunksOf(path)) {
+    decoder ??= new TextDecoder(unicodeFormOf(chunk), { fatal: true })
+    hash.update(chunk)
+    check(chunk)
     for (let at = chunk.indexOf(0x0a); at !== -1; at = chunk.indexOf(0x0a, at + 1)) lines++
   }
-  const encoding = await encodingOf(Buffer.concat(sample), SAMPLE_BYTES)
+  check()
+  const encoding = isUnicode ? decoder?.encoding ?? "utf-8" : "windows-1252"
   return { path, hash: hash.digest("hex"), encoding, version: versionOf(found), lines }
 }
 
-/** Yields the text in parts. Fails at bytes that are invalid in the file's encoding. */
-export async function* textsOf({ encoding, path }: TableFile): AsyncGenerator<string> {
-  const decoder = new TextDecoder(encoding, { fatal: true })
-  const decode = (chunk?: Buffer): string => {
-    try {
-      return decoder.decode(chunk, { stream: chunk !== undefined })
-    } catch (cause) {
-      const problem = `its ${encoding.toUpperCase()} text is cut off, damaged or mixed with another encoding`
-      throw new Error(`${problem}; save the whole file as UTF-8`, { cause })
-    }
-  }
-  for await (const chunk of chunksOf(path)) yield decode(chunk)
-  yield decode()
-}
+/**
+ * The byte order mark of UTF-8, read as Windows-1252. It remains in a file to which text in a legacy encoding was
+ * added.
+ */
+const STALE_MARK = /^ï»¿/
 
 /** Yields the rows in parts. The first part has the start of the table: a thousand lines, or all of them. */
 export async function* partsOf(file: TableFile, shape: Table.Shape): AsyncGenerator<Table.Table, void> {
+  const decoder = new TextDecoder(file.encoding)
   const read = Table.makeReader(shape)
   const requireUnchanged = async (): Promise<void> => {
     if (versionOf(await stat(file.path)) !== file.version) throw new Error("it changed while it was read")
   }
   await requireUnchanged()
-  for await (const text of textsOf(file)) {
-    const part = read(text, false)
+  for await (const chunk of chunksOf(file.path)) {
+    const part = read(decoder.decode(chunk, { stream: true }).replace(STALE_MARK, ""), false)
     if (part !== undefined) yield part
   }
   await requireUnchanged()
-  yield read("", true)!
+  yield read(decoder.decode(), true)!
 }
 
 /** Returns the first part of {@link partsOf}. */

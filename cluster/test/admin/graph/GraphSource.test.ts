@@ -89,7 +89,7 @@ describe("a graph file", () => {
     ["", /has no line "follower followee"/],
     ["PK\x03\x04", /it is a spreadsheet/],
     [gzipSync("1 2\n3 4\n").subarray(0, -4), /the gzip file is cut off/],
-    [Buffer.from("\uFEFF1 2\n3 45", "utf16le").subarray(0, -1), /UTF-16LE text is cut off/]
+    [Buffer.from("\uFEFF1 2\n3 45", "utf16le").subarray(0, -1), /UTF-16 text is cut off/]
   ])("is refused with the cause (%#)", async (content, message) => {
     await expect(followsIn(fileWith(content))).rejects.toThrow(message)
   })

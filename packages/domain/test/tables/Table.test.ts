@@ -1,7 +1,7 @@
 import * as Seeded from "@rookery/testkit/Seeded"
 import { describe, expect, it } from "vitest"
 import { lineOf } from "../../src/tables/CsvWriter.ts"
-import { NotText, tableText } from "../../src/tables/Encoding.ts"
+import { NotText, unicodeText } from "../../src/tables/Encoding.ts"
 import { type Row, ROW_LENGTH_MAX, TableError } from "../../src/tables/Records.ts"
 import * as Table from "../../src/tables/Table.ts"
 import { booleanIn, decimalMarkOf, idIn, isRoundedId, numberIn } from "../../src/tables/Values.ts"
@@ -146,41 +146,31 @@ describe("a table", () => {
 })
 
 describe("the bytes of a file", () => {
-  const textIn = (bytes: Uint8Array) => tableText(bytes, "windows-1252")
-  const words = "plain Zoë José Müller Größe Ångström Søren Núñez João Ève Þór ñ é ÄÖÜ £5 ½ 20°C 5€".split(" ")
-  const tables = words.flatMap((word) => [`a,${word}`, `${word},bob\n`, `id;name\r\n1;${word}\r\n`])
+  const text = "名,b\r\n1,2\r\n"
+  const utf16 = (start: string) => Buffer.from(start + text, "utf16le")
 
-  it("are read as Excel saves them, however short the file is", async () => {
-    for (const text of tables) {
-      const utf16 = () => Buffer.from(`\uFEFF${text}`, "utf16le")
-      for (const bytes of [Buffer.from(text), Buffer.from(`\uFEFF${text}`), utf16(), utf16().swap16()]) {
-        expect(await textIn(bytes)).toEqual({ text, isLegacy: false })
-      }
-      const windows = Buffer.from(text.replace("€", "\x80"), "latin1")
-      expect(await textIn(windows)).toEqual({ text, isLegacy: !text.includes("plain") })
+  it("are UTF-8 or UTF-16, with or without a byte order mark", () => {
+    const forms = ["", "\uFEFF"].flatMap((mark) => [Buffer.from(mark + text), utf16(mark), utf16(mark).swap16()])
+    expect(forms.map(unicodeText)).toEqual(forms.map(() => text))
+  })
+
+  it("are text, even if the first name begins like a binary format", () => {
+    const lists = ["BMiller", "MZhang", "GIF89a", "ID3", "OggS"].map((name) => `${name}\nann\n`)
+    expect(lists.map((list) => unicodeText(Buffer.from(list)))).toEqual(lists)
+  })
+
+  it("are told apart as UTF-8 and Windows-1252, however short the file is", () => {
+    const words = "Zoë José Müller Größe Ångström Søren Núñez João Ève Þór ñ é ÄÖÜ £5 ½ 20°C".split(" ")
+    for (const table of words.flatMap((word) => [`a,${word}`, `${word},bob\n`, `id;name\r\n1;${word}\r\n`])) {
+      expect([unicodeText(Buffer.from(table)), unicodeText(Buffer.from(table, "latin1"))]).toEqual([table, undefined])
     }
   })
 
-  it("are not taken for UTF-16 without a byte order mark", async () => {
-    const padded = 'id,username,note\n1,ann\0,Zoë\n2,bob,"5 €, Köln"\n3,cyd,plain\n'
-    expect((await textIn(Buffer.from(padded))).text).toBe(padded)
-    await expect(textIn(Buffer.from("名,b\r\n1,2\r\n", "utf16le"))).rejects.toThrow(/byte order mark/)
-  })
-
-  it.each([
-    ["shift_jis", "93fa967b2c8140", "日本,\u3000"],
-    ["windows-1251", "cce8f02c31", "Мир,1"],
-    ["gb18030", "d6d0cec42c31", "中文,1"]
-  ])("are read as %s if the user says so", async (encoding, hex, text) => {
-    expect(await tableText(Buffer.from(hex, "hex"), encoding)).toEqual({ text, isLegacy: true })
-  })
-
-  it("are refused if they are no text, or cut off", async () => {
-    await expect(textIn(Buffer.from("PK\x03\x04rest"))).rejects.toThrow(/spreadsheet/)
-    const cut = Buffer.from("\uFEFFa,b\n1,2", "utf16le").subarray(0, -1)
-    for (const bytes of [Buffer.from([0xff, 0xfe, 0, 0, 0x31, 0, 0, 0]), Buffer.alloc(100), cut]) {
-      await expect(textIn(bytes)).rejects.toThrow(NotText)
-    }
+  it("are not taken for Unicode in a legacy encoding, nor for text in a spreadsheet", () => {
+    expect(unicodeText(Buffer.from("café,1", "latin1"))).toBeUndefined()
+    expect(() => unicodeText(Buffer.from("PK\x03\x04rest"))).toThrow(/spreadsheet/)
+    expect(() => unicodeText(Buffer.from([0xff, 0xfe, 0, 0, 0x31, 0, 0, 0]))).toThrow(/UTF-32/)
+    expect(() => unicodeText(Buffer.alloc(100))).toThrow(NotText)
   })
 })
 

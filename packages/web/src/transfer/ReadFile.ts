@@ -1,7 +1,7 @@
 /**
  * Finds out what a file contains. This loads only when somebody chooses a file, since it brings the parser for tables.
  */
-import { encodingOf, NotText, tableText } from "@rookery/domain/tables/Encoding"
+import { NotText, unicodeText } from "@rookery/domain/tables/Encoding"
 import { TableError } from "@rookery/domain/tables/Records"
 import { type Plan, Unusable } from "./Plan.ts"
 import { otherJsonOf, planOfJson } from "./PlanOfJson.ts"
@@ -24,13 +24,15 @@ export interface Read {
  */
 export const readFile = async (file: File, hosts: ReadonlyArray<string>, legacyEncoding: string): Promise<Read> => {
   try {
+    // The start alone shows an archive for what it is, however large.
+    unicodeText(new Uint8Array(await file.slice(0, 1_024).arrayBuffer()))
     if (file.size > bytesMax) {
-      // The start alone shows an archive for what it is, however large.
-      await encodingOf(new Uint8Array(await file.slice(0, 2_048).arrayBuffer()), 1_024)
       const other = otherJsonOf(await file.slice(0, 65_536).text())
       throw other.content === "posts" ? other : new Unusable("tooLarge")
     }
-    const { isLegacy, text } = await tableText(new Uint8Array(await file.arrayBuffer()), legacyEncoding)
+    const bytes = new Uint8Array(await file.arrayBuffer())
+    const unicode = unicodeText(bytes)
+    const text = unicode ?? new TextDecoder(legacyEncoding).decode(bytes)
     const json = planOfJson(text, hosts, file.name)
     if (json === undefined && (/\.json$/i.test(file.name) || /^[[{]\s{0,20}(?:\{\s{0,20})?"/.test(text))) {
       throw new Unusable("json")
@@ -41,9 +43,11 @@ export const readFile = async (file: File, hosts: ReadonlyArray<string>, legacyE
     if (json === undefined && plan.entries.length + plan.elsewhere === 0 && plan.unread.some(isDomain)) {
       throw new Unusable("domains")
     }
-    return { plan, isLegacy }
+    return { plan, isLegacy: unicode === undefined }
   } catch (error) {
-    if (error instanceof NotText) throw new Unusable(error.isPacked ? "spreadsheet" : "notText")
+    if (error instanceof NotText) {
+      throw new Unusable(["spreadsheet", "compressed"].includes(error.format) ? "spreadsheet" : "notText")
+    }
     if (error instanceof TableError) throw new Unusable(error.problem === "quote" ? "quote" : "notText", error.line)
     throw error
   }

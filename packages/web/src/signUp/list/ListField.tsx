@@ -1,5 +1,5 @@
 /** The text of a list of people. A file is put into the field, where its mistakes can be corrected. */
-import { NotText, tableText } from "@rookery/domain/tables/Encoding"
+import { NotText, unicodeText } from "@rookery/domain/tables/Encoding"
 import { type ReactNode, useId, useState } from "react"
 import { EncodingField, usualEncoding } from "../../transfer/EncodingField.tsx"
 import { useTransferTexts } from "../../transfer/Texts.ts"
@@ -26,13 +26,14 @@ export const ListField = ({ children, onFile, onProblem, onType, text }: Props):
   const [legacy, setLegacy] = useState<{ readonly file: File; readonly encoding: string }>()
   const open = async (file: File, encoding: string): Promise<void> => {
     try {
+      const bytes = new Uint8Array(await file.slice(0, bytesMax).arrayBuffer())
+      const unicode = unicodeText(bytes)
       if (file.size > bytesMax) return onProblem(texts.tooLong)
-      const read = await tableText(new Uint8Array(await file.arrayBuffer()), encoding)
-      setLegacy(read.isLegacy ? { file, encoding } : undefined)
-      onFile(read.text)
+      setLegacy(unicode === undefined ? { file, encoding } : undefined)
+      onFile(unicode ?? new TextDecoder(encoding).decode(bytes))
     } catch (error) {
       if (!(error instanceof NotText)) return onProblem(notDone)
-      onProblem(transfer.unusable[error.isPacked ? "spreadsheet" : "notText"])
+      onProblem(transfer.unusable[["spreadsheet", "compressed"].includes(error.format) ? "spreadsheet" : "notText"])
     }
   }
   return (
