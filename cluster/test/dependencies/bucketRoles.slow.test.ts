@@ -194,5 +194,9 @@ describe("the settings of a bucket", () => {
       assert.strictEqual(yield* urlFor({ S3_REGION: "cn-north-1" }), "https://pics.s3.cn-north-1.amazonaws.com.cn")
       assert.strictEqual(yield* urlFor({ S3_BUCKET: "a.b" }), "https://s3.us-east-1.amazonaws.com/a.b")
       assert.strictEqual(yield* urlFor({ S3_ENDPOINT: "http://[::1]:9000" }), "http://[::1]:9000/pics")
+      const own = { S3_ENDPOINT: "https://s3.example.org", S3_REGION: "my_site" }
+      assert.strictEqual(yield* urlFor({ ...own, S3_BUCKET: "a.b" }), "https://a.b.s3.example.org")
+      assert.strictEqual(yield* urlFor({ ...own, S3_BUCKET: "b" }), "https://b.s3.example.org")
+      assert.strictEqual(yield* urlFor({ ...own, S3_PATH_STYLE: "true" }), "https://s3.example.org/pics")
     }))
 })

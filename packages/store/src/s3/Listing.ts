@@ -24,7 +24,10 @@ export const list = (
     (ContinuationToken) =>
       s3(operation, "ListObjectsV2", { ...filter, ContinuationToken }).pipe(
         // The SDK takes a response without a document for an empty list.
-        Effect.filterOrFail((page) => page.IsTruncated !== undefined, () => truncatedResponse(operation)),
+        Effect.filterOrFail(
+          (page) => (page.Name ?? page.IsTruncated ?? page.Contents) !== undefined,
+          () => truncatedResponse(operation)
+        ),
         retry,
         Effect.map(({ Contents = [], NextContinuationToken: next }) => [
           Contents.map(({ Key, Size }) => ({ key: Key!, size: Size! })),

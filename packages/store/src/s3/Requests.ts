@@ -3,6 +3,7 @@ import type * as Sdk from "@aws-sdk/client-s3"
 import * as Breaker from "@rookery/observe/Breaker"
 import { Effect, Schedule } from "effect"
 import type { IncomingMessage } from "node:http"
+import { isIP } from "node:net"
 import { StoreError } from "../StoreError.ts"
 import * as Credentials from "./Credentials.ts"
 
@@ -111,11 +112,27 @@ export const loadSdk: Effect.Effect<typeof Sdk> = Effect.runSync(
   Effect.cached(Effect.uninterruptible(Effect.promise(() => import("@aws-sdk/client-s3"))))
 )
 
+/** Returns the URL of the bucket. */
+const urlOf = ({ bucket, endpoint, pathStyle }: Bucket): URL => {
+  const { host, hostname, protocol } = new URL(endpoint)
+  const isAddress = isIP(hostname) !== 0 || hostname.startsWith("[")
+  // Amazon's wildcard certificates do not match a bucket name with dots.
+  const lacksCertificate = bucket.includes(".") && hostname.endsWith(".amazonaws.com")
+  return new URL(
+    pathStyle || isAddress || lacksCertificate ? `${endpoint}/${bucket}` : `${protocol}//${bucket}.${host}`
+  )
+}
+
 /** The SDK takes an option that is missing here from the environment, or from `~/.aws`. */
 export const configOf = (bucket: Bucket, credentials: Credentials.Credentials): Sdk.S3ClientConfig => ({
   endpoint: bucket.endpoint,
-  region: bucket.region,
-  forcePathStyle: bucket.pathStyle,
+  // The SDK's rules for addresses and regions are Amazon's, and other stores allow more, such as the region `my_site`.
+  // So the provider decides both, and `region` only passes the SDK's check.
+  region: "us-east-1",
+  endpointProvider: () => ({
+    url: urlOf(bucket),
+    properties: { authSchemes: [{ name: "sigv4", signingName: "s3", signingRegion: bucket.region, properties: {} }] }
+  }),
   // Without credentials, or in the mode "auto", the SDK asks the instance metadata service.
   credentials: { ...credentials },
   defaultsMode: "standard",

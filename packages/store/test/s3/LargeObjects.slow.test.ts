@@ -7,7 +7,8 @@ import * as LargeObjects from "../../src/s3/LargeObjects.ts"
 import * as Listing from "../../src/s3/Listing.ts"
 import * as Requests from "../../src/s3/Requests.ts"
 
-const access = { bucket: "safe", region: "eu-test-1", accessKeyId: "AKIATEST", secretAccessKey: "secret" }
+/** A store other than Amazon's may have a region that is no valid host name. */
+const access = { bucket: "safe", region: "my_site.1", accessKeyId: "AKIATEST", secretAccessKey: "secret" }
 const content = randomBytes(2_500)
 
 const error = (status: number, code: string) => (response) => {
@@ -87,3 +88,10 @@ it.live("a small object takes one request, and a refusal is not repeated", () =>
       assert.strictEqual(matched, 1)
     }
   }))
+
+it.live("a list needs no IsTruncated", () =>
+  Effect.gen(function*() {
+    const xml = "<ListBucketResult><Contents><Key>a</Key><Size>2500</Size></Contents></ListBucketResult>"
+    const bare = (response) => Boolean(response.writeHead(200).end(xml))
+    assert.deepStrictEqual(yield* roundTrip(/list-type/, bare, 1), { failure: undefined, matched: 1 })
+  }).pipe(Effect.scoped))
