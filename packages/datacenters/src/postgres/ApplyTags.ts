@@ -20,8 +20,9 @@ export const updateTags = (
   edited: ReadonlyArray<ReplicatedPost>
 ): Sql<void> =>
   Effect.gen(function*() {
+    // Messages that an earlier release has queued may have hashtags in another normal form.
     const pairs = [...fresh, ...edited].flatMap(({ author, id, tags, visibility }) =>
-      tags.map((name) => ({ id, author, visibility, name: storable(name) }))
+      tags.map((name) => ({ id, author, visibility, name: storable(Feeds.storedKey(name)) }))
     )
     const [ids, names] = [int8s(pairs.map((pair) => pair.id)), texts(pairs.map((pair) => pair.name))]
     if (edited.length > 0) {
@@ -60,7 +61,6 @@ export const eventsOf =
   ) =>
   (change: ReplicatedPost): ReadonlyArray<RemotePostEvent> => {
     const visibility = visibilities[change.visibility]!
-    // A datacenter with an earlier version may normalize hashtags in another way. For the table, a trigger does this.
     const timelines = PublicTimelines.forPostWithTags({ ...change, visibility }, change.tags.map(Feeds.storedKey))
     const recipients = Audience.isMessage(audienceOf(change)) ? change.mentions.filter(isOwn) : []
     const authorNo = change.tags.length === 0 ? undefined : authors.get(sourceOf(change))

@@ -105,6 +105,19 @@ describe("hashtags of remote posts", () => {
       assert.deepStrictEqual(yield* timeline(south!, "#rook"), [])
     })))
 
+  it.live("lose their accents, which messages that release 0.1 queued still have", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const [north, south] = yield* makeDatacenters(2)
+      const ann = yield* account(north!, "ann")
+      yield* replicateAll([north!, south!])
+      const { id } = yield* post(north!, ann, { text: "#café #cafe #thé" })
+      const queued = (yield* takeOutgoing(north!)).map(({ change }) =>
+        change._tag === "Post" ? { ...change, tags: ["café", "cafe", "thé"] } : change
+      )
+      yield* apply(south!, north!.number, queued)
+      assert.deepStrictEqual([yield* timeline(south!, "#cafe"), yield* timeline(south!, "#the")], [[id], [id]])
+    })))
+
   it.live("count for trends like local ones, without deleted posts and suspended authors", () =>
     Effect.scoped(Effect.gen(function*() {
       const [north, south] = yield* makeDatacenters(2)

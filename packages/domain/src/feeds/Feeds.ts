@@ -73,5 +73,5 @@ export const withHashtags = (feeds: ReadonlyArray<string>, hashtags: ReadonlyArr
 export const tagsWithText = (post: PostText.Source & WithParts): ReadonlyArray<string> =>
   withHashtags(tagsOf(post), PostText.tagsOf(post))
 
-/** Normalizes a tag that another datacenter has sent, whose version may do that in another way. */
+/** Normalizes a tag that another datacenter has sent. Its message may have been queued by an earlier release. */
 export const storedKey = (tag: string): string => isTag(tag) ? tag : tagKey(tag)
