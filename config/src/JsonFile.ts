@@ -2,7 +2,7 @@
 import { unicodeText } from "@rookery/domain/tables/Encoding"
 import { Console, Effect, Schema, SchemaIssue } from "effect"
 import { readFile, stat } from "node:fs/promises"
-import { type Path, type Place, placesIn } from "./JsonText.ts"
+import type { Path, Place } from "./JsonText.ts"
 import * as Paths from "./Paths.ts"
 
 const BYTES_MAX = 2 ** 20
@@ -84,6 +84,7 @@ export const decode = <A>(format: Format<A>, file: string): Effect.Effect<A, str
   Effect.gen(function*() {
     const text = file.replace(/^\uFEFF/, "")
     if (text.trim() === "") return yield* Effect.fail("the file is empty")
+    const { placesIn } = yield* Effect.promise(() => import("./JsonText.ts"))
     const places = yield* Effect.try({ try: () => placesIn(text), catch: (error) => (error as Error).message })
     const value = yield* Effect.mapError(Schema.decodeUnknownEffect(format.schema)(JSON.parse(text)), ({ issue }) => {
       const { message, path = [] } = issuesOf(issue).issues[0]!

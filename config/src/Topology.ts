@@ -140,9 +140,8 @@ const format = {
   keys: [...Object.keys(Topology.fields), ...Object.keys(Datacenter.fields), "first", "last", "until", "url", "leafUrl"]
 }
 
-/** Reads and checks the text of a topology file. */
-export const parse = (text: string): Effect.Effect<Topology, TopologyError> =>
-  JsonFile.decode(format, text).pipe(
+const checked = (decoding: Effect.Effect<Topology, string>): Effect.Effect<Topology, TopologyError> =>
+  decoding.pipe(
     Effect.mapError((reason) => new TopologyError({ reason })),
     Effect.filterOrFail(
       (topology) => conflict(topology) === undefined,
@@ -150,11 +149,18 @@ export const parse = (text: string): Effect.Effect<Topology, TopologyError> =>
     )
   )
 
+/** Reads and checks the text of a topology file. */
+export const parse = (text: string): Effect.Effect<Topology, TopologyError> => checked(JsonFile.decode(format, text))
+
+/** Every process without `TOPOLOGY` reads our own file, and need not load the parser that finds the lines of mistakes. */
+const parseDefault = (text: string): Effect.Effect<Topology, TopologyError> =>
+  checked(Effect.mapError(Schema.decodeEffect(Schema.fromJsonString(Topology))(text), ({ message }) => message))
+
 const included = fileURLToPath(new URL("../datacenters", import.meta.url))
 
 /** Reads a topology from an absolute path, or from `config/datacenters/<name>.json`. */
 export const load = (nameOrPath: string): Effect.Effect<Topology, TopologyError> =>
   JsonFile.readText(isAbsolute(nameOrPath) ? nameOrPath : join(included, `${nameOrPath}.json`)).pipe(
     Effect.mapError((reason) => new TopologyError({ reason })),
-    Effect.flatMap(parse)
+    Effect.flatMap(nameOrPath === "single" ? parseDefault : parse)
   )
