@@ -10,7 +10,7 @@ import { Clock, Context, Duration, Effect, Equal, FiberHandle, Latch, Layer, Opt
 import { type ClusterError, RunnerStorage, type ShardId, ShardingConfig } from "effect/cluster"
 import * as PatientClock from "./PatientClock.ts"
 import * as ReadOnlyShards from "./ReadOnlyShards.ts"
-import { needsFixedWeights, ownEntry, takesShards } from "./RunnerWeights.ts"
+import { ownEntry, takesShards } from "./RunnerWeights.ts"
 import * as ShardingClock from "./ShardingClock.ts"
 
 export class Handover extends Context.Service<Handover, {
@@ -100,9 +100,7 @@ export const layer = (millis: number | undefined) =>
     /** Moving in steps needs another runner, and is worth the time only if a front serves clients. */
     const mayStep = Effect.map(
       others,
-      (members) =>
-        members.some(takesShards) && members.some((member) => !takesShards(member) && member.weight > 0) &&
-        !members.some(needsFixedWeights)
+      (members) => members.some(takesShards) && members.some((member) => !takesShards(member) && member.weight > 0)
     )
 
     /** Makes all steps towards `goal` but the last one. */
@@ -114,15 +112,7 @@ export const layer = (millis: number | undefined) =>
       }
     })
 
-    const join = Effect.gen(function*() {
-      yield* approach(STEPS)
-      // A member of an earlier version has started meanwhile. It must see this runner come from standby.
-      if (step > 0 && (yield* others).some(needsFixedWeights)) {
-        yield* goTo(0)
-        yield* Effect.sleep(3 * Duration.toMillis(config.refreshAssignmentsInterval))
-      }
-      yield* goTo(STEPS)
-    })
+    const join = Effect.andThen(approach(STEPS), goTo(STEPS))
 
     // After a long pause, a runner refuses reads for up to two refreshes of its locks (`PauseGuard.ts`). Until then, the
     // others keep its shards.

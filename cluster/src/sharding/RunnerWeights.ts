@@ -9,13 +9,10 @@ import { Effect, Equal, Layer, Option } from "effect"
 import { Runner, RunnerStorage, ShardingConfig } from "effect/cluster"
 
 /**
- * The weight of a member that neither starts nor stops. It is not quite 1, so that we can tell it from members of
- * earlier versions.
+ * The weight of a member that neither starts nor stops. Release 0.10 moves all shards at once beside a member
+ * whose weight is exactly 1.
  */
 export const FULL = 1023 / 1024
-
-/** Whether the member is of a version without this module. It only understands weights that change from or to 0. */
-export const needsFixedWeights = (member: Runner.Runner): boolean => member.weight === 1
 
 /** Whether the member is a runner that is not on standby. */
 export const takesShards = (member: Runner.Runner): boolean => member.groups.length > 0

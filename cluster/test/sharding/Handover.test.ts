@@ -107,7 +107,7 @@ describe("a runner", () => {
           Effect.andThen(Effect.suspend(() => isSlow ? Effect.sleep(300) : Effect.void), fast.release(address, shard)),
           1_000
         )
-      const { second } = yield* Effect.provideService(setUp(1), RunnerStorage.RunnerStorage, { ...fast, release })
+      const { second } = yield* Effect.provideService(setUp(0), RunnerStorage.RunnerStorage, { ...fast, release })
       yield* Effect.andThen(second.join, pass(600))
       const count = second.count()
       // The clock stands still while the runners stop.
@@ -116,9 +116,9 @@ describe("a runner", () => {
       assert.closeTo(count, shards.length / 2, 1)
     }).pipe(Effect.scoped, Effect.provide([storage, BusMemory.layer])))
 
-  it.effect("takes them all at once beside a member that cannot follow steps", () =>
+  it.effect("takes them all at once while no front serves clients", () =>
     Effect.gen(function*() {
-      const { countsDuring, second } = yield* setUp(1)
+      const { countsDuring, second } = yield* setUp(0)
       assert.closeTo((yield* countsDuring(second.join))[0]!, shards.length / 2, 1)
     }).pipe(Effect.scoped, Effect.provide([storage, BusMemory.layer])))
 })
