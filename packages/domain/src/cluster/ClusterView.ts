@@ -10,7 +10,7 @@ const { Array: List, Boolean: Flag, Finite: Decimal, Int: Count, NullOr, String:
 const about = <S extends Schema.Top>(schema: S, description: string) => schema.annotateKey({ description })
 
 export const Health = Schema.Literals(["healthy", "not_reporting", "silent", "gone"]).annotate({
-  description: "`not_reporting`: it seems to run, but did not say how, as releases before 0.6 cannot. " +
+  description: "`not_reporting`: it seems to run, but did not answer over the bus. " +
     "`silent`: it hangs or is cut off. `gone`: it has ended without leaving the cluster"
 })
 export type Health = typeof Health.Type

@@ -43,7 +43,7 @@ test.each([
   ["a runner that is busy with its start", [runner(), { ...lost("silent"), phase: "starting" }], {}, []],
   ["the load of a start", [runner(), { ...runner({ needed: 2 }), phase: "starting" }], {}, []],
   ["a killed runner with a number", [runner(), { ...lost("gone"), number: 3 }], {}, ["replace_process runner 3"]],
-  ["an earlier release", [front(), lost("not_reporting")], {}, ["upgrade_process x"]],
+  ["no report", [front(), lost("not_reporting")], {}, ["upgrade_process x"]],
   ["no bus", [front(), lost("not_reporting")], { ...down("NATS"), cutOffFrom: ["b"] }, ["restore_server NATS"]],
   ["a cut link", [runner()], { cutOffFrom: ["b"] }, ["restore_link b"]]
 ])("advice for %s", (_, processes, more, expected) => {

@@ -27,7 +27,7 @@ export const share = <Q, A>(
           const number = links.find((link) => link.name === name)?.datacenter
           const answer = name === cells.own ? own : answers.find(({ datacenter }) => datacenter === number)?.answer
           if (answer !== undefined) return { name, health: "healthy", answer }
-          // Its link works, but no front there knows the question.
+          // Its link works, but no front runs there.
           const isUnknown = missing.some(({ datacenter, error }) => datacenter === number && error.reason === "nobody")
           return { name, health: isUnknown ? "not_reporting" : "silent", answer }
         })

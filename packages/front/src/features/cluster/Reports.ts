@@ -1,7 +1,4 @@
-/**
- * Asks all processes of a cluster how they are, over the bus. Releases before 0.6 do not subscribe to these subjects, so
- * they never see the question.
- */
+/** Asks all processes of a cluster how they are, over the bus. */
 import type { Bus, BusError } from "@rookery/bus/Bus"
 import * as ClusterView from "@rookery/domain/cluster/ClusterView"
 import * as Jobs from "@rookery/observe/Jobs"
@@ -19,7 +16,7 @@ const Report = Schema.Struct({
   /** The shards that it believes to have. */
   shards: Schema.Array(Schema.Int),
   phase: Schema.optionalKey(ClusterView.Phase),
-  /** Null before a runner's actors have started, and after they have ended. Release 0.6 ignores such a report. */
+  /** Null before a runner's actors have started, and after they have ended. */
   figures: Schema.NullOr(ClusterView.Figures)
 })
 export type Report = typeof Report.Type

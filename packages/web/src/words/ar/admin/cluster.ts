@@ -22,9 +22,9 @@ export const cluster: WordsOf<typeof english> = {
     raise_graph: "ارفع GRAPH_MEGABYTES_MAX: الذاكرة لا تتسع للمتابعات.",
     raise_pool: "ارفع DATABASE_POOL_MAX إن كان لدى Postgres فائض في المعالج. وإلا فامنحه جهازًا أكبر أو أضف خلية.",
     add_shards: "استخدم أجزاء أكثر: ينبغي أن يكون لكل مشغّل أربعة على الأقل.",
-    upgrade_process: (address) => `افحص ${address}: إنه لا يرسل بياناته. ربما يعمل بإصدار أقدم أو تجمد.`,
+    upgrade_process: (address) => `افحص ${address}: إنه لا يرسل بياناته. ربما تجمد أو انقطع اتصاله بخادم NATS.`,
     check_cell: (cell) => `افحص واجهات ${cell}: الخلية لا تستجيب.`,
-    upgrade_cell: (cell) => `افحص ${cell}: تعمل بإصدار أقدم أو ليست لها واجهة.`
+    upgrade_cell: (cell) => `افحص ${cell}: ليست لها واجهة.`
   },
   states: {
     healthy: "سليم",

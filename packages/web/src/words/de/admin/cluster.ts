@@ -26,9 +26,9 @@ export const cluster: WordsOf<typeof english> = {
       "Erhöhe DATABASE_POOL_MAX, wenn Postgres noch CPU frei hat. Gib ihm sonst eine größere Maschine oder füge eine Zelle hinzu.",
     add_shards: "Nutze mehr Shards: Jeder Runner sollte mindestens vier haben.",
     upgrade_process: (address) =>
-      `Prüfe ${address}: Der Prozess liefert keine Daten. Vielleicht läuft dort eine ältere Version, oder er hängt.`,
+      `Prüfe ${address}: Der Prozess liefert keine Daten. Vielleicht hängt er, oder er ist nicht mit NATS verbunden.`,
     check_cell: (cell) => `Prüfe die Fronts von ${cell}: Die Zelle antwortet nicht.`,
-    upgrade_cell: (cell) => `Prüfe ${cell}: Dort läuft eine ältere Version oder kein Front.`
+    upgrade_cell: (cell) => `Prüfe ${cell}: Dort läuft kein Front.`
   },
   states: {
     healthy: "In Ordnung",

@@ -23,9 +23,9 @@ export const cluster = {
       "Raise DATABASE_POOL_MAX if Postgres has CPU to spare. Otherwise give it a larger machine, or add a cell.",
     add_shards: "Use more shards: each runner should have at least four.",
     upgrade_process: (address: string) =>
-      `Check ${address}: it does not report. It may run an earlier release, or hang.`,
+      `Check ${address}: it does not report. It may hang, or have no connection to NATS.`,
     check_cell: (cell: string) => `Check the fronts of ${cell}: the cell does not respond.`,
-    upgrade_cell: (cell: string) => `Check ${cell}: it runs an earlier release, or has no front.`
+    upgrade_cell: (cell: string) => `Check ${cell}: it has no front.`
   },
   states: {
     healthy: "Healthy",

@@ -23,10 +23,9 @@ export const cluster: WordsOf<typeof english> = {
     raise_pool:
       "Aumenta DATABASE_POOL_MAX si a Postgres le sobra CPU. Si no, dale una máquina mayor o añade una celda.",
     add_shards: "Usa más shards: cada runner debería tener al menos cuatro.",
-    upgrade_process: (address) =>
-      `Revisa ${address}: no informa. Puede que tenga una versión anterior o esté bloqueado.`,
+    upgrade_process: (address) => `Revisa ${address}: no informa. Puede que esté bloqueado o sin conexión con NATS.`,
     check_cell: (cell) => `Revisa los frontales de ${cell}: la celda no responde.`,
-    upgrade_cell: (cell) => `Revisa ${cell}: tiene una versión anterior o ningún frontal.`
+    upgrade_cell: (cell) => `Revisa ${cell}: no tiene ningún frontal.`
   },
   states: {
     healthy: "Correcto",

@@ -27,9 +27,9 @@ export const cluster: WordsOf<typeof english> = {
       "Postgres の CPU に余裕があれば DATABASE_POOL_MAX を増やしてください。なければマシンを大きくするか、セルを追加してください。",
     add_shards: "シャードを増やしてください。ランナーごとに4つ以上が目安です。",
     upgrade_process: (address) =>
-      `${address} を確認してください。報告がありません。古いバージョンか、停止している可能性があります。`,
+      `${address} を確認してください。報告がありません。停止しているか、NATS に接続していない可能性があります。`,
     check_cell: (cell) => `${cell} のフロントを確認してください。セルが応答しません。`,
-    upgrade_cell: (cell) => `${cell} を確認してください。古いバージョンか、フロントがありません。`
+    upgrade_cell: (cell) => `${cell} を確認してください。フロントがありません。`
   },
   states: {
     healthy: "正常",

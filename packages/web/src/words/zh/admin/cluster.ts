@@ -22,9 +22,9 @@ export const cluster: WordsOf<typeof english> = {
     raise_graph: "请调高 GRAPH_MEGABYTES_MAX：内存放不下关注关系。",
     raise_pool: "如果 Postgres 的 CPU 有余量，请调高 DATABASE_POOL_MAX；否则请换更大的机器或添加单元。",
     add_shards: "请增加分片：每个运行节点至少应有四个。",
-    upgrade_process: (address) => `请检查 ${address}：它没有上报。可能运行的是旧版本，或已卡住。`,
+    upgrade_process: (address) => `请检查 ${address}：它没有上报。可能已卡住，或未连接到 NATS。`,
     check_cell: (cell) => `请检查 ${cell} 的前端节点：该单元没有响应。`,
-    upgrade_cell: (cell) => `请检查 ${cell}：它运行的是旧版本，或没有前端节点。`
+    upgrade_cell: (cell) => `请检查 ${cell}：它没有前端节点。`
   },
   states: {
     healthy: "正常",
