@@ -1,6 +1,6 @@
 /**
  * Decides which key the database uses. It changes only when all running processes want the same one, so a rolling
- * restart can add, rotate or remove a key, and processes of release 0.3 never meet a value that they cannot read.
+ * restart can add, rotate or remove a key.
  */
 import type { Configuration } from "@rookery/config/Load"
 import * as Keyring from "@rookery/store/secrets/Keyring"

@@ -11,7 +11,7 @@ import type { Overload } from "./admission/Overload.ts"
 import type { WatchedTables } from "./cache/WatchedTables.ts"
 import type { RemoteProfiles } from "./features/accounts/FeaturedProfiles.ts"
 import type { Registry } from "./features/auth/Registry.ts"
-import type { Tokens } from "./features/auth/Tokens.ts"
+import type { TokensAndKeys } from "./features/auth/Tokens.ts"
 import type { GroupLookup } from "./features/groups/GroupLookup.ts"
 import type { NotificationSubjects } from "./features/notifications/NotificationSubjects.ts"
 import type { Hydration } from "./read/Hydration.ts"
@@ -32,7 +32,7 @@ export interface Deps {
   readonly accounts: AccountStore["Service"]
   readonly follows: FollowStore["Service"]
   readonly groups: GroupLookup
-  readonly tokens: Tokens
+  readonly tokens: TokensAndKeys
   readonly notificationSubjects: NotificationSubjects
 
   // The read pipeline.

@@ -9,7 +9,7 @@ import * as Tolerant from "./Tolerant.ts"
 /**
  * Posts were edited or deleted, or their counters changed. Cached renderings of them are stale. If `event` is set, it
  * happened to the first post, and open streams of lists must show it. `by` has the accounts whose likes, reposts,
- * bookmarks or votes changed with it. Processes of older versions leave it out: then it may be anybody.
+ * bookmarks or votes changed with it. Without `by`, it may be anybody.
  *
  * `likes` comes from a commit of likes that began after `since`, in milliseconds since 1970. `counts` has an entry for each
  * post: its number of likes if nothing else changed and no like was taken back, otherwise null.
@@ -30,12 +30,12 @@ export const PostChanged = Schema.Struct({
 
 /**
  * These accounts have a new post, written here or in another datacenter. Cached pages of their profiles and of lists
- * lack it. `postIds` has one post for each account. Processes of older versions leave it out.
+ * lack it. `postIds` has one post for each account.
  */
 export const AuthorsPosted = Schema.Struct({
   _tag: Schema.tag("AuthorsPosted"),
   accountIds: Schema.Array(Schema.String),
-  postIds: Schema.optionalKey(Schema.Array(Schema.String)),
+  postIds: Schema.Array(Schema.String),
   /**
    * Whether each post is public or unlisted, and so has raised its author's counter. Without it, fronts reload the
    * counters.

@@ -36,7 +36,7 @@ export class NotFound extends Schema.TaggedError<NotFound>()("NotFound", {
 /** The request is not allowed. Repeating it does not help. */
 export class Refused extends Schema.TaggedError<Refused>()("Refused", {
   reason: Schema.String,
-  /** From `ErrorCodes.format`. Runners before 0.7 send none. */
+  /** From `ErrorCodes.format`. */
   code: Schema.optionalKey(Schema.String)
 }) {}
 

@@ -1,7 +1,7 @@
 /**
  * Sends the new posts for one runner in one message (Envelopes.ts). Whatever does not succeed at once goes to its `Author`
- * alone, with the same request key: posts for shards whose runner is not known yet, for runners of earlier versions,
- * and for shards that have moved. Either way, a post ends in the same mailbox.
+ * alone, with the same request key: posts for shards whose runner is not known yet, and for shards that have moved.
+ * Either way, a post ends in the same mailbox.
  */
 import type { Post } from "@rookery/domain/posts/Post"
 import { type Cause, Effect, type Scope } from "effect"

@@ -53,10 +53,7 @@ export type Connection = typeof Connection.Type
 export const ConnectionOutcome = Schema.NullOr(Schema.Union([Schema.Literal(true), Unavailable]))
 export type ConnectionOutcome = typeof ConnectionOutcome.Type
 
-/**
- * Does what `Session.Connect` or `Session.Disconnect` does, for each connection in order. Releases up to 0.9 do not know
- * this message.
- */
+/** Does what `Session.Connect` or `Session.Disconnect` does, for each connection in order. */
 export const ConnectAll = Rpc.make("ConnectAll", {
   payload: { connections: Schema.Array(Connection).check(Schema.isMaxLength(connectionsMax)) },
   success: Schema.Array(ConnectionOutcome)

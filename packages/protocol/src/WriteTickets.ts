@@ -1,6 +1,6 @@
 /**
- * A ticket identifies one attempt to send a write to another process (decision 172). It travels in a header, which
- * earlier releases ignore. The handler must pass the ticket on to its commit.
+ * A ticket identifies one attempt to send a write to another process (decision 172). It travels in a header.
+ * The handler must pass the ticket on to its commit.
  */
 import * as Headers from "effect/http/Headers"
 import type { Rpc } from "effect/rpc"

@@ -192,7 +192,7 @@ BEGIN
     (SELECT '{"imported": true}'::jsonb FROM posts WHERE id = post AND parts -> 'createdAt' IS NOT NULL), '{}');
 END $function$;
 
--- Whether announcements may have references. A datacenter of release 0.2 would refuse them.
+-- Whether announcements may have references. It is always true now, and stays while 0.10 calls it.
 CREATE FUNCTION gossip_has_references()
  RETURNS boolean
  LANGUAGE plpgsql

@@ -97,7 +97,7 @@ export const make = Effect.fnUntraced(function*(topology: Topology.Linked, owner
       if (owner === undefined || Topology.isDown(topology, owner)) return
       const totals = yield* run(owner)
       yield* AccountRanks.save(sql, totals.filter((one) => one.id === id))
-      owners.dropTotals?.(id)
+      owners.dropTotals(id)
       yield* Invalidations.accountsChanged(bus, [id])
     }).pipe(
       Effect.timeout(totalMillis),

@@ -17,7 +17,7 @@ import type { RetentionWatch } from "./RetentionWatch.ts"
 
 type Totals = ReadRequests.AccountTotals
 
-export interface AccountTotals extends Required<Pick<Owners, "dropTotals" | "withTotals">> {
+export interface AccountTotals extends Pick<Owners, "dropTotals" | "withTotals"> {
   /** Takes the totals that came with posts. `requestedAt` is by `performance.now()`. */
   readonly learn: (owner: number, totals: ReadonlyArray<Totals>, requestedAt: number) => void
   /** Takes totals from the change feed, for the accounts that this front knows. */

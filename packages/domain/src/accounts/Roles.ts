@@ -8,7 +8,7 @@ export const all = ["none", "moderator", "admin", "owner"] as const
 
 export type Role = (typeof all)[number]
 
-/** How an account stores its role. Earlier versions know only `admin`, which is also true for owners. */
+/** How an account stores its role. `admin` is also true for owners. */
 export interface Stored {
   readonly admin: boolean
   readonly role?: "moderator" | "owner" | null

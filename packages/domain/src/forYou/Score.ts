@@ -71,7 +71,7 @@ export interface Engaged {
   readonly followees: number
   /** The share of the people with the same likes who engaged, from 0 to 1. */
   readonly similar: number
-  /** How much the post's people overlap with those of the reader's posts. Missing from runners of release 0.3. */
+  /** How much the post's people overlap with those of the reader's posts. */
   readonly related?: number
   /** The sum and the number of engagements by established accounts. */
   readonly popular: number

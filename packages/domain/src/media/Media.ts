@@ -132,7 +132,7 @@ export const isPicture = (name: string): boolean => typeOf(name).startsWith("ima
 
 /**
  * Whether the object is an attached file, or a clip that waits for its conversion. Only its row tells which. The clip
- * may have location data, so it is never served. Releases 0.3 and 0.4 serve neither, but back up and delete both.
+ * may have location data, so it is never served.
  */
 export const isAsUploaded = (name: string): boolean => name.endsWith(".bin")
 

@@ -87,10 +87,7 @@ export const Post = Schema.Struct({
   poll: Schema.optionalKey(Poll),
   /** Optional content. `Parts.read` returns its fields. */
   parts: Schema.optionalKey(PartsBlob.PartsBlob),
-  /**
-   * The app that sent the post, if this datacenter owns it. Only the author sees it. Processes of earlier versions
-   * leave it out.
-   */
+  /** The app that sent the post, if this datacenter owns it. Only the author sees it. */
   app: Schema.NullOr(AppId).pipe(Schema.withDecodingDefaultKey(Effect.succeed(null))),
   /**
    * Set if this datacenter has the post without its content. Then all texts are empty, usernames in `mentions` too; the

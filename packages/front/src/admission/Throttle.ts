@@ -19,7 +19,7 @@ import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
 import type { Key } from "../features/apps/Keys.ts"
 import type { Identity } from "../features/auth/Identity.ts"
-import type { Tokens } from "../features/auth/Tokens.ts"
+import type { TokensAndKeys } from "../features/auth/Tokens.ts"
 import type { AuthorizeStream } from "../features/streaming/StreamRequest.ts"
 import { authorize, tokenOf } from "../http/Authorize.ts"
 import { type Client, mayBeUntrustedProxy } from "../http/ClientAddress.ts"
@@ -187,7 +187,7 @@ const refusalAt = (
 }
 
 /** The owner chooses a key's limit, so the limit applies to exempt addresses too. */
-const makeKeyLimits = (rateLimits: RateLimits["Service"], tokens: Tokens) => {
+const makeKeyLimits = (rateLimits: RateLimits["Service"], tokens: TokensAndKeys) => {
   const byLimit = new Map<number, Rule>()
   const ruleOf = (limit: number): Rule => {
     const rule = byLimit.get(limit) ??
@@ -201,7 +201,7 @@ const makeKeyLimits = (rateLimits: RateLimits["Service"], tokens: Tokens) => {
   }
   return {
     serverKeyIn: (headers: IncomingHttpHeaders | undefined): Key | undefined =>
-      headers?.authorization?.includes(" rk_") === true ? tokens.serverKeyOf?.(tokenOf(headers, empty)!) : undefined,
+      headers?.authorization?.includes(" rk_") === true ? tokens.serverKeyOf(tokenOf(headers, empty)!) : undefined,
     countKey: (counted: CountedRequest, { id, requestsPerMinute }: Key): Effect.Effect<void, ApiError> => {
       if (counted.isCountedForKey || requestsPerMinute === null) return Effect.void
       counted.isCountedForKey = true
@@ -259,7 +259,7 @@ const makeRefunds = (
 export const make = (
   limits: RequestLimits,
   rateLimits: RateLimits["Service"],
-  tokens: Tokens,
+  tokens: TokensAndKeys,
   onUntrustedProxy: (address: string) => void = () => {}
 ): Throttle => {
   const crowds = Crowds.make()

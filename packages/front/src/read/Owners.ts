@@ -75,7 +75,7 @@ export interface Owners {
   /** Makes the store return the owners' counters. `onChanged` gets accounts whose counters have changed since. */
   readonly withTotals: (store: AccountStore["Service"], onChanged: (id: AccountId) => void) => AccountStore["Service"]
   /** Forgets what the owner has said about the counters of an account. */
-  readonly dropTotals?: (id: AccountId) => void
+  readonly dropTotals: (id: AccountId) => void
 }
 
 export const whole = <A>(value: A): Effect.Effect<Completed<A>> => Effect.succeed({ value, isPartial: false })
@@ -87,5 +87,6 @@ export const none: Owners = {
   people: (_which, _post, _query, local) => whole(local),
   keep: () => Effect.void,
   rowsFrom: Effect.succeed(0n),
-  withTotals: (store) => store
+  withTotals: (store) => store,
+  dropTotals: () => {}
 }

@@ -21,10 +21,7 @@ export interface ArchivedEdit {
   readonly at: string
 }
 
-/**
- * The archived fields of a post. The post's current parts stay in the row: a runner of release 0.2 drops unknown
- * columns when rewriting a chunk, and restores only these fields for an edit.
- */
+/** The archived fields of a post. The post's current parts stay in the row. */
 export interface ArchivedText {
   readonly text: string
   readonly spoiler: string

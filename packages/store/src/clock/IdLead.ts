@@ -8,8 +8,8 @@ import { nowMillis } from "../db/Moments.ts"
 export const current = `(SELECT id_lead(${nowMillis}))`
 
 /**
- * The lead that the ids of all running processes have. Another process learns of a new lead when it renews its lease,
- * and one of an earlier release never does. A lease reserves less than five seconds, and the rows of shared machine
+ * The lead that the ids of all running processes have. Another process learns of a new lead when it renews its lease.
+ * A lease reserves less than five seconds, and the rows of shared machine
  * numbers never expire.
  */
 export const ofAllProcesses = `(

@@ -7,7 +7,7 @@ import type { SqlClient, Statement } from "effect/sql"
 import { int8s, operation, type Stored } from "../db/Statement.ts"
 
 export interface Ticketed {
-  /** Missing for requests from the same process, and from releases before 0.8. */
+  /** Missing for requests from the same process. */
   readonly ticket?: bigint | undefined
 }
 

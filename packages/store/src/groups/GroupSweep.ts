@@ -16,7 +16,7 @@ const postsPerStep = 100
 /** Of one post. The next sweep of reposts deletes the rest. */
 const repostsMax = 1_000
 
-/** Release 0.4 makes a group in several steps, and its account comes second. */
+/** Release 0.4 made a group in several steps, and may have left one without its account. */
 const creationMillis = 60_000
 
 /** A datacenter may be cut off for days, and then does not know which picture a group shows. */

@@ -181,8 +181,7 @@ BEGIN
       AND (m.expires_at IS NULL OR m.expires_at > now()));
 END $function$;
 
--- Keeps the name of a deleted private group, until a later account with that name is deleted. Every datacenter does so,
--- since the group's own may run an earlier version.
+-- Keeps the name of a deleted private group, until a later account with that name is deleted. Every datacenter does so.
 CREATE FUNCTION group_name_remembered()
  RETURNS trigger
  LANGUAGE plpgsql

@@ -102,7 +102,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   /**
    * Leases a free or expired machine id of the block, or a part of one. Returns undefined if all are in use.
-   * Records the feature level of this process. Those of 0.4 read only `marked_holder`.
+   * Records the feature level of this process.
    */
   const acquire = (
     block: Block,

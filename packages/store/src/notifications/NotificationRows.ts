@@ -50,7 +50,7 @@ export const notificationColumns = columnsAbout("n")
 
 export const objectOf = (object: bigint): PostId | null => object <= 0n ? null : object as PostId
 
-/** What is no post is stored with its id negated. Earlier versions then find no post, and hide the notification. */
+/** What is no post is stored with its id negated. */
 export const subjectOf = (object: bigint): { readonly subject?: bigint } => object < 0n ? { subject: -object } : {}
 
 export const notificationOf = (row: StoredNotification): NotificationRow => ({

@@ -36,8 +36,6 @@ import {
 import * as RecentInteractions from "./RecentInteractions.ts"
 import { isAmong, postWith } from "./RecentPosts.ts"
 import * as ReplyBranches from "./ReplyBranches.ts"
-import type { ShownTo } from "./ShownTo.ts"
-import { onlyVisible } from "./ShownToSql.ts"
 
 export type { PagePost } from "./PostRows.ts"
 export * from "./PostTypes.ts"
@@ -93,28 +91,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         SELECT id FROM above WHERE depth > 0 ORDER BY depth DESC`,
       idsOf
     )
-
-  /**
-   * For datacenters of earlier releases: the ids of all direct and indirect replies, oldest first; at most `limit`.
-   * It includes those below a deleted reply. With `to`, it leaves out hidden replies and everything below them.
-   */
-  const descendants = (id: PostId, limit: number, to?: ShownTo): Sql<ReadonlyArray<PostId>> => {
-    const shown = to === undefined
-      ? sql``
-      : sql`AND (p.deleted_at IS NOT NULL OR (true ${onlyVisible(sql, to, "p.id")}))`
-    return Effect.map(
-      sql<{ id: PostId }>`
-        WITH RECURSIVE below AS (
-          SELECT p.id, p.deleted_at, 1 AS depth FROM posts p WHERE p.reply_to = ${id} ${shown}
-          UNION ALL
-          SELECT p.id, p.deleted_at, depth + 1 FROM below JOIN posts p ON p.reply_to = below.id
-          WHERE depth < ${conversationDepthMax} ${shown}
-        )
-        SELECT id FROM (SELECT * FROM below LIMIT ${Math.max(limit, conversationDepthMax)}) found
-        WHERE deleted_at IS NULL ORDER BY id LIMIT ${limit}`,
-      idsOf
-    )
-  }
 
   /**
    * Reads the people who liked or reposted a post, with cursors for paging. `which` is an SQL condition, such as one
@@ -225,7 +201,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         RecentInteractions.read(sql, viewers, limit),
       history: (id: PostId): Sql<ReadonlyArray<PostEdit>> => history(sql, id),
       ancestors,
-      descendants,
       /** Returns ids of replies with their parents, also of deleted and hidden ones. */
       branches: (id: PostId, query: BranchQuery): Sql<Branches> => ReplyBranches.read(sql, id, query),
       latestRepliesBy: (post: ReplyBranches.Opened, account: AccountId) => ReplyBranches.latestBy(sql, post, account),

@@ -92,7 +92,11 @@ layer(Database.layer, { excludeTestServices: true, timeout: "60 seconds" })("Arc
         (i) => freshPost(ann!, { text: `new ${i} #crows`, replyTo: i === 1 ? root.id : null })
       )
       const ids = [root.id, ...old.map((one) => one.id), repost.id, ...fresh.map((one) => one.id)]
-      const contexts = Effect.all([posts.ancestors(fresh[1]!.id, 40), posts.descendants(root.id, 400)])
+      const below = Effect.map(
+        posts.branches(root.id, { author: root.author, from: 0n, size: 400 }),
+        ({ replies }) => new Set(replies.map(({ id }) => id))
+      )
+      const contexts = Effect.all([posts.ancestors(fresh[1]!.id, 40), below])
       const [words, lists, threads] = [yield* readPosts(ids), yield* timelines(bob!.id, ann!.id), yield* contexts]
       const did = yield* archiveAll
       assert.includeMembers(did, ["begun", "copied", "indexed", "swapped", "tidied"])

@@ -3,7 +3,7 @@
 const quietMillis = 30_000
 const replyMillisMax = 10_000
 
-/** Calls `onDead` if a quiet socket does not reply, or never opens. Any message counts: earlier releases send an error. */
+/** Calls `onDead` if a quiet socket does not reply, or never opens. Any message counts. */
 export const watchSilence = (socket: WebSocket, signal: AbortSignal, onDead: () => void): void => {
   let timer: ReturnType<typeof setTimeout> | undefined
   const ping = (): void => {

@@ -30,7 +30,7 @@ export const listener = (
 ): Invalidations.Listener => ({
   AccountChanged: ({ accountIds }) => {
     for (const id of accountIds.map((text) => AccountId.make(BigInt(text)))) {
-      remotePosts?.owners.dropTotals?.(id)
+      remotePosts.owners.dropTotals(id)
       hydration.dropAccount(id)
     }
   },
@@ -40,7 +40,7 @@ export const listener = (
 /** Keeps current what a cached account shows of other rows: its counters, and the links in its profile. */
 export const derivedListener = ({ hydration }: Pick<Deps, "hydration">): Invalidations.Listener => ({
   AuthorsPosted: ({ accountIds, areOpen, postIds }) =>
-    accountIds.forEach((id, i) => hydration.countPost(BigInt(id), BigInt(postIds?.[i] ?? 0), areOpen?.[i])),
+    accountIds.forEach((id, i) => hydration.countPost(BigInt(id), BigInt(postIds[i] ?? 0), areOpen?.[i])),
   Imported: () => hydration.revalidateAccounts(),
   onCounters: (accountIds) => accountIds.forEach((id) => hydration.dropAccount(BigInt(id))),
   onUsernames: (buckets) => hydration.revalidateNames(buckets),

@@ -64,12 +64,12 @@ const personIn = (grant: Grant, matched: Matched | undefined, fields: Fields.Fie
 /** A cell that got a request from another answers it, unless it is the app's. So there are at most two hops. */
 export const addTo = (
   forwarder: RequestForwarder,
-  grants: Grants | undefined,
+  grants: Grants,
   cells: AppCells | undefined,
   services: Context.Context<never>
 ): RequestForwarder => {
   const { directing } = forwarder
-  if (directing === undefined || grants === undefined || cells === undefined) return forwarder
+  if (directing === undefined || cells === undefined) return forwarder
   const run = Effect.runPromiseWith(services)
   const located = new WeakSet<IncomingMessage>()
   /** Requests whose id is in their body. They stay here until that is read. */

@@ -58,7 +58,7 @@ export const addTo = (
   others: Tokens.Tokens,
   deps: Needs,
   isLimited: Tokens.IsLimited
-): Effect.Effect<Tokens.Tokens, never, AppStore | IdSource | Scope.Scope> =>
+): Effect.Effect<Tokens.TokensAndKeys, never, AppStore | IdSource | Scope.Scope> =>
   Effect.gen(function*() {
     const { limits } = deps.settings
     const apps = yield* AppStore

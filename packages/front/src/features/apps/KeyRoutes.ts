@@ -86,7 +86,7 @@ const appRoutes = (deps: Needs): ReadonlyArray<Route> => [
       const before = yield* appIn(deps, request)
       const { spread_accounts: spreads } = yield* decodeChange(request.fields)
       const app = yield* deps.apps.setSpreads(before, spreads, yield* actOf(request, me))
-      yield* deps.tokens.grants?.keys.reload ?? Effect.void
+      yield* deps.tokens.grants.keys.reload
       return Answer.json(AppJson.app(app, yield* deps.apps.keys))
     })
   ),

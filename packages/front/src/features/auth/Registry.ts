@@ -31,7 +31,7 @@ export interface Welcome {
   readonly account: AccountId
   /** The client's. */
   readonly address: string
-  /** The hash of the browser that gets the log-in. Cells before 0.6 ignore it. */
+  /** The hash of the browser that gets the log-in. */
   readonly place?: string
   readonly access:
     | {

@@ -25,18 +25,22 @@ export interface Tokens {
   readonly resolve: (token: string) => Effect.Effect<Identity | undefined, ApiError | StoreError>
   /** Like `resolve`, for callers that store only the hash. */
   readonly resolveHash: (tokenHash: string) => Effect.Effect<Identity | undefined, StoreError>
-  /** Returns the key, if the token has a valid server key that this front knows. */
-  readonly serverKeyOf?: (token: string) => Key | undefined
-  readonly grants?: Grants
   /** Also takes the id of a key. */
   readonly dropToken: (tokenHash: string) => void
   readonly dropAccount: (account: bigint) => void
   readonly clear: () => void
 }
 
+/** Also knows the keys of apps (AppTokens.ts). */
+export interface TokensAndKeys extends Tokens {
+  /** Returns the key, if the token has a valid server key that this front knows. */
+  readonly serverKeyOf: (token: string) => Key | undefined
+  readonly grants: Grants
+}
+
 interface Store extends Pick<OAuthStore["Service"], "markUsed" | "tokens"> {
   /** Returns before the commit (TokenUses.ts). */
-  readonly markUsedLater?: OAuthStore["Service"]["markUsed"]
+  readonly markUsedLater: OAuthStore["Service"]["markUsed"]
 }
 
 /** `areReturning`: all of these tokens were in use within `returningMillis`. */
@@ -60,7 +64,7 @@ const markUsed = (oauth: Store, tokens: ReadonlyArray<TokenInUse>): Effect.Effec
   const hashes = unmarked.map(({ tokenHash }) => tokenHash)
   const hasLogin = unmarked.some(({ createdAt }) => createdAt > Date.now() - loginMillis)
   return Effect.ignore(
-    hasLogin || oauth.markUsedLater === undefined ? oauth.markUsed(hashes) : oauth.markUsedLater(hashes)
+    hasLogin ? oauth.markUsed(hashes) : oauth.markUsedLater(hashes)
   )
 }
 
@@ -163,7 +167,7 @@ export const make = (
 ): Effect.Effect<Tokens, never, Scope.Scope> => {
   const missing = (hashes: ReadonlyArray<string>, areReturning: boolean) => {
     const tokens = () => loadMissing(hashes, areReturning)
-    return identities({ ...oauth, markUsed: oauth.markUsed, tokens }, isLimited)(hashes)
+    return identities({ ...oauth, tokens }, isLimited)(hashes)
   }
   return Effect.map(
     makeCached(identities(oauth, isLimited), entriesMax, millis, missing),

@@ -133,11 +133,9 @@ const laterPage = Effect.fnUntraced(
   function*(deps: Needs, reader: Reader.Reader, listId: bigint, offset: number, wanted: Wanted) {
     const [list] = yield* deps.forYou.lists(reader.me.id, listId)
     if (list === undefined) return yield* Effect.fail(listGone)
-    // A front of release 0.3 may have sent entries that had no place yet.
     const known = list.entries === lostEntries
       ? yield* rankAgain(deps, reader, list, offset)
       : Entries.decode(list.entries)
-        .map((entry, at): Entries.Entry => at < offset ? Object.assign(entry, { state: "placed" }) : entry)
     const { entries, pageOf, seen } = yield* cut(deps, reader, known, offset, wanted)
     const isStored = entries === known ||
       (yield* deps.forYou.replaceList(reader.me.id, list, Entries.encode(entries), Entries.placedIds(entries)))

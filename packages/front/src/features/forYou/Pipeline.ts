@@ -122,7 +122,7 @@ export const place = Effect.fnUntraced(function*(
   }
 
   const next = arrange(pool.filter((one) => !isEstimated(one)), wanted)
-  // The rest is stored in its likely order, since fronts of release 0.3 read it as it is.
+  // Of the rest, the list keeps the entries that later pages will most likely show.
   before.push(...next)
   const isNew = before.length === next.length
   const rest = next.length < wanted || next.length >= free ? [] : arrange(

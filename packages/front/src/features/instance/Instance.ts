@@ -121,7 +121,7 @@ export const start = (
     )
     const exchange = Effect.flatMap(
       Effect.tap(
-        others.poll ?? others.ask,
+        others.poll,
         (states) => Effect.sync(() => noteOwner(states.some((one) => one.hasOwner)))
       ),
       (states) =>

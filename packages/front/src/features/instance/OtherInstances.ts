@@ -13,8 +13,8 @@ export interface OtherInstances {
   /** Asks all other datacenters. Leaves out those that do not answer. */
   readonly ask: Effect.Effect<ReadonlyArray<InstanceState>>
   /** Like `ask`, but cheaper for the others, whose answers may be a second old. */
-  readonly poll?: OtherInstances["ask"]
+  readonly poll: OtherInstances["ask"]
 }
 
 /** For a single datacenter. */
-export const none: OtherInstances = { givesSetupLinks: true, ask: Effect.succeed([]) }
+export const none: OtherInstances = { givesSetupLinks: true, ask: Effect.succeed([]), poll: Effect.succeed([]) }

@@ -22,7 +22,7 @@ export const changed = (deps: Needs, me: Account, list: bigint): Effect.Effect<v
 
 export const listener = ({ listCache }: Pick<Needs, "listCache">): Invalidations.Listener => ({
   AuthorsPosted: ({ accountIds, postIds }) =>
-    accountIds.forEach((id, i) => listCache.posted(BigInt(id), BigInt(postIds?.[i] ?? 0))),
+    accountIds.forEach((id, i) => listCache.posted(BigInt(id), BigInt(postIds[i] ?? 0))),
   Imported: () => listCache.clear(),
   RelationChanged: ({ accountIds, listId }) => {
     if (listId !== undefined) listCache.drop(BigInt(accountIds[0]!), BigInt(listId))

@@ -54,7 +54,7 @@ export const make = (
 ): PostSearch => {
   /**
    * Returns the visible hits. It leaves out posts that were edited after they were indexed, because the words may be
-   * gone. A group has the rules of its own timeline. A datacenter of an earlier version also returns hits outside it.
+   * gone. A group has the rules of its own timeline.
    */
   const shown = (
     viewer: Account,

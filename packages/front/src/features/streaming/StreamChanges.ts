@@ -13,7 +13,7 @@ export const listener = (
     if (event !== undefined) lists.changed(event.kind, BigInt(event.accountId), BigInt(postIds[0]!))
   },
   AuthorsPosted: ({ accountIds, postIds }) =>
-    accountIds.forEach((id, i) => lists.posted(BigInt(id), BigInt(postIds?.[i] ?? 0))),
+    accountIds.forEach((id, i) => lists.posted(BigInt(id), BigInt(postIds[i] ?? 0))),
   AccountChanged: ({ accountIds }) => accountIds.forEach((id) => check.ofAccount(BigInt(id))),
   RelationChanged: ({ listId }) => {
     if (listId !== undefined) lists.reload(BigInt(listId))

@@ -25,8 +25,10 @@ const token = (tokenHash: string, account: bigint | null, usedAt: number | null 
 const makeStore = (known: ReadonlyArray<TokenInUse>, before: Effect.Effect<void> = Effect.void) => {
   const batchSizes: Array<number> = []
   const marked: Array<string> = []
+  const markUsed = (hashes: ReadonlyArray<string>) => Effect.sync(() => void marked.push(...hashes))
   const store = {
-    markUsed: (hashes: ReadonlyArray<string>) => Effect.sync(() => void marked.push(...hashes)),
+    markUsed,
+    markUsedLater: markUsed,
     tokens: (hashes: ReadonlyArray<string>) =>
       Effect.andThen(
         before,
@@ -191,7 +193,7 @@ describe("tokens", () => {
       const loaded: Array<string> = []
       const load = (hashes) =>
         Effect.sync(() => (loaded.push(...hashes), hashes.flatMap((hash) => rows.get(hash) ?? [])))
-      const tokens = yield* Tokens.make({ markUsed: () => Effect.void, tokens: load }, 10_000, 600_000)
+      const tokens = yield* Tokens.make({ ...makeStore([]).store, tokens: load }, 10_000, 600_000)
       const resolveAll = Effect.forEach([...rows.keys()], tokens.resolveHash, { concurrency: 256 })
       const first = yield* resolveAll
       assert.isNotEmpty(first.at(-1).quirks)

@@ -41,7 +41,6 @@ const question = {
   request: Schema.toCodecJson(Schema.Struct({
     post: PostId,
     author: AccountId,
-    /** Release 0.7 ignores it. */
     screened: Schema.optionalKey(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: TopOrder.likedMax })))
   })),
   answer: Schema.toCodecJson(Schema.Struct({

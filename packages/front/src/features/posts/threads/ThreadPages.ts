@@ -35,7 +35,6 @@ export interface ThreadPage {
   readonly isPartial: boolean
 }
 
-/** Datacenters of release 0.4 refuse to be asked for more than 200 of either. */
 /** Maximum size of the ancestors, and of the descendants, in bytes. */
 const bytesMax = 2 * 1024 * 1024
 /**

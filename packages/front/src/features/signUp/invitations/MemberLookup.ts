@@ -12,7 +12,6 @@ import type { Joining } from "../Joining.ts"
 export interface MemberLookup {
   /** Returns the keys (`keyOf`) of the addresses that have an account. */
   readonly addresses: (emails: ReadonlyArray<string>) => Effect.Effect<ReadonlySet<string>, ApiError | StoreError>
-  /** Cells of release 0.6 do not answer it. */
   readonly accounts: (
     query: ListedMembers.Query
   ) => Effect.Effect<ReadonlyArray<ListedMembers.Member>, ApiError | StoreError>
