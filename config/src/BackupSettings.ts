@@ -24,7 +24,7 @@ export const bucketAddressForm = "s3://BUCKET/PATH with letters, digits, dots, h
 
 const backupTo: Setting<string | undefined> = {
   name: "BACKUP_TO",
-  doc: "Where the server stores a backup every night. Without it, it makes none",
+  doc: "Where the server stores a backup every night. Without it, see BACKUP_LOCAL",
   fallback: undefined,
   allowed: `a folder, or ${bucketAddressForm}`,
   read: (given) => {
@@ -38,11 +38,18 @@ const backupTo: Setting<string | undefined> = {
 const publicKeys = list("BACKUP_PUBLIC_KEY", (key) => /^age1[02-9ac-hj-np-z]{58}$/.test(key), {
   countMax: 16,
   allowed: "up to 16 public keys of age (age1…), separated by commas",
-  doc: "Encrypts scheduled backups, so that only a private key opens them. `rookery backups new-key` makes a pair"
+  doc: "Encrypts backups, so that only a private key opens them. `rookery backups new-key` makes a pair"
 })
 
 export const backups = {
   backupTo,
+  backupLocal: optional(
+    boolean("BACKUP_LOCAL", {
+      fallback: true,
+      doc: "Without BACKUP_TO, the embedded database is backed up into DATA_DIR/nightly-backups"
+    }),
+    "true, unless BACKUP_WARN_DAYS is 0"
+  ),
   backupAt: text("BACKUP_AT", {
     fallback: "02:00",
     allowed: "a time of day in UTC such as 02:00",
@@ -50,7 +57,7 @@ export const backups = {
     lengthMax: 5,
     doc: "When it begins"
   }),
-  backupKeep: integer("BACKUP_KEEP", 1, 400, { fallback: 3, doc: "How many backups are kept" }),
+  backupKeep: integer("BACKUP_KEEP", 1, 400, { fallback: 3, doc: "How many nightly backups are kept" }),
   backupMediaPool: boolean("BACKUP_MEDIA_POOL", {
     fallback: false,
     doc: "Stores each media file once, in a folder beside the backups. Otherwise each backup has all media"

@@ -240,6 +240,14 @@ const dependencies = {
     doc: "The folder with `postgres` and `initdb` for the embedded database, or `npm` for npm's copy. " +
       "Default: the build that last ran the data; for new data an installed one, if there is one"
   }),
+  allowTemporaryStorage: boolean("ALLOW_TEMPORARY_STORAGE", {
+    fallback: false,
+    doc: "Lets a server start in a container without a volume, where the next deploy loses its data"
+  }),
+  allowNoSafetyCopy: boolean("ALLOW_NO_SAFETY_COPY", {
+    fallback: false,
+    doc: "Lets an upgrade or a restore go on if it cannot first save a copy of the database"
+  }),
   databaseUrl: postgresUrl("DATABASE_URL", {
     example: "postgres://user:password@host:5432/rookery",
     doc: "URL of the Postgres server. Default: an embedded server"

@@ -117,6 +117,8 @@ const start = async (name: string | undefined, args: ReadonlyArray<string>): Pro
 
 // Every program that a bench starts inherits it.
 process.env["LINK_PREVIEWS"] = "false"
+process.env["BACKUP_LOCAL"] = "false"
+process.env["ALLOW_TEMPORARY_STORAGE"] = "true"
 
 try {
   process.exitCode = await start(process.argv[2], process.argv.slice(3))

@@ -14,6 +14,9 @@ export default async function setup(project: TestProject): Promise<() => Promise
   provideRandomRun(project)
   // Workers, and all programs that they start, inherit it. So no link in a test's post is ever requested.
   process.env["LINK_PREVIEWS"] = "false"
+  // The servers of tests keep nothing, and the tests may run in a container.
+  process.env["BACKUP_LOCAL"] = "false"
+  process.env["ALLOW_TEMPORARY_STORAGE"] = "true"
   // Otherwise the servers that tests start would depend on what the machine has installed.
   process.env["POSTGRES_PROGRAMS"] ??= "npm"
   for (const path of OutsideData.missing()) console.log(`SKIPPED: all checks that read ${path}, which is missing`)

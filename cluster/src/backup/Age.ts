@@ -26,8 +26,9 @@ export const writeNewKey = (file: string): Effect.Effect<string, AdminError> =>
 
 export type Encrypt = <E, R>(plain: Stream.Stream<Uint8Array, E, R>) => Stream.Stream<Uint8Array, E | AdminError, R>
 
-/** Returns a function that encrypts a stream. The private key of any of `publicKeys` decrypts the result. */
+/** Returns a function that encrypts a stream, unless `publicKeys` is empty. Any of their private keys decrypts it. */
 export const encrypterOf = Effect.fnUntraced(function*(publicKeys: ReadonlyArray<string>) {
+  if (publicKeys.length === 0) return ((plain) => plain) as Encrypt
   const encrypter = new Encrypter()
   for (const key of publicKeys) {
     yield* Effect.try({

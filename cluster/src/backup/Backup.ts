@@ -11,13 +11,17 @@ import { open, rename, rm, stat } from "node:fs/promises"
 import { dirname, sep } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import type { OnStep } from "../admin/ProgressBar.ts"
+import * as Age from "./Age.ts"
 import * as BackupFile from "./BackupFile.ts"
 import type * as ChangedMedia from "./media/ChangedMedia.ts"
+import { makeHasher } from "./media/Checksum.ts"
 import * as MediaEntries from "./media/MediaEntries.ts"
 import * as MediaFile from "./media/MediaFile.ts"
 import * as MediaScan from "./media/MediaScan.ts"
 import type { Pool } from "./pool/Pool.ts"
+import * as Verified from "./scheduled/Verified.ts"
 import type { Cell } from "./site/Manifest.ts"
+import * as Source from "./Source.ts"
 
 export interface Counts extends MediaScan.Findings {
   rows: number
@@ -93,6 +97,8 @@ export interface Options {
   readonly withPictures: boolean
   /** Accepts media files whose checksum has changed since an earlier backup. */
   readonly acceptChangedMedia?: boolean
+  /** If there are any, the file is encrypted for them. */
+  readonly publicKeys?: ReadonlyArray<string>
   readonly onStep: OnStep
   /** If set, the backup fails when free disk space falls to the reserve. */
   readonly reserve?: Disk.Settings
@@ -117,6 +123,7 @@ export const backup = Effect.fnUntraced(
       return yield* cannotWrite("name a file, not a folder or a device")
     }
 
+    const encrypt = yield* Age.encrypterOf(options.publicKeys ?? [])
     const draft = `${path}.${yield* Clock.currentTimeMillis}.part`
     const file = yield* Effect.acquireRelease(
       // Mode 0600: a backup has private posts and password hashes.
@@ -124,17 +131,23 @@ export const backup = Effect.fnUntraced(
       (file) => Effect.ensuring(Effect.promise(() => file.close()), Effect.promise(() => rm(draft, { force: true })))
     )
     const media: MediaOptions = { pool: undefined, accepted: options.acceptChangedMedia === true ? "all" : "none" }
-    const counts = yield* dump.read(Effect.fnUntraced(function*(source) {
+    const { counts, header, sha256 } = yield* dump.read(Effect.fnUntraced(function*(source) {
       yield* attempt(() => file.truncate())
-      const counted = noCounts()
-      yield* Stream.runForEach(
-        BackupFile.encode(entriesOf(source, options.withPictures, counted, options.onStep, undefined, media)),
-        (bytes) => Effect.andThen(requireRoom(bytes.length), attempt(() => file.appendFile(bytes)))
+      const [counts, hasher] = [noCounts(), makeHasher()]
+      let header: BackupFile.Header | undefined
+      yield* entriesOf(source, options.withPictures, counts, options.onStep, undefined, media).pipe(
+        Stream.tap((entry) => Effect.sync(() => header ??= entry.kind === "header" ? entry.header : undefined)),
+        BackupFile.encode,
+        BackupFile.checking,
+        encrypt,
+        Stream.tap((bytes) => Effect.sync(() => hasher.add(bytes))),
+        Stream.runForEach((bytes) => Effect.andThen(requireRoom(bytes.length), attempt(() => file.appendFile(bytes))))
       )
-      return counted
+      return { counts, header: header!, ...hasher.result() }
     }))
     yield* attempt(() => file.sync())
-    const { createdAt, keys = [] } = yield* BackupFile.check(draft, (share) => options.onStep("check", share))
+    yield* Verified.check(Source.ofFile(draft), sha256, (share) => options.onStep("check", share))
+    const { createdAt, keys = [] } = header
     const target = counts.missing === 0 ? path : `${path}.incomplete`
     yield* attempt(() => rename(draft, target))
     if (counts.missing === 0) {

@@ -53,3 +53,9 @@ export const startOf = async (chunks: AsyncIterable<Uint8Array>) => {
 const AGE_START = Buffer.from("age-encryption.org/")
 
 export const isEncrypted = (start: Uint8Array): boolean => AGE_START.equals(start.subarray(0, AGE_START.length))
+
+export const isEncryptedFile = async (path: string): Promise<boolean> => {
+  const { all, start } = await startOf(ofFile(path).open(() => {}))
+  await all.return()
+  return isEncrypted(start)
+}

@@ -1,7 +1,9 @@
 /** `rookery start`, and the programs of a cluster: `runner`, `front`, `migrate`. Each is loaded only when it runs. */
 import { Effect, Option, Schema } from "effect"
 import { Command, Flag } from "effect/cli"
+import { allowNoSafetyCopy } from "../admin/SafetyCopyFlag.ts"
 import * as SettingFlags from "../admin/SettingFlags.ts"
+import * as SafetyCopy from "../upgrade/SafetyCopy.ts"
 
 const fronts = Flag.Int("fronts").pipe(
   Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: 32 }))),
@@ -15,12 +17,13 @@ const dataDir = SettingFlags.make("dataDir", "the folder for the database and up
 
 export const start = Command.make(
   "start",
-  { port, host, dataDir, fronts },
-  Effect.fnUntraced(function*({ fronts, ...flags }) {
+  { port, host, dataDir, fronts, allowNoSafetyCopy },
+  Effect.fnUntraced(function*({ dataDir, fronts, host, port }) {
+    const flags = { port, host, dataDir }
     const Start = yield* Effect.promise(() => import("../programs/Start.ts"))
     if (Option.isNone(fronts)) yield* SettingFlags.provide(flags, Start.program)
     else yield* SettingFlags.provide(flags, Start.withFronts(fronts.value))
-  })
+  }, SafetyCopy.withFlag)
 ).pipe(
   Command.withDescription(
     'Run everything in one process, until Ctrl-C (settings such as PORT and DATA_DIR; see "config")'
@@ -47,8 +50,12 @@ export const front = Command.make(
 
 export const migrate = Command.make(
   "migrate",
-  {},
-  () => Effect.flatMap(Effect.promise(() => import("../programs/Migrate.ts")), ({ program }) => program)
+  { allowNoSafetyCopy },
+  (flags) =>
+    Effect.flatMap(
+      Effect.promise(() => import("../programs/Migrate.ts")),
+      ({ program }) => SafetyCopy.withFlag(program, flags)
+    )
 ).pipe(
   Command.withDescription("Update the database schema to this version; safe to repeat")
 )

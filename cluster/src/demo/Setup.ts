@@ -32,6 +32,7 @@ export const loadFrom = (env: Record<string, string>) =>
 export const settings = {
   // All sample people share one address. The demo listens only on loopback.
   RATE_LIMITS: "off",
+  BACKUP_LOCAL: "false",
   REQUEST_WAIT_MILLIS_MAX: "0",
   TRENDS_MILLIS: "15000",
   TRENDS_ACCOUNTS_MIN: "2"

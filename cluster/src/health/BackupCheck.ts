@@ -1,9 +1,10 @@
-/** Finds that the last backup has failed, or is old. */
+/** Finds that the last backup has failed, is old, or would be lost with the machine. */
 import type { Configuration } from "@rookery/config/Load"
 import * as Problems from "@rookery/domain/health/Problems"
 import * as LastBackup from "@rookery/store/backup/LastBackup"
 import { Effect } from "effect"
 import { DAY_MS } from "../backup/scheduled/Due.ts"
+import * as Local from "../backup/scheduled/Local.ts"
 import * as Derive from "../programs/Derive.ts"
 import type { Check } from "./Check.ts"
 
@@ -12,7 +13,7 @@ const startMillis = 1_800_000
 
 /**
  * The owner of a new server gets some days for the first backup. With `warnsAtOnce`, as for the doctor, a server that
- * will make none by itself is reported from the start.
+ * will make none outside its data folder is reported from the start.
  */
 export const make = (configuration: Configuration, isServer: boolean, warnsAtOnce = false): Check => {
   const isScheduled = configuration.backupTo !== undefined
@@ -22,12 +23,16 @@ export const make = (configuration: Configuration, isServer: boolean, warnsAtOnc
   const needsOne = isScheduled || Derive.disks(configuration).databaseFolder !== undefined
   const run = Effect.map(
     LastBackup.status,
-    ({ failure, now, usedSince, writtenAt }): ReadonlyArray<Problems.Problem> => {
+    ({ failure, localAt, now, usedSince, writtenAt }): ReadonlyArray<Problems.Problem> => {
       if (failure !== null) return [Problems.make("backup-failed", { reason: failure })]
       if (days === 0) return []
-      if (warnsAtOnce && needsOne && !isScheduled && writtenAt === null) return [Problems.make("backup-none", {})]
+      const isUrgent = warnsAtOnce && needsOne && !isScheduled && writtenAt === null
       // A date far in the future proves no recent backup either.
-      if (Math.abs(now - (writtenAt ?? usedSince)) <= days * DAY_MS) return []
+      const isRecent = (at: number) => Math.abs(now - at) <= days * DAY_MS
+      if (!isUrgent && isRecent(writtenAt ?? usedSince)) return []
+      if (Local.isOn(configuration) && localAt !== null && isRecent(localAt)) {
+        return [Problems.make("backup-only-local", { folder: Local.folderIn(configuration.dataDir) })]
+      }
       const isTentative = isServer && isScheduled && performance.now() < startMillis
       if (writtenAt !== null) return [{ ...Problems.make("backup-old", { writtenAt }), isTentative }]
       return needsOne ? [{ ...Problems.make("backup-none", {}), isTentative }] : []

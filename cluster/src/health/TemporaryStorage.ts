@@ -1,8 +1,10 @@
 /** Finds folders that are lost when their container is replaced. An anonymous volume looks like any other disk. */
 import { hasScheme } from "@rookery/config/BackupSettings"
 import type { Configuration } from "@rookery/config/Load"
+import { Effect } from "effect"
 import { existsSync, readFileSync, realpathSync } from "node:fs"
 import { dirname, join, resolve } from "node:path"
+import { AdminError } from "../admin/AdminError.ts"
 import * as Derive from "../programs/Derive.ts"
 
 export const advice = "mount a persistent volume there. Media and backups can also go to a bucket"
@@ -26,8 +28,7 @@ const temporaryKindOf = (mountInfo: string, folder: string): string | undefined 
 
 const ownMounts = (): string => existsSync("/proc/self/mountinfo") ? readFileSync("/proc/self/mountinfo", "utf8") : ""
 
-/** Says what will be lost. Undefined if nothing is known to be. */
-export const problemOf = (configuration: Configuration, mountInfo: string = ownMounts()): string | undefined => {
+const describe = (configuration: Configuration, mountInfo: string, ignored?: string): string | undefined => {
   const { databaseFolder, mediaFolder } = Derive.disks(configuration)
   const { backupTo } = configuration
   const folders = {
@@ -37,7 +38,25 @@ export const problemOf = (configuration: Configuration, mountInfo: string = ownM
   }
   const problems = Object.entries(folders).flatMap(([content, folder]) => {
     const kind = folder && temporaryKindOf(mountInfo, nearestReal(folder))
-    return kind === undefined ? [] : [`${folder} is in ${kind}, so the next deploy can lose ${content}`]
+    return kind === undefined || kind === ignored
+      ? []
+      : [`${folder} is in ${kind}, so the next deploy can lose ${content}`]
   })
   return problems.length === 0 ? undefined : problems.join("; ")
+}
+
+/** Says what will be lost. Undefined if nothing is known to be. */
+export const problemOf = (configuration: Configuration, mountInfo: string = ownMounts()): string | undefined =>
+  describe(configuration, mountInfo)
+
+/** Refuses a container without a volume. A folder in memory, such as /tmp, is the operator's own choice for a trial. */
+export const requireVolume = (
+  configuration: Configuration,
+  mountInfo: string = ownMounts()
+): Effect.Effect<void, AdminError> => {
+  const problem = configuration.allowTemporaryStorage ? undefined : describe(configuration, mountInfo, "memory")
+  return problem === undefined ? Effect.void : new AdminError({
+    message: `${problem}. Mount a persistent volume there, as with "docker run -v rookery:/data". ` +
+      "For a trial whose data may be lost, set ALLOW_TEMPORARY_STORAGE=true"
+  })
 }

@@ -10,12 +10,16 @@ import { dirname, join } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import * as Destinations from "../backup/scheduled/Destinations.ts"
 import * as Due from "../backup/scheduled/Due.ts"
+import * as Local from "../backup/scheduled/Local.ts"
+import * as Upkeep from "../backup/scheduled/Upkeep.ts"
 import * as KnownCells from "../backup/site/KnownCells.ts"
 import * as MemberProcess from "../local/MemberProcess.ts"
 import { packaged } from "../programs/Packaged.ts"
 
 /** It looks this often, so that it notices a new cell, or a clock that has jumped. */
 const LOOK_MS = 60_000
+/** How often it lists the destination. A bucket charges for each request. */
+const LIST_MS = 600_000
 const RETRY_MS = 1_800_000
 const LIMIT_HOURS = 20
 /** With 19, a busy server could keep a backup, and so its snapshot, open all day. */
@@ -54,9 +58,17 @@ const runChild = Effect.fnUntraced(function*(configuration: Configuration, datab
 /** The first round also looks whether the backups are still there. */
 const roundOf = (started: Configuration, databaseUrl: string) => {
   let isFirst = true
+  let listedAt = -Infinity
   return Effect.gen(function*() {
     const configuration = yield* KnownCells.refresh(started)
     const destination = yield* Destinations.ofSettings(configuration)
+    if (performance.now() - listedAt >= LIST_MS) {
+      listedAt = performance.now()
+      yield* Effect.catch(
+        Upkeep.forgetVanished(destination, configuration),
+        (error) => Effect.logWarning("the stored backups could not be listed", error)
+      )
+    }
     if (yield* (isFirst ? Due.isDueOrMissing : Due.isDue)(destination, configuration)) {
       yield* Effect.tapError(
         Jobs.idle(runChild(configuration, databaseUrl)),
@@ -72,7 +84,7 @@ const roundOf = (started: Configuration, databaseUrl: string) => {
 /** `databaseUrl` may be that of the embedded Postgres. */
 export const layer = (configuration: Configuration, databaseUrl: string) =>
   Layer.effectDiscard(
-    configuration.backupTo === undefined ? Effect.void : Jobs.singleton(
+    Local.addressOf(configuration) === undefined ? Effect.void : Jobs.singleton(
       {
         name: "backups",
         everyMillis: LOOK_MS,

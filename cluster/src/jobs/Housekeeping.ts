@@ -4,9 +4,10 @@ import * as Jobs from "@rookery/observe/Jobs"
 import * as IndependentSteps from "@rookery/store/db/IndependentSteps"
 import { sweep } from "@rookery/store/db/Sweep"
 import * as PostErasure from "@rookery/store/erasure/PostErasure"
-import { Effect, Layer } from "effect"
+import { Clock, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Scratch from "../backup/restore/Scratch.ts"
+import * as Upkeep from "../backup/scheduled/Upkeep.ts"
 import * as SavedRows from "../upgrade/SavedRows.ts"
 
 const INTERVAL_MS = 300_000
@@ -25,7 +26,7 @@ const warnOfBacklog = Effect.gen(function*() {
 }).pipe(Effect.catch((error) => Effect.logWarning("the date of the first erasure could not be read", error)))
 
 export const layer = (
-  { dataDir, deletedContentHours, notificationDays }: Configuration,
+  configuration: Configuration,
   dropCopies?: PostErasure.Options["dropCopies"]
 ): Layer.Layer<never, never, SqlClient.SqlClient> =>
   Layer.effectDiscard(Effect.andThen(
@@ -33,8 +34,10 @@ export const layer = (
     Jobs.start(
       { name: "housekeeping", everyMillis: INTERVAL_MS, hasJitter: true, failure: FAILURE },
       Effect.gen(function*() {
+        const { dataDir, deletedContentHours, notificationDays } = configuration
         const { attempt, finish } = IndependentSteps.make<unknown>()
         yield* attempt(SavedRows.expireUnlessPaused(dataDir))
+        yield* attempt(Upkeep.expireLocal(configuration, yield* Clock.currentTimeMillis))
         yield* attempt(Scratch.removeAbandoned(dataDir))
         yield* attempt(Effect.timeout(sweep({ deletedContentHours, dropCopies, notificationDays }), LIMIT))
         yield* finish

@@ -50,7 +50,7 @@ export const on = <E = never>(
   retryPolicy: ReturnType<typeof Derive.retryPolicy>,
   shardsPerGroup: number,
   more: Effect.Effect<void, E, SqlClient.SqlClient> = Effect.void,
-  before: Effect.Effect<void, SqlError.SqlError, SqlClient.SqlClient> = Effect.void
+  before: Effect.Effect<void, AdminError | SqlError.SqlError, SqlClient.SqlClient> = Effect.void
 ) =>
   Effect.gen(function*() {
     // The migrator hides the error if it cannot create its own table.

@@ -8,6 +8,7 @@ import { existsSync } from "node:fs"
 import { resolve } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import { embeddedFolder } from "../admin/Database.ts"
+import * as TemporaryStorage from "../health/TemporaryStorage.ts"
 import * as CellFolder from "../local/CellFolder.ts"
 import * as DataFolder from "../local/DataFolder.ts"
 import * as FolderAccess from "../local/FolderAccess.ts"
@@ -84,7 +85,7 @@ const runFronts = Effect.fnUntraced(function*(given: Configuration, fronts: numb
 const programOf = <E>(serve: (configuration: Configuration) => Effect.Effect<void, E, Scope.Scope>) =>
   Effect.scoped(
     Effect.flatMap(
-      load,
+      Effect.tap(load, (configuration) => TemporaryStorage.requireVolume(configuration)),
       (configuration) =>
         Effect.provide(
           serve(configuration),

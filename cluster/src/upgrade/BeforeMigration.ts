@@ -3,12 +3,12 @@
  * is a backup without media, which that version restores. It does not count as one of the server's backups.
  */
 import type { Configuration } from "@rookery/config/Load"
-import { reasonOf } from "@rookery/observe/ReasonOf"
 import { outdatedSchema } from "@rookery/store/db/Migrate"
 import { Console, Effect } from "effect"
 import { resolve } from "node:path"
 import { bytes } from "../admin/Figures.ts"
 import { quote, rookery } from "../programs/CommandLine.ts"
+import * as SafetyCopy from "./SafetyCopy.ts"
 import * as SavedRows from "./SavedRows.ts"
 
 const wayBack = (
@@ -23,10 +23,7 @@ stop Rookery, install that version again, and run this with it. Then delete the 
   DATA_DIR=${quote(resolve(dataDir))} ${rookery} restore --replace ${quote(file)}
 `
 
-/**
- * Does nothing unless a migration is due. A failure is only a warning, so that a full disk does not keep the server down.
- * It writes to standard error, since scripts read the output of commands.
- */
+/** Does nothing unless a migration is due. It writes to standard error, since scripts read the output of commands. */
 export const saveRows = Effect.fnUntraced(function*(configuration: Configuration) {
   const { dataDir } = configuration
   const schema = yield* outdatedSchema
@@ -34,11 +31,8 @@ export const saveRows = Effect.fnUntraced(function*(configuration: Configuration
   yield* Console.error(`The database has the schema ${schema}. Saving its rows before the migration …`)
   const file = SavedRows.fileOf(dataDir, schema)
   const { write } = yield* Effect.promise(() => import("./RowsFile.ts"))
-  yield* Effect.matchEffect(write(file, configuration), {
+  yield* Effect.matchEffect(write(file), {
     onSuccess: (size) => Effect.andThen(Console.error(wayBack(dataDir, file, size)), SavedRows.expire(dataDir)),
-    onFailure: (error) =>
-      Console.error(
-        `warning: the rows are not saved (${reasonOf(error)}). Only a backup leads back to the earlier version`
-      )
+    onFailure: (error) => SafetyCopy.onFailure("upgrade", error, configuration)
   })
 })

@@ -13,6 +13,8 @@ import * as Lineage from "../../src/backup/scheduled/Lineage.ts"
 import * as Names from "../../src/backup/scheduled/Names.ts"
 import { isPrivateTmp } from "../../src/backup/scheduled/Safeguards.ts"
 
+const begin = (name) => ScheduledBackups.begin({ name, isExtra: false })
+
 const live = "0123abcd"
 
 const setUp = Effect.gen(function*() {
@@ -29,7 +31,7 @@ const setUp = Effect.gen(function*() {
     Lineage.assignIdAfter(Effect.all([
       sql`DELETE FROM scheduled_backups`,
       sql`DELETE FROM cluster_settings WHERE name = 'backupServer'`,
-      ...names.map(ScheduledBackups.begin),
+      ...names.map(begin),
       Moments.record(sql, "restoredAt")
     ]))
   const prepare = Effect.map(
@@ -44,7 +46,7 @@ const story = Effect.gen(function*() {
   const first = store(1, 30)
 
   // A server that goes back to its own backup stays itself.
-  yield* ScheduledBackups.begin(first)
+  yield* begin(first)
   yield* restore([first])
   assert.deepStrictEqual(yield* prepare, { server: live, number: 2, own: [first] })
 
@@ -88,7 +90,7 @@ for (const [when, number] of [["in the same night", 5], ["later", 6]]) {
     withDatabase(Effect.gen(function*() {
       const { destination, prepare, store } = yield* setUp
       const own = store(5, 2)
-      yield* ScheduledBackups.begin(own)
+      yield* begin(own)
       // The operator has put an old one back.
       store(1, 9)
       assert.deepStrictEqual(yield* prepare, { server: live, number: 6, own: [own] })
@@ -117,7 +119,7 @@ it.live(
   withDatabase(Effect.gen(function*() {
     const { prepare, restore, store } = yield* setUp
     const names = [store(1, 2), store(2, 1)]
-    yield* Effect.forEach(names, ScheduledBackups.begin)
+    yield* Effect.forEach(names, begin)
     yield* restore([names[0]])
     assert.deepStrictEqual(yield* prepare, { server: live, number: 3, own: [names[0]] })
   }))

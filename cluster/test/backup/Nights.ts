@@ -39,7 +39,7 @@ export const makeServer = Effect.fnUntraced(
     const folder = yield* temporaryFolder
     const [mediaFolder, destinationFolder, identity] = [
       join(folder, "media"),
-      sharedDestination ?? join(folder, "destination"),
+      sharedDestination ?? join(folder, env["BACKUP_LOCAL"] === "true" ? "nightly-backups" : "destination"),
       join(folder, "key")
     ]
     const publicKey = yield* Age.writeNewKey(identity)
@@ -53,6 +53,7 @@ export const makeServer = Effect.fnUntraced(
     /** The files that the server should have. */
     const files = new Map<string, Buffer>()
     let lastId = 0n
+    const place = env["BACKUP_LOCAL"] === "true" ? {} : { BACKUP_TO: destinationFolder }
     return {
       files,
       folder,
@@ -61,6 +62,7 @@ export const makeServer = Effect.fnUntraced(
       provide,
       publicKey,
       sql,
+      url,
       pathOf: (key: string) => join(mediaFolder, key),
       /** The post has the id of its file plus 1,000. */
       add: Effect.fnUntraced(function*(extension: Media.Extension = "jpg", size = 2_000) {
@@ -83,12 +85,14 @@ export const makeServer = Effect.fnUntraced(
           destination?: typeof destination
           media?: typeof media
           acceptChangedMedia?: boolean
+          isExtra?: boolean
         } = {}
       ) =>
         Effect.flatMap(
-          CellFolder.withEnvironment({ DATA_DIR: folder, ...env, ...changed.env })(load),
+          CellFolder.withEnvironment({ DATA_DIR: folder, ...place, ...env, ...changed.env })(load),
           (configuration) => {
-            const options = { acceptChangedMedia: changed.acceptChangedMedia ?? false, onStep: () => {} }
+            const { acceptChangedMedia = false, isExtra = false } = changed
+            const options = { acceptChangedMedia, isExtra, onStep: () => {} }
             return provide(Run.run(changed.destination ?? destination, configuration, options), changed.media)
           }
         ),

@@ -50,14 +50,20 @@ it.live("saves the rows with the earlier schema, once, and not as a backup of th
     assert.strictEqual(yield* upgrade(), "")
   }))
 
-it.live("warns and migrates if there is no room", () =>
+it.live("uses the disk's reserve for the copy", () =>
   Effect.gen(function*() {
     const { dataDir, upgrade } = yield* setUp
-    assert.match(
-      yield* upgrade({ DISK_RESERVE_MEGABYTES: "100000000" }),
-      /^warning: the rows are not saved \(the disk/m
-    )
-    assert.isEmpty(fs.readdirSync(dataDir))
+    yield* upgrade({ DISK_RESERVE_MEGABYTES: "100000000" })
+    assert.isTrue(fs.existsSync(SavedRows.fileOf(dataDir, SCHEMA)))
+  }))
+
+it.live("migrates without the copy only if the operator allows it", () =>
+  Effect.gen(function*() {
+    const { dataDir, upgrade, url } = yield* setUp
+    fs.writeFileSync(SavedRows.folderOf(dataDir), "no folder")
+    assert.match((yield* Effect.flip(upgrade())).message, /database is unchanged.*ALLOW_NO_SAFETY_COPY=true/)
+    assert.strictEqual(yield* on(url)(outdatedSchema), SCHEMA)
+    assert.match(yield* upgrade({ ALLOW_NO_SAFETY_COPY: "true" }), /^warning: the rows are not saved/m)
   }))
 
 it.live("leaves the database of DATABASE_URL to its operator", () =>

@@ -111,7 +111,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
   "Runners, with an encryption key": {
     "secrets": "encrypts secrets with the current key"
   },
-  "One runner at a time, with `BACKUP_TO`": {
+  "One runner at a time, with nightly backups": {
     "backups": "makes the nightly backup"
   },
   "With read replicas": {

@@ -1,5 +1,6 @@
 /** Adds the new media files of a backup to the pool, and verifies a share of the existing copies. */
 import * as MediaRecords from "@rookery/store/backup/MediaRecords"
+import type { MediaStore } from "@rookery/store/media/MediaStore"
 import { Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import type * as Age from "../Age.ts"
@@ -8,6 +9,7 @@ import type { MediaScan } from "../media/MediaScan.ts"
 import type { Destination } from "../scheduled/Destination.ts"
 import type * as Names from "../scheduled/Names.ts"
 import * as Verified from "../scheduled/Verified.ts"
+import type { Links } from "./Links.ts"
 import type { Pooled } from "./PooledFiles.ts"
 import * as PoolIndex from "./PoolIndex.ts"
 import * as PoolNames from "./PoolNames.ts"
@@ -22,9 +24,15 @@ const contentsOf = (destination: Destination, pool: string) =>
     return name === undefined ? sizes : sizes.set(name, file.size)
   })
 
-/** Until {@link Pool.finish}, no server prunes this pool. */
+/** Until {@link Pool.finish}, no server prunes this pool. With `links`, media files are linked instead of copied. */
 export const open = Effect.fnUntraced(
-  function*(destination: Destination, backup: Names.Name, publicKeys: ReadonlyArray<string>, encrypt: Age.Encrypt) {
+  function*(
+    destination: Destination,
+    backup: Names.Name,
+    publicKeys: ReadonlyArray<string>,
+    encrypt: Age.Encrypt,
+    links?: Links
+  ) {
     const pool = PoolNames.poolOf(backup, publicKeys)
     yield* PoolIndex.begin(destination, backup.name, pool)
     yield* destination.abortBelow(pool)
@@ -47,16 +55,24 @@ export const open = Effect.fnUntraced(
     const isIntact = (key: string, { name, sha256, size }: MediaRecords.Copy): Effect.Effect<boolean> => {
       if (sizes.get(name) !== size || !due.has(key)) return Effect.succeed(sizes.get(name) === size)
       counts.verified++
-      return Effect.isSuccess(Verified.check(destination, PoolNames.pathOf(pool, name), sha256))
+      return Effect.isSuccess(Verified.check(destination.source({ name: PoolNames.pathOf(pool, name) }), sha256))
     }
 
     /** Keeps an intact copy, and checks the original in the media store so that damage there is reported. */
     const reuseCopy = Effect.fnUntraced(
-      function*(scan: MediaScan, file: MediaRecords.Known, record: MediaRecords.Recorded) {
+      function*(scan: MediaScan, file: MediaRecords.Known, record: MediaRecords.Recorded, path: string) {
         const isDue = due.has(file.key)
-        yield* Effect.matchEffect(
-          isDue || file.wasDamaged ? Stream.runDrain(MediaFile.read(file).bytes) : MediaFile.checkSize(file),
-          { onSuccess: () => scan.noteGood, onFailure: (fault) => scan.noteFault(file.key, fault, true) }
+        const verify = Stream.runDrain(MediaFile.read(file).bytes)
+        const check: Effect.Effect<void, AdminError | MediaFile.Fault, MediaStore> =
+          links !== undefined && !(yield* links.isLinked(file.key, path))
+            ? Effect.andThen(verify, links.link(file.key, path))
+            : isDue || file.wasDamaged
+            ? verify
+            : MediaFile.checkSize(file)
+        yield* Effect.catchTag(
+          Effect.andThen(check, scan.noteGood),
+          "Fault",
+          (fault) => scan.noteFault(file.key, fault, true)
         )
         if (isDue) yield* scan.record(record)
         return record
@@ -69,8 +85,11 @@ export const open = Effect.fnUntraced(
       const name = lostName ?? PoolNames.nameOf(key, backup)
       const path = PoolNames.pathOf(pool, name)
       const content = MediaFile.read(file)
+      const writing = links === undefined
+        ? Verified.write(destination, path, encrypt(content.bytes))
+        : Stream.runDrain(content.bytes).pipe(Effect.andThen(links.link(key, path)), Effect.map(content.checksum))
       const stored = yield* Effect.catchTag(
-        Verified.write(destination, path, encrypt(content.bytes)),
+        writing,
         "Fault",
         Effect.fnUntraced(function*(fault) {
           yield* destination.abort(path)
@@ -80,7 +99,7 @@ export const open = Effect.fnUntraced(
         })
       )
       if (stored === undefined) return undefined
-      yield* Verified.check(destination, path, stored.sha256)
+      if (links === undefined) yield* Verified.check(destination.source({ name: path }), stored.sha256)
       const record = { key, checksum: content.checksum(), copy: { ...stored, pool, name, verifiedIn: backup.number } }
       counts[lostName === undefined ? "added" : "repaired"]++
       yield* Effect.andThen(scan.record(record), scan.noteGood)
@@ -91,7 +110,8 @@ export const open = Effect.fnUntraced(
       const { checksum, copy, key } = file
       if (checksum === null || copy?.pool !== pool) return yield* store(scan, file, undefined)
       if (yield* isIntact(key, copy)) {
-        return yield* reuseCopy(scan, file, { key, checksum, copy: { ...copy, verifiedIn: backup.number } })
+        const record = { key, checksum, copy: { ...copy, verifiedIn: backup.number } }
+        return yield* reuseCopy(scan, file, record, PoolNames.pathOf(pool, copy.name))
       }
       // A copy that no index names is not lost: the copy was pruned, or BACKUP_TO has changed.
       const isLost = sizes.has(copy.name) || (yield* referencedEarlier).has(copy.name)

@@ -106,6 +106,7 @@ export const run = Effect.fnUntraced(function*(checked: Restore.Checked, { folde
     POSTGRES_PROGRAMS: live.postgresPrograms,
     PORT: `${port ?? 0}`,
     OPS_PORT: "0",
+    BACKUP_LOCAL: "false",
     LINK_PREVIEWS: "false",
     // The live server may keep the cores busy.
     REQUEST_WAIT_MILLIS_MAX: "0"

@@ -10,11 +10,12 @@ import { rm } from "node:fs/promises"
 import { bytes, counted, duration } from "../../admin/Figures.ts"
 import { quote } from "../../programs/CommandLine.ts"
 import * as RowsFile from "../../upgrade/RowsFile.ts"
+import * as SafetyCopy from "../../upgrade/SafetyCopy.ts"
 import * as SavedRows from "../../upgrade/SavedRows.ts"
 import * as Restore from "../Restore.ts"
 import * as ServerText from "./ServerText.ts"
 
-/** Turns a failure into a warning: a restore must also work with a damaged database or a full disk. */
+/** Turns a failure into a warning: a restore must also work with a damaged database. */
 const orWarn = <B>(what: string, otherwise: B) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.catch(effect, (error) => Effect.as(Console.warn(`warning: ${what} (${reasonOf(error)})`), otherwise))
 
@@ -37,28 +38,36 @@ const saveRows = Effect.gen(function*() {
   const configuration = yield* load
   const { condition, rookery } = yield* ServerText.command
   const file = SavedRows.fileBeforeRestore(configuration, yield* Clock.currentTimeMillis)
-  const size = yield* RowsFile.write(file, configuration)
+  const size = yield* RowsFile.write(file)
   yield* Console.log(
     `its rows (${bytes(size)}) are kept for ${SavedRows.KEPT_DAYS} days. To undo this restore${condition}:\n` +
       `  ${rookery} restore --replace ${quote(file)} --exact`
   )
   return file
-}).pipe(orWarn("its rows are not saved, so this restore cannot be undone", undefined))
-
-/** Runs `restore`, which replaces the database. */
-export const withUndoFile = Effect.fnUntraced(
-  function*<A, E, R>(checked: Restore.Checked, restore: Effect.Effect<A, E, R>) {
-    // Fails if a server is running, before anything is printed or saved.
-    yield* Restore.whileStopped(Effect.void)
-    const file = (yield* announce(checked)) ? yield* saveRows : undefined
-    // After an error of the database, such as a lost connection, the commit may have happened all the same.
-    return yield* Effect.tapError(
-      restore,
-      (error) =>
-        file === undefined || SqlError.isSqlError(error) ? Effect.void : Effect.andThen(
-          Effect.promise(() => rm(file, { force: true })),
-          Console.log("the database is unchanged, so that file was deleted")
-        )
-    )
-  }
+}).pipe(
+  Effect.catch((error) =>
+    Effect.flatMap(load, (configuration) => Effect.as(SafetyCopy.onFailure("restore", error, configuration), undefined))
+  )
 )
+
+/** Returns the file with the saved rows. Undefined for an empty database, or if the operator allows a restore without. */
+export const save = Effect.fnUntraced(function*(checked: Restore.Checked) {
+  // Fails if a server is running, before anything is printed or saved.
+  yield* Restore.whileStopped(Effect.void)
+  return (yield* announce(checked)) ? yield* saveRows : undefined
+})
+
+/** Runs `restore`, which replaces the database. `file` is the result of {@link save}. */
+export const withUndoFile = <A, E, R>(
+  file: string | undefined,
+  restore: Effect.Effect<A, E, R>
+): Effect.Effect<A, E, R> =>
+  // After an error of the database, such as a lost connection, the commit may have happened all the same.
+  Effect.tapError(
+    restore,
+    (error) =>
+      file === undefined || SqlError.isSqlError(error) ? Effect.void : Effect.andThen(
+        Effect.promise(() => rm(file, { force: true })),
+        Console.log("the database is unchanged, so that file was deleted")
+      )
+  )

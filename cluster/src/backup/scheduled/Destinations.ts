@@ -7,6 +7,7 @@ import { AdminError } from "../../admin/AdminError.ts"
 import { bucket } from "../../programs/DeriveBucket.ts"
 import * as BucketDestination from "./BucketDestination.ts"
 import * as FolderDestination from "./FolderDestination.ts"
+import * as Local from "./Local.ts"
 
 /** Sends no request, and creates nothing. */
 export const at = Effect.fnUntraced(function*(address: string, configuration: Configuration) {
@@ -20,7 +21,8 @@ export const at = Effect.fnUntraced(function*(address: string, configuration: Co
 })
 
 export const ofSettings = Effect.fnUntraced(function*(configuration: Configuration) {
-  if (configuration.backupTo !== undefined) return yield* at(configuration.backupTo, configuration)
+  const address = Local.addressOf(configuration)
+  if (address !== undefined) return yield* at(address, configuration)
   return yield* new AdminError({
     message: "BACKUP_TO is not set: set it to a folder or a bucket, here and for the server, to get nightly backups. " +
       'For a single backup, run "npm run rookery -- backup FILE"'

@@ -6,7 +6,7 @@
  *     CELL.SERVER.restored-from.SERVER.NUMBER
  *
  * A server that finds unknown backups under its own id was rolled back to a snapshot, or has a clone. The two cases look
- * the same, and both count as a restore.
+ * the same, and both count as a restore. So does an embedded database that finds itself on another machine (Machine.ts).
  */
 import * as BackupServer from "@rookery/store/backup/BackupServer"
 import * as ScheduledBackups from "@rookery/store/backup/ScheduledBackups"
@@ -122,6 +122,21 @@ const changeIdIfDiverged = Effect.fnUntraced(
     )
   }
 )
+
+/** Takes a new id if the last backup was made on another machine, which may still be running. */
+export const changeIdIfMoved = Effect.fnUntraced(function*(fingerprints: ReadonlyArray<string>) {
+  const { newest } = yield* identify
+  if (!(yield* ScheduledBackups.noteMachine(fingerprints)) || newest === undefined) return
+  yield* BackupServer.write({
+    server: newId(),
+    restoredFrom: { server: newest.server, number: newest.number },
+    partedAt: yield* Clock.currentTimeMillis
+  })
+  yield* Console.warn(
+    "warning: the last backup was made on another machine, or from another folder. That is normal after a move. " +
+      `Otherwise this server is a clone. ${twoServersAdvice}`
+  )
+}, (change) => SqlClient.SqlClient.use((sql) => sql.withTransaction(change)))
 
 /** Returns the server and number of the next backup, and as `own` the backups that this server may delete. */
 export const prepare = Effect.fnUntraced(

@@ -49,6 +49,13 @@ export const isEncrypted = ({ name }: Name): boolean => name.endsWith(".age")
 export const hashFileOf = (name: string, state: Exclude<State, "unchecked">): string =>
   `${name}${state === "incomplete" ? ".incomplete" : ""}.sha256`
 
+/** The files to delete with a backup. The hash comes first, so that a crash leaves no hash without a backup. */
+export const filesOf = (name: string): ReadonlyArray<string> => [
+  hashFileOf(name, "complete"),
+  hashFileOf(name, "incomplete"),
+  name
+]
+
 /** The backups among the files of a destination, the newest first. */
 export const backupsIn = (files: ReadonlyArray<File>): ReadonlyArray<Stored> => {
   const names = new Set(files.map(({ name }) => name))

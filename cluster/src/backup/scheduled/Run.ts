@@ -4,18 +4,21 @@ import * as dump from "@rookery/store/backup/Dump"
 import * as LastBackup from "@rookery/store/backup/LastBackup"
 import * as MediaRecords from "@rookery/store/backup/MediaRecords"
 import * as ScheduledBackups from "@rookery/store/backup/ScheduledBackups"
-import { Clock, Effect, identity, Stream } from "effect"
+import { Clock, Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import type { OnStep } from "../../admin/ProgressBar.ts"
 import * as Age from "../Age.ts"
 import * as Backup from "../Backup.ts"
 import * as BackupFile from "../BackupFile.ts"
+import * as Links from "../pool/Links.ts"
 import * as Pool from "../pool/Pool.ts"
 import * as PoolPruning from "../pool/PoolPruning.ts"
 import * as Cells from "../site/Cells.ts"
 import type { Destination } from "./Destination.ts"
 import * as Due from "./Due.ts"
 import * as Lineage from "./Lineage.ts"
+import * as Local from "./Local.ts"
+import * as Machine from "./Machine.ts"
 import * as Names from "./Names.ts"
 import { isOutOfSpace } from "./OutOfSpace.ts"
 import * as Retention from "./Retention.ts"
@@ -24,20 +27,31 @@ import * as Verified from "./Verified.ts"
 /** A stopping server must not wait long. The next backup removes what is left. */
 const CLEAN_UP_LIMIT = "5 seconds"
 
-/** Deletes the hash file first, so that a crash leaves no hash without a backup. */
-const remove = (destination: Destination, name: string) =>
-  Effect.forEach([Names.hashFileOf(name, "complete"), Names.hashFileOf(name, "incomplete"), name], destination.remove)
+const remove = (destination: Destination, name: string) => Effect.forEach(Names.filesOf(name), destination.remove)
 
 const abort = (destination: Destination, name: string) =>
-  Effect.forEach(
-    [name, Names.hashFileOf(name, "complete"), Names.hashFileOf(name, "incomplete"), Names.indexFileOf(name)],
-    destination.abort
-  )
+  Effect.forEach([...Names.filesOf(name), Names.indexFileOf(name)], destination.abort)
 
 interface Options {
   readonly acceptChangedMedia: boolean
+  readonly isExtra: boolean
   readonly onStep: OnStep
 }
+
+interface MediaPlan {
+  readonly hasMedia: boolean
+  readonly hasPool: boolean
+  readonly links?: Links.Links | undefined
+}
+
+/** A local backup has the media only if it can link them: copies would take their space twice on the same disk. */
+const mediaPlanOf = (destination: Destination, configuration: Configuration): Effect.Effect<MediaPlan, AdminError> =>
+  Local.isOn(configuration)
+    ? Effect.map(
+      Links.into(destination.address, configuration),
+      (links) => ({ hasMedia: links !== undefined, hasPool: links !== undefined, links })
+    )
+    : Effect.succeed({ hasMedia: true, hasPool: configuration.backupMediaPool })
 
 /** `previous` is the newest stored backup of this server, or of the server that it was restored from. */
 const store = Effect.fnUntraced(
@@ -46,19 +60,19 @@ const store = Effect.fnUntraced(
     name: string,
     previous: string | undefined,
     configuration: Configuration,
-    options: Options
+    options: Options & MediaPlan
   ) {
-    const { onStep } = options
+    const { hasMedia, hasPool, links, onStep } = options
     const accepted = options.acceptChangedMedia ? "reported" : "none"
-    const { backupMediaPool, backupPublicKeys } = configuration
-    const encrypt: Age.Encrypt = backupPublicKeys.length === 0 ? identity : yield* Age.encrypterOf(backupPublicKeys)
+    const { backupPublicKeys } = configuration
+    const encrypt = yield* Age.encrypterOf(backupPublicKeys)
     const cell = yield* Cells.describeOwn(configuration)
     const written = yield* dump.read(Effect.fnUntraced(function*(source) {
       const counts = Backup.noCounts()
-      const pool = backupMediaPool
-        ? yield* Pool.open(destination, Names.parse(name)!, backupPublicKeys, encrypt)
+      const pool = hasPool
+        ? yield* Pool.open(destination, Names.parse(name)!, backupPublicKeys, encrypt, links)
         : undefined
-      const entries = Backup.entriesOf(source, true, counts, onStep, cell, { accepted, pool })
+      const entries = Backup.entriesOf(source, hasMedia, counts, onStep, cell, { accepted, pool })
       const plain = BackupFile.checking(BackupFile.encode(entries))
       // If a read replica fails, `dump.read` repeats this function, so remove the partial file.
       const checksum = yield* Effect.tapErrorTag(
@@ -68,7 +82,7 @@ const store = Effect.fnUntraced(
       )
       return { ...counts, ...checksum, pool: pool?.counts }
     }))
-    yield* Verified.check(destination, name, written.sha256, (share) => onStep("check", share))
+    yield* Verified.check(destination.source({ name }), written.sha256, (share) => onStep("check", share))
     yield* MediaRecords.noteDamaged(written.damaged, previous)
     // In the form that `sha256sum --check` reads.
     const line = Buffer.from(`${written.sha256}  ${name}\n`)
@@ -76,7 +90,7 @@ const store = Effect.fnUntraced(
       Names.hashFileOf(name, written.missing === 0 ? "complete" : "incomplete"),
       Stream.succeed(line)
     )
-    return { ...written, address: destination.source({ name }).name }
+    return { ...written, hasMedia, address: destination.source({ name }).name }
   }
 )
 
@@ -93,18 +107,25 @@ export const run = Effect.fnUntraced(
         (error): error is AdminError => error instanceof AdminError,
         ({ message }) => Effect.sync(() => problems.push(message))
       )
+    const { isExtra } = options
+    const plan = yield* mediaPlanOf(destination, configuration)
     const files = yield* destination.list
+    // A clone has a data folder of its own, and so shares no local backups.
+    const machine = Local.isOn(configuration) ? undefined : yield* Machine.fingerprintsOf(configuration)
+    if (machine !== undefined) yield* Lineage.changeIdIfMoved(machine)
     const { next, own } = yield* Lineage.prepare(destination, files, configuration.datacenter)
     const deletableNames = new Set(own.map((one) => one.name))
     const existing = Names.backupsIn(files)
+    const extraNames = new Set(own.filter((one) => one.isExtra).map((one) => one.name))
     const deletable = existing.filter((one) => deletableNames.has(one.name))
+      .map((one) => ({ ...one, isExtra: extraNames.has(one.name) }))
     // The row of a backup with an index stays until the pool is pruned.
     const forget = (name: string) =>
       files.some((file) => file.name === Names.indexFileOf(name)) ? Effect.void : ScheduledBackups.forget(name)
     const beganAt = yield* Clock.currentTimeMillis
     const { backupPublicKeys, datacenter: cell } = configuration
     const name = Names.format({ cell, ...next }, beganAt, backupPublicKeys.length > 0)
-    yield* ScheduledBackups.begin(name)
+    yield* ScheduledBackups.begin({ name, isExtra })
     deletableNames.add(name)
 
     // Delete the leftovers of unfinished backups first: the new backup may need the space.
@@ -128,17 +149,20 @@ export const run = Effect.fnUntraced(
     )
     const recordedNames = new Set((yield* ScheduledBackups.own).map((one) => one.name))
     const previous = existing.find((one) => recordedNames.has(one.name) && one.state !== "unchecked")?.name
-    const written = yield* store(destination, name, previous, configuration, options).pipe(
+    const written = yield* store(destination, name, previous, configuration, { ...options, ...plan }).pipe(
       Effect.onError(() => cleanUp),
       // After any other failure, the next backup reuses the uploads.
-      Effect.tapError((error) => configuration.backupMediaPool && isOutOfSpace(error) ? freePool : Effect.void)
+      Effect.tapError((error) => plan.hasPool && isOutOfSpace(error) ? freePool : Effect.void)
     )
     yield* ScheduledBackups.noteStored(name, { beganAt, setup: Due.setupOf(destination, configuration) })
-    if (written.missing === 0) yield* LastBackup.note
+    if (written.missing === 0) {
+      yield* Local.isOn(configuration) ? LastBackup.noteLocal(beganAt) : LastBackup.noteStored(name)
+    }
 
     const state = written.missing === 0 ? "complete" : "incomplete"
-    const all = [{ ...Names.parse(name)!, size: written.size, state } as const, ...deletable]
-    for (const old of Retention.surplus(all, yield* MediaRecords.heldBackups(Retention.HOLD_DAYS), configuration)) {
+    const all = [{ ...Names.parse(name)!, size: written.size, state, isExtra } as const, ...deletable]
+    const held = yield* MediaRecords.heldBackups(Retention.HOLD_DAYS)
+    for (const old of Retention.surplus(all, held, { ...configuration, backupMediaPool: plan.hasPool })) {
       yield* collectingProblems(Effect.andThen(remove(destination, old.name), forget(old.name)))
     }
     yield* collectingProblems(PoolPruning.afterSuccess(destination, deletableNames))

@@ -11,20 +11,27 @@ import { AdminError } from "../../admin/AdminError.ts"
 import type { Checked } from "../Restore.ts"
 import * as Preview from "../restore/Preview.ts"
 import * as ServerText from "../restore/ServerText.ts"
+import * as Source from "../Source.ts"
 import type { Destination } from "./Destination.ts"
 import * as Due from "./Due.ts"
 import * as Names from "./Names.ts"
 
+const setting = backups.backupPublicKeys.name
+
 const storedNames = Effect.map(ScheduledBackups.own, (own) => own.flatMap(({ isStored, name }) => isStored ? name : []))
 
-/** Fails if the next backup would be unencrypted by mistake: BACKUP_PUBLIC_KEY is misspelled, or was removed. */
-export const requireIntendedKey = Effect.fnUntraced(function*({ backupPublicKeys }: Configuration) {
-  if (backupPublicKeys.length > 0) return
-  const { name: setting } = backups.backupPublicKeys
+/** Fails if a backup would be unencrypted because BACKUP_PUBLIC_KEY is misspelled. */
+export const requireNoMisspelledKey = ({ backupPublicKeys }: Configuration): Effect.Effect<void, AdminError> => {
   const misspelled = Object.keys(process.env).find((name) => name !== setting && similarKey(name, [setting]))
-  if (misspelled !== undefined) {
-    return yield* new AdminError({ message: `${misspelled} is no setting; did you mean ${setting}?` })
-  }
+  return backupPublicKeys.length > 0 || misspelled === undefined
+    ? Effect.void
+    : new AdminError({ message: `${misspelled} is no setting; did you mean ${setting}?` })
+}
+
+/** Fails if the next backup would be unencrypted by mistake: BACKUP_PUBLIC_KEY is misspelled, or was removed. */
+export const requireIntendedKey = Effect.fnUntraced(function*(configuration: Configuration) {
+  if (configuration.backupPublicKeys.length > 0) return
+  yield* requireNoMisspelledKey(configuration)
   const [newest] = (yield* storedNames).flatMap((name) => Names.parse(name) ?? []).sort((a, b) => b.number - a.number)
   if (newest === undefined || !Names.isEncrypted(newest)) return
   return yield* new AdminError({
@@ -45,6 +52,12 @@ const hasAccounts = Effect.map(Contents.summary, (summary) => summary !== undefi
 /** Keeps a cron job from overwriting the last real backup with an empty backup, after the database was lost. */
 export const requireNoRealBackupAt = Effect.fnUntraced(function*(file: string) {
   if (!existsSync(file) || (yield* hasAccounts)) return
+  if (yield* Effect.promise(() => Source.isEncryptedFile(file).catch(() => false))) {
+    return yield* new AdminError({
+      message: `${file} is an encrypted backup, and ${yield* ServerText.location} has no accounts: ` +
+        "restore that file, or choose another name"
+    })
+  }
   // A file that is no readable backup may be overwritten.
   if (!(yield* Effect.match(Preview.of(file), { onSuccess: (one) => one.hasAccounts, onFailure: () => false }))) return
   return yield* new AdminError({

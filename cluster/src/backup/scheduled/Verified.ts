@@ -3,6 +3,7 @@ import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Effect, Stream } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
 import { makeHasher } from "../media/Checksum.ts"
+import type { Source } from "../Source.ts"
 import type { Destination } from "./Destination.ts"
 
 /** Returns the checksum of the written bytes. */
@@ -15,8 +16,7 @@ export const write = Effect.fnUntraced(
 )
 
 export const check = Effect.fnUntraced(
-  function*(destination: Destination, name: string, sha256: string, onProgress: (share: number) => void = () => {}) {
-    const source = destination.source({ name })
+  function*(source: Source, sha256: string, onProgress: (share: number) => void = () => {}) {
     const hasher = makeHasher()
     const bytes = Stream.fromAsyncIterable(
       source.open(onProgress),

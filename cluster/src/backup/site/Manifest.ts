@@ -34,7 +34,7 @@ const Part = Schema.Struct({
 })
 export type Part = typeof Part.Type
 
-const Files = Schema.Array(
+export const Files = Schema.Array(
   Schema.Struct({ path: Schema.String.check(Schema.makeFilter(staysInside)), text: Schema.String })
 )
 
@@ -56,7 +56,9 @@ const Manifest = Schema.Struct({
   datacenters: Schema.Array(Topology.Datacenter),
   parts: Schema.NonEmptyArray(Part),
   /** The site's configuration files, with paths relative to the data folder. */
-  files: Files
+  files: Files,
+  /** In an encrypted backup, `files` is empty. This is their JSON, encrypted with age, in base64. */
+  encryptedFiles: Schema.optionalKey(Schema.String)
 })
 export type Manifest = typeof Manifest.Type
 

@@ -10,6 +10,7 @@ import { AdminError } from "../../admin/AdminError.ts"
 import { withReplicas } from "../../admin/ReadReplicas.ts"
 import * as Backup from "../Backup.ts"
 import * as Cells from "./Cells.ts"
+import * as EncryptedFiles from "./EncryptedFiles.ts"
 import * as Manifest from "./Manifest.ts"
 import * as SiteFiles from "./SiteFiles.ts"
 
@@ -36,7 +37,7 @@ export const backup = Effect.fnUntraced(function*(folder: string, options: Omit<
     Effect.forEach(files, (file) => attempt(() => rm(join(folder, file), { force: true })), { discard: true })
   const { dataDir, datacenters, topology } = yield* load
   const cells = yield* Effect.forEach(yield* Cells.all, (cell) => Cells.open(cell, { mustExist: true }))
-  const files = yield* SiteFiles.read(dataDir, topology)
+  const files = yield* EncryptedFiles.fieldsOf(yield* SiteFiles.read(dataDir, topology), options.publicKeys ?? [])
   yield* attempt(() => makeFolder(folder))
 
   const now = yield* Clock.currentTimeMillis
@@ -69,7 +70,7 @@ export const backup = Effect.fnUntraced(function*(folder: string, options: Omit<
     ...isComplete ? [Manifest.names.incomplete, ...yield* partsOf(manifest)] : []
   ]
   yield* attempt(async () => {
-    await Manifest.write(manifest, { createdAt: new Date(now).toISOString(), datacenters, parts, files })
+    await Manifest.write(manifest, { createdAt: new Date(now).toISOString(), datacenters, parts, ...files })
     leftovers = replaced
   }).pipe(Effect.uninterruptible)
   return { manifest, written }

@@ -18,7 +18,10 @@ import * as Keys from "../../secrets/Keys.ts"
 import * as Restore from "../Restore.ts"
 import * as KeptReport from "../restore/KeptReport.ts"
 import * as Replaced from "../restore/Replaced.ts"
+import * as Find from "../scheduled/Find.ts"
+import * as Source from "../Source.ts"
 import * as Cells from "./Cells.ts"
+import * as EncryptedFiles from "./EncryptedFiles.ts"
 import * as Manifest from "./Manifest.ts"
 import * as SiteFiles from "./SiteFiles.ts"
 import * as SiteRejoin from "./SiteRejoin.ts"
@@ -40,17 +43,19 @@ export interface Checked extends Omit<Manifest.Manifest, "parts"> {
 }
 
 /** Fails unless this version can restore every part. Needs no settings and no database. */
-export const check = Effect.fnUntraced(function*(path: string) {
+export const check = Effect.fnUntraced(function*(path: string, identityFile?: string) {
+  const decrypt = yield* Find.openerOf(identityFile)
   const file = Manifest.fileOf(path)
   const manifest = yield* Manifest.read(file)
   const checkPart = Effect.fnUntraced(function*(part: Manifest.Part) {
-    const checked = yield* Restore.check(join(dirname(file), part.file), onStep)
+    const checked = yield* Restore.check(decrypt(Source.ofFile(join(dirname(file), part.file))), onStep)
     if (checked.header.createdAt !== part.createdAt || (checked.owner ?? part.cell) !== part.cell) {
       return yield* refuse(`${checked.path} belongs to another backup than ${file}`)
     }
     return { ...part, ...checked }
   })
-  return { ...manifest, parts: yield* Effect.forEach(manifest.parts, checkPart, { concurrency: CELLS_AT_ONCE }) }
+  const parts = yield* Effect.forEach(manifest.parts, checkPart, { concurrency: CELLS_AT_ONCE })
+  return { ...manifest, parts, files: yield* EncryptedFiles.read(file, manifest, decrypt) }
 })
 
 export interface Options extends SiteRejoin.Options {
@@ -100,9 +105,12 @@ const requireSettings = Effect.fnUntraced(function*({ configuration }: Cells.Cel
 
 const requireStopped = Restore.whileStopped(Effect.void)
 
-const requireReplaceable = Effect.fnUntraced(function*({ createdAt }: Checked, { replace }: Options) {
+/** Whether an earlier run has already restored this cell. */
+const isRestoredFrom = ({ createdAt }: Checked) => Effect.map(Restored.siteBackup, (noted) => noted === createdAt)
+
+const requireReplaceable = Effect.fnUntraced(function*(backup: Checked, { replace }: Options) {
   yield* requireRights
-  if (replace || !(yield* hasData) || (yield* Restored.siteBackup) === createdAt) return
+  if (replace || !(yield* hasData) || (yield* isRestoredFrom(backup))) return
   return yield* refuse("its database is not empty: add --replace to replace it")
 })
 
@@ -125,38 +133,48 @@ const prepare = Effect.fnUntraced(function*(backup: Checked, options: Options) {
   yield* Effect.forEach(existing.values(), ({ run }) => run(requireStopped), { concurrency: "unbounded" })
   for (const cell of existing.values()) if (partOf(backup, cell)) yield* cell.run(requireReplaceable(backup, options))
   const rejoin = yield* SiteRejoin.prepare(cells, options)
+  // If the rows of one cell cannot be saved, no cell changes.
+  const undoFiles = new Map<Cells.Cell, string | undefined>()
+  for (const [cell, { run }] of existing) {
+    const part = partOf(backup, cell)
+    if (part !== undefined && !(yield* run(isRestoredFrom(backup)))) {
+      undoFiles.set(cell, yield* run(Replaced.save(part)))
+    }
+  }
 
   const restoreCell = Effect.fnUntraced(function*(cell: Cells.Cell) {
     const open = existing.get(cell) ?? (yield* Cells.open(cell, { mustExist: false }))
-    yield* Console.log(`${cell.name}: ${yield* open.run(load(backup, cell, options))}`)
+    yield* Console.log(`${cell.name}: ${yield* open.run(load(backup, cell, undoFiles.get(cell), options))}`)
     return open
   })
   return Effect.flatMap(Effect.forEach(cells, restoreCell, { concurrency: CELLS_AT_ONCE }), rejoin)
 })
 
 /** Restores the database of a cell. Returns a message for the operator. */
-const load = Effect.fnUntraced(function*(backup: Checked, cell: Cells.Cell, { exact }: Options) {
-  const sql = yield* SqlClient.SqlClient
-  const part = partOf(backup, cell)
-  if ((yield* Restored.siteBackup) === backup.createdAt) return "restored by an earlier run"
-  const inTransaction = <A, E, R>(change: Effect.Effect<A, E, R>) =>
-    sql.withTransaction(Effect.tap(
-      change,
-      cell.configuration.links === undefined ? Effect.void : Restored.noteSiteBackup(backup.createdAt)
-    ))
-  if (part === undefined) {
-    return yield* Effect.as(
-      inTransaction(migrate),
-      "it was added after the backup, and keeps what it has"
+const load = Effect.fnUntraced(
+  function*(backup: Checked, cell: Cells.Cell, undoFile: string | undefined, { exact }: Options) {
+    const sql = yield* SqlClient.SqlClient
+    const part = partOf(backup, cell)
+    if (yield* isRestoredFrom(backup)) return "restored by an earlier run"
+    const inTransaction = <A, E, R>(change: Effect.Effect<A, E, R>) =>
+      sql.withTransaction(Effect.tap(
+        change,
+        cell.configuration.links === undefined ? Effect.void : Restored.noteSiteBackup(backup.createdAt)
+      ))
+    if (part === undefined) {
+      return yield* Effect.as(
+        inTransaction(migrate),
+        "it was added after the backup, and keeps what it has"
+      )
+    }
+    const { kept, leftOut } = yield* Replaced.withUndoFile(
+      undoFile,
+      inTransaction(Restore.restore(part, { replace: true, exact, onStep }))
     )
+    const result = leftOut.length === 0 ? "restored" : `restored without ${leftOut.join(", ")}, which are not Rookery's`
+    return [result, ...KeptReport.linesOf(kept)].join("\n  ")
   }
-  const { kept, leftOut } = yield* Replaced.withUndoFile(
-    part,
-    inTransaction(Restore.restore(part, { replace: true, exact, onStep }))
-  )
-  const result = leftOut.length === 0 ? "restored" : `restored without ${leftOut.join(", ")}, which are not Rookery's`
-  return [result, ...KeptReport.linesOf(kept)].join("\n  ")
-})
+)
 
 /** If a check fails, the data folder is unchanged too. */
 export const restore = (backup: Checked, options: Options) =>

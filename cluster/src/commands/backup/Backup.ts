@@ -14,6 +14,7 @@ import { bytes, count } from "../../admin/Figures.ts"
 import { pathArgument } from "../../admin/PathArgument.ts"
 import { withSteps } from "../../admin/ProgressBar.ts"
 import { withReplicas } from "../../admin/ReadReplicas.ts"
+import { allowNoSafetyCopy } from "../../admin/SafetyCopyFlag.ts"
 import * as Backup from "../../backup/Backup.ts"
 import * as BackupFile from "../../backup/BackupFile.ts"
 import * as MediaScan from "../../backup/media/MediaScan.ts"
@@ -26,6 +27,7 @@ import * as Safeguards from "../../backup/scheduled/Safeguards.ts"
 import * as Manifest from "../../backup/site/Manifest.ts"
 import * as SiteFiles from "../../backup/site/SiteFiles.ts"
 import * as Keys from "../../secrets/Keys.ts"
+import * as SafetyCopy from "../../upgrade/SafetyCopy.ts"
 
 const file = pathArgument("file", "the file of the backup")
 
@@ -58,15 +60,30 @@ export const acceptChangedMedia = toggle(
   "back up the new content of media files that were changed on purpose"
 )
 
+export const unencrypted = toggle("unencrypted", "write plain text, although BACKUP_PUBLIC_KEY is set")
+
+/** The keys for which a backup by hand is encrypted. */
+export const publicKeysOf = Effect.fnUntraced(function*(flags: { readonly unencrypted: boolean }) {
+  if (flags.unencrypted) return []
+  return (yield* Effect.tap(load, Safeguards.requireNoMisspelledKey)).backupPublicKeys
+})
+
+export const printIfEncrypted = (publicKeys: ReadonlyArray<string>): Effect.Effect<void> =>
+  publicKeys.length === 0
+    ? Effect.void
+    : Console.log("it is encrypted: a restore needs --identity with the private key")
+
 export const backup = Command.make(
   "backup",
   {
     file,
     withoutPictures: toggle("without-pictures", "only the database, if you copy the pictures in another way"),
-    acceptChangedMedia
+    acceptChangedMedia,
+    unencrypted
   },
-  Effect.fnUntraced(function*({ acceptChangedMedia, file, withoutPictures }) {
-    const options = { acceptChangedMedia, withPictures: !withoutPictures, reserve: yield* load }
+  Effect.fnUntraced(function*({ acceptChangedMedia, file, withoutPictures, ...flags }) {
+    const publicKeys = yield* publicKeysOf(flags)
+    const options = { acceptChangedMedia, publicKeys, withPictures: !withoutPictures, reserve: yield* load }
     const written = yield* Safeguards.requireNoRealBackupAt(file).pipe(
       Effect.andThen(withSteps((onStep) => Backup.backup(file, { ...options, onStep }))),
       withReplicas,
@@ -78,6 +95,7 @@ export const backup = Command.make(
         count(written.pictures)
       } files of pictures, ${bytes(written.bytes)}`
     )
+    yield* printIfEncrypted(publicKeys)
     const others = BackupOwner.otherCells(yield* load)
     if (others.length > 0) {
       yield* Console.log(`it lacks the cells ${others.join(", ")}: "rookery site backup" takes all`)
@@ -113,7 +131,7 @@ const restoreChecked = Effect.fnUntraced(
       if (!replace) yield* Restore.requireEmpty
       else if (isChosen) yield* Safeguards.requireNoEmptyReplacement(checked)
       const { kept, leftOut } = yield* Replaced.withUndoFile(
-        checked,
+        yield* Replaced.save(checked),
         withSteps((onStep) => Restore.restore(checked, { replace, exact, onStep }))
       )
       onRestored()
@@ -177,17 +195,22 @@ export const restore = Command.make(
     check: toggle("check", "only check the file; change nothing"),
     withoutKey,
     eraseAgain,
-    acceptLostMedia
+    acceptLostMedia,
+    allowNoSafetyCopy
   },
-  Effect.fnUntraced(function*({ check, file, ...flags }) {
-    const { checked, isChosen } = yield* findAndCheck(file, flags.identity)
-    if (check) return
-    const options = { ...flags, isChosen }
-    const files = checked.header.cell?.files ?? []
-    yield* files.length === 0
-      ? restoreChecked(checked, options, () => {})
-      : SiteFiles.withFiles(files, (keep) => restoreChecked(checked, options, keep))
-  }, withLostMedia)
+  Effect.fnUntraced(
+    function*({ check, file, ...flags }) {
+      const { checked, isChosen } = yield* findAndCheck(file, flags.identity)
+      if (check) return
+      const options = { ...flags, isChosen }
+      const files = checked.header.cell?.files ?? []
+      yield* files.length === 0
+        ? restoreChecked(checked, options, () => {})
+        : SiteFiles.withFiles(files, (keep) => restoreChecked(checked, options, keep))
+    },
+    withLostMedia,
+    SafetyCopy.withFlag
+  )
 ).pipe(Command.withDescription("Restore a backup, while Rookery is stopped"))
 
 export const recovered = Command.make(

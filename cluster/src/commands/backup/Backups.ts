@@ -1,10 +1,11 @@
 /** `rookery backups …` */
-import { load } from "@rookery/config/Load"
+import { load, loadOne } from "@rookery/config/Load"
 import * as ScheduledBackups from "@rookery/store/backup/ScheduledBackups"
 import { requireSchema } from "@rookery/store/db/Migrate"
 import { Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import { resolve } from "node:path"
+import { AdminError } from "../../admin/AdminError.ts"
 import * as AdminLayer from "../../admin/AdminLayer.ts"
 import { bytes, count } from "../../admin/Figures.ts"
 import { pathArgument } from "../../admin/PathArgument.ts"
@@ -39,7 +40,8 @@ const now = Command.make(
       yield* Safeguards.requirePersistent(destination)
       if (!unencrypted) yield* Safeguards.requireIntendedKey(configuration)
       const areEarlierGone = yield* Safeguards.areEarlierGone(destination, configuration)
-      const run = (onStep: OnStep) => Run.run(destination, configuration, { acceptChangedMedia, onStep })
+      const isExtra = !ifDue || (yield* Due.isExtra(configuration))
+      const run = (onStep: OnStep) => Run.run(destination, configuration, { acceptChangedMedia, isExtra, onStep })
       // The server logs this output, where progress bars would bury an error.
       const stored = yield* ifDue ? run(() => {}) : withSteps(run)
       const problem = BackupProblem.of(stored, destination, areEarlierGone)
@@ -48,10 +50,11 @@ const now = Command.make(
       return { ...stored, problem }
     }).pipe(Effect.scoped, withReplicas, AdminLayer.withMedia, AdminLayer.withAnySchema({ mustExist: true }))
     if (written === undefined) return yield* Console.log("no backup is due")
-    const { address, problem, pictures, pool, rows, size } = written
+    const { address, hasMedia, problem, pictures, pool, rows, size } = written
     yield* Console.log(
       `wrote and checked ${address}: ${count(rows)} rows, ${count(pictures)} files of pictures, ${bytes(size)}`
     )
+    if (!hasMedia) yield* Console.log("it has no media, since they cannot be linked. Set BACKUP_TO to include them")
     if (pool !== undefined) {
       yield* Console.log(
         `its media are in the pool: ${count(pool.added)} files added, ${count(pool.verified)} verified`
@@ -75,12 +78,21 @@ const list = Command.make(
       )
     }
   })
-).pipe(Command.withDescription("Show the backups in BACKUP_TO. Needs no database"))
+).pipe(Command.withDescription("Show the nightly backups. Needs no database"))
 
 const newKey = Command.make(
   "new-key",
-  { file: pathArgument("file", "a new file for the private key") },
-  Effect.fnUntraced(function*({ file }) {
+  {
+    file: pathArgument("file", "a new file for the private key"),
+    another: toggle("another", "make a key although BACKUP_PUBLIC_KEY is set")
+  },
+  Effect.fnUntraced(function*({ another, file }) {
+    if (!another && (yield* loadOne("backupPublicKeys")).length > 0) {
+      return yield* new AdminError({
+        message: "BACKUP_PUBLIC_KEY is already set, and a new key opens none of the backups so far. To make one all " +
+          "the same, add --another, and keep the earlier private key too"
+      })
+    }
     yield* Console.log(`BACKUP_PUBLIC_KEY=${yield* Age.writeNewKey(file)}`)
     yield* Console.warn(
       `Give the server that setting. Keep ${resolve(file)} elsewhere, in two places, and then delete it here: ` +
@@ -90,6 +102,6 @@ const newKey = Command.make(
 ).pipe(Command.withDescription("Make a pair of keys for encrypted backups, and print the public one"))
 
 export const command = Command.make("backups").pipe(
-  Command.withDescription("Make, list, try and encrypt the backups that the server stores in BACKUP_TO"),
+  Command.withDescription("Make, list, try and encrypt the backups that the server stores every night"),
   Command.withSubcommands([now, list, Rehearse.command, newKey])
 )

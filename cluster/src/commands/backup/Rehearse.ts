@@ -11,7 +11,7 @@ import * as Keys from "../../secrets/Keys.ts"
 import { acceptLostMedia, findAndCheck, identity, toggle, withLostMedia } from "./Backup.ts"
 
 const flags = {
-  file: Argument.optional(pathArgument("file", "as for restore. Default: this cell's newest backup in BACKUP_TO")),
+  file: Argument.optional(pathArgument("file", "as for restore. Default: this cell's newest nightly backup")),
   identity,
   acceptLostMedia,
   serve: toggle("serve", "keep the copy running on 127.0.0.1, until Ctrl-C"),

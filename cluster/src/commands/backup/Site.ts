@@ -7,6 +7,7 @@ import { withLogs } from "../../admin/AdminLayer.ts"
 import * as RejoinReport from "../../admin/datacenters/RejoinReport.ts"
 import { bytes, count } from "../../admin/Figures.ts"
 import { pathArgument } from "../../admin/PathArgument.ts"
+import { allowNoSafetyCopy } from "../../admin/SafetyCopyFlag.ts"
 import * as MediaScan from "../../backup/media/MediaScan.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
 import * as Manifest from "../../backup/site/Manifest.ts"
@@ -14,7 +15,19 @@ import * as NewestOfCells from "../../backup/site/NewestOfCells.ts"
 import * as SiteBackup from "../../backup/site/SiteBackup.ts"
 import type * as SiteRejoin from "../../backup/site/SiteRejoin.ts"
 import * as SiteRestore from "../../backup/site/SiteRestore.ts"
-import { acceptChangedMedia, acceptLostMedia, exact, identity, toggle, withLostMedia, withoutKey } from "./Backup.ts"
+import * as SafetyCopy from "../../upgrade/SafetyCopy.ts"
+import {
+  acceptChangedMedia,
+  acceptLostMedia,
+  exact,
+  identity,
+  printIfEncrypted,
+  publicKeysOf,
+  toggle,
+  unencrypted,
+  withLostMedia,
+  withoutKey
+} from "./Backup.ts"
 
 const folder = pathArgument("folder", "the folder of the backup")
 
@@ -26,16 +39,20 @@ const backup = Command.make(
   {
     folder,
     withoutPictures: toggle("without-pictures", "only the databases, if you copy the pictures in another way"),
-    acceptChangedMedia
+    acceptChangedMedia,
+    unencrypted
   },
-  Effect.fnUntraced(function*({ acceptChangedMedia, folder, withoutPictures }) {
+  Effect.fnUntraced(function*({ acceptChangedMedia, folder, withoutPictures, ...flags }) {
+    const publicKeys = yield* publicKeysOf(flags)
     const { manifest, written } = yield* SiteBackup.backup(folder, {
       acceptChangedMedia,
+      publicKeys,
       withPictures: !withoutPictures
     })
     for (const { bytes: size, cell, pictures, rows } of written) {
       yield* Console.log(`${cell.name}: ${count(rows)} rows, ${count(pictures)} files of pictures, ${bytes(size)}`)
     }
+    yield* printIfEncrypted(publicKeys)
     yield* printKeys(written.flatMap(({ keys }) => keys))
     const lacking = written.find(({ missing }) => missing > 0)
     if (lacking === undefined) return yield* Console.log(`wrote and checked ${resolve(folder)}`)
@@ -87,13 +104,14 @@ const restore = Command.make(
     withoutKey,
     otherSite: toggle("other-site", "restore although the links of this site have other passwords than the backup's"),
     acceptLostMedia,
+    allowNoSafetyCopy,
     ...rejoinFlags
   },
   Effect.fnUntraced(
     function*({ check, folder, ...options }) {
       const scheduled = Manifest.isIn(folder) ? undefined : yield* Find.newestAt(folder)
       const checked: SiteRestore.Checked = scheduled === undefined
-        ? yield* SiteRestore.check(folder)
+        ? yield* SiteRestore.check(folder, options.identity)
         : yield* NewestOfCells.check(scheduled, options)
       const { createdAt, parts } = checked
       yield* Console.log(
@@ -106,6 +124,7 @@ const restore = Command.make(
       if (!check) yield* printResult(yield* SiteRestore.restore(checked, options), options.without)
     },
     withLostMedia,
+    SafetyCopy.withFlag,
     withLogs
   )
 ).pipe(Command.withDescription("Restore all cells and bring them to one state, while they are stopped. Safe to repeat"))

@@ -4,6 +4,7 @@
  */
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
+import { texts } from "../db/Statement.ts"
 import { runAll, sessionSettings } from "./Layout.ts"
 
 const lock = 7_215_030_126n
@@ -26,16 +27,23 @@ export interface Own {
   readonly name: string
   /** False from its beginning until it is checked. */
   readonly isStored: boolean
+  /** Made besides the nightly backups: by hand, after a restore, or after a change of settings. */
+  readonly isExtra: boolean
 }
 
 export const own = Effect.flatMap(
   SqlClient.SqlClient,
-  (sql) => sql<Own>`SELECT name, is_stored AS "isStored" FROM scheduled_backups`
+  // A restore also reads the database that it replaces, whose schema may lack `is_extra`.
+  (sql) => sql<Own>`
+    SELECT name, is_stored AS "isStored", to_jsonb(b) @> '{"is_extra": true}' AS "isExtra" FROM scheduled_backups b`
 )
 
 /** Comes before the first byte is written, so that whatever a crash leaves behind is known. */
-export const begin = (name: string) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) => sql`INSERT INTO scheduled_backups (name) VALUES (${name})`)
+export const begin = ({ isExtra, name }: Omit<Own, "isStored">) =>
+  Effect.flatMap(
+    SqlClient.SqlClient,
+    (sql) => sql`INSERT INTO scheduled_backups (name, is_extra) VALUES (${name}, ${isExtra})`
+  )
 
 export const forget = (name: string) =>
   Effect.flatMap(SqlClient.SqlClient, (sql) => sql`DELETE FROM scheduled_backups WHERE name = ${name}`)
@@ -68,3 +76,16 @@ export const last = Effect.flatMap(SqlClient.SqlClient, (sql) =>
       SELECT (extract(epoch FROM began_at) * 1000)::float8 AS "beganAt", setup FROM backup_schedule WHERE setup IS NOT NULL`,
     ([row]) => row
   ))
+
+/** Records the fingerprints of this machine. Returns true if the last backup was begun on a machine with none of them. */
+export const noteMachine = (fingerprints: ReadonlyArray<string>) =>
+  Effect.flatMap(SqlClient.SqlClient, (sql) =>
+    Effect.map(
+      sql`
+        WITH noted AS (
+          INSERT INTO backup_schedule (machine) VALUES (${texts(fingerprints)})
+          ON CONFLICT (single) DO UPDATE SET machine = excluded.machine
+        )
+        SELECT FROM backup_schedule WHERE NOT machine && ${texts(fingerprints)}`,
+      (rows) => rows.length > 0
+    ))

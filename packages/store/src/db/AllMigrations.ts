@@ -126,6 +126,7 @@ import restrictionsFirst from "./migrations/0152_restrictions_first.ts"
 import cachedMarkers from "./migrations/0153_cached_markers.ts"
 import optionsCopied from "./migrations/0154_options_copied.ts"
 import earlierProcesses from "./migrations/0155_earlier_processes.ts"
+import saferBackups from "./migrations/0157_safer_backups.ts"
 import mediaOpenUntil from "./migrations/0160_media_open_until.ts"
 import appUndos from "./migrations/0162_app_undos.ts"
 
@@ -257,6 +258,7 @@ export const migrations = {
   "0153_cached_markers": cachedMarkers,
   "0154_options_copied": optionsCopied,
   "0155_earlier_processes": earlierProcesses,
+  "0157_safer_backups": saferBackups,
   "0160_media_open_until": mediaOpenUntil,
   "0162_app_undos": appUndos
 }

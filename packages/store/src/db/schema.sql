@@ -438,7 +438,9 @@ CREATE TABLE backup_schedule (
   began_at timestamp with time zone,
   setup text,
   failure text,
-  failed_at timestamp with time zone
+  failed_at timestamp with time zone,
+  machine text[],
+  local_at timestamp with time zone
 );
 ALTER TABLE backup_schedule ADD CONSTRAINT backup_schedule_pkey PRIMARY KEY (single);
 ALTER TABLE backup_schedule ADD CONSTRAINT backup_schedule_single_check CHECK (single);
@@ -1191,7 +1193,8 @@ CREATE INDEX known_places_time ON known_places USING btree (seen_at);
 -- The time of the last complete backup.
 CREATE TABLE last_backup (
   single boolean DEFAULT true NOT NULL,
-  written_at timestamp with time zone NOT NULL
+  written_at timestamp with time zone NOT NULL,
+  name text
 );
 ALTER TABLE last_backup ADD CONSTRAINT last_backup_pkey PRIMARY KEY (single);
 ALTER TABLE last_backup ADD CONSTRAINT last_backup_single_check CHECK (single);
@@ -2306,7 +2309,8 @@ CREATE TRIGGER sanction_imposed AFTER INSERT ON sanctions FOR EACH ROW WHEN (new
 -- The scheduled backups that this server has begun.
 CREATE TABLE scheduled_backups (
   name text NOT NULL,
-  is_stored boolean DEFAULT false NOT NULL
+  is_stored boolean DEFAULT false NOT NULL,
+  is_extra boolean DEFAULT false NOT NULL
 );
 ALTER TABLE scheduled_backups ADD CONSTRAINT scheduled_backups_pkey PRIMARY KEY (name);
 

@@ -186,7 +186,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           ([row]) => row!
         ),
       /** When the last complete backup of this database was written. */
-      lastBackupAt: Effect.map(sql<{ at: Date }>`SELECT written_at AS at FROM last_backup`, ([row]) => row?.at),
+      lastBackupAt: Effect.map(
+        sql<{ at: Date | null }>`SELECT ${sql.literal(LastBackup.newestAt)} AS at`,
+        ([row]) => row?.at ?? undefined
+      ),
       /** Whether a `rookery doctor` on this database holds this key now (`DoctorKey.ts`). */
       isDoctorKey: (key: string) => DoctorKey.isHeld(sql, key),
       releaseSetup: (keyHash: string) =>

@@ -2,6 +2,7 @@
 import * as Media from "@rookery/domain/media/Media"
 import * as Disk from "@rookery/observe/Disk"
 import { Effect, Layer, Stream } from "effect"
+import { createHash } from "node:crypto"
 import { createReadStream } from "node:fs"
 import { open, opendir, readdir, rename, rm, stat, writeFile } from "node:fs/promises"
 import { dirname, join } from "node:path"
@@ -33,7 +34,16 @@ const read = async (path: string, wanted: ByteRange | Suffix | undefined): Promi
 
 type Pieces = Iterable<Uint8Array> | AsyncIterable<Uint8Array>
 
-/** Writes to a temporary file first. The object appears under its name only when it is complete and on disk. */
+const hashOf = async (path: string): Promise<string> => {
+  const hash = createHash("sha256")
+  for await (const piece of piecesOf(path)) hash.update(piece)
+  return hash.digest("hex")
+}
+
+/**
+ * Writes to a temporary file first. The object appears under its name only when it is complete and on disk. An equal file
+ * stays, as in a restore: a backup may have a hard link to it, and a new file would take its space a second time.
+ */
 const write = async (path: string, bytes: Pieces): Promise<void> => {
   await makeFolder(dirname(path))
   try {
@@ -42,7 +52,9 @@ const write = async (path: string, bytes: Pieces): Promise<void> => {
     await rm(`${path}.part`, { force: true })
     throw error
   }
-  await rename(`${path}.part`, path)
+  const existing = await hashOf(path).catch(() => undefined)
+  if (existing !== undefined && existing === await hashOf(`${path}.part`)) await rm(`${path}.part`)
+  else await rename(`${path}.part`, path)
 }
 
 /** Opens the file with the first read, so that nothing stays open if writing fails earlier. */

@@ -60,16 +60,20 @@ export const tables: Readonly<Record<string, Table>> = {
     bound: "fixed",
     technical: "migration_id created_at name"
   },
-  last_backup: { purpose: "The time of the last complete backup.", bound: "fixed", technical: "single written_at" },
+  last_backup: {
+    purpose: "The time of the last complete backup.",
+    bound: "fixed",
+    technical: "single written_at name"
+  },
   backup_schedule: {
     purpose: "The last scheduled backup, and the last failure.",
     bound: "fixed",
-    technical: "single began_at setup failure failed_at"
+    technical: "single began_at setup failure failed_at machine local_at"
   },
   scheduled_backups: {
     purpose: "The scheduled backups that this server has begun.",
     bound: "replaced",
-    technical: "name is_stored"
+    technical: "name is_stored is_extra"
   },
   backup_media: {
     purpose: "The checksum of each media file, and its copy in the pool.",

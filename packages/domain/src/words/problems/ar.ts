@@ -41,6 +41,10 @@ export const problems: ProblemTexts = {
       text: () => "لم ينشئ هذا الخادم أي نسخة احتياطية.",
       advice: makeBackups
     },
+    "backup-only-local": {
+      text: ({ folder }) => `النسخ الاحتياطية الحديثة موجودة في ${isolated(folder)} فقط، وستضيع مع هذا الجهاز.`,
+      advice: "اضبط BACKUP_TO على مخزن كائنات أو قرص آخر. أو شغّل «rookery backup» بانتظام، واحفظ الملف على جهاز آخر."
+    },
     "media-missing": {
       text: ({ folder }) => `هناك ملفات مرفوعة مفقودة من ${isolated(folder)}. ربما فُقد المجلد عند استبدال حاوية.`,
       advice:

@@ -38,6 +38,11 @@ export const problems: ProblemTexts = {
       text: () => "Dieser Server hat noch keine Sicherung erstellt.",
       advice: makeBackups
     },
+    "backup-only-local": {
+      text: ({ folder }) => `Aktuelle Sicherungen liegen nur in ${folder} und gingen mit diesem Rechner verloren.`,
+      advice:
+        "Setze BACKUP_TO auf einen Bucket oder einen anderen Datenträger. Oder führe regelmäßig „rookery backup“ aus und bewahre die Datei auf einem anderen Rechner auf."
+    },
     "media-missing": {
       text: ({ folder }) =>
         `In ${folder} fehlen hochgeladene Dateien. Der Ordner ging möglicherweise beim Ersetzen eines Containers verloren.`,

@@ -39,6 +39,12 @@ export const problems = {
       text: () => "This server has made no backup.",
       advice: makeBackups
     },
+    "backup-only-local": {
+      text: ({ folder }: Values<"folder">) =>
+        `The only recent backups are in ${folder}, and would be lost with this machine.`,
+      advice:
+        "Set BACKUP_TO to a bucket or another disk. Or run “rookery backup” regularly, and keep the file on another machine."
+    },
     "media-missing": {
       text: ({ folder }: Values<"folder">) =>
         `Uploaded files are missing in ${folder}. The folder may have been lost when a container was replaced.`,

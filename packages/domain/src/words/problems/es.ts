@@ -38,6 +38,11 @@ export const problems: ProblemTexts = {
       text: () => "Este servidor no ha hecho ninguna copia de seguridad.",
       advice: makeBackups
     },
+    "backup-only-local": {
+      text: ({ folder }) => `Las únicas copias recientes están en ${folder} y se perderían con este equipo.`,
+      advice:
+        "Indica en BACKUP_TO un bucket u otro disco. O ejecuta «rookery backup» con regularidad y guarda el archivo en otro equipo."
+    },
     "media-missing": {
       text: ({ folder }) =>
         `Faltan archivos subidos en ${folder}. Puede que la carpeta se haya perdido al sustituir un contenedor.`,

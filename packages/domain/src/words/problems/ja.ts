@@ -39,6 +39,11 @@ export const problems: ProblemTexts = {
       text: () => "このサーバーはまだバックアップを作成していません。",
       advice: makeBackups
     },
+    "backup-only-local": {
+      text: ({ folder }) => `最近のバックアップは ${folder} にしかなく、このマシンとともに失われます。`,
+      advice:
+        "BACKUP_TO にバケットか別のディスクを設定してください。または「rookery backup」を定期的に実行し、ファイルを別のマシンに保管してください。"
+    },
     "media-missing": {
       text: ({ folder }) =>
         `アップロードされたファイルが ${folder} にありません。コンテナの置き換え時にフォルダーが失われた可能性があります。`,

@@ -36,6 +36,10 @@ export const problems: ProblemTexts = {
       text: () => "此服务器还没有创建过备份。",
       advice: makeBackups
     },
+    "backup-only-local": {
+      text: ({ folder }) => `最近的备份只存放在 ${folder} 中，会随这台机器一起丢失。`,
+      advice: "请把 BACKUP_TO 设为存储桶或另一块磁盘。或者定期运行“rookery backup”，并把文件保存在另一台机器上。"
+    },
     "media-missing": {
       text: ({ folder }) => `${folder} 中缺少已上传的文件。该文件夹可能在替换容器时丢失了。`,
       advice: "请将 MEDIA_FOLDER 放在所有进程共享的持久卷上，或使用存储桶，然后从原文件夹或备份中恢复文件。"

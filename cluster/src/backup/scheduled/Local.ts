@@ -1,0 +1,15 @@
+/** Local backups: without BACKUP_TO, the embedded database is backed up into the data folder. */
+import type { Configuration } from "@rookery/config/Load"
+import { resolve } from "node:path"
+import * as Derive from "../../programs/Derive.ts"
+
+export const folderIn = (dataDir: string): string => resolve(dataDir, "nightly-backups")
+
+export const isOn = (configuration: Configuration): boolean => {
+  const { backupTo, backupWarnDays, backupLocal = backupWarnDays !== 0 } = configuration
+  return backupLocal && backupTo === undefined && Derive.disks(configuration).databaseFolder !== undefined
+}
+
+/** Where the nightly backups go. Undefined if the server makes none. */
+export const addressOf = (configuration: Configuration): string | undefined =>
+  isOn(configuration) ? folderIn(configuration.dataDir) : configuration.backupTo
