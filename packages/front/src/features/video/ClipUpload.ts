@@ -99,7 +99,7 @@ export const make = (needs: Needs, bytesMax: number): ClipUpload => {
       yield* admit(account)
       const format = yield* Effect.promise(() => formatIn(file))
       const { facts, picture: frame } = yield* Effect.catchTag(
-        queue(String(account), converter.inspect({ path: file.path, format })),
+        queue(String(account), Effect.interruptible(converter.inspect({ path: file.path, format }))),
         "NotAClip",
         ({ message }) => Effect.fail(withCode(invalid(`Validation failed: File: ${message}`), "unusable_file"))
       )

@@ -51,6 +51,11 @@ export const needsFfmpeg = (what: string): NotAClip =>
   new NotAClip(
     `This server has no ffmpeg, so it cannot convert ${what}. It accepts H.264 and AAC in MP4, MOV or M4A, and MP3`
   )
+export const keepsHidden = (where: string): NotAClip =>
+  new NotAClip(
+    `What was trimmed ${where} this clip is only hidden in its file. This server has no ffmpeg, so it cannot remove ` +
+      "that part. Export the clip as a new video, and upload that"
+  )
 
 const count = (value: number): string => Math.round(value).toLocaleString("en-US")
 

@@ -9,6 +9,7 @@ import * as FfmpegArguments from "./FfmpegArguments.ts"
 import * as Filters from "./Filters.ts"
 import type * as Flac from "./Flac.ts"
 import { pixelsMax } from "./Formats.ts"
+import type * as H264 from "./H264.ts"
 import * as Probe from "./Probe.ts"
 import * as Program from "./Program.ts"
 import * as Thread from "./Thread.ts"
@@ -166,6 +167,15 @@ export const make = (programs: Programs, settings: VideoSettings, bytesMax: numb
     return yield* toAudio({ path: wav, format: "wav" }, { ...found, audio: { ...found.audio, index: 0 } }, target)
   }, Effect.scoped)
 
+  /** ffmpeg can only remove all supplemental messages from a stream, and captions are among them. */
+  const removeUserData = Effect.fnUntraced(function*(path: string, video: Probe.Stream) {
+    const packets: Array<number> = []
+    const onLine = (line: string) => void (line !== "" && packets.push(...line.split(",", 2).map(Number)))
+    yield* run([programs.ffprobe, ...Probe.toLocatePackets(video)], path, settings, { onLine })
+    const task: H264.Task = { path, packets, lengthBytes: Number(video.nal_length_size), niceness: settings.niceness }
+    yield* Thread.run(new URL("./h264Thread.ts", import.meta.url), task, settings.secondsMax)
+  })
+
   const toVideo = Effect.fnUntraced(function*(source: Converter.Source, timed: Timing.Timed, target: string) {
     const options = FfmpegArguments.toMp4(planOf(source), timed, bytesMax, target)
     const { stderr } = yield* run([programs.ffmpeg, ...options], source.path, settings, { probe: timed })
@@ -173,6 +183,7 @@ export const make = (programs: Programs, settings: VideoSettings, bytesMax: numb
     // ffmpeg skips what it cannot decode, and reports success.
     const hasLost = stderr !== "" && Converter.isCutShort(result.end, timed.seconds)
     if (result.video === undefined || hasLost) return yield* Effect.fail(Converter.damaged())
+    yield* removeUserData(target, result.video)
     const [seconds, rate] = [Math.round(1_000 * timed.seconds) / 1_000, Math.min(result.rate, timed.rate)]
     return Probe.factsOf({ ...result, seconds, rate })
   })

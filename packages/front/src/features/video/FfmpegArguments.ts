@@ -120,10 +120,10 @@ const command = (
 const budgetOf = (bytesMax: number, seconds: number): number => 8 * bytesMax / Math.max(1, seconds)
 
 /** Converts to a file of about `bytesMax` at most, without any tags. The probe must have audio. */
-export const toMp3 = (plan: Plan, probe: Probe, bytesMax: number, target: string): ReadonlyArray<string> => {
+export const toMp3 = (plan: Plan, probe: Probe | Timed, bytesMax: number, target: string): ReadonlyArray<string> => {
   const audio = probe.audio!
   const kilobits = [192, 128, 96, 64, 48].find((rate) => rate * 1_000 <= budgetOf(bytesMax, probe.seconds)) ?? 32
-  const codec = audio.codec_name === "mp3"
+  const codec = audio.codec_name === "mp3" && !("hasHiddenSound" in probe && probe.hasHiddenSound)
     ? "copy"
     : `libmp3lame -b:a ${kilobits}k -ar 44100 ${mixing(audio, plan.format)}`
   return command(plan, probe, [`-map 0:${audio.index} -c:a ${codec} -id3v2_version 0 -f mp3`], target)
@@ -139,7 +139,7 @@ export const toMp4 = (plan: Plan, timed: Timed, bytesMax: number, target: string
     `-map 0:${video.index} -c:v`,
     copies ? "copy" : toH264(plan, video, timed, within(budget - sound, 50_000, 10_000_000)),
     ...(copies && timed.isSteady ? [] : [durations(timed, copies)]),
-    ...(audio === undefined ? [] : [toAac(plan.format, audio, sound, timed.hasHidden)]),
+    ...(audio === undefined ? [] : [toAac(plan.format, audio, sound, timed.hasHidden || timed.hasHiddenSound)]),
     // With the index at the start, players begin before they have the whole file.
     "-movflags +faststart -f mp4"
   ], target)

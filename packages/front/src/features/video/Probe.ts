@@ -18,6 +18,7 @@ const texts = [
   "sample_aspect_ratio",
   "avg_frame_rate",
   "nb_frames",
+  "nal_length_size",
   "bits_per_raw_sample",
   "time_base",
   "start_time",
@@ -59,6 +60,12 @@ const entries = "format=start_time,duration,bit_rate:stream_disposition=attached
 
 export const toProbe = (format: Format): ReadonlyArray<string> =>
   input(format).concat("-of", "json", "-show_entries", entries)
+
+/** Lists the size and the position of each packet of a stream in MP4, in this order. */
+export const toLocatePackets = ({ index }: Stream): ReadonlyArray<string> =>
+  input("mov").concat(
+    `-ignore_editlist 1 -select_streams ${index} -of csv=p=0 -show_entries packet=size,pos`.split(" ")
+  )
 
 const positive = (value: number): number => Number.isFinite(value) && value > 0 ? value : 0
 

@@ -16,7 +16,8 @@ interface Track {
   firstDecoded: number
   decoded: number
   stepMax: number
-  hasHidden: boolean
+  /** Packets that an edit list hides. */
+  hidden: number
 }
 
 const empty: Track = {
@@ -27,7 +28,7 @@ const empty: Track = {
   firstDecoded: NaN,
   decoded: NaN,
   stepMax: 0,
-  hasHidden: false
+  hidden: 0
 }
 
 /** By the index of the stream. */
@@ -43,6 +44,7 @@ export interface Timed extends Probe.Probe {
   readonly decodesInStep: boolean
   /** Whether an edit list hides frames, as after trimming. */
   readonly hasHidden: boolean
+  readonly hasHiddenSound: boolean
 }
 
 export const toList = (format: Format): ReadonlyArray<string> =>
@@ -56,7 +58,7 @@ export const add = (tracks: Tracks, line: string): void => {
   const track = tracks.get(Number(index)) ?? { ...empty }
   tracks.set(Number(index), track)
   if (flags.includes("D")) {
-    track.hasHidden = true
+    track.hidden++
     return
   }
   const decoded = Number(dts)
@@ -73,6 +75,9 @@ const usualFrameSeconds = 1 / 30
 
 /** Differences in time that nobody notices. */
 const slackSeconds = 0.1
+
+/** Encoders of AAC begin with up to this many packets of silence, which an edit list hides. */
+const leadInPackets = 3
 
 const endOf = (track: Track, declared = 0): number =>
   declared > track.last + 0.001 ? declared : track.last + (track.lastSeconds || usualFrameSeconds)
@@ -113,6 +118,7 @@ export const of = (probe: Probe.Probe, tracks: Tracks, format: Format): Timed =>
       framesEnd - frames.last <= stepMax,
     decodesInStep: frames !== undefined &&
       Math.abs(frames.last - frames.first - (frames.decoded - frames.firstDecoded)) < slackSeconds,
-    hasHidden: frames?.hasHidden === true
+    hasHidden: (frames?.hidden ?? 0) > 0,
+    hasHiddenSound: (sound?.hidden ?? 0) > leadInPackets
   }
 }

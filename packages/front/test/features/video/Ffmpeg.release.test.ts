@@ -53,7 +53,7 @@ describe("the length and the sound", () => {
       const { bytes, seconds } = yield* clips.convert("b.mp4")
       assert.closeTo(seconds, 1, 0.1)
       assert.include((yield* clips.streamsOf(bytes))[0], { nb_frames: "10" })
-      assert.closeTo((yield* clips.convert("b.mp4", "remux")).seconds, 1, 0.1)
+      assert.include((yield* Effect.flip(clips.convert("b.mp4", "remux"))).message, "trimmed off the start")
     }))
 
   test("stay with RF64, many channels, and a gap in a recording", (clips) =>

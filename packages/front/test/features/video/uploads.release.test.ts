@@ -109,7 +109,9 @@ describe("a server with ffmpeg", () => {
           const source = yield* clips.made("silent.mov")
           const silent = yield* served(source)
           assert.strictEqual(silent.kinds, "gifv,h264")
-          const hashOf = (bytes: Buffer) => Effect.map(clips.outputOf(bytes, "-c copy -f md5"), String)
+          // Only the supplemental messages differ, since user data is removed from them.
+          const slices = "-c copy -bsf:v filter_units=remove_types=6 -f md5"
+          const hashOf = (bytes: Buffer) => Effect.map(clips.outputOf(bytes, slices), String)
           assert.strictEqual(yield* hashOf(silent.bytes), yield* hashOf(source), "copied, not encoded")
 
           assert.strictEqual((yield* served(yield* clips.made("sound.ogg"))).kinds, "audio,mp3")
