@@ -18,7 +18,7 @@ export interface Bounds {
 /**
  * Runs `work` when it is the turn of `key`. Fails with 503 if too many tasks wait. Skips the work if the caller was
  * interrupted while waiting, or if `isGone` returns true at its turn. Running work is not interrupted, since its thread
- * cannot be stopped.
+ * cannot be stopped, unless it is marked with `Effect.interruptible`.
  */
 export type FairQueue = <A, E>(
   key: string,

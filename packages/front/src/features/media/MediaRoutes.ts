@@ -8,6 +8,7 @@ import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound, withCode } from "../../http/Errors.ts"
 import * as Fields from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
+import { cutShort } from "../../http/input/UploadErrors.ts"
 import * as Output from "../../http/Output.ts"
 import {
   documented,
@@ -70,6 +71,12 @@ const fileOf = (request: Request, name: string): Buffer | undefined => {
   return file?.length === 0 ? undefined : file
 }
 
+/** Stops a conversion whose client has left, since nobody would learn the attachment's id. */
+const whileConnected = <A, E>(request: Request, work: Effect.Effect<A, E>) => {
+  const left = Effect.repeat(Effect.sleep(lookMillis), { until: () => request.isGone() })
+  return Effect.raceFirst(work, Effect.andThen(left, Effect.fail(cutShort)))
+}
+
 /** Pictures are ready within a second or two. Clients of the first version expect that of clips too. */
 const add = (deps: Needs, version: 1 | 2): Route => {
   const { clipUpload, fileUpload } = deps
@@ -94,7 +101,7 @@ const add = (deps: Needs, version: 1 | 2): Route => {
       const file = fileOf(request, "file")
       if (file === undefined) return yield* Effect.fail(invalid("Validation failed: File can't be blank"))
       const accepted = clipUpload && clipUpload.accepted + (fileUpload?.accepted() ?? "")
-      const media = yield* deps.mediaUpload.add(me.id, file, about, accepted)
+      const media = yield* whileConnected(request, deps.mediaUpload.add(me.id, file, about, accepted))
       return Answer.json(MediaJson.entity(media, deps.settings))
     }))
   const spool = clipUpload?.spool

@@ -123,6 +123,7 @@ describe("a refusal", () => {
       { width: 1_000, height: 1_000, frames: 300 },
       "300,000,000 pixels in all frames together (maximum is 250,000,000)"
     ],
+    [{ width: 8_000, height: 6_000, frames: 1, decodedWhole: "AVIF" }, "(maximum is 35,000,000 for AVIF)"],
     [
       { width: 12_000, height: 9_000, frames: 1, decodedWhole: "HEIC" },
       "108,000,000 pixels (maximum is 70,000,000 for HEIC)"

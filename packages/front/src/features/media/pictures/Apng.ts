@@ -5,6 +5,7 @@
  */
 import type { Size } from "@rookery/domain/media/Media"
 import sharp from "sharp"
+import { secondsMax, timingOf, tooSlow } from "./PictureLimits.ts"
 import { type Chunk, chunksOf, fileOf } from "./Png.ts"
 
 interface Frame extends Size {
@@ -73,6 +74,8 @@ export const parse = (file: Uint8Array): Animation | undefined => {
   for (const chunk of chunksOf(bytes)) {
     const { data, type } = chunk
     if (type === "IHDR" && data.length === headerBytes) {
+      // The frames so far were checked against the first canvas.
+      if (header !== undefined) throw broken()
       header = data
       canvas = { width: data.readUInt32BE(0), height: data.readUInt32BE(4) }
     } else if (type === "acTL" && data.length === 8) loop = data.readUInt32BE(4)
@@ -82,7 +85,8 @@ export const parse = (file: Uint8Array): Animation | undefined => {
     else if (type === "IDAT") frames.at(-1)?.data.push(data)
     else if (type === "fcTL") frames.push(frameOf(data, canvas))
     else if (type === "fdAT") frames.at(-1)?.data.push(data.subarray(4))
-    else if (colourTypes.has(type)) {
+    // Decoders use the first chunk of each type.
+    else if (colourTypes.has(type) && !colours.some((other) => other.type === type)) {
       colourBytes += data.length
       if (colourBytes > colourBytesMax) throw broken()
       colours.push(chunk)
@@ -98,8 +102,8 @@ const pngOf = ({ colours, header }: Animation, { data, height, width }: Frame): 
   const own = Buffer.from(header)
   own.writeUInt32BE(width, 0)
   own.writeUInt32BE(height, 4)
-  const pixels = data.map((part): Chunk => ({ type: "IDAT", data: part }))
-  return fileOf([{ type: "IHDR", data: own }, ...colours, ...pixels, { type: "IEND", data: Buffer.alloc(0) }])
+  const pixels: Chunk = { type: "IDAT", data: Buffer.concat(data) }
+  return fileOf([{ type: "IHDR", data: own }, ...colours, pixels, { type: "IEND", data: Buffer.alloc(0) }])
 }
 
 const channels = 4
@@ -135,12 +139,15 @@ const draw = async (canvas: Buffer, animation: Size, frame: Frame, pixels: Buffe
  * Converts the animation to WebP without loss, which our decoder reads. All frames are in memory at once, scaled to
  * `size` and with four bytes for each pixel, so check their number first. Rejects if a frame is damaged.
  */
-export const toWebp = async (animation: Animation, size: Size = animation): Promise<Buffer> => {
+export const toWebp = async (animation: Animation, size: Size, signal: AbortSignal): Promise<Buffer> => {
+  const deadline = performance.now() + 1_000 * secondsMax
   const { frames, height, loop, width } = animation
   let canvas: Buffer = Buffer.alloc(width * height * channels)
   const frameBytes = size.width * size.height * channels
   const film = Buffer.alloc(frameBytes * frames.length)
   for (const [i, frame] of frames.entries()) {
+    signal.throwIfAborted()
+    if (performance.now() > deadline) throw tooSlow()
     const pixels = await sharp(pngOf(animation, frame), { limitInputPixels: width * height, failOn: "error" })
       .pipelineColourspace("srgb").toColourspace("srgb").ensureAlpha().raw({ depth: "uchar" }).toBuffer()
     if (pixels.length !== frame.width * frame.height * channels) throw broken()
@@ -155,6 +162,6 @@ export const toWebp = async (animation: Animation, size: Size = animation): Prom
     }
   }
   const raw = { width: size.width, height: size.height * frames.length, channels, pageHeight: size.height } as const
-  return sharp(film, { raw, limitInputPixels: false })
-    .webp({ lossless: true, effort: 0, loop, delay: frames.map(({ delay }) => delay) }).toBuffer()
+  return sharp(film, { raw, limitInputPixels: false }).timeout({ seconds: secondsMax })
+    .webp({ lossless: true, effort: 0, ...timingOf(frames.map(({ delay }) => delay), loop) }).toBuffer()
 }

@@ -2,7 +2,7 @@
 import type { Size } from "@rookery/domain/media/Media"
 import { type EmojiPictures, rowBytesMax } from "@rookery/store/community/ArtworkStore"
 import type { Sharp, WebpOptions } from "sharp"
-import { decode, open, type Pixels } from "./Decoding.ts"
+import { decode, open, type Pixels, type Source } from "./Decoding.ts"
 import { bytesOf, firstFrameOf, suitsLossless } from "./Encoding.ts"
 import { NotAPicture } from "./PictureLimits.ts"
 
@@ -40,8 +40,8 @@ const losslessFor = async (pixels: Pixels): Promise<ReadonlyArray<WebpOptions>> 
 
 const clear = { r: 0, g: 0, b: 0, alpha: 0 }
 
-export const logo = async (file: Uint8Array, pixelsMax: number): Promise<Logo> => {
-  const pixels = firstFrameOf(await decode(file, pixelsMax, within({ width: 1_024, height: 512 })))
+export const logo = async (source: Source): Promise<Logo> => {
+  const pixels = firstFrameOf(await decode(source, within({ width: 1_024, height: 512 })))
   const fitted = (width: number, height: number, background: string | typeof clear = clear) =>
     open(pixels).resize(width, height, { fit: "contain", background })
   const background = "#faf8f4"
@@ -57,9 +57,9 @@ export const logo = async (file: Uint8Array, pixelsMax: number): Promise<Logo> =
 }
 
 /** An emoji keeps its shape. An animated one gets smaller until it fits. */
-export const emoji = async (file: Uint8Array, pixelsMax: number): Promise<EmojiPictures> => {
+export const emoji = async (source: Source): Promise<EmojiPictures> => {
   const boxOf = (height: number) => within({ width: 3 * height, height })
-  const pixels = await decode(file, pixelsMax, boxOf(128))
+  const pixels = await decode(source, boxOf(128))
   const [first, lossless] = [firstFrameOf(pixels), await losslessFor(pixels)]
   const stillWithin = (bytesMax: number, options = [...lossless, ...lossy]) =>
     firstFitting(options, (setting) => open(first).webp(setting), bytesMax)

@@ -8,12 +8,15 @@ import * as Apng from "./Apng.ts"
 import { type Content, contentOf, type Raster } from "./Drawings.ts"
 import * as Heic from "./Heic.ts"
 import * as Heif from "./Heif.ts"
+import * as Parts from "./Parts.ts"
 import {
   check,
   damaged,
   fitsUnscaled,
+  type Header,
   NotAPicture,
   secondsMax,
+  timingOf,
   tooSlow,
   unsupported,
   unsupportedAnimation
@@ -21,7 +24,23 @@ import {
 import * as Png from "./Png.ts"
 import * as PngColours from "./PngColours.ts"
 
-export interface Pixels extends Raster {
+/** A file whose header is within the limits. */
+export interface Inspected {
+  readonly file: Buffer
+  readonly header: Header
+  readonly pixelsMax: number
+  /** What we read from the file ourselves, since the decoder does not tell. */
+  readonly heif: Heif.Heif | undefined
+  readonly png: PngColours.Colours | undefined
+  readonly apng: Apng.Animation | undefined
+}
+
+export interface Source extends Inspected {
+  /** Ends the conversion before its next step. The library cannot stop a step that has begun. */
+  readonly signal: AbortSignal
+}
+
+export interface Pixels extends Raster, Pick<Source, "signal"> {
   /** Milliseconds of each frame, and how often to play them. Empty for a still picture. */
   readonly timing: { readonly delay?: Array<number>; readonly loop?: number }
   /** Whether the format is one that cameras write. */
@@ -58,7 +77,8 @@ export const orRefuse = async <A>(step: () => A | Promise<A>): Promise<A> => {
   }
 }
 
-export const open = ({ channels, data, frames, height, width }: Raster): Sharp => {
+export const open = ({ channels, data, frames, height, signal, width }: Raster & Pick<Source, "signal">): Sharp => {
+  signal.throwIfAborted()
   const raw = { width, height: height * frames, channels, ...(frames > 1 ? { pageHeight: height } : {}) }
   return sharp(data, { raw, animated: frames > 1 }).timeout({ seconds: secondsMax })
 }
@@ -77,11 +97,12 @@ const rawOf = async (picture: Sharp, size: Size, profile?: Buffer): Promise<Pick
   return { data, channels: info.channels }
 }
 
-const decodeHeic = async (task: Heic.Task, profile: Buffer | undefined, sizeOf: SizeOf): Promise<Pixels> => {
-  const { data, ...raw } = await Heic.decode(task)
+const decodeHeic = async ({ file, header, heif, signal }: Source, sizeOf: SizeOf): Promise<Pixels> => {
+  const { data, ...raw } = await Heic.decode({ file, pixelsMax: header.width * header.height }, signal)
   const size = sizeOf(raw, 1)
-  const pixels = await orRefuse(() => rawOf(sharp(data, { raw }), size, profile))
-  return { ...size, ...pixels, frames: 1, timing: {}, isPhoto: true, content: "photo", isScaled: differ(size, raw) }
+  const pixels = await orRefuse(() => rawOf(sharp(data, { raw }), size, heif?.profile))
+  const isScaled = differ(size, raw)
+  return { ...size, ...pixels, frames: 1, timing: {}, isPhoto: true, content: "photo", isScaled, signal }
 }
 
 /** Names the format if its decoder cannot work row by row. */
@@ -95,18 +116,20 @@ const decodedWhole = ({ format, isProgressive }: Metadata): string | undefined =
 const withEightBits = (picture: Sharp, { space }: Metadata): Sharp =>
   space === "rgb16" || space === "grey16" ? picture.pipelineColourspace(space === "rgb16" ? "srgb" : "b-w") : picture
 
-/** What we read from a file ourselves, since the decoder does not tell. */
-interface Described {
-  readonly heif: Heif.Heif | undefined
-  readonly png: PngColours.Colours | undefined
-}
+const metadataOf = (file: Buffer): Promise<Metadata> => sharp(file, { limitInputPixels: false }).metadata()
 
-const decodeOther = async (file: Buffer, { heif, png }: Described, pixelsMax: number, sizeOf: SizeOf) => {
-  const metadata = await sharp(file, { limitInputPixels: false }).metadata()
+const headerOf = (metadata: Metadata, heif: Heif.Heif | undefined): Header => ({
+  ...metadata.autoOrient,
   // Further pictures of an AVIF file are not frames.
-  const frames = heif === undefined ? metadata.pages ?? 1 : 1
-  const upright = { width: metadata.autoOrient.width, height: metadata.autoOrient.height }
-  check({ ...upright, frames, decodedWhole: decodedWhole(metadata) }, pixelsMax)
+  frames: heif === undefined ? metadata.pages ?? 1 : 1,
+  decodedWhole: decodedWhole(metadata),
+  isPhoto: metadata.format === "jpeg" || heif !== undefined
+})
+
+const decodeOther = async (file: Buffer, { heif, pixelsMax, png, signal }: Source, sizeOf: SizeOf): Promise<Pixels> => {
+  const metadata = await metadataOf(file)
+  const [{ frames, isPhoto = false }, upright] = [headerOf(metadata, heif), metadata.autoOrient]
+  signal.throwIfAborted()
   const size = sizeOf(upright, frames)
   const pages = frames > 1 ? { animated: true } : { page: metadata.pagePrimary ?? 0, autoOrient: true }
   // Browsers show files with small faults, and phones write such files.
@@ -118,42 +141,52 @@ const decodeOther = async (file: Buffer, { heif, png }: Described, pixelsMax: nu
   })
   const profile = png?.profile ?? (metadata.hasProfile ? undefined : heif?.profile)
   const [source, isScaled] = [withEightBits(picture, metadata), differ(size, upright)]
-  const isPhoto = metadata.format === "jpeg" || heif !== undefined
   // Lossy files have lost the colours of thin lines already, and their decoders are faster if they scale.
   const isLossy = isPhoto || (metadata.format === "webp" && !file.includes("VP8L"))
   const unscaled = isScaled && !isLossy && fitsUnscaled(upright, frames)
-    ? { ...upright, frames, ...await rawOf(source, upright) }
+    ? { ...upright, frames, signal, ...await rawOf(source, upright) }
     : undefined
   const raster = { ...size, frames, ...await rawOf(unscaled === undefined ? source : open(unscaled), size, profile) }
-  const timing = frames > 1 ? { delay: metadata.delay ?? [], loop: metadata.loop ?? 0 } : {}
-  return { ...raster, timing, isPhoto, isScaled, content: isPhoto ? "photo" : contentOf(unscaled ?? raster) } as const
+  const timing = frames > 1 ? timingOf(metadata.delay ?? [], metadata.loop ?? 0) : {}
+  return { ...raster, timing, isPhoto, isScaled, signal, content: isPhoto ? "photo" : contentOf(unscaled ?? raster) }
 }
 
 /** Returns an animated PNG as WebP, and any other file as it is. */
-const withReadableFrames = (file: Buffer, { png }: Described, pixelsMax: number, sizeOf: SizeOf) => {
-  const animation = Apng.parse(file)
-  if (animation === undefined) return file
-  const frames = animation.frames.length
-  check({ width: animation.width, height: animation.height, frames }, pixelsMax)
-  const colours = animation.colours.filter(({ type }) => png === undefined || type !== "iCCP")
-  return Apng.toWebp({ ...animation, colours }, fitsUnscaled(animation, frames) ? animation : sizeOf(animation, frames))
+const withReadableFrames = ({ apng, file, header: { frames }, png, signal }: Source, sizeOf: SizeOf) => {
+  if (apng === undefined) return file
+  const colours = apng.colours.filter(({ type }) => png === undefined || type !== "iCCP")
+  return Apng.toWebp({ ...apng, colours }, fitsUnscaled(apng, frames) ? apng : sizeOf(apng, frames), signal)
 }
 
-const decodeAny = async (file: Buffer, pixelsMax: number, sizeOf: SizeOf): Promise<Pixels> => {
-  const heif = await orRefuse(() => Heif.parse(file))
-  if (heif?.isHevc === true) return decodeHeic({ file, pixelsMax }, heif.profile, sizeOf)
-  const described = { heif, png: PngColours.of(file) }
-  return orRefuse(async () =>
-    decodeOther(await withReadableFrames(file, described, pixelsMax, sizeOf), described, pixelsMax, sizeOf)
-  )
+/** Replaces a refusal by a better one, if the file is of another kind. */
+const explain = (file: Buffer) => (cause: unknown): never => {
+  if (file.length === 0) throw new NotAPicture({ reason: "The file is empty" })
+  if (!(cause instanceof NotAPicture)) throw cause
+  const [kind, sequence] = [FileKind.unlessPicture(file), Heif.sequenceFormatOf(file)]
+  if (kind !== undefined) throw unsupported(kind)
+  throw sequence !== undefined && cause.reason === damaged().reason ? unsupportedAnimation(sequence) : cause
 }
 
-/** Checks the limits before it decodes any pixel. Rejects with `NotAPicture` if the file is at fault. */
-export const decode = (bytes: Uint8Array, pixelsMax: number, sizeOf: SizeOf): Promise<Pixels> =>
-  decodeAny(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength), pixelsMax, sizeOf).catch((cause) => {
-    if (bytes.length === 0) throw new NotAPicture({ reason: "The file is empty" })
-    if (!(cause instanceof NotAPicture)) throw cause
-    const [kind, sequence] = [FileKind.unlessPicture(bytes), Heif.sequenceFormatOf(bytes)]
-    if (kind !== undefined) throw unsupported(kind)
-    throw sequence !== undefined && cause.reason === damaged().reason ? unsupportedAnimation(sequence) : cause
-  })
+/** Checks the limits, and decodes no pixel. Rejects with `NotAPicture` if the file is at fault. */
+export const inspect = (bytes: Uint8Array, pixelsMax: number): Promise<Inspected> => {
+  const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+  return orRefuse(async () => {
+    Parts.check(file)
+    const [heif, png, apng] = [Heif.parse(file), PngColours.of(file), Apng.parse(file)]
+    const header = heif?.isHevc === true
+      ? { ...heif.size, frames: 1, decodedWhole: "HEIC", isPhoto: true }
+      : apng === undefined
+      ? headerOf(await metadataOf(file), heif)
+      : { width: apng.width, height: apng.height, frames: apng.frames.length }
+    check(header, pixelsMax)
+    return { file, header, pixelsMax, heif, png, apng }
+  }).catch(explain(file))
+}
+
+/** Rejects with `NotAPicture` if the file is at fault. */
+export const decode = (source: Source, sizeOf: SizeOf): Promise<Pixels> => {
+  const decoded = source.heif?.isHevc === true
+    ? decodeHeic(source, sizeOf)
+    : orRefuse(async () => decodeOther(await withReadableFrames(source, sizeOf), source, sizeOf))
+  return decoded.catch(explain(source.file))
+}

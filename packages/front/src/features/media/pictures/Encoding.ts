@@ -2,9 +2,17 @@
 import type { Size } from "@rookery/domain/media/Media"
 import { encode as blurhashOf } from "blurhash"
 import type { Region, Sharp, WebpOptions } from "sharp"
-import { decode, differ, open, orRefuse, type Pixels } from "./Decoding.ts"
+import { decode, differ, open, orRefuse, type Pixels, type Source } from "./Decoding.ts"
 import type { Content } from "./Drawings.ts"
-import { type NotAPicture, originalSize, profileFrameSize, smallSize, tooSlow, webpSideMax } from "./PictureLimits.ts"
+import {
+  linkSize,
+  type NotAPicture,
+  originalSize,
+  profileFrameSize,
+  smallSize,
+  tooSlow,
+  webpSideMax
+} from "./PictureLimits.ts"
 
 export interface Encoded {
   readonly bytes: Uint8Array
@@ -115,8 +123,8 @@ const hashOf = async (pixels: Pixels): Promise<string> => {
   return blurhashOf(new Uint8ClampedArray(data), info.width, info.height, 4, 4)
 }
 
-export const prepare = async (file: Uint8Array, pixelsMax: number): Promise<Prepared> => {
-  const pixels = await decode(file, pixelsMax, originalSize)
+export const prepare = async (source: Source): Promise<Prepared> => {
+  const pixels = await decode(source, originalSize)
   const { content, frames } = pixels
   const extension = extensionOf(pixels)
   const encode = async ({ height, width }: Size): Promise<Encoded> => {
@@ -134,8 +142,8 @@ export const prepare = async (file: Uint8Array, pixelsMax: number): Promise<Prep
   return { extension, original, small, blurhash: await hashOf(pixels) }
 }
 
-export const still = async (file: Uint8Array, pixelsMax: number): Promise<Encoded & { readonly blurhash: string }> => {
-  const pixels = firstFrameOf(await decode(file, pixelsMax, smallSize))
+export const still = async (source: Source): Promise<Encoded & { readonly blurhash: string }> => {
+  const pixels = firstFrameOf(await decode(source, linkSize))
   const size = { width: pixels.width, height: pixels.height }
   return { bytes: await asWebp(pixels, size), size, blurhash: await hashOf(pixels) }
 }
@@ -157,10 +165,9 @@ const regionOf = (picture: Size, part: Part, shape: Size): Region => {
 
 const whole: Part = { left: 0, top: 0, width: 1, height: 1 }
 
-export const crop = async (file: Uint8Array, pixelsMax: number, shape: Size, part = whole): Promise<Cropped> => {
+export const crop = async (source: Source, shape: Size, part = whole): Promise<Cropped> => {
   const pixels = await decode(
-    file,
-    pixelsMax,
+    source,
     (size, frames) => frames > 1 ? profileFrameSize(size, frames) : originalSize(size, frames)
   )
   const region = regionOf(pixels, part, shape)

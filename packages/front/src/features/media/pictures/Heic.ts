@@ -8,6 +8,7 @@ import { damaged, NotAPicture, secondsMax, tooSlow } from "./PictureLimits.ts"
 
 export interface Task {
   readonly file: Uint8Array
+  /** What the header states, for which memory is reserved. A larger picture is damaged. */
   readonly pixelsMax: number
 }
 
@@ -21,12 +22,14 @@ export interface Decoded extends Size {
 export type Result = Decoded | { readonly reason: string }
 
 /** Rejects with `NotAPicture` if the file is at fault. */
-export const decode = async (task: Task): Promise<Decoded> => {
+export const decode = async (task: Task, signal: AbortSignal): Promise<Decoded> => {
+  signal.throwIfAborted()
   const thread = new Worker(new URL("./heicThread.ts", import.meta.url), { name: "heic", workerData: task })
   let timer: NodeJS.Timeout | undefined
   try {
     const result = await new Promise<Result>((resolve, reject) => {
       timer = setTimeout(() => reject(tooSlow()), secondsMax * 1_000)
+      signal.addEventListener("abort", () => reject(signal.reason))
       thread.once("message", resolve).once("error", reject).once("exit", () => reject(damaged()))
     })
     if ("reason" in result) throw new NotAPicture(result)

@@ -2,6 +2,8 @@
  * Reads the header of HEIF, the container of HEIC and AVIF (ISO/IEC 23008-12). Neither decoder tells us in which colour
  * space its pixels are.
  */
+import type { Size } from "@rookery/domain/media/Media"
+import { type Box, boxesOf, find } from "../IsoBoxes.ts"
 import { type CodePoints, profileOf } from "./ColourProfile.ts"
 
 export interface Heif {
@@ -9,33 +11,9 @@ export interface Heif {
   readonly isHevc: boolean
   /** The ICC profile of the main picture. Undefined for sRGB. */
   readonly profile: Buffer | undefined
+  /** Of the largest picture in the file, before it is cropped or turned. */
+  readonly size: Size
 }
-
-interface Box {
-  readonly type: string
-  readonly data: Buffer
-}
-
-/** A photo has a few properties, and a link to them for each of its tiles. */
-const boxesMax = 4_096
-
-const boxesOf = (bytes: Buffer | undefined): ReadonlyArray<Box> => {
-  const boxes: Array<Box> = []
-  if (bytes === undefined) return boxes
-  for (let at = 0; at + 8 <= bytes.length && boxes.length < boxesMax;) {
-    // Size 1 means that 64 bits follow, and 0 that the box takes the rest.
-    const stated = bytes.readUInt32BE(at)
-    const start = stated === 1 ? 16 : 8
-    const size = stated === 1 ? Number(bytes.readBigUInt64BE(at + 8)) : stated || bytes.length - at
-    if (size < start) break
-    boxes.push({ type: bytes.toString("latin1", at + 4, at + 8), data: bytes.subarray(at + start, at + size) })
-    at += size
-  }
-  return boxes
-}
-
-const find = (boxes: ReadonlyArray<Box>, type: string): Buffer | undefined =>
-  boxes.find((box) => box.type === type)?.data
 
 /** Returns the positions of an item's properties, counted from 1. `links` is the content of the box `ipma`. */
 const positionsOf = (item: number, links: Buffer): ReadonlyArray<number> => {
@@ -65,6 +43,11 @@ const profileIn = (colours: ReadonlyArray<Box>): Buffer | undefined => {
 
 const isColour = (box: Box | undefined): box is Box => box?.type === "colr"
 
+const largestOf = (properties: ReadonlyArray<Box>): Size =>
+  properties.filter(({ type }) => type === "ispe")
+    .map(({ data }) => ({ width: data.readUInt32BE(4), height: data.readUInt32BE(8) }))
+    .reduce((a, b) => a.width * a.height < b.width * b.height ? b : a, { width: 0, height: 0 })
+
 /** Names the format if the file's main brand is that of an animation. Our decoders read only still pictures. */
 export const sequenceFormatOf = (file: Uint8Array): "AVIF" | "HEIF" | undefined => {
   const brand = Buffer.from(file.subarray(4, 12)).toString("latin1")
@@ -81,5 +64,5 @@ export const parse = (file: Buffer): Heif | undefined => {
   const own = positionsOf(main.readUIntBE(4, main[0] === 0 ? 2 : 4), links).map((position) => properties[position - 1])
   // Some cameras state the colours only for the tiles of the main picture, whose properties come first.
   const colours = own.some(isColour) ? own.filter(isColour) : properties.filter(isColour).slice(0, 1)
-  return { isHevc: find(properties, "hvcC") !== undefined, profile: profileIn(colours) }
+  return { isHevc: find(properties, "hvcC") !== undefined, profile: profileIn(colours), size: largestOf(properties) }
 }

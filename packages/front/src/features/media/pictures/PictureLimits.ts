@@ -28,6 +28,12 @@ export const secondsMax = 60
 export const tooSlow = (): NotAPicture =>
   new NotAPicture({ reason: `The picture takes too long to convert (maximum is ${secondsMax} seconds)` })
 
+/** For the decoder of HEIC, whose needs its header does not tell. */
+export const heicMegabytesMax = 700
+
+export const needsTooMuchMemory = (): NotAPicture =>
+  new NotAPicture({ reason: `The picture needs too much memory to convert (maximum is ${heicMegabytesMax} MB)` })
+
 /** The limit of JPEG. */
 const sideMax = 65_500
 const framesMax = 2_000
@@ -35,15 +41,23 @@ const framesMax = 2_000
 const framePixelsMax = 4_096 * 4_096
 /** For formats that cannot be decoded row by row. It is above the 64 million pixels of a phone's camera. */
 const wholePixelsMax = 70_000_000
+/** The decoder of AVIF needs twice the memory for each pixel. This is above 8K. */
+const avifPixelsMax = 35_000_000
 
 /** What a file's header says. */
 export interface Header extends Size {
   readonly frames: number
   /** The name of the format, if its decoder holds the whole picture in memory. */
   readonly decodedWhole?: string | undefined
+  /** Whether the format is one that cameras write. */
+  readonly isPhoto?: boolean
 }
 
 const count = (value: number): string => value.toLocaleString("en-US")
+
+/** A file of millions of tiny parts costs far more than its bytes. */
+export const tooManyParts = (what: string, maximum: number): NotAPicture =>
+  new NotAPicture({ reason: `The picture's file has too many ${what} (maximum is ${count(maximum)})` })
 
 /** Throws `NotAPicture` with the limit that a picture exceeds. `pixelsMax` counts all frames together. */
 export const check = ({ decodedWhole, frames, height, width }: Header, pixelsMax: number): void => {
@@ -60,7 +74,8 @@ export const check = ({ decodedWhole, frames, height, width }: Header, pixelsMax
     return
   }
   const what = `The picture has ${count(pixels)} pixels`
-  if (decodedWhole !== undefined) atMost(pixels, Math.min(wholePixelsMax, pixelsMax), what, ` for ${decodedWhole}`)
+  const wholeMax = decodedWhole === "AVIF" ? avifPixelsMax : wholePixelsMax
+  if (decodedWhole !== undefined) atMost(pixels, Math.min(wholeMax, pixelsMax), what, ` for ${decodedWhole}`)
   atMost(pixels, pixelsMax, what)
 }
 
@@ -114,6 +129,17 @@ export const smallSize = (size: Size, frames: number): Size => {
   const sharp = Math.min(tallSmall.width / size.width, scaleTo(size, originalPixels))
   return scaled(size, Math.max(scaleTo(size, smallPixels), sharp))
 }
+
+/** The same for a link's picture, which is always WebP. */
+export const linkSize = (size: Size, frames: number): Size => frameSize(smallSize(size, frames), Infinity)
+
+/** The encoder's limit for the milliseconds of a frame, and for how often an animation plays. */
+const timingMax = 65_535
+
+export const timingOf = (delays: ReadonlyArray<number>, loop: number): { delay: Array<number>; loop: number } => ({
+  delay: delays.map((delay) => Math.min(delay, timingMax)),
+  loop: Math.min(loop, timingMax)
+})
 
 /** The size of each frame of an animated avatar or header, and of the frames that it is cut from. */
 export const profileFrameSize = (size: Size, frames: number): Size => frameSize(size, smallFilmPixels / frames)

@@ -1,6 +1,7 @@
 /** Reads and writes the chunks of PNG files. */
 import { promisify } from "node:util"
 import { crc32, deflate, deflateSync } from "node:zlib"
+import { tooManyParts } from "./PictureLimits.ts"
 
 export interface Chunk {
   readonly type: string
@@ -9,10 +10,14 @@ export interface Chunk {
 
 const signature = Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a])
 
-/** Yields the complete chunks of a file, and none if it is not a PNG. */
+/** Some encoders write a chunk for each row. */
+const chunksMax = 100_000
+
+/** Yields the complete chunks of a file, and none if it is not a PNG. Throws `NotAPicture` after too many. */
 export const chunksOf = function*(file: Buffer): Generator<Chunk> {
   if (!file.subarray(0, signature.length).equals(signature)) return
-  for (let at = signature.length; at + 12 <= file.length;) {
+  for (let at = signature.length, count = 1; at + 12 <= file.length; count++) {
+    if (count > chunksMax) throw tooManyParts("chunks", chunksMax)
     const length = file.readUInt32BE(at)
     if (at + 12 + length > file.length) return
     yield { type: file.toString("latin1", at + 4, at + 8), data: file.subarray(at + 8, at + 8 + length) }
