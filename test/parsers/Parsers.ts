@@ -1,16 +1,18 @@
 /**
  * All parsers of input from people, clients, proxies and other datacenters, as functions of a text. To add a parser,
- * add a row. Fields of single routes are in Routes.ts.
+ * add a row. Fields of single routes are in Routes.ts, and parsers of bytes in FileParsers.ts.
  */
 import * as ForwardedHeaders from "@rookery/datacenters/http/ForwardedHeaders"
 import * as SecretOwner from "@rookery/datacenters/http/SecretOwner"
 import * as JsonMessage from "@rookery/datacenters/messages/JsonMessage"
 import * as IdentityRequests from "@rookery/datacenters/messages/requests/IdentityRequests"
 import * as Filters from "@rookery/domain/filters/Filters"
+import * as Markdown from "@rookery/domain/formatting/Markdown"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Media from "@rookery/domain/media/Media"
 import * as SearchQuery from "@rookery/domain/search/SearchQuery"
 import * as SearchText from "@rookery/domain/search/SearchText"
+import * as PeopleList from "@rookery/domain/signUp/list/PeopleList"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { localName } from "@rookery/front/features/accounts/AccountRoutes"
@@ -104,6 +106,8 @@ export const parsers: ReadonlyArray<Parser> = [
     lengthMax: post,
     read: (text) => TextHtml.toHtml(text, { publicUrl: "https://a.b", host: "a.b", people: new Map([["a", "a"]]) })
   },
+  { name: "a formatted post", lengthMax: post, read: (text) => Markdown.problemOf(text) ?? Markdown.read(text) },
+  { name: "a list of people to invite", lengthMax: 4_000, read: (text) => PeopleList.read(text) },
   { name: "the length check of a text", lengthMax: body, read: (text) => TextLength.fits(text, 500) },
   { name: "the length check of a post", lengthMax: body, read: (text) => TextLength.fitsInPost(text, 5_000) },
   { name: "a post as plain text, for pages and feeds", lengthMax: body, read: (text) => excerpt(text, 300) },

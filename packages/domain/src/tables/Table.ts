@@ -98,7 +98,9 @@ export const makeReader = (shape: Shape): Reader => {
       const named = separatorLine.exec(head[0] ?? "")?.[1]
       if (named !== undefined) head[0] = ""
       const sampleEnd = content.length > SAMPLE_LINES ? head.findIndex(hasContent) + SAMPLE_LINES : head.length
-      const separator = named ?? separatorOf(head.slice(0, sampleEnd), shape)
+      // Each line of the sample is split once for each separator, and a file may have any number of comments.
+      const sample = head.slice(0, sampleEnd).filter((line, at) => at < HEAD_LINES || hasContent(line))
+      const separator = named ?? separatorOf(sample, shape)
       known = { separator, split: makeSplitter(separator) }
       head = []
     }
@@ -111,9 +113,12 @@ export const makeReader = (shape: Shape): Reader => {
 /** Reads a whole text. Throws `TableError`. */
 export const read = (text: string, shape: Shape): Table => makeReader(shape)(text, true)!
 
+/** No known name is longer, and normalization takes quadratic time for a run of combining marks. */
+const NAME_LENGTH_MAX = 200
+
 /** The name of a column without case, spaces and punctuation: `Show boosts` and `show_boosts` are both `showboosts`. */
 export const columnName = (cell: string): string =>
-  cell.normalize("NFKC").toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, "")
+  cell.slice(0, NAME_LENGTH_MAX).normalize("NFKC").toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, "")
 
 /** Returns the positions of the columns that have one of these names. */
 export const columnsNamed = (header: ReadonlyArray<string>, names: ReadonlyArray<string>): Array<number> =>

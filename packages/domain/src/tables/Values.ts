@@ -63,6 +63,8 @@ const trueWords = new Set("true t yes y on 1 wahr ja verdadero sí vrai oui vero
 const falseWords = new Set("false f no n off 0 falsch nein falso faux non onwaar ложь".split(" "))
 
 export const booleanIn = (cell: string): boolean | undefined => {
+  // Normalization takes quadratic time for a run of combining marks.
+  if (cell.trim().length > 100) return undefined
   const word = cell.normalize("NFKC").trim().toLowerCase()
   return trueWords.has(word) || (falseWords.has(word) ? false : undefined)
 }

@@ -21,6 +21,8 @@ export const personIn = (cell: string): Address | undefined => {
     const [, name, host = url.host] = profilePath.exec(url.pathname) ?? []
     return name === undefined ? undefined : { name, host }
   }
+  // No handle is this long, and normalization takes quadratic time for a run of combining marks.
+  if (cell.length > 1_000) return undefined
   const [, alone, name = alone, host] = handle.exec(cell.normalize("NFKC").trim()) ?? []
   return name === undefined ? undefined : { name, host }
 }
