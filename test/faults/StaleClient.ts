@@ -1,9 +1,18 @@
 /** A client that sends all messages to one runner, as if it had an old list of shard owners. */
-import * as NodeClusterSocket from "@effect/platform-node/NodeClusterSocket"
 import type { Member } from "@rookery/cluster/local/LocalCluster"
+import * as MemberProof from "@rookery/cluster/sharding/MemberProof"
+import * as RunnerConnections from "@rookery/cluster/sharding/RunnerConnections"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer } from "effect"
-import { MessageStorage, Runner, RunnerAddress, RunnerStorage, ShardingConfig, SocketRunner } from "effect/cluster"
+import {
+  MessageStorage,
+  Runner,
+  RunnerAddress,
+  Runners,
+  RunnerStorage,
+  ShardingConfig,
+  SocketRunner
+} from "effect/cluster"
 import { RpcSerialization } from "effect/rpc"
 
 /** Uses a separate memo map. Otherwise Effect would share the sharding with the other members in this process. */
@@ -21,8 +30,9 @@ const layer = (member: Member) => {
     RunnerStorage.RunnerStorage,
     Effect.tap(RunnerStorage.makeMemory, (storage) => storage.register(runner, true))
   )
+  const protocol = Layer.effect(Runners.RpcClientProtocol, RunnerConnections.makeProtocol(new Map()))
   return SocketRunner.layerClientOnly.pipe(
-    Layer.provide([NodeClusterSocket.layerClientProtocol, MessageStorage.layerNoop, alone]),
+    Layer.provide([Layer.provide(protocol, MemberProof.layer), MessageStorage.layerNoop, alone]),
     Layer.provide(RpcSerialization.layerSchemaBinary()),
     Layer.provideMerge(
       ShardingConfig.layer({ shardsPerGroup: TestCluster.shardsPerGroup, sendRetryInterval: "50 millis" })

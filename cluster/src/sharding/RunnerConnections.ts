@@ -47,7 +47,7 @@ const open = Effect.fnUntraced(
   }
 )
 
-const makeProtocol = (connections: Connections) =>
+export const makeProtocol = (connections: Connections) =>
   Effect.zipWith(
     RpcSerialization.RpcSerialization,
     MemberProof,
