@@ -172,10 +172,14 @@ const product = {
     fallback: 500,
     doc: "Maximum length of a post, in characters. Unless it is set, the owner can change it"
   }),
-  registrationsOpen: boolean("REGISTRATIONS_OPEN", {
-    fallback: true,
-    doc: "Whether strangers may sign up. If false, the owner can only invite people"
-  }),
+  registrationsOpen: optional(
+    boolean("REGISTRATIONS_OPEN", {
+      fallback: true,
+      doc:
+        "Whether strangers may sign up. If true, also before the server has an owner. If false, the owner can only invite people"
+    }),
+    "true once the server has an owner"
+  ),
   webApp: boolean("WEB_APP", {
     fallback: true,
     doc: "Whether browsers get the web app. Otherwise they see a page that recommends a client"

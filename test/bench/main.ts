@@ -119,6 +119,8 @@ const start = async (name: string | undefined, args: ReadonlyArray<string>): Pro
 process.env["LINK_PREVIEWS"] = "false"
 process.env["BACKUP_LOCAL"] = "false"
 process.env["ALLOW_TEMPORARY_STORAGE"] = "true"
+// Benches sign up on servers without an owner.
+process.env["REGISTRATIONS_OPEN"] = "true"
 
 try {
   process.exitCode = await start(process.argv[2], process.argv.slice(3))

@@ -108,7 +108,7 @@ const launch = (
   const child = spawn(command, args, {
     cwd,
     ...(uid === undefined ? {} : { uid, gid: uid }),
-    env: { ...process.env, ...unset, LINK_PREVIEWS: "false", ...env },
+    env: { ...process.env, ...unset, LINK_PREVIEWS: "false", REGISTRATIONS_OPEN: "true", ...env },
     stdio: ["pipe", "pipe", "pipe"]
   })
   const collected = { output: "", stdout: "", listeners: new Set<() => void>() }

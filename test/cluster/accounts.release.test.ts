@@ -24,6 +24,21 @@ const setUp = Effect.gen(function*() {
 
 describe("accounts", () => {
   it.live(
+    "cannot sign up with default settings until a command has made an owner",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const env = { DATA_DIR: yield* Program.folder }
+        const { url } = yield* startOne(env.DATA_DIR, { REGISTRATIONS_OPEN: undefined })
+        const person = { username: "eve", email: "eve@example.org", password: "staple-battery", agreement: "true" }
+        const apply = ask(`${url}/api/v1/accounts`, yield* makeToken(env, "ada"), person)
+        assert.include((yield* apply).body.error, "until this server has an owner")
+        yield* Program.run("rookery", ["accounts", "role", "ada", "owner"], env)
+        assert.strictEqual((yield* apply).status, 200)
+      })),
+    120_000
+  )
+
+  it.live(
     "get their role from --admin or from an operator, who may choose a common password",
     () =>
       Effect.scoped(Effect.gen(function*() {
@@ -122,11 +137,14 @@ describe("accounts", () => {
         SELECT id, 'sso', 'subject', 'School', 'handle' FROM accounts WHERE username = 'bob'`)
 
         const change = ["password", "bob", "--password", "staple-battery"]
-        assert.match((yield* accounts(...change)).output, /warning: an identity at .School. still logs in/)
+        assert.match(
+          (yield* accounts(...change, "--no-end-other-ways")).output,
+          /warning: an identity at .School. still logs in/
+        )
         assert.lengthOf(yield* query("SELECT FROM mails WHERE kind = 'password-changed'"), 1)
         assert.strictEqual((yield* accounts("password", "bob", "--end-other-ways")).code, 1)
         assert.lengthOf(yield* query("SELECT FROM login_methods"), 1)
-        assert.notInclude((yield* accounts(...change, "--end-other-ways")).output, "warning")
+        assert.match((yield* accounts(...change)).output, /an identity at .School. no longer logs in/)
         assert.isEmpty(yield* query("SELECT FROM login_methods"))
       })),
     120_000

@@ -11,6 +11,7 @@ const settings = {
   title: "",
   description: "",
   registrationsOpen: true,
+  admitsBeforeOwner: true,
   postCharactersMax: 500,
   limits: defaultLimits
 } as FrontSettings

@@ -17,6 +17,8 @@ export default async function setup(project: TestProject): Promise<() => Promise
   // The servers of tests keep nothing, and the tests may run in a container.
   process.env["BACKUP_LOCAL"] = "false"
   process.env["ALLOW_TEMPORARY_STORAGE"] = "true"
+  // Most tests sign up on a server without an owner.
+  process.env["REGISTRATIONS_OPEN"] = "true"
   // Otherwise the servers that tests start would depend on what the machine has installed.
   process.env["POSTGRES_PROGRAMS"] ??= "npm"
   for (const path of OutsideData.missing()) console.log(`SKIPPED: all checks that read ${path}, which is missing`)

@@ -161,7 +161,7 @@ export const describeComposing = (site: () => Site) => describe("the composer", 
     const { close, page } = await visitAs({ ...site(), logins: new Map() }, "ada", "/about")
     const setMembersOnly = async (members_only: boolean) => {
       const token = await page.evaluate<string>(`JSON.parse(localStorage["${accountsKey}"]).accounts[0].token`)
-      await makeCall(site().url)("PATCH", "/api/x/admin/settings", token, { members_only })
+      await makeCall(site().url)("PATCH", "/api/x/admin/settings", token, { members_only, sign_up: "open" })
     }
     await setMembersOnly(true)
     await page.route("**/api/v1/statuses", (route) => route.fulfill({ status: 401, json: { error: "Expired" } }))

@@ -145,20 +145,19 @@ export const resetLink = Effect.fnUntraced(
   }
 )
 
-/** Sets a new password and ends all logins, tokens and codes of the account. The person gets a mail. */
-export const setPassword = Effect.fnUntraced(function*(username: string, password: string, endsOtherWays = false) {
+/**
+ * Sets a new password and ends all logins, tokens and codes of the account. The person gets a mail. The result has the
+ * other ways in that the account had.
+ */
+export const setPassword = Effect.fnUntraced(function*(username: string, password: string, endsOtherWays: boolean) {
   const account = yield* ownAccount(username)
   const problem = passwordProblem(password, [account.username])
   if (problem !== undefined) return yield* new AdminError({ message: problem })
   const oauth = yield* OAuthStore
   yield* oauth.setPassword(account.id, yield* Passwords.hashPassword(password))
-  yield* oauth.afterNewPassword(account.id, endsOtherWays ? (yield* otherWays(account)).map(({ id }) => id) : [])
-  return account
-})
-
-/** Returns the identities and passkeys that log in without the password. */
-export const otherWays = Effect.fnUntraced(function*({ id }: AccountRow) {
-  return (yield* (yield* OAuthStore).methods(id)).filter(opensAlone)
+  const otherWays = (yield* oauth.methods(account.id)).filter(opensAlone)
+  yield* oauth.afterNewPassword(account.id, endsOtherWays ? otherWays.map(({ id }) => id) : [])
+  return { account, otherWays }
 })
 
 /** Removes all second factors and ends all log-ins. The result also says whether there was one. */

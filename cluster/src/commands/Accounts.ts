@@ -78,18 +78,22 @@ const token = Command.make(
 )
 
 const setPassword = Effect.fnUntraced(function*(name: string, password: string, endsOtherWays: boolean) {
-  const account = yield* Accounts.setPassword(name, password, endsOtherWays)
+  const { account, otherWays } = yield* Accounts.setPassword(name, password, endsOtherWays)
   yield* notifyServers(account)
   yield* Console.log(`${account.username} has a new password, and is logged out everywhere`)
-  for (const way of yield* Accounts.otherWays(account)) {
+  for (const way of otherWays) {
     const what = `${way.kind === "sso" ? "an identity at" : "the passkey"} ${TerminalText.quoted(way.name)}`
-    yield* Console.error(`warning: ${what} still logs in without the password; --end-other-ways ends that`)
+    yield* endsOtherWays
+      ? Console.log(`${what} no longer logs in without the password`)
+      : Console.error(`warning: ${what} still logs in without the password`)
   }
 })
 
 const endOtherWays = Flag.Boolean("end-other-ways").pipe(
-  Flag.withDefault(false),
-  Flag.withDescription("with --password: no passkey or identity at a provider logs in without it any more")
+  Flag.withDescription(
+    "with --password, and the default: end login by passkey and single sign-on; --no-end-other-ways keeps them"
+  ),
+  Flag.optional
 )
 
 const printResetLink = Effect.fnUntraced(function*(name: string) {
@@ -106,9 +110,13 @@ const password = Command.make(
   { name, password: Flag.optional(newPassword), endOtherWays },
   Effect.fnUntraced(function*(input) {
     if (Option.isSome(input.password)) {
-      return yield* setPassword(input.name, Redacted.value(input.password.value), input.endOtherWays)
+      return yield* setPassword(
+        input.name,
+        Redacted.value(input.password.value),
+        Option.getOrElse(input.endOtherWays, () => true)
+      )
     }
-    if (input.endOtherWays) {
+    if (Option.isSome(input.endOtherWays)) {
       return yield* new AdminError({ message: "--end-other-ways needs --password; the link's page offers the same" })
     }
     yield* printResetLink(input.name)

@@ -9,6 +9,7 @@ import * as Options from "@rookery/domain/instance/Options"
 import * as Limits from "@rookery/domain/Limits"
 import type { Threshold } from "@rookery/domain/timelines/FanoutMode"
 import type * as Disk from "@rookery/observe/Disk"
+import type { StoreError } from "@rookery/store/StoreError"
 import type { Effect, Redacted } from "effect"
 import type { Bounds } from "./admission/FairQueue.ts"
 import type { MailSettings } from "./features/mail/Smtp.ts"
@@ -62,6 +63,10 @@ export interface FrontSettings extends Addresses {
   /** Returns what names the logo in URLs, or undefined if there is none. */
   readonly logoKey?: () => string | undefined
   readonly registrationsOpen: boolean
+  /** Whether people may sign up before the server has had an owner. */
+  readonly admitsBeforeOwner?: boolean
+  /** Whether sign-up waits for the first owner. It asks the database, since a command may just have appointed one. */
+  readonly isBeforeOwner?: Effect.Effect<boolean, StoreError>
   /** Usernames that nobody may choose, in any form. The default list is in domain/accounts/Usernames.ts. */
   readonly reservedUsernames?: ReadonlyArray<string>
   /** Whether apps may log people in with `grant_type=password`. */

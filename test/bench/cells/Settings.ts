@@ -12,6 +12,7 @@ export const serverSettings: Readonly<Record<string, string>> = {
   LOG_LEVEL: "Warn",
   LINK_PREVIEWS: "false",
   RATE_LIMITS: "off",
+  REGISTRATIONS_OPEN: "true",
   RATE_LIMIT_EXEMPT: "127.0.0.1",
   REQUEST_WAIT_MILLIS_MAX: "0"
 }

@@ -13,6 +13,7 @@ import type { Datacenter } from "./Deployment.ts"
 const env = {
   WEBHOOK_ALLOWED_NETWORKS: "127.0.0.1",
   RATE_LIMITS: "off",
+  REGISTRATIONS_OPEN: "true",
   RATE_LIMIT_EXEMPT: "127.0.0.1",
   REQUEST_WAIT_MILLIS_MAX: "0",
   LINK_PREVIEWS: "false"

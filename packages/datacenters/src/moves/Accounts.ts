@@ -100,7 +100,7 @@ export const closeFormer = (context: Step.MoveContext, move: Step.Move, username
     Effect.fnUntraced(function*({ invalidations, sql }) {
       yield* sql`UPDATE invitations SET account = ${move.successor} WHERE account = ${move.former}`
       yield* sql`UPDATE login_methods SET handle = NULL WHERE account = ${move.former}`
-      yield* sql`UPDATE accounts SET note = ${`Moved to @${username}`}, locked = true, discoverable = false WHERE id = ${move.former}`
+      yield* sql`UPDATE accounts SET note = ${`Moved to @${username}`}, locked = true, discoverable = false, proven_email = NULL WHERE id = ${move.former}`
       yield* sql`
         INSERT INTO sanctions (account, kind, actor, text, report, posts, rules, created_at, ends_at)
         SELECT ${move.successor}, kind, actor, text, report, posts, rules, created_at, ends_at FROM sanctions s

@@ -50,7 +50,7 @@ const aboutOthers = (
 })
 
 const profileColumns =
-  `password_hash, display_name, note, locked, bot, discoverable, fields, default_privacy, default_sensitive, default_language,
+  `password_hash, proven_email, display_name, note, locked, bot, discoverable, fields, default_privacy, default_sensitive, default_language,
   default_quote_policy, custom,
   avatar, header, indexable, hide_collections, show_media, show_media_replies, show_featured, avatar_description, header_description, attribution_domains`
 

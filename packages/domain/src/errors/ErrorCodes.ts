@@ -65,6 +65,7 @@ export const codes = [
   "poll_options",
   // Groups
   "group_banned",
+  "group_removed",
   "group_blocked",
   "group_closed",
   "members_only",

@@ -34,13 +34,19 @@ export const Command = Schema.Union([
   }),
   /** Lists the account if it is a member. */
   Schema.TaggedStruct("FindMember", { account: AccountId }),
-  /** `by` is the moderator who acts. */
+  /** `by` is the moderator who acts. `linkMadeAt` is for an `invite` by a link, in milliseconds since 1970. */
   Schema.TaggedStruct("Act", {
     action: Schema.Literals(personActions),
     account: AccountId,
-    by: Schema.optionalKey(AccountId)
+    by: Schema.optionalKey(AccountId),
+    linkMadeAt: Schema.optionalKey(Schema.Int)
   }),
-  Schema.TaggedStruct("SetRole", { account: AccountId, role: Schema.Literals(roles) }),
+  /** A role that a stand-in gives `isTemporary`: it ends together with the stand-in's own. */
+  Schema.TaggedStruct("SetRole", {
+    account: AccountId,
+    role: Schema.Literals(roles),
+    isTemporary: Schema.optionalKey(Schema.Boolean)
+  }),
   Schema.TaggedStruct("Change", { change: Change }),
   Schema.TaggedStruct("Pin", { post: PostId, isPinned: Schema.Boolean }),
   /** `author` wrote the post, and the moderator `by` marks it. */

@@ -111,7 +111,10 @@ export const definitions = {
   file_kinds: someOf(FileFormats.kinds, "The kinds of files that posts can have besides pictures, video and audio"),
   file_megabytes: wholeNumber(25, fileMegabytesMax, "The size limit of such a file, up to `MEDIA_MAX_BYTES`"),
   quota_megabytes: wholeNumber(0, quotaMegabytesMax, "The space for the uploads of each account. 0 is no limit"),
-  members_only: flag(false, "Whether nothing is readable without logging in"),
+  members_only: flag(
+    false,
+    "Whether nothing is readable without logging in. Turning it on changes an open `sign_up` to `approval`"
+  ),
   suggested_accounts: accountIds(suggestedAccountsMax, "Ids of the accounts that are suggested first, in this order"),
   owner_checklist: flag(true, "Whether the owner's Home shows the steps that a new server needs")
 } satisfies Record<string, Option<unknown>>

@@ -43,6 +43,13 @@ export const admitsStrangers = (mode: Mode): boolean => mode === "open" || mode 
 export const modeOf = (chosen: Mode, registrationsOpen: boolean): Mode =>
   admitsStrangers(chosen) && !registrationsOpen ? "closed" : chosen
 
+/**
+ * Whether the server has had an owner, or took sign-ups before its upgrade to 0.11. The database writes this row of the
+ * options (`owner_appointed`), and no owner can change it.
+ */
+export const hasStarted = (storedOptions: Readonly<Record<string, unknown>>): boolean =>
+  storedOptions["sign_up_started"] === true
+
 export interface Applicant {
   readonly isInvited: boolean
   /** Somebody whom the owner trusts has let them in, such as the provider of single sign-on. */

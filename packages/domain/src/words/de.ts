@@ -23,7 +23,7 @@ export const readers = {
   question: "Wer kann diesen Server lesen?",
   names: { members: "Nur Mitglieder", everybody: "Alle" },
   hints: {
-    members: "Ohne Anmeldung ist nichts lesbar. Empfohlen, wenn sich nicht alle registrieren können.",
+    members: "Ohne Anmeldung ist nichts lesbar. Eine offene Registrierung wechselt dann zu „Nach Freigabe“.",
     everybody: "Öffentliche Beiträge und Profile sind für das ganze Internet und für Suchmaschinen sichtbar."
   }
 }
@@ -381,7 +381,8 @@ export const de: Texts = {
 
   otherWays: {
     title: "Andere Wege in dein Konto",
-    hint: "Diese funktionieren ohne das Passwort. Beende alle, die du nicht kennst.",
+    hint:
+      "Diese funktionieren ohne das Passwort und werden deshalb beendet. Entferne den Haken bei allen, die du kennst und behalten willst.",
     end: (way) => `Beenden: ${way}`,
     sso: (name, date) => `Anmeldung mit ${name}, verknüpft am ${date}`,
     passkey: (name, date) => `Passkey „${name}“, hinzugefügt am ${date}`,

@@ -41,7 +41,7 @@ export const readers = {
   question: "Who can read this server?",
   names: { members: "Members only", everybody: "Everybody" },
   hints: {
-    members: "Nothing is readable without logging in. Suggested unless anyone can sign up.",
+    members: "Nothing is readable without logging in. Open sign-up then changes to “By approval”.",
     everybody: "Public posts and profiles are open to the whole internet, and to search engines."
   }
 }
@@ -397,7 +397,7 @@ export const en = {
   /** What a new password leaves open. */
   otherWays: {
     title: "Other ways into your account",
-    hint: "These work without the password. End those that you don’t recognise.",
+    hint: "These work without the password, so they are ended. Untick those that you recognise and want to keep.",
     end: (way: string) => `End: ${way}`,
     sso: (name: string, date: string) => `Login with ${name}, linked on ${date}`,
     passkey: (name: string, date: string) => `Passkey “${name}”, added on ${date}`,

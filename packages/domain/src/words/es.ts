@@ -23,7 +23,7 @@ export const readers = {
   question: "¿Quién puede leer este servidor?",
   names: { members: "Solo los miembros", everybody: "Todo el mundo" },
   hints: {
-    members: "No se puede leer nada sin iniciar sesión. Recomendado si el registro no es abierto.",
+    members: "No se puede leer nada sin iniciar sesión. El registro abierto pasa entonces a «Con aprobación».",
     everybody: "Las publicaciones y los perfiles públicos quedan a la vista de todo internet y de los buscadores."
   }
 }
@@ -379,7 +379,7 @@ export const es: Texts = {
 
   otherWays: {
     title: "Otras formas de entrar en tu cuenta",
-    hint: "Funcionan sin la contraseña. Elimina las que no reconozcas.",
+    hint: "Funcionan sin la contraseña, así que se eliminan. Desmarca las que reconozcas y quieras conservar.",
     end: (way) => `Eliminar: ${way}`,
     sso: (name, date) => `Acceso con ${name}, vinculado el ${date}`,
     passkey: (name, date) => `Llave de acceso «${name}», añadida el ${date}`,

@@ -23,7 +23,7 @@ export const readers = {
   question: "谁可以阅读本服务器？",
   names: { members: "仅限成员", everybody: "所有人" },
   hints: {
-    members: "不登录则无法查看任何内容。若未开放注册，建议选择此项。",
+    members: "不登录则无法查看任何内容。开放注册将随之改为“需审核”。",
     everybody: "公开的帖子和个人资料对整个互联网和搜索引擎可见。"
   }
 }
@@ -349,7 +349,7 @@ export const zh: Texts = {
 
   otherWays: {
     title: "登录你账号的其他方式",
-    hint: "这些方式无需密码即可登录。请停用你不认识的方式。",
+    hint: "这些方式无需密码即可登录，因此将被停用。你认识并想保留的方式，请取消勾选。",
     end: (way) => `停用：${way}`,
     sso: (name, date) => `通过 ${name} 登录，关联于 ${date}`,
     passkey: (name, date) => `通行密钥“${name}”，添加于 ${date}`,

@@ -5,7 +5,7 @@ import { Effect } from "effect"
 import { withDatacenters } from "../fixtures/DatacentersFixture.ts"
 import { eventually } from "../fixtures/FrontFixture.ts"
 import * as Groups from "../fixtures/Groups.ts"
-import { makeApply, makeOwner } from "../fixtures/SignUps.ts"
+import { makeApply, makeOwner, proveAddresses } from "../fixtures/SignUps.ts"
 
 it.live(
   "other cells refuse an invitation whose person has an account, and learn that it has closed",
@@ -34,6 +34,8 @@ it.live(
 
         yield* placeIn(1)
         for (const name of ["tom", "bob"]) yield* west.client.signUp(name)
+        assert.strictEqual(yield* whose, "unknown")
+        yield* proveAddresses(west.sql, "tom", "bob")
         assert.strictEqual(yield* whose, "other")
         const refusals = [
           yield* east.client.call("POST", `/api/x/join/${toms}`, { token: lea.token, json: { confirmed: true } }),

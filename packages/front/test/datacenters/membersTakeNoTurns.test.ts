@@ -13,7 +13,7 @@ const replicated = {
   rarelyByMembers: `announcement_reactions appeals attributions invitation_uses invitations report_evidence report_files
     reports safety_modes sign_ups access_changes`,
   ofGroups: `deleted_private_groups groups group_events group_invitations group_reports group_roles invitation_groups
-    important_posts thread_locks`,
+    important_posts thread_locks group_removals`,
   ofApps: "app_accounts app_keys app_placements apps",
   forRevocationsAndEarlierVersions: "post_links quotes"
 }

@@ -51,7 +51,10 @@ it.live("all datacenters agree on the rows and the options, also after a partiti
       yield* agreeOn(all, ["1 later \\xff", ...many, big])
       assert.deepStrictEqual(yield* east.sql`SELECT later FROM notes WHERE id = 1`, [{ later: 7 }])
       const logged = yield* eventually(east.sql`SELECT action, subject FROM moderation_log`, (rows) => rows.length > 0)
-      assert.deepStrictEqual(logged, [{ action: "change_settings", subject: "members_only = true" }])
+      assert.deepStrictEqual(logged, [{
+        action: "change_settings",
+        subject: `sign_up = "approval", members_only = true`
+      }])
 
       const refused = yield* Effect.flip(east.sql`INSERT INTO notes (id, text) VALUES (3, repeat('a', 250000))`)
       assert.include(String(refused.reason.cause), "too large to replicate")

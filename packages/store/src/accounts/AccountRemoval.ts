@@ -227,6 +227,7 @@ const manyOf: ReadonlyArray<Rows> = [
   ["follows", "followee", undefined, "NOT active"],
   ["pins", "account"],
   ["safety_modes", "account"],
+  ["group_removals", "account"],
   ["announcement_reactions", "account"],
   ["post_mentions", "account", "post_id"],
   ["private_mentions", "account", "author"],

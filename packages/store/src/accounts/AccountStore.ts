@@ -50,6 +50,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     )
 
   const insert = ({ email, ofApp, signUp, ...account }: NewAccount) => {
+    const address = email === null ? null : EmailSpellings.storedFormOf(storable(email))
     const isPending = signUp !== undefined && !(signUp.isApproved && signUp.isConfirmed)
     const signedUp = signUp === undefined ? sql.literal("") : sql`, signed_up AS (
         INSERT INTO sign_ups (account, approved, confirmed, username, email, reason, invited_by, ip, locale, vouched, group_only)
@@ -73,13 +74,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     return sql`
       WITH made AS (
         INSERT INTO accounts (id, shard, username, username_key, email, password_hash, admin, locked, disabled_at,
-          display_name, custom, hide_collections)
+          display_name, custom, hide_collections, proven_email)
         VALUES (${account.id}, ${account.shard}, ${storable(account.username)}, ${usernameKey(account.username)},
-          ${
-            email === null ? null : EmailSpellings.storedFormOf(storable(email))
-          }, ${account.passwordHash}, ${account.admin}, ${account.locked === true},
+          ${address}, ${account.passwordHash}, ${account.admin}, ${account.locked === true},
           CASE WHEN ${isPending} THEN now() END, ${storable(account.displayName ?? "")}, ${account.custom ?? null},
-          ${account.group?.visibility === "private"})
+          ${account.group?.visibility === "private"}, ${signUp?.isAddressProven === true ? address : null})
         RETURNING id, no, username, email
       ), author AS (INSERT INTO authors (account, no, disabled) SELECT id, no, ${isPending} FROM made)${signedUp}${linked}
       INSERT INTO readers (account) SELECT id FROM made`

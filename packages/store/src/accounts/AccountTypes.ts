@@ -107,6 +107,8 @@ export interface NewAccount {
 export interface SignUpFacts {
   readonly isApproved: boolean
   readonly isConfirmed: boolean
+  /** Whether a mailed link or single sign-on has proven the address. Without mail, all count as confirmed. */
+  readonly isAddressProven?: boolean
   readonly reason: string
   readonly invitedBy: AccountId | null
   /** The account joins the groups of this invitation once it is open. */

@@ -127,6 +127,7 @@ import cachedMarkers from "./migrations/0153_cached_markers.ts"
 import optionsCopied from "./migrations/0154_options_copied.ts"
 import earlierProcesses from "./migrations/0155_earlier_processes.ts"
 import saferBackups from "./migrations/0157_safer_backups.ts"
+import whoGetsIn from "./migrations/0159_who_gets_in.ts"
 import mediaOpenUntil from "./migrations/0160_media_open_until.ts"
 import appUndos from "./migrations/0162_app_undos.ts"
 
@@ -259,6 +260,7 @@ export const migrations = {
   "0154_options_copied": optionsCopied,
   "0155_earlier_processes": earlierProcesses,
   "0157_safer_backups": saferBackups,
+  "0159_who_gets_in": whoGetsIn,
   "0160_media_open_until": mediaOpenUntil,
   "0162_app_undos": appUndos
 }

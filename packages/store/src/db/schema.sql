@@ -98,6 +98,7 @@ CREATE TABLE account_removals (
 );
 ALTER TABLE account_removals ADD CONSTRAINT account_removals_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE account_removals ADD CONSTRAINT account_removals_pkey PRIMARY KEY (account);
+CREATE TRIGGER group_owner_settled AFTER INSERT ON account_removals FOR EACH ROW EXECUTE FUNCTION group_owner_settled('account');
 
 -- The staff's roles, for all datacenters.
 CREATE TABLE account_roles (
@@ -107,6 +108,7 @@ CREATE TABLE account_roles (
 ALTER TABLE account_roles ADD CONSTRAINT account_roles_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON account_roles DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER cached_account AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
+CREATE TRIGGER owner_appointed AFTER INSERT OR UPDATE ON account_roles FOR EACH ROW WHEN (new.role = 'owner'::text AND NOT is_remote(new.account)) EXECUTE FUNCTION owner_appointed();
 CREATE TRIGGER role_changed AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION role_changed();
 
 -- The profile and credentials of a person or group, or the copy of a remote profile.
@@ -145,7 +147,8 @@ CREATE TABLE accounts (
   attribution_domains text[] DEFAULT '{}'::text[] NOT NULL,
   role text,
   default_quote_policy text,
-  custom text
+  custom text,
+  proven_email text
 );
 ALTER TABLE accounts ADD CONSTRAINT accounts_email_taken UNIQUE (email);
 ALTER TABLE accounts ADD CONSTRAINT accounts_no_key UNIQUE (no);
@@ -171,6 +174,7 @@ CREATE TRIGGER group_deleted AFTER DELETE ON accounts FOR EACH ROW EXECUTE FUNCT
 CREATE TRIGGER group_gone AFTER UPDATE OF gone ON accounts FOR EACH ROW WHEN (new.gone AND NOT old.gone) EXECUTE FUNCTION group_ended();
 CREATE TRIGGER group_name_remembered AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION group_name_remembered();
 CREATE TRIGGER group_owner_away AFTER UPDATE OF disabled_at, gone ON accounts FOR EACH ROW WHEN (new.disabled_at IS NOT NULL AND (old.disabled_at IS NULL OR new.gone <> old.gone)) EXECUTE FUNCTION group_owner_away('id');
+CREATE TRIGGER group_owner_settled AFTER UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL) EXECUTE FUNCTION group_owner_settled('id');
 CREATE TRIGGER remote_group_name_remembered AFTER UPDATE OF gone ON accounts FOR EACH ROW WHEN (new.gone AND NOT old.gone AND old.username <> ''::text) EXECUTE FUNCTION group_name_remembered();
 CREATE TRIGGER role_given AFTER INSERT ON accounts FOR EACH ROW WHEN (new.admin AND NOT new.remote) EXECUTE FUNCTION role_stored();
 CREATE TRIGGER role_stored AFTER UPDATE OF admin, role ON accounts FOR EACH ROW WHEN ((old.admin IS DISTINCT FROM new.admin OR old.role IS DISTINCT FROM new.role) AND NOT new.remote) EXECUTE FUNCTION role_stored();
@@ -1019,6 +1023,16 @@ CREATE TABLE group_markers (
 ALTER TABLE group_markers ADD CONSTRAINT group_markers_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE group_markers ADD CONSTRAINT group_markers_pkey PRIMARY KEY (account, group_id);
 
+-- When people were last removed from groups. Join links from before that do not admit them.
+CREATE TABLE group_removals (
+  group_id bigint NOT NULL,
+  account bigint NOT NULL,
+  removed_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE group_removals ADD CONSTRAINT group_removals_pkey PRIMARY KEY (account, group_id);
+CREATE INDEX group_removals_of_group ON group_removals USING btree (group_id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_removals DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'account');
+
 -- The reports that a group's moderators handle.
 CREATE TABLE group_reports (
   group_id bigint NOT NULL,
@@ -1031,11 +1045,12 @@ CREATE INDEX group_reports_of_report ON group_reports USING btree (report);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_reports DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'report');
 CREATE TRIGGER notify_of_decision AFTER UPDATE OF resolved ON group_reports FOR EACH ROW WHEN (new.resolved AND NOT old.resolved) EXECUTE FUNCTION notify_of_decision('report');
 
--- The owners and moderators of groups.
+-- The owners and moderators of groups. A stand-in has the former role to which they return.
 CREATE TABLE group_roles (
   group_id bigint NOT NULL,
   account bigint NOT NULL,
-  role text NOT NULL
+  role text NOT NULL,
+  former_role text
 );
 ALTER TABLE group_roles ADD CONSTRAINT group_roles_pkey PRIMARY KEY (group_id, account);
 CREATE INDEX group_roles_of_account ON group_roles USING btree (account);
@@ -2237,6 +2252,7 @@ ALTER TABLE restrictions ADD CONSTRAINT restrictions_pkey PRIMARY KEY (account);
 CREATE INDEX restrictions_due ON restrictions USING btree (review_at) WHERE review_at IS NOT NULL;
 CREATE TRIGGER cached_account AFTER INSERT OR DELETE OR UPDATE ON restrictions FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
 CREATE TRIGGER group_owner_away AFTER UPDATE OF frozen, suspended_at ON restrictions FOR EACH ROW WHEN (new.frozen OR new.suspended_at IS NOT NULL) EXECUTE FUNCTION group_owner_away('account');
+CREATE TRIGGER group_owner_settled AFTER DELETE OR UPDATE OF frozen, suspended_at ON restrictions FOR EACH ROW WHEN (old.frozen OR old.suspended_at IS NOT NULL) EXECUTE FUNCTION group_owner_settled('account');
 
 -- The names of deleted accounts, which stay taken.
 CREATE TABLE retired_usernames (

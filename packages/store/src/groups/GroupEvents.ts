@@ -8,9 +8,17 @@ import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql } from "../db/Statement.ts"
 
-/** Call it in the transaction that ends the follow. It does nothing unless `group` is one. */
+/**
+ * Call it in the transaction that ends the follow. It does nothing unless `group` is one. Events expire, so
+ * `group_removals` keeps the time, for join links.
+ */
 export const removed = (sql: SqlClient.SqlClient, group: AccountId, person: AccountId): Sql<void> =>
-  Effect.asVoid(sql`SELECT 1 FROM record_group_event(${group}, ${numberOf("group.removal")}::int, ${person}, ${group})`)
+  Effect.asVoid(sql`
+    WITH remembered AS (
+      INSERT INTO group_removals (group_id, account) SELECT account, ${person} FROM groups WHERE account = ${group}
+      ON CONFLICT (account, group_id) DO UPDATE SET removed_at = excluded.removed_at
+    )
+    SELECT 1 FROM record_group_event(${group}, ${numberOf("group.removal")}::int, ${person}, ${group})`)
 
 /** After a rejection, a new request needs a new answer. So it notifies again. */
 export const rejected = (sql: SqlClient.SqlClient, group: AccountId, person: AccountId): Sql<void> =>

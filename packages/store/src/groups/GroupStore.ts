@@ -49,6 +49,8 @@ export interface Membership {
   readonly state: "member" | "requested" | "invited" | "banned" | "none"
   /** Null unless they are a member. */
   readonly role: Groups.GroupRole | null
+  /** Whether their role lasts only until a suspended or frozen owner is back. */
+  readonly isStandIn: boolean
   readonly inHome: boolean
   readonly notifies: boolean
 }
@@ -124,6 +126,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         WHEN EXISTS (SELECT FROM group_invitations WHERE group_id = i.id AND account = ${account}) THEN 'invited'
         ELSE 'none' END AS state,
       CASE WHEN f.active THEN coalesce(r.role, 'member') END AS role,
+      f.active IS TRUE AND r.former_role IS NOT NULL AS "isStandIn",
       coalesce(f.reblogs, false) AS "inHome", coalesce(f.notify, false) AS notifies
     FROM unnest(${int8s(groups)}) AS i (id)
     LEFT JOIN follows f ON f.follower = ${account} AND f.followee = i.id AND f.active
@@ -185,7 +188,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const changeRole = Effect.fnUntraced(function*(
     group: AccountId,
     account: AccountId,
-    role: Groups.GroupRole
+    role: Groups.GroupRole,
+    isTemporary: boolean
   ): Effect.fn.Return<RoleRefusal | undefined, SqlError.SqlError> {
     const follow =
       yield* sql`SELECT FROM follows WHERE follower = ${account} AND followee = ${group} AND active FOR SHARE`
@@ -198,8 +202,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     if (role !== "owner" && follow.length > 0 && state!.isLastOwner === true) return "LastOwner"
     yield* role === "member"
       ? sql`DELETE FROM group_roles WHERE group_id = ${group} AND account = ${account}`
-      : sql`INSERT INTO group_roles VALUES (${group}, ${account}, ${role})
-          ON CONFLICT (group_id, account) DO UPDATE SET role = excluded.role`
+      : sql`INSERT INTO group_roles AS r VALUES (${group}, ${account}, ${role}, CASE WHEN ${isTemporary} THEN 'member' END)
+          ON CONFLICT (group_id, account) DO UPDATE SET role = excluded.role,
+            former_role = CASE WHEN ${isTemporary} THEN nullif(coalesce(r.former_role, r.role), excluded.role) END`
+    yield* sql`SELECT FROM settle_stand_ins(${group})`
     return undefined
   })
 
@@ -243,11 +249,26 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           WHERE ${sql.literal(isMember("person", "g.id"))}`,
         idsOf
       ),
+    /** Whether the person was removed or banned after this time, and has no invitation of a moderator now. */
+    isRemovedSince: (group: AccountId, account: AccountId, millis: number): Sql<boolean> =>
+      Effect.map(
+        sql`SELECT FROM group_removals WHERE account = ${account} AND group_id = ${group} AND removed_at >= ${new Date(
+          millis
+        )}
+          AND NOT EXISTS (SELECT FROM group_invitations WHERE group_id = ${group} AND account = ${account})`,
+        isAny
+      ),
     /** The moderators and owners. */
     roles: (group: AccountId) =>
       sql<
         { id: AccountId; role: Groups.GroupRole }
       >`SELECT account AS id, role FROM group_roles WHERE group_id = ${group}`,
+    /** Whether the person is an owner and no stand-in. Every datacenter knows this, also without their follow. */
+    isLastingOwner: (group: AccountId, account: AccountId): Sql<boolean> =>
+      Effect.map(
+        sql`SELECT FROM group_roles WHERE group_id = ${group} AND account = ${account} AND role = 'owner' AND former_role IS NULL`,
+        isAny
+      ),
     ownedCount: (account: AccountId): Sql<number> =>
       Effect.map(
         where(sql`${isListedFor(account)}
@@ -263,8 +284,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         ON CONFLICT (account, group_id) DO UPDATE SET last_read_id = greatest(m.last_read_id, excluded.last_read_id)`),
     change: (id: AccountId, wanted: Change) => Effect.asVoid(change(id, wanted)),
     /** Returns why it has changed nothing. Undefined if they have the role now. */
-    changeRole: (group: AccountId, account: AccountId, role: Groups.GroupRole): Sql<RoleRefusal | undefined> =>
-      sql.withTransaction(changeRole(group, account, role)),
+    changeRole: (
+      group: AccountId,
+      account: AccountId,
+      role: Groups.GroupRole,
+      isTemporary: boolean
+    ): Sql<RoleRefusal | undefined> => sql.withTransaction(changeRole(group, account, role, isTemporary)),
     /** A later block between the person and the group or the `inviter` ends the invitation (`group_blocked`). */
     setInvited: (group: AccountId, account: AccountId, isInvited: boolean, inviter?: AccountId) =>
       Effect.asVoid(

@@ -45,6 +45,8 @@ const sweepAmong = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, slice: 
       DELETE FROM group_roles WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
     ), uninvited AS (
       DELETE FROM group_invitations WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
+    ), unremoved AS (
+      DELETE FROM group_removals WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
     ), unlocked AS (
       DELETE FROM thread_locks WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
     ), unmarked AS (

@@ -79,7 +79,56 @@ BEGIN
     AND NOT EXISTS (SELECT FROM restrictions WHERE account = who AND (frozen OR suspended_at IS NOT NULL));
 END $function$;
 
+-- The owners of a group who are no stand-ins, and have neither left it nor been deleted.
+CREATE FUNCTION lasting_owners(target bigint)
+ RETURNS SETOF bigint
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN QUERY SELECT r.account FROM group_roles r JOIN accounts a ON a.id = r.account AND NOT a.gone
+  JOIN follows f ON f.follower = r.account AND f.followee = target AND f.active
+  WHERE r.group_id = target AND r.role = 'owner' AND r.former_role IS NULL
+    AND NOT EXISTS (SELECT FROM account_removals WHERE account = r.account);
+END $function$;
+
+-- Ends the roles of stand-ins if an owner can act again. Makes their roles permanent if no owner is left.
+CREATE FUNCTION settle_stand_ins(target bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  is_back boolean;
+BEGIN
+  IF is_remote(target) THEN RETURN; END IF;
+  PERFORM FROM groups WHERE account = target FOR UPDATE;
+  SELECT bool_or(can_act_in_group(who, target)) INTO is_back FROM lasting_owners(target) who;
+  IF is_back THEN
+    DELETE FROM group_roles WHERE group_id = target AND former_role = 'member';
+    UPDATE group_roles SET role = former_role, former_role = NULL WHERE group_id = target AND former_role IS NOT NULL;
+  ELSIF is_back IS NULL THEN
+    UPDATE group_roles SET former_role = NULL WHERE group_id = target AND former_role IS NOT NULL;
+  END IF;
+END $function$;
+
+-- Settles the stand-ins of an owner whose sanction ends, or who is being deleted. Argument: the column with the account's id.
+CREATE FUNCTION group_owner_settled()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  who bigint := coalesce(to_jsonb(NEW), to_jsonb(OLD)) ->> TG_ARGV[0];
+BEGIN
+  PERFORM settle_stand_ins(group_id)
+  FROM (SELECT group_id FROM group_roles WHERE account = who AND role = 'owner' ORDER BY group_id) owned;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER group_owner_settled AFTER INSERT ON account_removals FOR EACH ROW EXECUTE FUNCTION group_owner_settled('account');
+CREATE TRIGGER group_owner_settled AFTER UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL) EXECUTE FUNCTION group_owner_settled('id');
+CREATE TRIGGER group_owner_settled AFTER DELETE OR UPDATE OF frozen, suspended_at ON restrictions FOR EACH ROW WHEN (old.frozen OR old.suspended_at IS NOT NULL) EXECUTE FUNCTION group_owner_settled('account');
+
 -- If a group of this datacenter has no owner who can act, appoints its oldest moderator, or else member. Returns whether it did.
+-- They are a stand-in while a suspended or frozen owner remains.
 CREATE FUNCTION keep_group_owner(target bigint)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -89,7 +138,9 @@ DECLARE
 BEGIN
   PERFORM FROM groups g JOIN accounts a ON a.id = g.account AND NOT a.remote
   WHERE g.account = target AND NOT EXISTS (SELECT FROM account_removals WHERE account = target) FOR UPDATE OF g;
-  IF NOT FOUND OR EXISTS (
+  IF NOT FOUND THEN RETURN false; END IF;
+  PERFORM settle_stand_ins(target);
+  IF EXISTS (
     SELECT FROM group_roles WHERE group_id = target AND role = 'owner' AND can_act_in_group(account, target)
   ) THEN RETURN false; END IF;
   SELECT r.account INTO heir FROM group_roles r JOIN follows f ON f.follower = r.account AND f.followee = target
@@ -106,7 +157,9 @@ BEGIN
     ORDER BY id LIMIT 1;
   END IF;
   IF heir IS NULL THEN RETURN false; END IF;
-  INSERT INTO group_roles VALUES (target, heir, 'owner') ON CONFLICT (group_id, account) DO UPDATE SET role = 'owner';
+  INSERT INTO group_roles AS r VALUES (target, heir, 'owner', 'member')
+  ON CONFLICT (group_id, account) DO UPDATE SET role = 'owner', former_role = coalesce(r.former_role, r.role);
+  PERFORM settle_stand_ins(target);
   RETURN true;
 END $function$;
 

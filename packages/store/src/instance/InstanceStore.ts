@@ -1,7 +1,7 @@
 /** Who runs the server, and what it says about itself: roles, the owner's settings, and set-up links. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { InstanceSettings, Name } from "@rookery/domain/instance/InstanceSettings"
-import type { Options } from "@rookery/domain/instance/Options"
+import { ofStored, type Options } from "@rookery/domain/instance/Options"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as LastBackup from "../backup/LastBackup.ts"
@@ -71,11 +71,19 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ON CONFLICT (name) DO UPDATE SET value = excluded.value WHERE o.value <> excluded.value
       RETURNING name || ' = ' || value::text AS text`
 
+  /** Turning on `members_only` ends open sign-up, with which any visitor could read on. A mode in `chosen` wins. */
+  const withApproval = (chosen: Partial<Options>): Sql<Partial<Options>> =>
+    Effect.map(options, (stored) => {
+      const before = ofStored(stored)
+      const closes = chosen.members_only === true && !before.members_only && before.sign_up === "open"
+      return closes ? { sign_up: "approval", ...chosen } : chosen
+    })
+
   const saveChanges = Effect.fnUntraced(
     function*(texts: Partial<InstanceSettings>, chosen: Partial<Options>, audit: AuditInfo) {
       const names = Object.keys(texts)
       if (names.length > 0) yield* saveSettings(texts)
-      const changed = yield* saveOptions(chosen)
+      const changed = yield* saveOptions(yield* withApproval(chosen))
       const subject = [...names, ...changed.map(({ text }) => text)].join(", ")
       if (subject !== "") yield* ModerationLog.record(sql, audit, "change_settings", { subject })
     }
@@ -148,10 +156,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     yield* RoleWrites.setRole(sql, owner, "owner", { by: null, reason: "" })
     yield* saveSettings(change)
     if (mode !== undefined) yield* saveOptions({ sign_up: mode })
-    if (isMembersOnly !== undefined) yield* saveOptions({ members_only: isMembersOnly })
-    // A server that was in use before it got an owner keeps its behaviour.
-    const isInUse = isFound(yield* sql`SELECT 1 FROM accounts WHERE id <> ${owner} LIMIT 1`)
-    if (!isInUse) yield* saveOptions({ spam_protection: true })
+    // The form sends `open` also if the owner has not looked at that question.
+    if (isMembersOnly !== undefined) yield* saveOptions(yield* withApproval({ members_only: isMembersOnly }))
+    yield* saveOptions({ spam_protection: true })
     return true
   })
 

@@ -18,6 +18,7 @@ const conditions = {
   account_roles: accountIsDeleted,
   group_events: accountIsDeleted,
   group_invitations: accountIsDeleted,
+  group_removals: accountIsDeleted,
   group_roles: accountIsDeleted,
   group_reports: reportIsDeleted,
   invitation_groups: isDeleted("invitations", "invitation"),

@@ -81,7 +81,7 @@ export const make = (sql: SqlClient.SqlClient) => {
   /** Links that went to the old address must not give access any more. */
   const setAddress = Effect.fnUntraced(function*(account: AccountId, email: string, isConfirmed: boolean) {
     yield* InvitationErasure.eraseForOldAddress(sql, account, email)
-    yield* sql`UPDATE accounts SET email = ${email} WHERE id = ${account}`
+    yield* sql`UPDATE accounts SET email = ${email}, proven_email = CASE WHEN proven_email = ${email} THEN proven_email END WHERE id = ${account}`
     yield* sql`
       DELETE FROM account_keys WHERE account = ${account}
         AND (purpose IN ('password', 'new-email') OR (purpose = 'email' AND ${isConfirmed}))`
@@ -121,6 +121,7 @@ export const make = (sql: SqlClient.SqlClient) => {
     const found = yield* stateByKey(keyHash, "email")
     if (found === undefined) return "Invalid"
     if ((yield* moveTo(found, found.unconfirmed!, true)) === "Taken") return "Taken"
+    yield* sql`UPDATE accounts SET proven_email = email WHERE id = ${found.id}`
     return (yield* state(found.id)) ?? "Invalid"
   })
 

@@ -38,13 +38,13 @@ export interface Invitation {
   readonly state: "valid" | "revoked" | "expired" | "used_up" | "suspended"
   /** Only a personal invitation has one. */
   readonly invitee?: Invitee | null
-  /** The account of this datacenter that has the invitee's address. */
+  /** The account of this datacenter that has proven the invitee's address. */
   readonly addressee?: AccountId | null
   /** The account that has used a personal invitation, or has made it needless. */
   readonly acceptedBy?: AccountId | null
 }
 
-interface Invitee {
+export interface Invitee {
   readonly email: string
   readonly name: string
   /** If so, nobody but that mailbox has been shown the code. */
@@ -78,14 +78,14 @@ export interface InvitationUse {
 export type Invitations = ReturnType<typeof make>
 
 /**
- * Joins the open account with the address of `p`, as `addressee`. It `is_settled` once it is in all groups of the
+ * Joins the open account that has proven the address of `p`, as `addressee`. It `is_settled` once it is in all groups of the
  * exclusive invitation `i`, however it came. The invitation then counts as used.
  */
 export const joinAddressee = `LEFT JOIN LATERAL (
   SELECT m.id, p.is_exclusive IS TRUE AND NOT i.revoked AND i.expires_at > now() AND NOT EXISTS (
     SELECT FROM invitation_groups g WHERE g.invitation = i.id
       AND NOT EXISTS (SELECT FROM follows WHERE follower = m.id AND followee = g.group_id AND active)) AS is_settled
-  FROM accounts m WHERE m.email IN (p.email, p.email_key) AND m.disabled_at IS NULL LIMIT 1) addressee ON true`
+  FROM accounts m WHERE m.email IN (p.email, p.email_key) AND m.proven_email = m.email AND m.disabled_at IS NULL LIMIT 1) addressee ON true`
 
 const invitations = `
   SELECT i.id, i.code, i.datacenter, i.account, a.username, i.note, c.uses, i.max_uses AS "maxUses",

@@ -4,14 +4,14 @@ import type { Member, Query } from "@rookery/domain/signUp/ListedMembers"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"
 
-/** Only accounts of this datacenter. */
+/** Only accounts of this datacenter. An address finds an account only if it is proven, since anybody can type it. */
 export const find = (sql: SqlClient.SqlClient, { inviter, rows }: Query): Sql<ReadonlyArray<Member>> => {
   const wanted = JSON.stringify(rows.map((row) => ({ ...row, forms: formsOf(row.email) })))
   return sql<Member>`
     SELECT r.place, a.id::text AS id, a.username, coalesce(open, '{}') AS groups, refused IS TRUE AS "isRefused"
     FROM jsonb_to_recordset(${wanted}::jsonb) AS r (place int, forms text[], account bigint, groups bigint[])
     JOIN accounts a ON NOT a.remote
-      AND a.id = coalesce(r.account, (SELECT (array_agg(id ORDER BY id))[1] FROM accounts WHERE email = ANY(r.forms))),
+      AND a.id = coalesce(r.account, (SELECT (array_agg(id ORDER BY id))[1] FROM accounts WHERE email = ANY(r.forms) AND proven_email = email)),
     LATERAL (
       SELECT array_agg(g::text) FILTER (WHERE NOT barred) AS open, bool_or(barred) AS refused FROM (
         SELECT g, a.disabled_at IS NOT NULL OR EXISTS (

@@ -10,7 +10,7 @@ import { int8s, operations, type Sql, storable, texts } from "../db/Statement.ts
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as Secrets from "../secrets/Secrets.ts"
-import { type Invitation, type InvitedGroup, joinAddressee, personalNote, select } from "./Invitations.ts"
+import { type Invitation, type InvitedGroup, type Invitee, joinAddressee, personalNote, select } from "./Invitations.ts"
 import * as ListedMembers from "./ListedMembers.ts"
 
 export interface Batch {
@@ -109,9 +109,15 @@ export const make = (sql: SqlClient.SqlClient) => {
         (rows) => rows.map(({ email }) => email)
       ),
     listedMembers: (query: Query) => ListedMembers.find(sql, query),
-    /** Records that an existing account with another address has used it. Its person can then be invited again. */
-    markUsedByOther: (id: bigint) =>
-      Effect.asVoid(sql`UPDATE personal_invitations SET used_by_other = true WHERE invitation = ${id}`),
+    /**
+     * Records that an existing account has used it. If the account has another address, the invitee can be invited
+     * again. If it has the invited one, a mailed link has proven that address.
+     */
+    recordUser: (id: bigint, { email, isMailed }: Invitee, account: AccountId) =>
+      Effect.asVoid(sql`
+        WITH own AS (SELECT id FROM accounts WHERE id = ${account} AND email = ANY(${texts(formsOf(email))})),
+        proven AS (UPDATE accounts SET proven_email = email WHERE id IN (TABLE own) AND ${isMailed})
+        UPDATE personal_invitations SET used_by_other = true WHERE invitation = ${id} AND NOT EXISTS (TABLE own)`),
     /** Returns those of the canonical hashes of addresses that are blocked. */
     blockedHashes: (hashes: ReadonlyArray<string>): Sql<ReadonlyArray<string>> =>
       Effect.map(

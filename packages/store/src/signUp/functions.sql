@@ -270,3 +270,14 @@ BEGIN
   RETURN NULL;
 END $function$;
 CREATE TRIGGER queue_newcomer_release AFTER INSERT ON sign_up_decisions FOR EACH ROW WHEN (new.approved AND NOT new.mail) EXECUTE FUNCTION queue_newcomer_release();
+
+-- Records that the server has had an owner. A new server takes no sign-ups before that.
+CREATE FUNCTION owner_appointed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO server_options VALUES ('sign_up_started', 'true') ON CONFLICT DO NOTHING;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER owner_appointed AFTER INSERT OR UPDATE ON account_roles FOR EACH ROW WHEN (new.role = 'owner'::text AND NOT is_remote(new.account)) EXECUTE FUNCTION owner_appointed();

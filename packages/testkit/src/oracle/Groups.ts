@@ -8,8 +8,11 @@ export interface Group {
   readonly id: bigint
   readonly isPrivate: boolean
   readonly needsInvitation: boolean
-  /** In the order in which they joined. `readUpTo` is the newest post when they joined or last read the group. */
-  readonly members: Map<bigint, { role: Role; readUpTo: bigint }>
+  /**
+   * In the order in which they joined. `readUpTo` is the newest post when they joined or last read the group. Only a
+   * stand-in has a `formerRole`.
+   */
+  readonly members: Map<bigint, { role: Role; readUpTo: bigint; formerRole?: Role | undefined }>
   /** Who invited each person. */
   readonly invited: Map<bigint, bigint>
   readonly pins: Set<bigint>
@@ -105,12 +108,35 @@ const activeMembers = (model: Model, group: Group, role?: Role): ReadonlyArray<b
 export const canSpare = (model: Model, group: Group, person: bigint): boolean =>
   roleIn(group, person) !== "owner" || activeMembers(model, group, "owner").some((one) => one !== person)
 
+export const isLastingOwner = (group: Group, person: bigint): boolean =>
+  roleIn(group, person) === "owner" && group.members.get(person)!.formerRole === undefined
+
+/** Stand-ins lose their roles when an owner can act again, and keep them when no owner is left. */
+const settleStandIns = (model: Model, group: Group): void => {
+  const owners = [...group.members.keys()].filter((one) => isLastingOwner(group, one) && !model.deleted.has(one))
+  const isBack = owners.some((one) => isActive(model, one))
+  if (owners.length > 0 && !isBack) return
+  for (const member of group.members.values()) {
+    if (isBack) member.role = member.formerRole ?? member.role
+    member.formerRole = undefined
+  }
+}
+
+export const setRole = (model: Model, group: Group, person: bigint, role: Role, isTemporary: boolean): void => {
+  const member = group.members.get(person)!
+  const former = member.formerRole ?? member.role
+  member.formerRole = isTemporary && role !== "member" && role !== former ? former : undefined
+  member.role = role
+  settleStandIns(model, group)
+}
+
 /** After an owner's suspension or deletion, the longest-standing moderator, or else member, becomes one. */
 const passOn = (model: Model, former: bigint): void => {
   for (const group of model.groups.values()) {
+    settleStandIns(model, group)
     if (roleIn(group, former) !== "owner" || canSpare(model, group, former)) continue
     const heir = activeMembers(model, group, "moderator")[0] ?? activeMembers(model, group)[0]
-    if (heir !== undefined) group.members.get(heir)!.role = "owner"
+    if (heir !== undefined) setRole(model, group, heir, "owner", true)
   }
 }
 
@@ -132,6 +158,11 @@ export const block = (model: Model, account: bigint, other: bigint): void => {
 export const suspend = (model: Model, account: bigint): void => {
   model.suspended.add(account)
   passOn(model, account)
+}
+
+export const unsuspend = (model: Model, account: bigint): void => {
+  model.suspended.delete(account)
+  for (const group of model.groups.values()) settleStandIns(model, group)
 }
 
 /** Deletes a person or a group, with its posts and relations. */

@@ -16,6 +16,7 @@ export const tables: Readonly<Record<string, Table>> = {
         move: "copied",
         download: "profile.json"
       },
+      { columns: "proven_email:email", move: "copied", download: "profile.json" },
       { columns: "password_hash", move: "copied", download: "secret" },
       { columns: "admin:role role", move: "staysAsRole", download: "profile.json" }
     ],

@@ -9,11 +9,17 @@ export const tables: Readonly<Record<string, Table>> = {
     technical: "account private joining rules pins posting"
   },
   group_roles: {
-    purpose: "The owners and moderators of groups.",
+    purpose: "The owners and moderators of groups. A stand-in has the former role to which they return.",
     bound: "content",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "group_id:account role", move: "staysAsRole", download: "groups.json" }],
-    technical: "account"
+    technical: "account former_role"
+  },
+  group_removals: {
+    purpose: "When people were last removed from groups. Join links from before that do not admit them.",
+    bound: "content",
+    erasure: { deletedBy: "account" },
+    technical: "group_id account removed_at"
   },
   group_invitations: {
     purpose: "Open invitations into groups.",

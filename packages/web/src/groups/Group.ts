@@ -5,6 +5,7 @@ import type { mastodon } from "masto"
 export interface Membership {
   readonly state: "banned" | "invited" | "member" | "none" | "requested"
   readonly role: GroupRole | null
+  readonly standIn?: boolean
   readonly home: boolean
   readonly notify: boolean
   readonly unreadCount: number

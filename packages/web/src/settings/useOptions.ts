@@ -2,6 +2,7 @@
 import type { Options } from "@rookery/domain/instance/Options"
 import { useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-query"
 import { type ServerSettings, serverSettingsQuery, useAdmin } from "../api/Admin.ts"
+import { serverOf } from "../instance/ServerTexts.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
@@ -17,13 +18,16 @@ export const useOptions = (): OwnersOptions => {
   const call = useAdmin()
   const queries = useQueryClient()
   const settings = serverSettingsQuery(call)
-  const show = ({ data }: { readonly data: unknown }): void => {
-    queries.setQueryData(settings.queryKey, data as ServerSettings)
-    say(words.saved)
+  const show = (change: Partial<Options>) => ({ data }: { readonly data: unknown }): void => {
+    const now = data as ServerSettings
+    const wasOpen = queries.getQueryData(settings.queryKey)?.signUp === "open"
+    queries.setQueryData(settings.queryKey, now)
+    const needsApproval = change.members_only === true && wasOpen && now.signUp === "approval"
+    say(needsApproval ? serverOf(words).nowByApproval : words.saved)
   }
   return {
     query: useQuery(settings),
     save: (change) =>
-      call("PATCH", "settings", change).then(show, (error: unknown) => void say(explainFailure(error, words)))
+      call("PATCH", "settings", change).then(show(change), (error: unknown) => void say(explainFailure(error, words)))
   }
 }

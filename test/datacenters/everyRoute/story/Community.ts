@@ -52,7 +52,7 @@ export const branding = async ({ ann, max, members, mona, olga, staff, visitors 
 
   await olga("PATCH x/admin/settings", { members_only: true })
   await visitors(`GET v1/statuses/${id}`, undefined, refused)
-  await olga("PATCH x/admin/settings", { members_only: false })
+  await olga("PATCH x/admin/settings", { members_only: false, sign_up: "open" })
 }
 
 export const announcements = async ({ ann, bob, cat, max, members, mona, staff }: Cast) => {

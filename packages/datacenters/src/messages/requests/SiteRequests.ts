@@ -21,6 +21,7 @@ export const offer = frontRead(
 const SignUpFacts = Schema.Struct({
   isApproved: Schema.Boolean,
   isConfirmed: Schema.Boolean,
+  isAddressProven: Schema.optionalKey(Schema.Boolean),
   reason: Schema.String,
   invitedBy: Schema.NullOr(Account),
   invitation: Schema.optional(Schema.BigIntFromString),

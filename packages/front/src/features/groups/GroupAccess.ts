@@ -28,6 +28,16 @@ export interface Found extends Group {
 
 export const membersOnly = withCode(forbidden("Only members of this group can do that"), "members_only")
 
+export const removedSinceLink = withCode(
+  forbidden("You were removed from this group after this link was made"),
+  "group_removed"
+)
+
+export const notAsStandIn = withCode(
+  forbidden("A stand-in cannot delete the group, or change the role of its owner"),
+  "role_required"
+)
+
 /** Returns a group, suspended or not; 404 if there is none. */
 export const anyGroup = (deps: Needs, id: AccountId): Result<Found> =>
   Effect.gen(function*() {
@@ -62,6 +72,8 @@ export const membershipOf = (
 export interface Actor {
   readonly group: Found
   readonly role: Groups.GroupRole | "staff"
+  /** Set if an owner is needed, and the caller only stands in for one. */
+  readonly isStandIn?: boolean
 }
 
 const refusals = {
@@ -84,10 +96,13 @@ export const require = (
   Effect.gen(function*() {
     const me = identity?.account
     if (identity === undefined || me === undefined) return yield* Effect.fail(refusals[needed])
-    const { role } = yield* membershipOf(deps, me, group.id)
-    if (role !== null && Groups.isAtLeast(role, needed) && group.row.disabledAt === null) return { group, role }
+    const { isStandIn, role } = yield* membershipOf(deps, me, group.id)
+    const hasRole = role !== null && Groups.isAtLeast(role, needed) && group.row.disabledAt === null
+    // Somebody of the staff who stands in keeps the staff's rights.
+    if (hasRole && !(isStandIn && needed === "owner")) return { group, role }
     const isStaff = Scopes.covers(identity.scopes, subject === undefined ? "admin:read" : "admin:write") &&
       Roles.of(yield* anyAccount(deps, me.id)) !== "none"
+    if (!isStaff && hasRole) return { group, role, isStandIn }
     if (!isStaff) return yield* Effect.fail(group.row.disabledAt === null ? refusals[needed] : notFound())
     yield* checkSecondFactor(deps, me)
     const { store } = deps.groups

@@ -10,9 +10,10 @@ import * as UnreadPosts from "./UnreadPosts.ts"
 
 export type Needs = Pick<Deps, "accounts" | "groups" | "reader" | "settings">
 
-const membershipOf = ({ inHome, notifies, role, state }: Membership, unread: Unread | undefined) => ({
+const membershipOf = ({ inHome, isStandIn, notifies, role, state }: Membership, unread: Unread | undefined) => ({
   state,
   role,
+  stand_in: isStandIn || undefined,
   home: inHome,
   notify: notifies,
   unread_count: unread?.count ?? 0,

@@ -47,9 +47,9 @@ const pinRefusals = {
   TooManyPins: refuse(ImportantPosts.refusals.TooManyPins, "too_many_group_pins", pinsMax)
 }
 
-const setRole = (deps: Needs, group: AccountId, account: AccountId, role: GroupRole) =>
+const setRole = (deps: Needs, group: AccountId, account: AccountId, role: GroupRole, isTemporary = false) =>
   Effect.flatMap(
-    deps.store.changeRole(group, account, role),
+    deps.store.changeRole(group, account, role, isTemporary),
     (refusal) =>
       refusal === undefined
         ? Effect.void
@@ -57,7 +57,7 @@ const setRole = (deps: Needs, group: AccountId, account: AccountId, role: GroupR
   )
 
 const act = Effect.fnUntraced(function*(deps: Needs, group: AccountId, command: Extract<Command, { _tag: "Act" }>) {
-  const { account, action, by } = command
+  const { account, action, by, linkMadeAt } = command
   const { calls, store } = deps
   switch (action) {
     case "admit":
@@ -66,8 +66,11 @@ const act = Effect.fnUntraced(function*(deps: Needs, group: AccountId, command: 
     case "invite": {
       const [known] = yield* store.memberships(account, [group])
       if (known?.state === "banned") return yield* refuse("This person is banned from the group", "person_banned")
-      if (known?.state === "requested") return yield* calls.answerFollow(group, account, true)
       if (known?.state === "member") return
+      if (linkMadeAt !== undefined && (yield* store.isRemovedSince(group, account, linkMadeAt))) {
+        return yield* Effect.fail(GroupAccess.removedSinceLink)
+      }
+      if (known?.state === "requested") return yield* calls.answerFollow(group, account, true)
       yield* GroupAccess.checkInviting(deps, group, account)
       // Release 0.4 may have left the role of an earlier membership.
       yield* setRole(deps, group, account, "member")
@@ -106,7 +109,7 @@ const write = Effect.fnUntraced(function*(deps: Needs, group: AccountId, command
     deps.blocksAndMutes.drop(command.account)
     deps.hydration.dropAccount(group)
   } else if (command._tag === "SetRole") {
-    yield* setRole(deps, group, command.account, command.role)
+    yield* setRole(deps, group, command.account, command.role, command.isTemporary)
   } else if (command._tag === "Pin") {
     const isDone = yield* deps.store.setPinned(group, command.post, command.isPinned)
     if (!isDone) return yield* pinRefusals.TooManyPins

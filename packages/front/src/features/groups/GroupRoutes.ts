@@ -198,7 +198,8 @@ const removePicture = (deps: Needs, which: (typeof pictures)[number]) =>
 const remove = (deps: Needs) =>
   personal("DELETE", `${path}/:id`, "write:accounts", (request, me) =>
     Effect.gen(function*() {
-      const { group } = yield* GroupAccess.actorIn(deps, request, "owner", "delete")
+      const { group, isStandIn } = yield* GroupAccess.actorIn(deps, request, "owner", "delete")
+      if (isStandIn) return yield* Effect.fail(GroupAccess.notAsStandIn)
       yield* deps.groups.run(group.id, { _tag: "Delete", by: me.id })
       return Answer.json({})
     }))

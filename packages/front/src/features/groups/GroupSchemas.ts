@@ -16,6 +16,7 @@ export const Group = entity("Group", "The account of a group. Its followers are 
     orNull(object({
       state: oneOf(["member", "requested", "invited", "banned", "none"]),
       role: orNull(oneOf(Groups.roles)),
+      stand_in: about(optional(Flag), "True if the role ends when a suspended or frozen owner is back"),
       home: about(Flag, "Whether the group's posts are in the home timeline"),
       notify: about(Flag, "Whether new posts notify"),
       unread_count: about(

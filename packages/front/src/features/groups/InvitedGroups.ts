@@ -36,12 +36,21 @@ export const check = (
 const everyMillis = 5_000
 const claimMillis = 30_000
 
-/** Makes somebody a member, whatever the group's way of joining. Fails if they are banned. */
-export const admit = (deps: Needs, account: AccountId, group: AccountId): Effect.Effect<void, ApiError | StoreError> =>
-  deps.groups.run(group, { _tag: "Act", action: "invite", account }).pipe(
-    Effect.andThen(deps.calls.setFollow(account, group, true)),
-    Effect.asVoid
-  )
+/**
+ * Makes somebody a member, whatever the group's way of joining. Fails if they are banned, or were removed after
+ * `linkMadeAt`, in milliseconds since 1970.
+ */
+export const admit = (
+  deps: Needs,
+  account: AccountId,
+  group: AccountId,
+  linkMadeAt?: number
+): Effect.Effect<void, ApiError | StoreError> =>
+  deps.groups.run(group, { _tag: "Act", action: "invite", account, ...linkMadeAt !== undefined && { linkMadeAt } })
+    .pipe(
+      Effect.andThen(deps.calls.setFollow(account, group, true)),
+      Effect.asVoid
+    )
 
 const join = (deps: Needs, account: AccountId, group: AccountId) =>
   admit(deps, account, group).pipe(

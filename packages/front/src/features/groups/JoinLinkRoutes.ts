@@ -119,17 +119,22 @@ const join = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Acco
   if (memberships.every(({ state }) => state === "banned")) {
     return yield* Effect.fail(withCode(forbidden(Refusals.texts.banned), "group_banned"))
   }
-  const wanted = memberships.filter(({ state }) => state !== "member" && state !== "banned")
+  const lacking = memberships.filter(({ state }) => state !== "member" && state !== "banned")
+  const madeAt = invitation.createdAt.getTime()
+  // The group's own datacenter checks again, since a removal may not have arrived here yet.
+  const wanted = yield* Effect.filter(
+    lacking,
+    ({ group }) => Effect.map(deps.groups.store.isRemovedSince(group, me.id, madeAt), (isRemoved) => !isRemoved)
+  )
+  if (lacking.length > 0 && wanted.length === 0) return yield* Effect.fail(GroupAccess.removedSinceLink)
   if (wanted.length > 0) {
     yield* Addressee.check(deps, invitation, { id: me.id, hasConfirmed: confirmed === true })
     // The use stays taken whatever follows, since some of the groups may have admitted the person by then.
     yield* Joining.withInvitation(deps, invitation, me.id, Effect.succeed(me))
-    if (invitation.invitee && invitation.addressee !== me.id) {
-      yield* deps.joining.store.personal.markUsedByOther(invitation.id)
-    }
+    if (invitation.invitee) yield* deps.joining.store.personal.recordUser(invitation.id, invitation.invitee, me.id)
   }
   for (const { group } of wanted) {
-    yield* InvitedGroups.admit(deps, me.id, group)
+    yield* InvitedGroups.admit(deps, me.id, group, madeAt)
     yield* MembershipChanges.accepted(deps, me, group)
   }
   return yield* answer
@@ -140,7 +145,7 @@ const InviteeAnswer = Output.object({
     name: Output.about(Output.Text, "May be empty"),
     account: Output.about(
       Output.oneOf(Addressee.owners),
-      "Whose account has its address. With `other` it is not mine. With `unknown`, ask before using it up"
+      "Whose account has proven its address. With `other` it is not mine. With `unknown`, ask before using it up"
     )
   }))
 })
@@ -197,11 +202,13 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(
     withRateClass("follow", personal("POST", joinPath, "write:follows", (request, me) => join(deps, request, me))),
     {
-      summary: "Join the groups of a join link or an invitation, except those that have banned me",
+      summary: "Join the groups of a join link or an invitation, except those that have banned me, or removed me since",
       input: decodeJoin,
-      fields: { confirmed: "Needed for an exclusive invitation to an address that no account has: it is meant for me" },
+      fields: {
+        confirmed: "Needed for an exclusive invitation to an address that no account has proven: it is meant for me"
+      },
       answer: Output.list(GroupSchemas.Group),
-      errors: { 403: "The invitation is not valid, has no group, or is for another account" }
+      errors: { 403: "The invitation is not valid, has no group, is for another account, or is older than my removal" }
     }
   )
 ]

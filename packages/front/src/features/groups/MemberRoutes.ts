@@ -172,8 +172,11 @@ const setRole = (deps: Needs) =>
     Effect.gen(function*() {
       const { role } = yield* decodeRole(request.fields)
       const { id: account, username } = yield* personOf(deps, request)
-      const { group } = yield* GroupAccess.actorIn(deps, request, "owner", `${role} @${username}`)
-      return yield* run(deps, group, { _tag: "SetRole", account, role })
+      const { group, isStandIn = false } = yield* GroupAccess.actorIn(deps, request, "owner", `${role} @${username}`)
+      if (isStandIn && (yield* deps.groups.store.isLastingOwner(group.id, account))) {
+        return yield* Effect.fail(GroupAccess.notAsStandIn)
+      }
+      return yield* run(deps, group, { _tag: "SetRole", account, role, isTemporary: isStandIn })
     }))
 
 const choices = {

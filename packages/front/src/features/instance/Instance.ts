@@ -60,15 +60,17 @@ export const start = (
 ): Effect.Effect<Instance, never, Scope.Scope> =>
   Effect.gen(function*() {
     const listeners: Array<() => void> = []
-    const options = yield* tables.watch(
+    const stored = yield* tables.watch(
       ["server_options"],
-      Effect.map(store.options, Options.ofStored),
+      Effect.map(store.options, (rows) => ({ options: Options.ofStored(rows), hasStarted: SignUp.hasStarted(rows) })),
       (now, before) => {
-        if (now.members_only !== before.members_only) {
+        if (now.options.members_only !== before.options.members_only) {
           listeners.forEach((listener) => listener())
         }
       }
     )
+    const options = (): Options.Options => stored.current().options
+    const isBeforeOwner = (): boolean => configured.admitsBeforeOwner !== true && !stored.current().hasStarted
     const mediaLinks = yield* MediaLinks.make(store, tables)
     const pushKeys = yield* ServerKeys.watch(store, tables)
     const mail = yield* tables.watch(
@@ -80,16 +82,20 @@ export const start = (
       configured.fixedBy?.[name] === undefined ? saved?.[name] ?? configured[name] : configured[name]
     const settings: FrontSettings = {
       ...configured,
-      options: options.current,
-      mediaQuery: (key) => options.current().members_only ? mediaLinks.queryFor(key) : undefined,
+      options,
+      mediaQuery: (key) => options().members_only ? mediaLinks.queryFor(key) : undefined,
       mediaLinks,
       fileLinks: mediaLinks,
       vapidKey: () => ServerKeys.announced(pushKeys()[0]!.publicKey),
       get registrationsOpen() {
-        return SignUp.admitsStrangers(SignUp.modeOf(options.current().sign_up, configured.registrationsOpen))
+        return !isBeforeOwner() &&
+          SignUp.admitsStrangers(SignUp.modeOf(options().sign_up, configured.registrationsOpen))
       },
+      isBeforeOwner: Effect.suspend(() =>
+        isBeforeOwner() ? Effect.map(stored.reload, isBeforeOwner) : Effect.succeed(false)
+      ),
       get postCharactersMax() {
-        return PostLength.inForce(configured, options.current())
+        return PostLength.inForce(configured, options())
       },
       get mail() {
         return configured.mail ?? mail.current()
@@ -144,7 +150,7 @@ export const start = (
       isSignUpLimited: !configured.registrationsOpen,
       changedAt: () => saved?.changedAt,
       awaitsOwner,
-      reload: Effect.all([reload, options.reload, mail.reload], { discard: true }),
+      reload: Effect.all([reload, stored.reload, mail.reload], { discard: true }),
       onMembersOnlyChange: (listener) => void listeners.push(listener),
       mediaLinks,
       pushKeys,

@@ -30,7 +30,7 @@ import type { LoginThrottle } from "../logIn/passwords/LoginThrottle.ts"
 import { enter, firstSteps } from "../logIn/WebLogInRoutes.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import { problemsOf } from "../signUp/FieldProblems.ts"
-import { type Joining, modeOf } from "../signUp/Joining.ts"
+import type { Joining } from "../signUp/Joining.ts"
 import { makeSignUp } from "../signUp/SignUpRoutes.ts"
 import type { Instance } from "./Instance.ts"
 import * as SettingsInput from "./SettingsInput.ts"
@@ -59,7 +59,8 @@ const reservationMillis = 30_000
 const formOf = ({ instance, settings }: Needs, request: Request): SetupPages.Form => {
   const { account, email, key, password, readers, sign_up: chosen, username } = readForm(request.fields)
   const modes = SignUp.modes.filter((mode) => instance.isSignUpLimited !== true || !SignUp.admitsStrangers(mode))
-  const mode = modes.find((one) => one === chosen) ?? modeOf(settings)
+  const mode = modes.find((one) => one === chosen) ??
+    SignUp.modeOf(optionsOf(settings).sign_up, instance.isSignUpLimited !== true)
   const suggested = mode !== "open" || optionsOf(settings).members_only ? "members" : "everybody"
   return {
     key,

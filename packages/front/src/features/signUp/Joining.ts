@@ -21,9 +21,11 @@ import * as InvitedGroups from "../groups/InvitedGroups.ts"
 import * as BlockedNetworks from "./BlockedNetworks.ts"
 import * as EmailForms from "./EmailForms.ts"
 import * as InviterFollows from "./invitations/InviterFollows.ts"
+import * as MemberLookup from "./invitations/MemberLookup.ts"
 
 export interface Joining {
   readonly store: SignUpStore["Service"]
+  readonly memberLookup: MemberLookup.MemberLookup
   readonly networks: Watched<BlockedNetworks.BlockedNetworks>
   /** Whether a block keeps this address out. Those that the operator exempts from limits always have access. */
   readonly hasNoAccess: (address: string) => boolean
@@ -48,6 +50,7 @@ export const make = (
     const isExempt = isAmong(settings.exemptAddresses ?? [])
     return {
       store,
+      memberLookup: yield* MemberLookup.make(store),
       networks,
       hasNoAccess: (address) => networks.current().severityOf(address) === "no_access" && !isExempt(address),
       sendMails: () => mailSender?.wake(),
@@ -67,6 +70,7 @@ export const needsConfirmation = (settings: FrontSettings): boolean =>
 
 export const refusals = {
   Closed: withCode(forbidden("Registrations are closed"), "sign_up_closed"),
+  NoOwner: withCode(forbidden("Registrations are closed until this server has an owner"), "sign_up_closed"),
   NeedsInvitation: withCode(forbidden("You need an invitation to sign up here"), "invitation_required"),
   BadInvitation: withCode(forbidden("This invitation has expired, was used up or was revoked"), "invitation_invalid"),
   Blocked: withCode(forbidden("Sign-ups from your network are not allowed"), "network_blocked")
@@ -124,6 +128,9 @@ export const termsFor = (
   { address, inviteCode = "", isVouchedFor = false }: Visitor
 ): Effect.Effect<Terms, ApiError | StoreError> =>
   Effect.gen(function*() {
+    if (!isVouchedFor && settings.isBeforeOwner !== undefined && (yield* settings.isBeforeOwner)) {
+      return yield* Effect.fail(refusals.NoOwner)
+    }
     const hasCode = inviteCode !== ""
     const invitation = hasCode && joining ? yield* joining.store.invitations.byCode(inviteCode) : undefined
     const isInvited = invitation?.state === "valid" ? invitesToServer(settings, invitation) : hasCode

@@ -12,7 +12,6 @@ import * as BlockRoutes from "./BlockRoutes.ts"
 import * as Cells from "./Cells.ts"
 import * as HoldRoutes from "./HoldRoutes.ts"
 import * as InvitationRoutes from "./invitations/InvitationRoutes.ts"
-import * as MemberLookup from "./invitations/MemberLookup.ts"
 import * as PersonalInvitationRoutes from "./invitations/PersonalInvitationRoutes.ts"
 import * as MemberHelpRoutes from "./MemberHelpRoutes.ts"
 import * as NetworkAccess from "./NetworkAccess.ts"
@@ -37,7 +36,7 @@ export const make = (
         ...AddressRoutes.routes(needs, change),
         ...StatusRoutes.routes(needs, change, hasWebApp),
         ...InvitationRoutes.routes(needs, hasWebApp),
-        ...PersonalInvitationRoutes.routes({ ...needs, memberLookup: yield* MemberLookup.make(deps.joining) }),
+        ...PersonalInvitationRoutes.routes(needs),
         ...yield* MemberHelpRoutes.make(needs),
         ...ApprovalRoutes.routes(needs),
         ...HoldRoutes.routes(needs),

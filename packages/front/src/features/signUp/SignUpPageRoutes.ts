@@ -47,7 +47,7 @@ export interface Onward {
 }
 
 const refusedPage = (settings: FrontSettings, words: Words, error: ApiError): Answer => {
-  if (error === Joining.refusals.Closed) return AccountPages.signUpClosed(settings, words)
+  if (error.code === "sign_up_closed") return AccountPages.signUpClosed(settings, words)
   const texts = words.joining
   const [title, hint] = error === Joining.refusals.Blocked
     ? [texts.blockedNetwork, texts.blockedNetworkHint]
@@ -99,7 +99,7 @@ const inputOf = (request: Request) => {
 const refuse = Effect.fnUntraced(function*(deps: Needs, request: Request, error: ApiError) {
   const words = wordsFor(request)
   const code = inputOf(request).inviteCode
-  const needsAccount = error === Joining.refusals.Closed || error === Joining.refusals.NeedsInvitation
+  const needsAccount = error.code === "sign_up_closed" || error === Joining.refusals.NeedsInvitation
   const invitation = needsAccount && deps.joining ? yield* deps.joining.store.invitations.byCode(code) : undefined
   const groups = invitation?.state === "valid" ? yield* Joining.groupsOf(deps, invitation) : []
   return groups.length > 0

@@ -164,15 +164,19 @@ const check = (deps: Needs, isReserved: IsReserved, request: Request, input: Sig
       yield* Proofs.ofInvitation(request, terms.invitation)
       return yield* Effect.fail(refusal(details))
     }
-    if (terms.invitation !== undefined) yield* Addressee.check(deps, terms.invitation)
+    if (terms.invitation && deps.joining) yield* Addressee.check({ ...deps, joining: deps.joining }, terms.invitation)
     yield* Proofs.ofSignUp(request, terms.invitation)
     return { ...terms, needsApproval: terms.needsApproval || verdict === "NeedsApproval" }
   })
 
+const isProven = ({ email, isEmailVerified }: SignUp, { invitation }: Joining.Terms): boolean =>
+  isEmailVerified === true || Joining.provesAddress(invitation, email)
+
 const factsOf = (deps: Needs, request: Request, input: SignUp, terms: Joining.Terms): SignUpFacts => ({
   isApproved: !terms.needsApproval,
-  isConfirmed: input.isEmailVerified === true || input.email === "" || deps.joining === undefined ||
-    !Joining.needsConfirmation(deps.settings) || Joining.provesAddress(terms.invitation, input.email),
+  isConfirmed: isProven(input, terms) || input.email === "" || deps.joining === undefined ||
+    !Joining.needsConfirmation(deps.settings),
+  isAddressProven: isProven(input, terms),
   reason: terms.needsApproval ? input.reason?.trim() ?? "" : "",
   invitedBy: terms.invitation?.account ?? null,
   invitation: terms.invitation?.id,

@@ -85,7 +85,7 @@ for (const hasApp of [false, true]) {
           return yield* visitor.who
         })
 
-        // Nothing ends unasked, and the last page says what is left.
+        // Nothing ends whose box is unticked, and the last page says what is left.
         const first = yield* openReset
         const saved = yield* first.submit(first.form, { password: "purple monkey dishwasher" })
         for (const { text } of [first.form, saved]) {
@@ -96,7 +96,9 @@ for (const hasApp of [false, true]) {
         assert.strictEqual(yield* byPasskey, "ann")
 
         const { form, submit } = yield* openReset
-        const all = Object.fromEntries([...form.text.matchAll(/name="(end_\d+)"/g)].map(([, name]) => [name, "1"]))
+        const all = Object.fromEntries(
+          [...form.text.matchAll(/name="(end_\d+)" value="1" checked/g)].map(([, name]) => [name, "1"])
+        )
         assert.lengthOf(Object.keys(all), 2)
         assert.lengthOf((yield* submit(form, { ...all, password: "short" })).text.split('"1" checked'), 3)
         assert.notInclude((yield* submit(form, { ...all, password })).text, "GitLab")

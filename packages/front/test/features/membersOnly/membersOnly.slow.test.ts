@@ -44,7 +44,7 @@ it.live("no route shows anything of a member to a visitor or an app, on any fron
       const owner = yield* Moderators.make(first!, "zelda")
       yield* (yield* SqlClient.SqlClient)`UPDATE accounts SET role = 'owner'`
       const set = (members_only: boolean) =>
-        first!.ok("PATCH", "/api/x/admin/settings", { token: owner.token, json: { members_only } })
+        first!.ok("PATCH", "/api/x/admin/settings", { token: owner.token, json: { members_only, sign_up: "open" } })
       const { call, ok } = client!
       const picture = Pictures.unsigned(yield* Pictures.added(client!, owner))
       const post = yield* client!.post(owner, "zelda's words #zelda", { media_ids: [picture.id] })

@@ -9,7 +9,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { noPages, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
-import { makeApply, makeOwner, password, verify } from "../../fixtures/SignUps.ts"
+import { makeApply, makeOwner, password, proveAddresses, verify } from "../../fixtures/SignUps.ts"
 
 const path = "/api/x/admin/personal_invitations"
 const at = (name: string) => `${name}@rookery.example`
@@ -18,7 +18,7 @@ const school = Effect.fnUntraced(function*(client) {
   const sql = yield* SqlClient.SqlClient
   const owner = yield* makeOwner(client, sql)
   const group = yield* Groups.make(client, owner, "class5b")
-  const invite = (name: string, groups = "@class5b", terms: object = { exclusive: true }) =>
+  const invite = (name: string, groups = "@class5b", terms: object = {}) =>
     Effect.map(owner.as("POST", path, { people: [{ email: at(name), name, groups }], ...terms }), ({ body }) => {
       const [{ invitation, problem }] = body.people
       return { problem, id: invitation?.id, code: invitation?.url.split("/").at(-1) }
@@ -48,11 +48,13 @@ it.live("a sister uses Tom's link only on purpose, is named, and he can be invit
     assert.deepStrictEqual(yield* listed, ["tom,valid,,", "tom,used_up,lea,true"])
   })))
 
-it.live("once its person has an account it is theirs alone, and closes when they are in its groups", () =>
+it.live("once an account has proven its address it is theirs alone, and closes when they are in its groups", () =>
   withFront(Effect.fnUntraced(function*(client) {
     const { apply, group, invite, invitee, join, listed, sql } = yield* school(client)
     const [toms, adas, bobs] = [yield* invite("tom"), yield* invite("ada"), yield* invite("bob", "")]
     const [tom, ada, bob] = yield* Effect.forEach(["tom", "ada", "bob"], (name) => client.signUp(name))
+    assert.deepStrictEqual(yield* listed, ["bob,valid,,", "ada,valid,,", "tom,valid,,"])
+    yield* proveAddresses(sql, "tom", "ada", "bob")
     assert.deepStrictEqual(yield* listed, ["bob,used_up,bob,false", "ada,valid,,", "tom,valid,,"])
     assert.deepStrictEqual([(yield* invitee(tom, toms)).account, (yield* invitee(bob, toms)).account], ["me", "other"])
     for (const { code } of [toms, bobs]) assert.strictEqual((yield* apply("eve", { invite_code: code })).status, 403)
@@ -65,15 +67,16 @@ it.live("once its person has an account it is theirs alone, and closes when they
     assert.strictEqual(yield* join(ada, adas), 403)
   })))
 
-it.live("without `exclusive` it admits whoever has it, as in 0.6", () =>
+it.live("with `exclusive=false` it admits whoever has it", () =>
   withFront(Effect.fnUntraced(function*(client) {
     const { apply, invite, join, listed, sql } = yield* school(client)
     const [toms, adas, bobs] = [
-      yield* invite("tom", "@class5b", {}),
-      yield* invite("ada", "@class5b", {}),
-      yield* invite("bob", "", {})
+      yield* invite("tom", "@class5b", { exclusive: false }),
+      yield* invite("ada", "@class5b", { exclusive: false }),
+      yield* invite("bob", "", { exclusive: false })
     ]
     const [tom, bob] = [yield* client.signUp("tom"), yield* client.signUp("bob")]
+    yield* proveAddresses(sql, "tom", "bob")
     yield* sweepSignUps(sql, 10)
     assert.deepStrictEqual(yield* listed, ["bob,valid,,", "ada,valid,,", "tom,valid,,"])
     assert.deepStrictEqual([yield* join(bob, toms), yield* join(tom, adas)], [200, 200])
@@ -120,9 +123,10 @@ it.live("an account is erased with its invitations, and with nobody else's open 
 
 it.live("a list has groups for everybody, and members are invited to those that they lack", () =>
   withFront(Effect.fnUntraced(function*(client) {
-    const { apply, group, invite, owner } = yield* school(client)
+    const { apply, group, invite, owner, sql } = yield* school(client)
     yield* Groups.make(client, owner, "choir")
     const [ann, ben, cat, dan] = yield* Effect.forEach(["ann", "ben", "cat", "dan"], (name) => client.signUp(name))
+    yield* proveAddresses(sql, "ann", "ben", "cat", "dan")
     yield* group.add(ben)
     yield* group.ok(owner, "POST", "/bans", { account_id: cat.id })
     yield* client.ok("POST", `/api/v1/accounts/${owner.id}/block`, dan)

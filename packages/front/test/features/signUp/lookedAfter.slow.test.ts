@@ -6,7 +6,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
-import { mailTo, makeApply, makeOwner, password, verify } from "../../fixtures/SignUps.ts"
+import { mailTo, makeApply, makeOwner, password, proveAddresses, verify } from "../../fixtures/SignUps.ts"
 import { pathIn, type ReceivedMail, smtpSink } from "../../fixtures/SmtpSink.ts"
 
 const withMail = <A, E>(
@@ -36,6 +36,7 @@ it.live("a list is judged row by row, invites nobody twice, and its mailed links
       yield* Groups.make(client, tom, "other", { display_name: "Chess" })
       yield* owner.as("POST", "/api/v1/admin/email_domain_blocks", { domain: "spam.example" })
       yield* owner.as("POST", "/api/v1/admin/canonical_email_blocks", { email: at("mallory") })
+      yield* proveAddresses(sql, "tom")
       const [{ email: toms }] = yield* sql`SELECT email FROM accounts WHERE username = 'tom'`
       const rows = [
         [null, " Ada@Rookery.example", "<b>Ada</b>\r\nBcc: x", "CLASS 5B; @chess"],

@@ -33,9 +33,10 @@ const Tools = ({ group, isStaff, tab }: ToolsProps): ReactNode => {
   const path = pathOfGroup(group)
   if (!isStaff && !moderates(group)) return <Moved to={path} />
   const rank = moderates(group) ? group.membership!.role! : "staff"
+  const mayDelete = rank !== "moderator" && (isStaff || group.membership?.standIn !== true)
   const labels = { ...texts.tabs, settings: words.settings, members: texts.members }
   const content = (): ReactNode => {
-    if (tab === "settings") return <Settings group={group} mayDelete={rank !== "moderator"} />
+    if (tab === "settings") return <Settings group={group} mayDelete={mayDelete} />
     if (tab === "members") return <Members group={group} rank={rank} />
     return tab === "reports" ? <Reports group={group} /> : <People key={tab} group={group} list={tab} />
   }

@@ -79,13 +79,14 @@ interface ResetPage extends Problem {
   /** The secret of the link. */
   readonly key: string
   readonly ways: OtherWaysIn.Ways
+  /** The ways to end. Default: all. */
   readonly chosen?: ReadonlyArray<bigint>
 }
 
 export const reset = (
   settings: FrontSettings,
   words: Words,
-  { chosen = [], key, username, ways, ...options }: ResetPage
+  { key, username, ways, chosen = ways.methods.map(({ id }) => id), ...options }: ResetPage
 ): Answer =>
   titled(
     settings,

@@ -6,10 +6,11 @@ import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import { type ApiError, forbidden, withCode } from "../../../http/Errors.ts"
 import * as Cells from "../Cells.ts"
+import type { Joining } from "../Joining.ts"
 
-type Needs = Pick<Deps, "registry">
+type Needs = Pick<Deps, "registry"> & { readonly joining: Joining }
 
-/** While no account has its address, it is `unknown`: its person may have another address here. */
+/** While no account has proven its address, it is `unknown`: its person may have another address here. */
 export const owners = ["me", "other", "unknown"] as const
 
 /** `me` is undefined for somebody who signs up. */
@@ -19,7 +20,13 @@ export const ownerOf = (
   me: AccountId | undefined
 ): Effect.Effect<(typeof owners)[number], ApiError | StoreError> => {
   if (addressee) return Effect.succeed(addressee === me ? "me" : "other")
-  return Effect.map(Cells.hasAddressElsewhere(deps, invitee?.email ?? ""), (has) => has ? "other" : "unknown")
+  const email = invitee?.email ?? ""
+  return Effect.gen(function*() {
+    // Unlike the lookup, the first question does not need every cell.
+    const isProvenElsewhere = (yield* Cells.hasAddressElsewhere(deps, email)) &&
+      (yield* deps.joining.memberLookup.provenAddresses([email])).size > 0
+    return isProvenElsewhere ? "other" : "unknown"
+  })
 }
 
 const refusal = withCode(forbidden("This invitation is for another account"), "invitation_invalid")

@@ -12,11 +12,9 @@ import type { Deps } from "../../../Deps.ts"
 import type { ApiError } from "../../../http/Errors.ts"
 import * as EmailForms from "../EmailForms.ts"
 import type { Joining } from "../Joining.ts"
-import type { MemberLookup } from "./MemberLookup.ts"
 
 export interface Needs extends Pick<Deps, "groups"> {
   readonly joining: Joining
-  readonly memberLookup: MemberLookup
 }
 
 export interface Checked {
@@ -109,7 +107,7 @@ const withMembers = Effect.fnUntraced(
         ? { place, email, account: accountOf(email), groups: groups.map(({ id }) => String(id)) }
         : []
     )
-    const found = yield* deps.memberLookup.accounts({ inviter: String(inviter.id), rows })
+    const found = yield* deps.joining.memberLookup.accounts({ inviter: String(inviter.id), rows })
     const byPlace = new Map(found.map((member) => [member.place, member]))
     return checked.map((row, place): Checked => {
       const member = byPlace.get(place)
@@ -130,7 +128,7 @@ export const check = (
     const { personal } = deps.joining.store
     const people = list.people.map((one) => ({ ...one, email: one.email.trim().toLowerCase() }))
     const emails = [...new Set(people.map(({ email }) => email).filter(EmailAddress.isPublic))]
-    const members = yield* deps.memberLookup.addresses(emails)
+    const members = yield* deps.joining.memberLookup.provenAddresses(emails)
     const invited = new Map((yield* personal.toAddresses(emails)).map((one) => [keyOf(one.invitee!.email), one]))
     const blocked = yield* blockedAmong(deps, emails)
     const groupsOf = yield* findGroups(deps, inviter, list)

@@ -47,7 +47,7 @@ const entityOf = ({ settings }: Needs, { code, createdAt, expiresAt, groups, id,
 const listedOf = Effect.fnUntraced(function*(deps: Needs, page: ReadonlyArray<Invitation>) {
   const used = page.filter(({ acceptedBy }) => acceptedBy)
   const accounts = yield* deps.accounts.byIds(used.map(({ acceptedBy }) => acceptedBy!))
-  const members = yield* deps.memberLookup.addresses(used.map(({ invitee }) => invitee!.email)).pipe(
+  const members = yield* deps.joining.memberLookup.addresses(used.map(({ invitee }) => invitee!.email)).pipe(
     // The response is then marked as partial.
     Effect.catchTag("ApiError", () => Effect.undefined)
   )
@@ -152,7 +152,7 @@ const invite = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Ac
   const made = yield* deps.joining.store.personal.createPersonal({
     account: me.id,
     expirySeconds: expirySeconds ?? Personal.defaultDays * daySeconds,
-    isExclusive: exclusive === true,
+    isExclusive: exclusive !== false,
     language: deps.settings.mail === undefined ? undefined : language,
     people: ready.map((row) => ({ ...row, code: InvitationLink.newCode(), groups: row.groups.map(({ id }) => id) }))
   })
@@ -195,7 +195,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     input: [decodePeople, decodeTerms],
     fields: {
       ...fields,
-      exclusive: "Whether each is kept for its person, and closes when they no longer need it. Default: false",
+      exclusive: "Whether each is kept for its person, and closes when they no longer need it. Default: true",
       expires_in: `Seconds until they expire, at most ${Personal.daysMax} days. Default: ${Personal.defaultDays} days`,
       locale: "The language of the mails. Default: that of the request"
     },

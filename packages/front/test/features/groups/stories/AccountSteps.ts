@@ -102,9 +102,12 @@ const setRole = Effect.fnUntraced(function*(story: Story, group: Groups.Group, b
   if (id === undefined || member === undefined) return
   const role = random.weighted({ member: 1, moderator: 3, owner: 1 })
   if (role === member.role) return
+  const isStandIn = !Groups.isLastingOwner(group, by.id)
   const isAllowed = Groups.roleIn(group, by.id) === "owner" && Groups.canSpare(model, group, id) &&
-    (role === "member" || Groups.isActive(model, id))
-  if (yield* send(story, by, isAllowed, `PUT ${groups}/${group.id}/members/${id}`, { role })) member.role = role
+    (role === "member" || Groups.isActive(model, id)) && !(isStandIn && Groups.isLastingOwner(group, id))
+  if (yield* send(story, by, isAllowed, `PUT ${groups}/${group.id}/members/${id}`, { role })) {
+    Groups.setRole(model, group, id, role, isStandIn)
+  }
 })
 
 const markRead = Effect.fnUntraced(function*(story: Story, group: Groups.Group, by: Viewer) {
@@ -121,7 +124,7 @@ const removed = Effect.fnUntraced(function*(story: Story, account: bigint) {
 })
 
 const deleteGroup = Effect.fnUntraced(function*(story: Story, group: Groups.Group, by: Viewer) {
-  if (!(yield* send(story, by, Groups.roleIn(group, by.id) === "owner", `DELETE ${groups}/${group.id}`))) return
+  if (!(yield* send(story, by, Groups.isLastingOwner(group, by.id), `DELETE ${groups}/${group.id}`))) return
   yield* removed(story, group.id)
   // The sweep deletes its posts, but leaves a group alone in its first minute.
   const sweep = sweepGroups(yield* SqlClient.SqlClient)
@@ -145,7 +148,7 @@ const unsuspend = Effect.fnUntraced(function*(story: Story) {
   const [id] = story.model.suspended
   if (id === undefined) return
   yield* send(story, story.staff, true, `POST /api/x/admin/accounts/${id}/unsuspend`, { reason: "a story" })
-  story.model.suspended.delete(id)
+  Groups.unsuspend(story.model, id)
   const person = story.people.find((one) => one.id === id)
   if (person !== undefined) yield* listen(story, person)
 })

@@ -60,6 +60,8 @@ export const refusals: Words["refusals"] = {
     unknown_choice: "Diese Auswahl gibt es nicht. Lade die Seite neu.",
     poll_options: "Eine Umfrage braucht mindestens zwei Optionen, und keine darf doppelt sein.",
     group_banned: "Du bist aus dieser Gruppe ausgeschlossen.",
+    group_removed:
+      "Du wurdest aus dieser Gruppe entfernt, nachdem dieser Link erstellt wurde. Bitte die Moderation um eine Einladung.",
     group_blocked: "Zwischen dir und der Person oder Gruppe dieses Beitrags besteht eine Blockierung.",
     group_closed: "Diese Gruppe ist gesperrt oder wurde gelöscht.",
     members_only: "Das können nur Mitglieder dieser Gruppe.",

@@ -7,8 +7,9 @@ export const server = {
   descriptionHint: "Ein oder zwei Sätze. Besucher und Apps sehen sie.",
   contact: "Kontakt-E-Mail",
   membersOnly: "Nur für Mitglieder",
-  membersOnlyHint:
-    "Ohne Anmeldung ist nichts lesbar. Solange die Registrierung offen ist, können trotzdem alle Mitglied werden.",
+  membersOnlyHint: "Ohne Anmeldung ist nichts lesbar. Eine offene Registrierung wechselt dann zu „Nach Freigabe“.",
+  nowByApproval:
+    "Gespeichert. Neue Mitglieder brauchen jetzt eine Freigabe. Das kannst du unter „Registrierung“ ändern.",
   contactHint: "Alle können diese E-Mail-Adresse sehen.",
   fixed: (variable: string) =>
     `Die Umgebungsvariable ${variable} legt das fest. Um es hier zu ändern, entferne die Variable und starte den Server neu.`

@@ -70,6 +70,7 @@ export const refusals = {
 
     // Groups
     group_banned: "You are banned from this group.",
+    group_removed: "You were removed from this group after this link was made. Ask a moderator for an invitation.",
     group_blocked: "A block stands between you and the author or the group of this post.",
     group_closed: "This group is suspended or was deleted.",
     members_only: "Only members of this group can do that.",

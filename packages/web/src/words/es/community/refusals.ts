@@ -59,6 +59,7 @@ export const refusals: Words["refusals"] = {
     unknown_choice: "Esa opción no está disponible. Recarga la página.",
     poll_options: "Una encuesta necesita al menos dos opciones, todas distintas.",
     group_banned: "Tienes prohibida la entrada a este grupo.",
+    group_removed: "Te quitaron de este grupo después de crearse este enlace. Pide una invitación a un moderador.",
     group_blocked: "Hay un bloqueo entre tú y el autor o el grupo de esta publicación.",
     group_closed: "Este grupo está suspendido o se eliminó.",
     members_only: "Solo los miembros de este grupo pueden hacerlo.",

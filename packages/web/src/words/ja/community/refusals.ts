@@ -59,6 +59,7 @@ export const refusals: Words["refusals"] = {
     unknown_choice: "その選択肢は使えません。再読み込みしてください。",
     poll_options: "アンケートには重複しない選択肢が2つ以上必要です。",
     group_banned: "このグループへの参加は禁止されています。",
+    group_removed: "このリンクの作成後に、あなたはこのグループから外されました。モデレーターに招待を依頼してください。",
     group_blocked: "この投稿の投稿者またはグループとの間にブロックがあります。",
     group_closed: "このグループは凍結中か、削除されました。",
     members_only: "グループのメンバーだけができる操作です。",

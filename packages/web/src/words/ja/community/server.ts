@@ -7,7 +7,8 @@ export const server = {
   descriptionHint: "1〜2文で書いてください。訪問者やアプリに表示されます。",
   contact: "連絡先メールアドレス",
   membersOnly: "メンバー限定",
-  membersOnlyHint: "ログインしないと何も読めません。新規登録を受け付けている間は、誰でもメンバーになれます。",
+  membersOnlyHint: "ログインしないと何も読めません。誰でも登録できる設定は「承認制」に変わります。",
+  nowByApproval: "保存しました。新しいメンバーには承認が必要になりました。「新規登録」で変更できます。",
   contactHint: "このメールアドレスはだれでも見られます。",
   fixed: (variable: string) =>
     `環境変数 ${variable} で設定されています。ここで変更するには、変数を削除してサーバーを再起動してください。`

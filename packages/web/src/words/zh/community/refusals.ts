@@ -59,6 +59,7 @@ export const refusals: Words["refusals"] = {
     unknown_choice: "该选项不可用，请刷新页面。",
     poll_options: "投票至少需要两个选项，且不能重复。",
     group_banned: "你已被禁止加入该群组。",
+    group_removed: "此链接创建之后，你已被移出该群组。请向版主索取邀请。",
     group_blocked: "你与该帖子的作者或群组之间存在屏蔽。",
     group_closed: "该群组已被封禁或删除。",
     members_only: "只有该群组的成员才能这样做。",
