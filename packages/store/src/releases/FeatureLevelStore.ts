@@ -15,7 +15,7 @@ export interface Levels {
   readonly others: ReadonlyArray<{ readonly name: string; readonly level: number | null }>
 }
 
-/** How old the answers of `allHere` and `allEverywhere` may be. */
+/** How old the answers of `allHere`, `allEverywhere` and `allKnown` may be. */
 export const freshMillis = 1_000
 
 /** The condition that every running process of this datacenter has the feature, for a statement that depends on it. */
@@ -53,14 +53,16 @@ export const make = Effect.gen(function*() {
     capacity: 1,
     timeToLive: (exit) => Exit.isSuccess(exit) ? freshMillis : 0
   })
-  const all = (where: "here" | "everywhere") => (feature: FeatureLevels.Feature): Stored<boolean> =>
-    Effect.map(Cache.get(recent, undefined), (levels) => FeatureLevels.has(levels[where], feature))
+  const all = (lowestOf: (levels: Levels) => number) => (feature: FeatureLevels.Feature): Stored<boolean> =>
+    Effect.map(Cache.get(recent, undefined), (levels) => FeatureLevels.has(lowestOf(levels), feature))
   return {
     ...store,
     /** Whether every running process of this datacenter has the feature. */
-    allHere: all("here"),
+    allHere: all(({ here }) => here),
     /** Whether every running process of every datacenter has the feature. */
-    allEverywhere: all("everywhere")
+    allEverywhere: all(({ everywhere }) => everywhere),
+    /** The same without the datacenters that have never answered, so that adding a cell does not turn off a protection. */
+    allKnown: all(({ here, others }) => Math.min(here, ...others.flatMap(({ level }) => level ?? [])))
   }
 })
 

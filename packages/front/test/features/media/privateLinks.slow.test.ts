@@ -100,3 +100,16 @@ it.live("links without a signature work as long as a front of 0.10 gives them ou
     yield* EarlierProcess.stop(sql)
     yield* eventually(answerAt(client, bare(url)), (answer) => answer === refused)
   })))
+
+it.live("a datacenter that has never answered does not open links without a signature", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const sql = yield* SqlClient.SqlClient
+    const ann = yield* client.signUp("ann")
+    const { id, url } = yield* added(client, ann)
+    yield* client.post(ann, "Mine", { visibility: "private", media_ids: [id] })
+    yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (1, 'west', false, '{}')`
+    yield* sql`INSERT INTO datacenter_levels VALUES (1, 6)`
+    yield* eventually(answerAt(client, bare(url)), (answer) => answer === privately)
+    yield* sql`DELETE FROM datacenter_levels`
+    yield* eventually(answerAt(client, bare(url)), (answer) => answer === refused)
+  })))
