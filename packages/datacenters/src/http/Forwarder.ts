@@ -2,11 +2,13 @@
 import * as MediaJson from "@rookery/front/features/media/MediaJson"
 import * as EvidenceLinks from "@rookery/front/features/moderation/reports/EvidenceLinks"
 import * as EventStreams from "@rookery/front/features/streaming/EventStreams"
+import { downloadPath } from "@rookery/front/features/transfer/DownloadRoutes"
 import { networkOf } from "@rookery/front/http/ClientAddress"
 import { tooMany } from "@rookery/front/http/Errors"
 import * as Body from "@rookery/front/http/input/Body"
 import type { RequestForwarder } from "@rookery/front/http/RequestForwarder"
 import type { Route } from "@rookery/front/http/Route"
+import { producingMillisMax } from "@rookery/front/http/StreamedBody"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { RateLimits } from "@rookery/store/admission/RateLimits"
 import { Effect } from "effect"
@@ -108,6 +110,7 @@ export const make = (topology: Topology.Topology, options: ForwarderOptions) =>
       forward: (owner, route, request, response, { answerAnonymously, done, writeError }) =>
         forwarding.forward(owner, request, response, {
           isStream: false,
+          silentMillisMax: route.pattern === downloadPath ? producingMillisMax : undefined,
           done,
           writeError,
           onUnreachable: isForAnybody(route, request) ? answerAnonymously : undefined

@@ -23,6 +23,8 @@ import * as Upstreams from "./Upstreams.ts"
 
 export interface ForwardOptions {
   readonly isStream: boolean
+  /** How long the answer may pause after its headers. Default: as long as the headers may take. */
+  readonly silentMillisMax?: number | undefined
   readonly done: (status: number, isRefunded?: boolean) => void
   /** Called instead of sending an error if the other datacenter is unreachable. */
   readonly onUnreachable: (() => void) | undefined
@@ -196,7 +198,7 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
     void Metrics.forwardedRequests.at(Topology.nameOf(topology, owner), result).value++
 
   const forward: RequestForwarding["forward"] = (owner, request, response, how) => {
-    const { done, isStream, onUnreachable, writeError } = how
+    const { done, isStream, onUnreachable, silentMillisMax = limits.headMillis, writeError } = how
     const refuse = (failure: ApiError) => {
       if (writeError === undefined) Writer.error(response, failure, request.method === "HEAD")
       else writeError(failure)
@@ -219,7 +221,7 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
           return onUnreachable === undefined || response.destroyed ? refuse(failureOf(exit)) : onUnreachable()
         }
         if (response.destroyed) return void exit.value.destroy()
-        pipeResponse(exit.value, response, isStream ? pingsMissed * limits.pingMillis : limits.headMillis)
+        pipeResponse(exit.value, response, isStream ? pingsMissed * limits.pingMillis : silentMillisMax)
         done(exit.value.statusCode!, refundedHeader in exit.value.headers)
       }
     })

@@ -53,7 +53,7 @@ export const answer = (
   const isGone = response.destroyed || response.headersSent
   if (!isGone) writeHead(response, all, own)
   if (all.stream === undefined) return isGone ? undefined : end(response, all, head)
-  if (!isGone && !head) return StreamedBody.send(response, all.stream.bytes)
+  if (!isGone && !head) return StreamedBody.send(response, all.stream.bytes, StreamedBody.patienceFor(all.stream.size))
   all.stream.bytes.destroy()
   if (!isGone) response.end()
 }

@@ -4,7 +4,7 @@ import { createServer, get } from "node:http"
 import { Readable } from "node:stream"
 import { text } from "node:stream/consumers"
 import { setTimeout } from "node:timers/promises"
-import { send } from "../../src/http/StreamedBody.ts"
+import { patienceFor, send } from "../../src/http/StreamedBody.ts"
 
 /** Serves the chunks to one client. */
 const serve = async (chunks: AsyncIterable<string>, sourceMillisMax: number, onTestFinished) => {
@@ -26,6 +26,11 @@ const withPause = async function*(millis: number) {
 it("waits for a slow source for longer than for a client", async ({ onTestFinished }) => {
   const { response } = await serve(withPause(450), 60_000, onTestFinished)
   assert.strictEqual(await text(response), "ab")
+})
+
+it("waits for minutes only for a body that is still being produced, not for a stored object", () => {
+  const millis = [undefined, 1_000].map((size) => patienceFor(size).sourceMillisMax)
+  assert.deepStrictEqual(millis, [600_000, 30_000])
 })
 
 it("gives up on a source that stays silent", async ({ onTestFinished }) => {
