@@ -82,6 +82,20 @@ it.live(
       yield* until("dan has no post", home, (posts) => posts.length === 0)
       assert.deepInclude(yield* to.relation("dan", "ann"), { following: false, blocked_by: true })
 
+      // The blocked follower gets no private post of the file, even if the import stops before its end.
+      yield* importInto(to.east, linesOf([follow("cat", "dan")]))
+      yield* query(to.east, "ALTER TABLE likes ADD CONSTRAINT stops CHECK (false) NOT VALID")
+      const newer = [
+        post("diary", "dan", "2021-01-03", { visibility: "private" }),
+        like("dan", "diary"),
+        { type: "block", blocker: "dan", blocked: "cat" }
+      ]
+      yield* Effect.flip(importInto(to.east, linesOf(newer)))
+      yield* query(to.east, "ALTER TABLE likes DROP CONSTRAINT stops")
+      const diary = `v1/accounts/${yield* to.idOf("dan")}/statuses`
+      yield* until("the post is imported", to.by("dan", "GET", diary), (posts) => posts.length === 1)
+      assert.deepInclude(yield* to.relation("cat", "dan"), { following: false, blocked_by: true })
+
       const bad = [
         { type: "block", blocker: "ann", blocked: "ann" },
         like("ann", "a\u202Eb"),

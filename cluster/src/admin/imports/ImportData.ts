@@ -290,6 +290,11 @@ export const importData = Effect.fnUntraced(
       tooMany[kind] += written.tooMany
       return written.count
     }
+    // A blocked person who already follows on this server must not get the file's private posts.
+    const earlyBlocks = yield* writeAll("blocked followers", counts.block, staging.pairs("block"), (batch) => {
+      const blocks = hidingsOf("block", batch).map((block) => ({ ...block, onlyIfFollowed: true }))
+      return Effect.map(writer.blocksAndMutes(blocks), ({ count }) => count)
+    })
     const follows = yield* writeAll(
       "follows",
       counts.follow,
@@ -325,7 +330,8 @@ export const importData = Effect.fnUntraced(
         staging.pairs(kind),
         (batch) => Effect.map(writer.blocksAndMutes(hidingsOf(kind, batch)), tally(kind))
       )
-    const [blocks, mutes] = [yield* hide("block"), yield* hide("mute")]
+    const [otherBlocks, mutes] = [yield* hide("block"), yield* hide("mute")]
+    const blocks = { ...otherBlocks, written: earlyBlocks.written + otherBlocks.written }
     const { bad: badLines, orphans } = counts
     return { people: persons, follows, feeds, posts, likes, blocks, mutes, badLines, orphans, tooMany }
   },

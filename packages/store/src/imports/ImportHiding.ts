@@ -2,6 +2,7 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
+import { hasRow } from "../db/Lookups.ts"
 import { int8s, type Sql } from "../db/Statement.ts"
 import * as RelationChange from "../relations/RelationChange.ts"
 import { blocksAndMutesMax, type RelationResult } from "../relations/RelationTypes.ts"
@@ -15,6 +16,8 @@ export interface Hiding {
   readonly target: AccountId
   /** `expiresAt` is in milliseconds since 1970, and null for a permanent mute. */
   readonly mute?: { readonly notifications: boolean; readonly expiresAt: number | null }
+  /** Leaves it out unless the target follows the account. */
+  readonly onlyIfFollowed?: boolean
 }
 
 export const tooManyHidden = `a person can block ${blocksAndMutesMax} accounts, and mute as many`
@@ -50,9 +53,23 @@ const millisUntil = (sql: SqlClient.SqlClient, time: number | null): Sql<number 
     ? Effect.succeed(null)
     : Effect.map(sql<{ now: bigint }>`SELECT millis_of(now()) AS now`, ([row]) => time - Number(row!.now))
 
+/** Applies `onlyIfFollowed`. */
+const wantedOf = (sql: SqlClient.SqlClient, all: ReadonlyArray<Hiding>): Sql<ReadonlyArray<Hiding>> => {
+  const [accounts, targets] = [int8s(all.map(({ account }) => account)), int8s(all.map(({ target }) => target))]
+  const isFollowed = hasRow("follows", "follower = i.target AND followee = i.account AND active")
+  return Effect.map(
+    sql<{ isFollowed: boolean }>`
+      SELECT ${sql.literal(isFollowed)} AS "isFollowed"
+      FROM unnest(${accounts}, ${targets}) WITH ORDINALITY AS i (account, target, ord) ORDER BY ord`,
+    (rows) => all.filter(({ onlyIfFollowed = false }, at) => !onlyIfFollowed || rows[at]!.isFollowed)
+  )
+}
+
 /** Each has its own transaction, since it locks the rows of two people. */
-export const write = (sql: SqlClient.SqlClient, all: ReadonlyArray<Hiding>): Sql<Limited> =>
-  Effect.map(Effect.forEach(all, (one) => withoutWebhooks(sql, writeOne(sql, one))), (results) => ({
+export const write = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, all: ReadonlyArray<Hiding>) {
+  const results = yield* Effect.forEach(yield* wantedOf(sql, all), (one) => withoutWebhooks(sql, writeOne(sql, one)))
+  return {
     count: results.filter((result) => result === "Changed").length,
     tooMany: results.filter((result) => result === "Full").length
-  }))
+  } satisfies Limited
+})

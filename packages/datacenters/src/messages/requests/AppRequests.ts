@@ -82,7 +82,12 @@ const Mute = Schema.Struct({ notifications: Schema.Boolean, expiresAt: Schema.Nu
 
 export const blocksAndMutes = batch(
   "hiding",
-  Schema.Struct({ account: Account, target: Account, mute: Schema.optionalKey(Mute) }),
+  Schema.Struct({
+    account: Account,
+    target: Account,
+    mute: Schema.optionalKey(Mute),
+    onlyIfFollowed: Schema.optionalKey(Schema.Boolean)
+  }),
   limited
 )
 
