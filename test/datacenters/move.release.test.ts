@@ -141,7 +141,8 @@ const beforeMove = Effect.gen(function*() {
     markers: ", 0, 5",
     group_markers: ", 1, 5",
     safety_modes: ", now()",
-    presence_hidden: ""
+    presence_hidden: "",
+    presence_shown: ""
   }
   yield* query(
     east,

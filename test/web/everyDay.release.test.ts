@@ -3,7 +3,7 @@ import { assert, it } from "@effect/vitest"
 import { setTimeout } from "node:timers/promises"
 import { follow, isAccessible, sees } from "./PageSteps.ts"
 import { makeCall } from "./Seed.ts"
-import { callAs, postWith, soon, useSite, visitAs } from "./Site.ts"
+import { callAs, postWith, runSql, soon, useSite, visitAs } from "./Site.ts"
 
 const site = useSite()
 const phone = { viewport: { width: 390, height: 1100 } }
@@ -116,5 +116,24 @@ it("shows a pinned or important post once", async () => {
   await shows(page, ".pinned .post-text", ["About me"])
   await postWith(page, "An ordinary day").waitFor()
   assert.strictEqual(await postWith(page, "About me").count(), 1)
+  await close()
+}, millisMax)
+
+it("has a switch for presence, and says why a scheduled post failed", async () => {
+  const parent = await post("omar", "Gone soon")
+  const later = new Date(Date.now() + 86_400_000).toISOString()
+  await post("lena", "An answer", { in_reply_to_id: parent, scheduled_at: later })
+  await call("omar", "DELETE", `statuses/${parent}`)
+  await runSql(site(), (sql) => sql`UPDATE scheduled_posts SET attempt_at = now()`)
+
+  const { close, page } = await visitAs(site(), "lena", "/settings/privacy", phone)
+  const presence = page.getByLabel("Show when I’m online")
+  assert.isFalse(await presence.isChecked())
+  await presence.click()
+  await soon(async () => assert.isTrue((await callX("lena", "GET", "presence")).visible))
+  await page.goto("/notifications")
+  await page.getByRole("link", { name: "Your scheduled post was not published" }).click()
+  await page.getByText("The post that it replies to was deleted.").waitFor()
+  await look(page, "failed-post")
   await close()
 }, millisMax)

@@ -190,7 +190,11 @@ describe("a report", () => {
 
   it("shows the earlier posts that the moderator may see, and says where one is missing", async () => {
     const hidden = await call("noor", "statuses", { status: "A note to myself", visibility: "private" })
-    const open = await call("noor", "statuses", { status: "An open question", in_reply_to_id: hidden["id"] })
+    const open = await call("noor", "statuses", {
+      status: "An open question",
+      in_reply_to_id: hidden["id"],
+      visibility: "public"
+    })
     const rude = await call("sam", "statuses", {
       status: "@noor a rude answer",
       visibility: "direct",

@@ -71,7 +71,7 @@ export const graph = Effect.fnUntraced(function*({ amy, ann, bob, cat, dan, eve 
   yield* bob.follow(dan.id)
 
   for (const person of [dan, cat, eve]) yield* ann.follow(person.id)
-  yield* eve.send("PUT", "/x/presence", { visible: false })
+  for (const person of [bob, cat, dan]) yield* person.send("PUT", "/x/presence", { visible: true })
   yield* Effect.scoped(Effect.gen(function*() {
     for (const person of [bob, dan, eve]) yield* EventStream.listen(person, "/api/v1/streaming/user")
     const online = Effect.map(ann.get("/x/presence"), (state) => state.online)

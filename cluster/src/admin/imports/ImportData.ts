@@ -198,7 +198,16 @@ const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: Account
     repostOf: null,
     app: app.client
   }
-  return { externalId: id!, author, at, parent: referenceOf(staged), draft: PartsBlob.attach(draft, parts) }
+  // Only public posts enter feeds.
+  const inheritsVisibility = post.visibility === undefined && (post.feeds ?? []).length === 0
+  return {
+    externalId: id!,
+    author,
+    at,
+    parent: referenceOf(staged),
+    inheritsVisibility,
+    draft: PartsBlob.attach(draft, parts)
+  }
 }
 
 /** Undefined for a post whose author is gone. */

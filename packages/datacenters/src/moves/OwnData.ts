@@ -135,6 +135,7 @@ export const tables: ReadonlyMap<string, Table> = new Map(Object.entries<Table>(
   for_you_less: plain("for_you_less", "id", ["post_id", "author", "tags"]),
   mail_choices: plain("mail_choices", "1", ["mentions", "messages", "follow_requests", "groups", "digest", "language"]),
   presence_hidden: plain("presence_hidden", "1", []),
+  presence_shown: plain("presence_shown", "1", []),
   safety_modes: plain("safety_modes", "1", ["ends_at"]),
   markers: homeMarker,
   group_markers: plain("group_markers", "group_id", ["group_id", "last_read_id"]),

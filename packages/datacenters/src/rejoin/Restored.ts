@@ -2,6 +2,7 @@
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { mustRejoin, mustRejoinSetting } from "@rookery/store/backup/Restored"
 import { int2s, int8s } from "@rookery/store/db/Statement"
+import * as FailedPosts from "@rookery/store/posts/FailedPosts"
 import { Clock, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { Refused } from "../Refused.ts"
@@ -68,6 +69,4 @@ export const skipUsedIds = (sql: SqlClient.SqlClient, newestIds: ReadonlyArray<b
 
 /** Holds back scheduled posts that were due before the loss. They were published already, and may have been deleted. */
 export const holdScheduledPosts = (sql: SqlClient.SqlClient, newestIds: ReadonlyArray<bigint>) =>
-  sql`UPDATE scheduled_posts SET attempt_at = NULL, begun = false WHERE scheduled_at <= ${new Date(
-    Math.max(0, ...newestIds.map(Snowflake.millisOf))
-  )}`
+  FailedPosts.fail(sql, sql`scheduled_at <= ${new Date(Math.max(0, ...newestIds.map(Snowflake.millisOf)))}`, "restored")

@@ -27,6 +27,9 @@ export interface WaitingChange {
 /** Maximum rows of one round. */
 export const rowsMax = 1_000
 
+/** The pause before a row's next attempt: 5, 20 and 80 s. So its four attempts outlast a brief error. */
+const pause = "interval '5 seconds' * 4 ^ least(attempts, 2)"
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) =>
   operations("WaitingStore", {
     /** Repair finds a waiting change again in each pass, and the digest keeps it from adding another row. */
@@ -42,11 +45,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) =>
         }) WITH ORDINALITY AS i (hex, place),
           decode(hex, 'hex') AS message
         ORDER BY place ON CONFLICT DO NOTHING`),
-    /** Returns the oldest rows. Those older than `keepMillis` are deleted, since their posts' tombstones may be gone. */
+    /** Returns the oldest due rows. Those older than `keepMillis` are deleted, since their posts' tombstones may be gone. */
     next: (origin: number, keepMillis: number) => sql<Waiting>`
       WITH oldest AS MATERIALIZED (
         SELECT id, positions, (extract(epoch FROM now() - created_at) * 1000)::float8 AS "ageMillis" FROM gossip_waiting
-        WHERE origin = ${origin}::smallint ORDER BY id LIMIT ${rowsMax}
+        WHERE origin = ${origin}::smallint AND (retry_at IS NULL OR retry_at <= now()) ORDER BY id LIMIT ${rowsMax}
       ), expired AS (
         DELETE FROM gossip_waiting WHERE id = ANY(ARRAY(SELECT id FROM oldest WHERE "ageMillis" > ${keepMillis}::float8))
       )
@@ -54,7 +57,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) =>
     /** Returns the changes among these rows, oldest first, and counts an attempt for each. */
     attempt: (ids: ReadonlyArray<bigint>) => sql<WaitingChange>`
       WITH counted AS (
-        UPDATE gossip_waiting SET attempts = attempts + 1 WHERE id = ANY(${int8s(ids)}) AND message IS NOT NULL
+        UPDATE gossip_waiting SET attempts = attempts + 1, retry_at = now() + ${sql.literal(pause)}
+        WHERE id = ANY(${int8s(ids)}) AND message IS NOT NULL
         RETURNING id, message, confirmed, attempts)
       SELECT * FROM counted ORDER BY id`,
     remove: (ids: ReadonlyArray<bigint>) =>

@@ -53,7 +53,14 @@ export interface Thread {
   readonly choices: Choices | undefined
   /** The group that has locked the thread. */
   readonly lockedBy: AccountId | undefined
+  /** Takes the place of `choices.hidden` while the first post is deleted or unavailable. */
+  readonly hidden?: Hidden
 }
+
+/** `unknown`: the datacenter of the first post does not answer, so any reply may be hidden. */
+export type Hidden = ReadonlyArray<PostId> | "unknown"
+
+export const hiddenIn = (thread: Thread | undefined): Hidden => thread?.hidden ?? thread?.choices?.hidden ?? []
 
 export interface Replier {
   /** Undefined for a visitor. */

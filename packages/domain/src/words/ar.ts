@@ -310,6 +310,7 @@ export const ar: Texts = {
     "group.removal": (name) => `تمت إزالتك من ${name}`,
     "group.post_removal": (name) => `حذف أحد المشرفين منشورك في ${name}`,
     "report.decision": "بتّ أحد المشرفين في بلاغك",
+    "scheduled_status.failure": "لم يُنشر منشورك المجدول",
     "app.message": (name) => `إشعار من ${name}`
   },
 

@@ -336,6 +336,7 @@ export const de: Texts = {
     "group.removal": (name) => `Du wurdest aus ${name} entfernt`,
     "group.post_removal": (name) => `Die Moderation hat deinen Beitrag in ${name} gelöscht`,
     "report.decision": "Die Moderation hat über deine Meldung entschieden",
+    "scheduled_status.failure": "Dein geplanter Beitrag wurde nicht veröffentlicht",
     "app.message": (name) => `Mitteilung von ${name}`
   },
 

@@ -350,6 +350,7 @@ export const en = {
     "group.removal": (name: string) => `You were removed from ${name}`,
     "group.post_removal": (name: string) => `A moderator deleted your post in ${name}`,
     "report.decision": "A moderator has decided on your report",
+    "scheduled_status.failure": "Your scheduled post was not published",
     "app.message": (name: string) => `Message from ${name}`
   },
 

@@ -334,6 +334,7 @@ export const es: Texts = {
     "group.removal": (name) => `Te quitaron de ${name}`,
     "group.post_removal": (name) => `Un moderador eliminó tu publicación en ${name}`,
     "report.decision": "Un moderador resolvió tu denuncia",
+    "scheduled_status.failure": "Tu publicación programada no se publicó",
     "app.message": (name) => `Aviso de ${name}`
   },
 

@@ -320,6 +320,7 @@ export const ja: Texts = {
     "group.removal": (name) => `${name}のメンバーから外されました`,
     "group.post_removal": (name) => `モデレーターが${name}でのあなたの投稿を削除しました`,
     "report.decision": "あなたの通報への対応が完了しました",
+    "scheduled_status.failure": "予約した投稿は公開されませんでした",
     "app.message": (name) => `${name}からのお知らせ`
   },
 

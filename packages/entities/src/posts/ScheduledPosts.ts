@@ -12,9 +12,9 @@ import * as Groups from "@rookery/domain/groups/Groups"
 import * as Audience from "@rookery/domain/posts/Audience"
 import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
 import type { PostDraft } from "@rookery/domain/posts/Post"
+import * as ScheduleFailures from "@rookery/domain/posts/ScheduleFailures"
 import * as Jobs from "@rookery/observe/Jobs"
 import { scheduledPosts } from "@rookery/observe/Metrics"
-import { type NotFound, Refused } from "@rookery/protocol/Errors"
 import * as PostBatches from "@rookery/protocol/PostBatches"
 import * as PendingWork from "@rookery/store/PendingWork"
 import { type DuePost, ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
@@ -43,10 +43,9 @@ const pauseMillisMin = 20
 const claimMillis = 2_000
 /** Pause before a post is tried again, in milliseconds. */
 const retryMillis = 500
-
-const isFinal = (error: unknown): error is NotFound | Refused =>
-  typeof error === "object" && error !== null && "_tag" in error &&
-  (error._tag === "NotFound" || error._tag === "Refused")
+/** A reply whose thread's rules are in an unreachable datacenter is tried this often, and for this long. */
+const unreachableRetryMillis = 5_000
+const unreachableMillisMax = 3_600_000
 
 /**
  * Whether a draft outside of groups begins with the name of a private group. An earlier version may have accepted the
@@ -62,24 +61,45 @@ const missesItsGroup = Effect.fnUntraced(function*(store: ScheduledPostStore["Se
     (named.isClosed || Groups.addressedName(draft.text, "") !== named.username.toLowerCase())
 })
 
+/** Publishes the post, or returns why that is impossible. After an error, another attempt may succeed. */
+const attempt = Effect.fnUntraced(function*(
+  send: PostBatches.Sender,
+  store: ScheduledPostStore["Service"],
+  threadRefuses: RemotePolicy.Refuses,
+  { account, draft, id, isFrozen }: DuePost
+): Effect.fn.Return<ScheduleFailures.Failure | "published", unknown> {
+  if (isFrozen === true) return "account_locked"
+  if (yield* missesItsGroup(store, draft)) return "unclear_audience"
+  const refusal = yield* threadRefuses(account, draft)
+  if (refusal !== undefined) return refusal
+  return yield* send({ author: account, requestKey: ExternalIds.requestKeyOf(draft) ?? `s:${id}`, draft }).pipe(
+    Effect.as("published" as const),
+    Effect.catchTags({
+      NotFound: ({ what }) =>
+        what === "account" ? Effect.succeed("account_locked" as const) : store.explain(account, draft),
+      Refused: ({ code }) => Effect.succeed(ScheduleFailures.of(code))
+    })
+  )
+})
+
 const publish = (
   runner: Needs,
   send: PostBatches.Sender,
   store: ScheduledPostStore["Service"],
   threadRefuses: RemotePolicy.Refuses,
-  { account, draft, id, isFrozen }: DuePost
-) =>
-  Effect.gen(function*() {
-    if (isFrozen === true) return yield* new Refused({ reason: "The account is frozen" })
-    if (yield* missesItsGroup(store, draft)) return yield* new Refused({ reason: "The text addresses a private group" })
-    if (yield* threadRefuses(account, draft)) return yield* new Refused({ reason: "The thread takes no such reply" })
-    return yield* send({ author: account, requestKey: ExternalIds.requestKeyOf(draft) ?? `s:${id}`, draft })
-  }).pipe(
+  post: DuePost
+) => {
+  const { id, lateMillis } = post
+  return attempt(send, store, threadRefuses, post).pipe(
     Effect.timeout(runner.settings.messageTimeoutMillis),
     Effect.matchEffect({
-      onSuccess: () => Effect.as(store.complete(id), "published"),
-      onFailure: (error) =>
-        isFinal(error) ? Effect.as(store.refuse(id), "refused") : Effect.as(store.retry(id, retryMillis), "retried")
+      onSuccess: (outcome) => {
+        if (outcome === "published") return Effect.as(store.complete(id), "published")
+        return outcome === "unreachable" && lateMillis < unreachableMillisMax
+          ? Effect.as(store.retry(id, unreachableRetryMillis), "retried")
+          : Effect.as(store.refuse(id, outcome), "refused")
+      },
+      onFailure: () => Effect.as(store.retry(id, retryMillis), "retried")
     }),
     Effect.map((result) => void scheduledPosts.at(result).value++),
     // The runner is stopping. Another one continues at once.
@@ -88,6 +108,7 @@ const publish = (
       Effect.logDebug("storing the result of a scheduled post failed; trying again when its claim expires", error)
     )
   )
+}
 
 /** Publishes posts until the scope closes. */
 export const start = (runner: Needs, replication: Replication.Replication = Replication.none) =>

@@ -14,32 +14,39 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Replication } from "../Replication.ts"
 
-export type Refuses = (account: AccountId, draft: PostDraft) => Effect.Effect<boolean, StoreError>
+/** Undefined if the thread takes the reply. */
+export type Refuses = (
+  account: AccountId,
+  draft: PostDraft
+) => Effect.Effect<"reply_refused" | "unreachable" | undefined, StoreError>
 
-/** If the owner has not answered after `waitMillis`, the reply goes out, as other replies do during a partition. */
+/** The owner counts as unreachable if it has not answered after `waitMillis`. */
 export const make = Effect.fnUntraced(function*({ fetchPost, ownerOf }: Replication, waitMillis: number) {
   const [follows, posts, threads] = [yield* FollowStore, yield* PostStore, yield* ThreadStore]
   const refuses: Refuses = Effect.fnUntraced(function*(account, draft) {
-    if (fetchPost === undefined || draft.replyTo === null) return false
+    if (fetchPost === undefined || draft.replyTo === null) return undefined
     const first = (yield* threads.firstPosts([draft.replyTo])).get(draft.replyTo)
     const owner = first === undefined ? undefined : ownerOf(first)
-    if (first === undefined || owner === undefined) return false
+    if (first === undefined || owner === undefined) return undefined
+    const [parent] = yield* posts.byIds([draft.replyTo])
+    if (parent !== undefined && ReplyRules.isExempt(Audience.of(parent), Audience.of(draft))) return undefined
     const root = yield* fetchPost(owner, first).pipe(
       Effect.timeout(waitMillis),
       Effect.catch((error) =>
-        Effect.as(Effect.logWarning("the policy of a scheduled reply's thread is unavailable", error), undefined)
+        Effect.as(
+          Effect.logWarning("the policy of a scheduled reply's thread is unavailable", error),
+          "unreachable" as const
+        )
       )
     )
-    if (root === undefined) return false
+    if (root === undefined || root === "unreachable") return root
     const [choices, group] = [ReplyRules.choicesOf(root), Parts.groupOf(root)]
-    if (group !== null && (yield* follows.moderatedAmong(account, [group])).length > 0) return false
-    const [parent] = yield* posts.byIds([draft.replyTo])
-    if (parent !== undefined && ReplyRules.isExempt(Audience.of(parent), Audience.of(draft))) return false
+    if (group !== null && (yield* follows.moderatedAmong(account, [group])).length > 0) return undefined
     const [relation] = yield* follows.relations(account, [root.author])
     const { isBlocked, isKeptOut } = yield* threads.barriers(account, root.author)
-    if (isBlocked || isKeptOut) return true
+    if (isBlocked || isKeptOut) return "reply_refused"
     const replier = { id: account, follows: () => relation?.following === true, moderates: () => false }
-    return ReplyRules.refusalOf({ choices, lockedBy: undefined }, replier) !== undefined
+    return ReplyRules.refusalOf({ choices, lockedBy: undefined }, replier) && "reply_refused"
   })
   return refuses
 })

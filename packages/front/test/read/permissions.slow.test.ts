@@ -126,7 +126,7 @@ describe("permissions", () => {
             return [
               yield* call(`/api/v1/statuses/${id}/favourite`),
               yield* call(`/api/v1/statuses/${id}/reblog`),
-              yield* call("/api/v1/statuses", { status: "but", in_reply_to_id: id })
+              yield* call("/api/v1/statuses", { status: "but", in_reply_to_id: id, visibility: "public" })
             ]
           })
         for (const relation of ["blocked", "blocking"] as const) {

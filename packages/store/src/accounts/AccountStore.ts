@@ -185,6 +185,23 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** Ignores case and compares in NFKC form. */
       byUsername: (username: string): Sql<AccountRow | undefined> =>
         Effect.map(sql<Row>`${from} WHERE a.username_key = ${usernameKey(username)}`, ([row]) => row && accountOf(row)),
+      /** Those of the keys of usernames that no account has here. */
+      unknownUsernames: (keys: ReadonlyArray<string>): Sql<ReadonlyArray<string>> =>
+        Effect.map(
+          sql<{ key: string }>`
+            SELECT key FROM unnest(${
+              texts(keys)
+            }) key WHERE NOT EXISTS (SELECT FROM accounts WHERE username_key = key)`,
+          (rows) => rows.map(({ key }) => key)
+        ),
+      /** Those of the keys that belong to active accounts of this datacenter. */
+      ownUsernames: (keys: ReadonlyArray<string>): Sql<ReadonlyArray<string>> =>
+        Effect.map(
+          sql<{ key: string }>`
+            SELECT username_key AS key FROM accounts
+            WHERE username_key = ANY(${texts(keys)}) AND NOT remote AND disabled_at IS NULL`,
+          (rows) => rows.map(({ key }) => key)
+        ),
       credentials,
       secondFactor: (id: AccountId) => SecondFactorState.read(sql, id),
       /** Queues the account's deletion, ahead of the staff's batches. `nextRemoval` returns it until `remove` is done. */

@@ -23,6 +23,7 @@ const limits: ReadonlyArray<Limit> = [
   ["cluster_locks", "acquired_at", "0"],
   ["outbox", "claimed_until", claim],
   ["scheduled_posts", "attempt_at", claim, "scheduled_at <= now()"],
+  ["gossip_waiting", "retry_at", claim],
   ["mails", "attempt_at", claim],
   ["push_messages", "due_at", claim],
   ["webhook_deliveries", "due_at", claim],

@@ -129,6 +129,7 @@ import earlierProcesses from "./migrations/0155_earlier_processes.ts"
 import saferBackups from "./migrations/0157_safer_backups.ts"
 import whoGetsIn from "./migrations/0159_who_gets_in.ts"
 import mediaOpenUntil from "./migrations/0160_media_open_until.ts"
+import sharing from "./migrations/0161_sharing.ts"
 import appUndos from "./migrations/0162_app_undos.ts"
 
 export const migrations = {
@@ -262,5 +263,6 @@ export const migrations = {
   "0157_safer_backups": saferBackups,
   "0159_who_gets_in": whoGetsIn,
   "0160_media_open_until": mediaOpenUntil,
+  "0161_sharing": sharing,
   "0162_app_undos": appUndos
 }

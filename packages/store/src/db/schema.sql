@@ -929,7 +929,8 @@ CREATE TABLE gossip_waiting (
   confirmed boolean DEFAULT false NOT NULL,
   notifications jsonb,
   attempts integer DEFAULT 0 NOT NULL,
-  created_at timestamp with time zone DEFAULT now() NOT NULL
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  retry_at timestamp with time zone
 );
 ALTER TABLE gossip_waiting ADD CONSTRAINT gossip_waiting_pkey PRIMARY KEY (id);
 CREATE INDEX gossip_waiting_of_origin ON gossip_waiting USING btree (origin, id);
@@ -1971,12 +1972,19 @@ CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHE
 CREATE TRIGGER webhook_post_changed AFTER UPDATE OF edited_at, deleted_at ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND (old.edited_at IS DISTINCT FROM new.edited_at OR old.deleted_at IS DISTINCT FROM new.deleted_at)) EXECUTE FUNCTION webhook_post_changed();
 CREATE TRIGGER webhook_reply_policy AFTER UPDATE OF parts ON posts FOR EACH ROW WHEN ((old.parts -> 'replyPolicy'::text) IS DISTINCT FROM (new.parts -> 'replyPolicy'::text) AND new.deleted_at IS NULL AND NOT old.edited_at IS DISTINCT FROM new.edited_at) EXECUTE FUNCTION webhook_post_changed();
 
--- People who hide whether they are online.
+-- People who have turned presence off, for processes of 0.10.
 CREATE TABLE presence_hidden (
   account bigint NOT NULL
 );
 ALTER TABLE presence_hidden ADD CONSTRAINT presence_hidden_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE presence_hidden ADD CONSTRAINT presence_hidden_pkey PRIMARY KEY (account);
+
+-- People who show their followers whether they are online.
+CREATE TABLE presence_shown (
+  account bigint NOT NULL
+);
+ALTER TABLE presence_shown ADD CONSTRAINT presence_shown_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE presence_shown ADD CONSTRAINT presence_shown_pkey PRIMARY KEY (account);
 
 -- Followers-only posts by mentioned person.
 CREATE TABLE private_mentions (
@@ -2339,7 +2347,8 @@ CREATE TABLE scheduled_posts (
   media bigint[] NOT NULL,
   request_key text NOT NULL,
   attempt_at timestamp with time zone,
-  begun boolean DEFAULT false NOT NULL
+  begun boolean DEFAULT false NOT NULL,
+  failure text
 );
 ALTER TABLE scheduled_posts ADD CONSTRAINT scheduled_posts_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE scheduled_posts ADD CONSTRAINT scheduled_posts_account_request_key_key UNIQUE (account, request_key);

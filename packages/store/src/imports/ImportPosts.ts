@@ -4,7 +4,7 @@
  */
 import { type AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
-import type { PostDraft } from "@rookery/domain/posts/Post"
+import { type PostDraft, visibilities, type Visibility } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { byAccount } from "../apps/AppAccountSql.ts"
@@ -28,12 +28,16 @@ export interface EarlierPost {
   readonly parent: (Reference & { readonly found?: Parent | undefined }) | undefined
   /** Not a direct post. */
   readonly draft: PostDraft
+  /** The line names no visibility, so a reply is no wider than its parent. */
+  readonly inheritsVisibility?: boolean
 }
 
 interface Parent {
   readonly author: AccountId
   readonly id: PostId
   readonly conversation: PostId | null
+  /** As stored. A cell of 0.10 sends none. */
+  readonly visibility?: number | null
 }
 
 export interface Found extends Parent {
@@ -73,7 +77,8 @@ export const find = (
   app: ImportingApp,
   externalIds: ReadonlyArray<string>
 ): Sql<ReadonlyArray<Found>> => sql<Found>`
-  SELECT wanted.id AS "externalId", k.author, k.id, (SELECT conversation FROM posts WHERE id = k.id)
+  SELECT wanted.id AS "externalId", k.author, k.id, (SELECT conversation FROM posts WHERE id = k.id),
+    (SELECT visibility FROM posts WHERE id = k.id)
   FROM unnest(${texts([...new Set(externalIds)])}) AS wanted (id)
   CROSS JOIN LATERAL (${postsNamed(sql, app, "wanted.id")} OFFSET 0) k`
 
@@ -94,6 +99,12 @@ export const indexOf = (posts: ReadonlyArray<Found>) => {
 }
 
 const threadOf = (parent: Parent | undefined): PostId | null => parent?.conversation ?? parent?.id ?? null
+
+/** An import writes no direct posts, so the narrowest visibility is `private`. */
+const visibilityOf = ({ draft, inheritsVisibility }: EarlierPost, parent: Parent | undefined): Visibility =>
+  inheritsVisibility === true
+    ? visibilities[Math.min(parent?.visibility ?? 0, visibilities.indexOf("private"))]!
+    : draft.visibility
 
 /** Counts every post, as publishing does. A trigger subtracts private ones. */
 const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>) => {
@@ -176,9 +187,10 @@ export const write = Effect.fnUntraced(function*(
   const rows = fresh.map((post, i): Row => {
     const [id, { author, externalId }] = [ids[i]!, post]
     const parent = post.parent && (post.parent.found ?? known.get(post.parent))
-    known.add({ externalId, author, id, conversation: threadOf(parent) })
+    const visibility = visibilityOf(post, parent)
+    known.add({ externalId, author, id, conversation: threadOf(parent), visibility: visibilities.indexOf(visibility) })
     const key = ExternalIds.requestKey(app.client, externalId)
-    const draft = { ...post.draft, mentions: post.draft.mentions?.filter((name) => names.has(name)) ?? [] }
+    const draft = { ...post.draft, visibility, mentions: post.draft.mentions?.filter((name) => names.has(name)) ?? [] }
     return { id, author, at: post.at, parent, draft, requestKey: key, version: undefined, claimMillis: 0 }
   })
   yield* insert(sql, rows)

@@ -114,9 +114,12 @@ const hearsSender = (has: OwnerHas): string => `(NOT is_remote(n.account)
  * The sender of `n` is neither blocked nor muted, and its post still exists. People are also notified of the end of
  * their own polls. Blocks and mutes do not apply to notifications for or from the staff (`0061_reports`). Those
  * about groups and decided reports have their own rules (`0107_group_events`). Nothing hides the message of an app.
+ * The failure of a scheduled post shows until the post is deleted or gets a new time.
  */
 const allowedWith = (has: OwnerHas, objectCondition = hasObject(has)): string => `CASE
   WHEN n.kind = ${Notification.numberOf("app.message")} THEN true
+  WHEN n.kind = ${Notification.numberOf("scheduled_status.failure")}
+    THEN ${hasRow("scheduled_posts", "id = -n.object AND attempt_at IS NULL")}
   WHEN n.kind >= ${
     Notification.numberOf(Notification.ownKinds[0])
   } THEN shows_own_notification(n.account, n.kind, -n.object)

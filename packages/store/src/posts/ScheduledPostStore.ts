@@ -7,6 +7,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import type { Media } from "@rookery/domain/media/Media"
 import { PostDraft } from "@rookery/domain/posts/Post"
+import * as ScheduleFailures from "@rookery/domain/posts/ScheduleFailures"
 import { Context, Effect, Exit, Schema } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
@@ -17,13 +18,16 @@ import { mediaOf, states, type StoredMedia } from "../media/MediaRows.ts"
 import { isFree } from "../media/PublishMedia.ts"
 import { isFrozen } from "../moderation/sanctions/Restrictions.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import * as FailedPosts from "./FailedPosts.ts"
 
 export interface ScheduledPost {
   readonly id: bigint
   readonly draft: PostDraft
   readonly media: ReadonlyArray<Media>
-  /** Milliseconds since 1970. A time in the past means that the post could not be published. */
+  /** Milliseconds since 1970. */
   readonly scheduledAt: number
+  /** Set if the post could not be published. */
+  readonly failure?: ScheduleFailures.Failure
   /** The group of the draft, as long as a name leads to it. */
   readonly group?: GroupNames.Destination
 }
@@ -50,6 +54,8 @@ export interface DuePost {
   readonly draft: PostDraft
   /** The staff has frozen the account, so the post must be refused. */
   readonly isFrozen?: boolean
+  /** Time since the post was due. */
+  readonly lateMillis: number
 }
 
 /** Days that a refused post is kept, so that its author can schedule it again. */
@@ -66,17 +72,20 @@ interface Row {
   readonly draft: unknown
   readonly media: StoredMedia
   readonly scheduledAt: Date
+  readonly hasFailed: boolean
+  readonly failure: string | null
 }
 
-const postOf = ({ draft, id, media, scheduledAt }: Row): ScheduledPost => ({
+const postOf = ({ draft, failure, hasFailed, id, media, scheduledAt }: Row): ScheduledPost => ({
   id,
   draft: draftOf(draft),
   media: mediaOf(media),
-  scheduledAt: scheduledAt.getTime()
+  scheduledAt: scheduledAt.getTime(),
+  ...hasFailed && { failure: ScheduleFailures.of(failure) }
 })
 
 /** Columns of `scheduled_posts s`. */
-const columns = `s.id, s.draft, s.scheduled_at AS "scheduledAt",
+const columns = `s.id, s.draft, s.scheduled_at AS "scheduledAt", s.attempt_at IS NULL AS "hasFailed", s.failure,
   (SELECT jsonb_agg(m.shown ORDER BY array_position(s.media, m.id)) FROM media m WHERE m.id = ANY(s.media)) AS media`
 
 /** Frees the pictures of the rows in `gone (media)`. They end like those of a deleted post. */
@@ -174,7 +183,9 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
       if ((yield* find(account, id)) === undefined) return undefined
       if (refusal !== undefined) return refusal
       const at = new Date(change.scheduledAt)
-      yield* sql`UPDATE scheduled_posts SET scheduled_at = ${at}, attempt_at = ${at} WHERE account = ${account} AND id = ${id} AND NOT begun`
+      yield* sql`UPDATE scheduled_posts SET scheduled_at = ${at}, attempt_at = ${at}, failure = NULL
+        WHERE account = ${account} AND id = ${id} AND NOT begun`
+      yield* FailedPosts.forget(sql, account, id)
       return yield* find(account, id)
     }))
 
@@ -213,11 +224,12 @@ const forRunners = (sql: SqlClient.SqlClient) => {
           SELECT id FROM scheduled_posts WHERE attempt_at <= clock_timestamp() ORDER BY attempt_at LIMIT ${limit} FOR UPDATE SKIP LOCKED
         ), claimed AS (
           UPDATE scheduled_posts s SET begun = true, attempt_at = clock_timestamp() + ${claimMillis}::int * interval '1 millisecond'
-          FROM due WHERE s.id = due.id RETURNING s.id, s.account, s.draft, s.media
+          FROM due WHERE s.id = due.id RETURNING s.id, s.account, s.draft, s.media, s.scheduled_at
         ), freed AS (
           UPDATE media m SET state = ${states.stored} FROM claimed c WHERE m.id = ANY(c.media) AND m.state = ${states.scheduled}
         )
-        SELECT id, account, draft, ${sql.literal(isFrozen("claimed.account"))} AS "isFrozen" FROM claimed`,
+        SELECT id, account, draft, ${sql.literal(isFrozen("claimed.account"))} AS "isFrozen",
+          extract(epoch FROM now() - scheduled_at)::float8 * 1000 AS "lateMillis" FROM claimed`,
       // During an upgrade, an older process may not understand a draft. Others then publish it.
       (rows) =>
         rows.filter(({ draft }) => isDraft(draft)).map((row): DuePost => ({ ...row, draft: draftOf(row.draft) }))
@@ -228,13 +240,7 @@ const forRunners = (sql: SqlClient.SqlClient) => {
   const retry = (id: bigint, millis: number) =>
     sql`UPDATE scheduled_posts SET attempt_at = clock_timestamp() + ${millis}::int * interval '1 millisecond' WHERE id = ${id}`
 
-  const refuse = (id: bigint) => sql`
-    WITH refused AS (UPDATE scheduled_posts SET begun = false, attempt_at = NULL WHERE id = ${id} RETURNING media)
-    UPDATE media m SET state = ${states.scheduled}, expires_at = NULL FROM refused WHERE m.id = ANY(refused.media) AND ${
-      sql.literal(isFree)
-    }`
-
-  return { claim, complete, refuse, retry, untilNext }
+  return { claim, complete, retry, untilNext }
 }
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
@@ -267,8 +273,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     complete: (id: bigint) => Effect.asVoid(runners.complete(id)),
     /** Tries a post again after `millis`. */
     retry: (id: bigint, millis: number) => Effect.asVoid(runners.retry(id, millis)),
-    /** Keeps a post that cannot be published, for its author to change or delete. */
-    refuse: (id: bigint) => Effect.asVoid(runners.refuse(id)),
+    /** Keeps a post that cannot be published, for its author to change or delete, and notifies the author. */
+    refuse: (id: bigint, failure: ScheduleFailures.Failure) => FailedPosts.fail(sql, sql`id = ${id}`, failure),
+    /** Why the commit of a draft ended with `NotFound`. */
+    explain: (account: AccountId, draft: PostDraft) => FailedPosts.explain(sql, account, draft),
     /** The groups that a draft's text may address by now. `names` are in lower case. */
     groupsNamed: (names: ReadonlyArray<string>) => GroupNames.byNames(sql, names)
   })

@@ -34,6 +34,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           SELECT id, coalesce(conversation, id) AS first FROM posts WHERE ${isAmong(sql, "id", ids)}`,
         (rows) => new Map(rows.map(({ first, id }) => [id, first]))
       ),
+    /** The replies that the author had hidden below a first post. Its tombstone keeps them. */
+    hiddenBelow: (first: PostId): Sql<ReadonlyArray<PostId>> =>
+      Effect.map(
+        sql<{ id: PostId }>`
+          SELECT jsonb_array_elements_text(parts -> 'hiddenReplies')::bigint AS id FROM posts WHERE id = ${first}`,
+        (rows) => rows.map(({ id }) => id)
+      ),
     /** Those of the posts that have a reply somewhere below them that is not deleted. */
     answeredAmong: (ids: ReadonlyArray<PostId>): Sql<ReadonlySet<PostId>> =>
       Effect.map(

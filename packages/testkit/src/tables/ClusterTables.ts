@@ -242,7 +242,7 @@ export const tables: Readonly<Record<string, Table>> = {
     purpose: "Changes and notifications from another datacenter that wait for its restrictions.",
     bound: "queue",
     erasure: "temporary",
-    technical: "id origin positions message digest confirmed notifications attempts created_at"
+    technical: "id origin positions message digest confirmed notifications attempts retry_at created_at"
   },
   waiting_markings: {
     purpose: "Markings of important posts whose notifications wait for the post.",

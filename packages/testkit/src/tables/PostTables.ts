@@ -72,7 +72,7 @@ export const tables: Readonly<Record<string, Table>> = {
       move: "preventsMove",
       download: "scheduled_posts.json"
     }],
-    technical: "id account request_key attempt_at begun"
+    technical: "id account request_key attempt_at begun failure"
   },
   likes: {
     purpose: "Likes, with the emoji of reactions.",

@@ -123,8 +123,15 @@ export const tables: Readonly<Record<string, Table>> = {
     personal: [{ columns: "thread:post_id created_at", move: "copied", download: "muted_conversations.json" }],
     technical: "account"
   },
+  presence_shown: {
+    purpose: "People who show their followers whether they are online.",
+    bound: "perAccount",
+    erasure: { deletedBy: "account" },
+    personal: [{ columns: "account:shows_presence", move: "copied", download: "settings.json" }],
+    technical: ""
+  },
   presence_hidden: {
-    purpose: "People who hide whether they are online.",
+    purpose: "People who have turned presence off, for processes of 0.10.",
     bound: "perAccount",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "account:shows_presence", move: "copied", download: "settings.json" }],

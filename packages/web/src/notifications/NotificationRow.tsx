@@ -21,6 +21,7 @@ import { ReactionEmoji } from "../reactions/ReactionChips.tsx"
 import { RequestButtons } from "../relations/RequestButtons.tsx"
 import { useWords } from "../words/Words.ts"
 import { AppMessageRow } from "./AppMessageRow.tsx"
+import { FailedPostRow } from "./FailedPostRow.tsx"
 import { type GroupEvent, GroupEventRow } from "./GroupEventRow.tsx"
 import { type Group, type Kind, staffKinds } from "./Groups.ts"
 import { ImportantRow } from "./ImportantRow.tsx"
@@ -173,6 +174,7 @@ export const NotificationRow = ({ group, isUnread }: NotificationRowProps): Reac
     </span>
   )
   if (group.appMessage) return <AppMessageRow message={group.appMessage} at={group.at}>{mark}</AppMessageRow>
+  if (group.kind === "scheduled_status.failure") return <FailedPostRow at={group.at}>{mark}</FailedPostRow>
   if (isOfGroup(group)) return <GroupEventRow event={group} who={<Who group={group} />}>{mark}</GroupEventRow>
   if (!isOrdinary(group)) return <StaffRow group={group} who={<Who group={group} />}>{mark}</StaffRow>
   if (showsPost.has(group.kind)) return <PostRow group={group}>{mark}</PostRow>

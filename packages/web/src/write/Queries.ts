@@ -1,4 +1,5 @@
 /** What the pages for writing read from the API. */
+import type { Failure } from "@rookery/domain/posts/ScheduleFailures"
 import { type QueryClient, queryOptions, useQuery } from "@tanstack/react-query"
 import type { Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -27,6 +28,7 @@ export const useHasSettings = (): boolean => {
 export interface ScheduledPost {
   readonly id: string
   readonly scheduled_at: string
+  readonly failure?: { readonly code: Failure }
   readonly params: {
     readonly text: string
     readonly spoiler_text: string

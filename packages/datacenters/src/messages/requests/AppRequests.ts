@@ -44,7 +44,12 @@ export const followers = batch("followers", Edge, {})
 export const follows = batch("follows", Edge, limited)
 export const feedFollows = batch("feeds", Schema.Struct({ account: Account, tag: Schema.String }), limited)
 
-const found = { author: Account, id: Post, conversation: Schema.NullOr(Post) }
+const found = {
+  author: Account,
+  id: Post,
+  conversation: Schema.NullOr(Post),
+  visibility: Schema.optionalKey(Schema.NullOr(Schema.Int))
+}
 
 export const findPosts = batch("find", Schema.String, {
   posts: Schema.Array(Schema.Struct({ externalId: Schema.String, ...found }))
@@ -55,6 +60,7 @@ const { language, mentions, parts, sensitive, spoiler, text, visibility } = Post
 export const posts = batch(
   "posts",
   Schema.Struct({
+    inheritsVisibility: Schema.optionalKey(Schema.Boolean),
     externalId: Schema.String,
     author: Account,
     at: Schema.Number,

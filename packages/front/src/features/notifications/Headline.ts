@@ -43,5 +43,6 @@ export const pathOf = ({ account, group, important, report, status, type }: Abou
   if (report && type === "admin.report") return `/moderation/reports/${report.id}`
   if (type === "follow_request") return "/follow-requests"
   if (type === "moderation_warning") return "/settings/sanctions"
+  if (type === "scheduled_status.failure") return "/drafts"
   return type === "follow" ? `/@${account.acct}` : "/notifications"
 }

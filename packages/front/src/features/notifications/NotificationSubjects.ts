@@ -15,7 +15,8 @@ const keys = {
   "group.removal": "group",
   "group.post_removal": "group",
   "report.decision": "report",
-  "app.message": "app_message"
+  "app.message": "app_message",
+  "scheduled_status.failure": "scheduled_status"
 } as const
 
 type Kind = keyof typeof keys

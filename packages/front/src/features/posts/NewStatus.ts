@@ -17,10 +17,12 @@ import * as MediaInput from "../media/MediaInput.ts"
 import * as QuirkEdits from "../phoneApps/QuirkEdits.ts"
 import { pollOf } from "../polls/PollInput.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
+import * as DefaultVisibility from "../replies/DefaultVisibility.ts"
 import * as ReplyInput from "../replies/ReplyInput.ts"
 import * as ClipsInPosts from "../video/ClipsInPosts.ts"
 import * as FormatInput from "./formatting/FormatInput.ts"
 import * as MentionChecks from "./MentionChecks.ts"
+import type * as NewMembers from "./NewMembers.ts"
 import * as PartsInput from "./PartsInput.ts"
 import * as RequestKeys from "./RequestKeys.ts"
 import * as StatusInput from "./StatusInput.ts"
@@ -28,8 +30,9 @@ import * as StatusInput from "./StatusInput.ts"
 export interface Needs
   extends
     ClipsInPosts.Needs,
-    Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">,
+    Pick<Deps, "accounts" | "calls" | "follows" | "hydration" | "reader" | "settings">,
     GroupInput.Needs,
+    NewMembers.Needs,
     QuoteInput.Needs
 {}
 
@@ -42,7 +45,8 @@ export const readRequest = Effect.fnUntraced(function*(deps: Needs, request: Req
   const app = AppId.make(request.identity!.appId)
   const externalId = input.external_id || undefined
   const requestKey = externalId === undefined ? RequestKeys.of(request) : ExternalIds.requestKey(app, externalId)
-  return { me, identity: request.identity, preferences, input, app, externalId, requestKey }
+  const namesVisibility = Boolean(sent.visibility)
+  return { me, identity: request.identity, preferences, input, namesVisibility, app, externalId, requestKey }
 })
 
 type Asked = Effect.Success<ReturnType<typeof readRequest>>
@@ -59,19 +63,24 @@ const originalOf = (deps: Needs, me: Account, field: bigint | "" | null | undefi
 }
 
 /** Checks the text, the attachments and the poll, and finds the posts and names that the post refers to. */
-export const checkContent = Effect.fnUntraced(function*(deps: Needs, { input, me }: Asked) {
+export const checkContent = Effect.fnUntraced(function*(deps: Needs, { input, me, namesVisibility }: Asked) {
   const media = (yield* MediaInput.idsOf(input)) ?? []
   yield* ClipsInPosts.check(deps, me.id, media)
   const needsNoText = media.length > 0 || Input.idOf(input.quoted_status_id) !== undefined ||
     CustomInput.replacesText(input)
-  const text = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, needsNoText)
+  const written = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, needsNoText)
   const quoted = yield* originalOf(deps, me, input.quoted_status_id)
   const poll = yield* pollOf(input.poll, media.length > 0)
   const parent = yield* originalOf(deps, me, input.in_reply_to_id)
+  const inheritsVisibility = !namesVisibility && parent !== undefined && parent.group === undefined
+  const text = inheritsVisibility
+    ? { ...written, visibility: DefaultVisibility.of(parent, written.visibility) }
+    : written
   const { parts, ...format } = yield* FormatInput.of(deps.settings, input, text.text)
   const mentions = PostText.namesOf({ text: text.text, format: format.format }, hostOf(deps.settings.publicUrl))
   yield* MentionChecks.check(deps, { ...text, ...format })
-  return { text, format, parts, media, poll, parent, quoted, mentions }
+  yield* deps.awaitMentioned(mentions, text.visibility)
+  return { text, format, parts, media, poll, parent, quoted, mentions, inheritsVisibility }
 })
 
 type Content = Effect.Success<ReturnType<typeof checkContent>>
@@ -80,11 +89,14 @@ type Content = Effect.Success<ReturnType<typeof checkContent>>
 export const decideAudience = Effect.fnUntraced(function*(
   deps: Needs,
   { identity, input, me, preferences }: Asked,
-  { format, mentions, parent, quoted, text }: Content
+  { format, inheritsVisibility, mentions, parent, quoted, text }: Content
 ) {
   const groupId = Input.idOf(input.group_id)
   const placed = yield* GroupInput.ofNew(deps, me, { ...text, ...format, groupId, mentions, parent, quoted })
   const quoting = yield* QuoteInput.ofPlaced(deps, me, input, quoted, placed, preferences?.defaultQuotePolicy)
+  if (inheritsVisibility && parent !== undefined) {
+    yield* DefaultVisibility.checkReaches(deps, me, parent, { mentions, visibility: quoting.visibility })
+  }
   const audience = Audience.from(quoting.visibility, placed.group !== undefined)
   const replying = yield* ReplyInput.ofNew(input, audience, parent !== undefined)
   const feeds = yield* FeedInput.partsOf(identity, input, quoting.visibility)

@@ -9,6 +9,7 @@ import type { Feature } from "../Feature.ts"
 import type * as ListFeature from "../lists/ListFeature.ts"
 import type * as MediaFeature from "../media/MediaFeature.ts"
 import type * as TimelineFeature from "../timelines/TimelineFeature.ts"
+import * as NewMembers from "./NewMembers.ts"
 import * as PostChanges from "./PostChanges.ts"
 import * as PostRoutes from "./PostRoutes.ts"
 import * as SavedPostRoutes from "./SavedPostRoutes.ts"
@@ -26,11 +27,16 @@ export const make = (
 ): Effect.Effect<Feature, never, Stores | Scope.Scope> =>
   Effect.gen(function*() {
     const savedPosts = yield* Views.widen(yield* SavedPostStore)
+    deps.notificationSubjects.provide(
+      "scheduled_status.failure",
+      (ids) => Effect.succeed(new Map(ids.map((id) => [id, { id: String(id) }])))
+    )
     const needs = {
       ...deps,
       // A reply from another datacenter may arrive apart from the invalidation of its parent.
       areRepliesAnnounced: () => !deps.hydration.hasRemotePosts,
       attachments: yield* AttachmentStore,
+      awaitMentioned: yield* NewMembers.make(deps),
       posts: yield* PostStore,
       savedPosts,
       scheduledPosts: yield* ScheduledPostStore,

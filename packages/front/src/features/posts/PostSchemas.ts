@@ -1,6 +1,7 @@
 /** Describes posts as StatusJson.ts and the modules around it render them. */
 import { policies } from "@rookery/domain/posts/Policies"
 import { visibilities } from "@rookery/domain/posts/Post"
+import { failures } from "@rookery/domain/posts/ScheduleFailures"
 import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
 import type { QuoteState } from "@rookery/domain/quotes/Quotes"
 import {
@@ -152,6 +153,7 @@ export const StatusEdit = entity("StatusEdit", "One version of a post", () => ({
 export const ScheduledStatus = entity("ScheduledStatus", "A post that the server publishes later", () => ({
   id: Id,
   scheduled_at: Time,
+  failure: about(optional(object({ code: oneOf(failures), message: Text })), "Why the post was not published"),
   params: object({
     ...source(),
     spoiler_text: Text,

@@ -2,6 +2,7 @@
 import * as PostText from "@rookery/domain/formatting/PostText"
 import * as Audience from "@rookery/domain/posts/Audience"
 import * as Replies from "@rookery/domain/posts/Replies"
+import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import type { PostEdit } from "@rookery/store/posts/PostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -58,7 +59,7 @@ const context = (deps: Needs) =>
       const limit = Math.max(1, Math.min(Number(input.page_size ?? most), most))
       const item = yield* targetOf(deps, request)
       const thread = yield* deps.reader.threads.of(item)
-      const hidden = input.with_hidden === true ? undefined : thread?.choices?.hidden
+      const hidden = input.with_hidden === true ? undefined : ReplyRules.hiddenIn(thread)
       const { group, rendered: { post } } = item
       const cursor = input.cursor ? ThreadCursors.decode(post.id, input.cursor) : undefined
       if (input.cursor && cursor === undefined) return yield* Effect.fail(badCursor)
@@ -87,7 +88,7 @@ const context = (deps: Needs) =>
       const kept = `page_size=${limit}${input.with_hidden === true ? "&with_hidden=true" : ""}`
       const link = page.next &&
         `<${addressOf(deps, request)}?${kept}&cursor=${ThreadCursors.encode(post.id, page.next)}>; rel="next"`
-      return Answer.partial(Answer.bytes(body, link), page.isPartial)
+      return Answer.partial(Answer.bytes(body, link), page.isPartial || hidden === "unknown")
     }))
 
 /** The `StatusEdit` entity. `isOpen`: everybody may read the post. */

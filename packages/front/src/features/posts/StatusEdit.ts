@@ -6,6 +6,7 @@ import * as PostText from "@rookery/domain/formatting/PostText"
 import * as Groups from "@rookery/domain/groups/Groups"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
+import * as Audience from "@rookery/domain/posts/Audience"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as Quotes from "@rookery/domain/quotes/Quotes"
 import { editedMeanwhile } from "@rookery/protocol/PostOwner"
@@ -30,6 +31,7 @@ import * as ClipsInPosts from "../video/ClipsInPosts.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
 import * as FormatInput from "./formatting/FormatInput.ts"
 import * as MentionChecks from "./MentionChecks.ts"
+import type * as NewMembers from "./NewMembers.ts"
 import * as PartsInput from "./PartsInput.ts"
 import * as PostChanges from "./PostChanges.ts"
 import * as StatusInput from "./StatusInput.ts"
@@ -37,6 +39,7 @@ import * as StatusInput from "./StatusInput.ts"
 type Needs =
   & ClipsInPosts.Needs
   & GroupInput.Needs
+  & NewMembers.Needs
   & Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">
 
 const replaces = (input: StatusInput.StatusInput): boolean => typeof input.status === "string"
@@ -92,6 +95,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
     ? PostText.namesAfterEdit({ text, ...format }, hostOf(publicUrl), before)
     : before.mentions.map(({ username }) => username.toLowerCase())
   if (replaces(input)) yield* MentionChecks.check(deps, { text, ...format, visibility: current.visibility }, current)
+  yield* deps.awaitMentioned(mentions, Audience.shownAs(Audience.of(current)))
   const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
   if (refusal !== undefined) return refusal
   const placed = yield* GroupInput.ofEdit(deps, me, current, { mentions, spoiler, text, ...format })

@@ -38,7 +38,7 @@ const bodyMax = 140
 /** What a content warning or a filter covers stays covered on the lock screen. */
 const bodyOf = ({ account, app_message: message, report, status, type }: Shown): string => {
   if (message !== undefined) return message.text
-  if (type === "moderation_warning") return ""
+  if (type === "moderation_warning" || type === "scheduled_status.failure") return ""
   if (report !== undefined) return report.target_account === null ? "" : `@${report.target_account.acct}`
   if (status === null) return `@${account.acct}`
   const warning = status.filtered?.find(({ filter }) => filter.filter_action === "warn")

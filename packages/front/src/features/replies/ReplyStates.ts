@@ -71,13 +71,14 @@ const keysOf = (
   open: ReadonlySet<PostId>
 ) => {
   const hidden = rendered.replyChoices?.hidden ?? []
+  const inThread = ReplyRules.hiddenIn(thread)
   const isOwn = rendered.replyChoices?.author === replier.id
   const own = isOwn ? hidden : []
   const folded = isOwn ? [] : hidden.filter((id) => group !== undefined || open.has(id))
   return {
     reply_refusal: ReplyRules.refusalOf(thread, replier),
     thread_locked: thread.lockedBy !== undefined || undefined,
-    reply_hidden: thread.choices?.hidden.includes(rendered.id) === true || undefined,
+    reply_hidden: (inThread !== "unknown" && inThread.includes(rendered.id)) || undefined,
     hidden_reply_ids: own.length === 0 ? undefined : own.map(String),
     folded_reply_ids: folded.length === 0 ? undefined : folded.map(String)
   }

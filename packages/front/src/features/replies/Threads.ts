@@ -19,7 +19,10 @@ export interface Threads {
   readonly locksAmong: (ids: ReadonlyArray<PostId>) => Effect.Effect<Locks, StoreError>
   /** Makes this front know the locks as they are now. Otherwise it does within a second. */
   readonly reloadLocks: Effect.Effect<void, StoreError>
-  /** Fails with 403 and the reason if the draft's thread, its group or the author whom it quotes refuses it now. */
+  /**
+   * Fails with 403 and the reason if the draft's thread, its group or the author whom it quotes refuses it now.
+   * Fails with 503 if the thread's first post is unavailable.
+   */
   readonly check: (author: AccountId, draft: PostDraft) => Effect.Effect<void, ApiError | StoreError>
   /** The same, but only if another datacenter has the policy, so that the commit cannot know it. */
   readonly checkRemote: Threads["check"]

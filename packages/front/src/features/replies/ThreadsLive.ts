@@ -11,10 +11,11 @@ import { type Locks, ThreadStore } from "@rookery/store/replies/ThreadStore"
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Deps } from "../../Deps.ts"
-import { forbidden, notFound, withCode } from "../../http/Errors.ts"
+import { forbidden, notFound, unavailable, withCode } from "../../http/Errors.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import * as RemotePosts from "../../read/RemotePosts.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
+import * as DeletedThreads from "./DeletedThreads.ts"
 import type { Threads } from "./Threads.ts"
 
 type Needs = Pick<Deps, "follows" | "hydration" | "remotePosts" | "tables">
@@ -26,6 +27,11 @@ const locksKept = 10_000
 const noLocks: Locks = new Map()
 
 const inSafetyMode = withCode(forbidden(Refusals.safetyMode), "safety_mode")
+
+const rulesUnreachable = unavailable(
+  "The datacenter that knows who may reply in this thread cannot be reached at the moment, try again shortly",
+  1
+)
 
 const makeLocks = Effect.fnUntraced(function*({ tables }: Needs, store: Store) {
   const { current, reload } = yield* tables.watch(
@@ -69,6 +75,7 @@ const checksOf = ({ follows, hydration, remotePosts }: Needs, store: Store, firs
   const refusalIn = Effect.fnUntraced(function*(first: PostId, author: AccountId) {
     if (!remotePosts.isRemote(first)) hydration.dropPost(first)
     const [root] = yield* hydration.posts([first])
+    if (root === undefined && hydration.isUnavailable(first)) return rulesUnreachable
     const choices = root?.rendered.replyChoices
     const lockedBy = (yield* store.locksAmong([first])).get(first)
     const group = lockedBy ?? root?.group?.row.id
@@ -124,6 +131,7 @@ export const make = Effect.fnUntraced(function*(deps: Needs) {
   const store = yield* ThreadStore
   const locks = yield* makeLocks(deps, store)
   const firstPostOf = yield* makeFirstPostOf(deps, store)
+  const hiddenBelowDeleted = yield* DeletedThreads.make(deps, store)
   const threads: Threads = {
     ...locks,
     ...checksOf(deps, store, firstPostOf),
@@ -133,6 +141,13 @@ export const make = Effect.fnUntraced(function*(deps: Needs) {
       const [root] = id === item.rendered.id ? [item] : yield* WithoutDatabase.orElse(deps.hydration.posts([id]), [])
       const choices = root?.rendered.replyChoices
       const lockedBy = ((root ?? item).group === undefined ? noLocks : yield* locks.locksAmong([id])).get(id)
+      if (root === undefined) {
+        return {
+          choices,
+          lockedBy,
+          hidden: deps.hydration.isUnavailable(id) ? "unknown" as const : yield* hiddenBelowDeleted(id)
+        }
+      }
       return choices === undefined && lockedBy === undefined ? undefined : { choices, lockedBy }
     })
   }

@@ -58,7 +58,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(write(deps), {
     summary: "Show or hide that I am online",
     input: decodeSetting,
-    fields: { visible: "Whether my followers see that I am online; the default is `true`" },
+    fields: { visible: "Whether my followers see that I am online; the default is `false`" },
     required: ["visible"],
     answer: Output.partial(State)
   }),

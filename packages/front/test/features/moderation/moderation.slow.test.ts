@@ -264,6 +264,7 @@ describe("a suspension", () => {
           yield* act(client, bob, `statuses/${post.id}/reblog`)
           yield* client.post(bob, "@ann #bobs hello")
           yield* client.post(bob, "@ann psst", { visibility: "direct" })
+          yield* client.ok("PUT", "/api/x/presence", { token: bob.token, json: { visible: true } })
           const socket = yield* Streams.socket(client.base, "/api/v1/streaming?stream=user", { token: bob.token })
           const traces = tracesOf(client, ann, bob, post.id)
           const before = yield* eventually(

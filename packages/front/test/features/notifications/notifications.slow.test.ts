@@ -208,7 +208,8 @@ describe("presence", () => {
           const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
           yield* act(client, bob, `/api/v1/accounts/${ann.id}/follow`)
           const presence = get(client, bob, "/api/x/presence")
-          assert.deepStrictEqual(yield* presence, { visible: true, online: [] })
+          assert.deepStrictEqual(yield* presence, { visible: false, online: [] })
+          yield* client.ok("PUT", "/api/x/presence", { token: ann.token, json: { visible: true } })
           const stream = yield* Streams.socket(client.base, "/api/v1/streaming?stream=user", { token: ann.token })
           assert.deepStrictEqual((yield* presence).online, [ann.id])
           assert.deepStrictEqual((yield* get(client, ann, "/api/x/presence")).online, [], "Ann follows nobody")

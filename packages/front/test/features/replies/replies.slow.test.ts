@@ -89,7 +89,7 @@ it.live("the policy of the first post holds for the whole thread, and each statu
 
     // Messages go on, but are no way back into the thread. Earlier replies can still be edited.
     assert.deepStrictEqual(yield* fan.tries({ in_reply_to_id: message.id, visibility: "direct" }), accepted)
-    assert.deepStrictEqual(yield* fan.tries({ in_reply_to_id: message.id }), [403, texts.nobody])
+    assert.deepStrictEqual(yield* fan.tries({ in_reply_to_id: message.id, visibility: "public" }), [403, texts.nobody])
     yield* other.ok("PUT", `v1/statuses/${below.id}`, { status: "Better" })
     for (const json of [{ in_reply_to_id: root.id }, { visibility: "direct" }, { reply_policy: "friends" }]) {
       assert.strictEqual((yield* ann.tries({ reply_policy: "nobody", ...json }))[0], 422)

@@ -6,6 +6,7 @@ import { say } from "../../parts/Messages.tsx"
 import { Switch } from "../../parts/Switch.tsx"
 import { PolicyField } from "../../quotes/PolicyField.tsx"
 import { useWords } from "../../words/Words.ts"
+import { PresenceSwitch } from "../PresenceSwitch.tsx"
 import { preferencesOf } from "../Texts.ts"
 import { type OwnAccount, type OwnChange, useOwnAccount, useSaveOwn } from "../useOwnAccount.ts"
 
@@ -41,6 +42,7 @@ const Choices = ({ own }: { readonly own: OwnAccount }): ReactNode => {
           isOn={source.hideCollections === true}
           onChange={(hideCollections) => set({ hideCollections })}
         />
+        <PresenceSwitch />
       </section>
       <section className="setting">
         <h2>{texts.posting}</h2>

@@ -44,6 +44,8 @@ export const preferences: AreaTexts["preferences"] = {
     indexableHint: "يمكن لكل من على هذا الخادم البحث في منشوراتك العامة.",
     hideFollows: "إخفاء متابعاتي",
     hideFollowsHint: "لا يرى الآخرون متابعيك ولا متابعاتك.",
+    presence: "إظهار حالة اتصالي",
+    presenceHint: "يراها متابعوك في التطبيقات التي تدعم ذلك.",
     posting: "المنشورات الجديدة",
     visibility: "من يراها، ما لم يُحدَّد غير ذلك؟",
     sensitive: "تغطية صوري",

@@ -39,6 +39,8 @@ export const preferences = {
     indexableHint: "Alle auf diesem Server können deine öffentlichen Beiträge durchsuchen.",
     hideFollows: "Verbergen, wem ich folge",
     hideFollowsHint: "Andere sehen weder deine Follower noch, wem du folgst.",
+    presence: "Zeigen, wann ich online bin",
+    presenceHint: "Deine Follower sehen das in Apps, die es unterstützen.",
     posting: "Neue Beiträge",
     visibility: "Wer sieht sie, wenn du nichts anderes auswählst?",
     sensitive: "Meine Bilder verdecken",

@@ -25,6 +25,20 @@ export const notified = {
   what,
   reacted: (who: string, emoji: string) => `${who} reacted to your post with ${emoji}`,
   fromApp: (name: string) => `Message from ${name}`,
+  notPublished: "Your scheduled post was not published",
+  failure: {
+    kept: "Not published. It is deleted 30 days after its time, unless you choose a new time.",
+    account_locked: "Your account was frozen or suspended.",
+    parent_deleted: "The post that it replies to was deleted.",
+    reply_refused: "You can no longer reply in this thread.",
+    quote_refused: "You can no longer quote this post.",
+    group_refused: "You can no longer post in this group.",
+    unclear_audience: "The text begins with the name of a private group.",
+    attachment_gone: "An attachment is gone.",
+    unreachable: "The server could not check who may reply in this thread.",
+    restored: "The server was restored from a backup. Check whether the post has already appeared.",
+    unknown: "The reason is unknown."
+  },
   show: { all: "All", mentions: "Mentions", likes: "Likes", reposts: "Reposts", follows: "Follows" },
   /** The button above the list. */
   fresh: "New notifications",

@@ -39,6 +39,8 @@ export const preferences = {
     indexableHint: "Anyone on this server can search your public posts.",
     hideFollows: "Hide my follows and followers",
     hideFollowsHint: "Others can’t see who you follow or who follows you.",
+    presence: "Show when I’m online",
+    presenceHint: "Your followers can see this in apps that support it.",
     posting: "New posts",
     visibility: "Default visibility",
     sensitive: "Mark my pictures as sensitive",

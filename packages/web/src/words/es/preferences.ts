@@ -39,6 +39,8 @@ export const preferences = {
     indexableHint: "Todo el mundo en este servidor puede buscar en tus publicaciones públicas.",
     hideFollows: "Ocultar a quién sigo",
     hideFollowsHint: "Los demás no ven a tus seguidores ni a quién sigues.",
+    presence: "Mostrar cuándo estoy en línea",
+    presenceHint: "Tus seguidores lo ven en las aplicaciones que lo admiten.",
     posting: "Nuevas publicaciones",
     visibility: "¿Quién las ve, si no eliges otra cosa?",
     sensitive: "Cubrir mis imágenes",

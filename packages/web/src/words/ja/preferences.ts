@@ -41,6 +41,8 @@ export const preferences: AreaTexts["preferences"] = {
     indexableHint: "このサーバーの全員が、あなたの公開投稿を検索できます。",
     hideFollows: "フォローとフォロワーを隠す",
     hideFollowsHint: "フォロー中の人とフォロワーの一覧は、ほかの人に見えません。",
+    presence: "オンライン状態を表示する",
+    presenceHint: "対応しているアプリで、フォロワーに表示されます。",
     posting: "新しい投稿",
     visibility: "ふだんの公開範囲",
     sensitive: "画像を隠して投稿する",

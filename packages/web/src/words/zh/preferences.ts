@@ -39,6 +39,8 @@ export const preferences: AreaTexts["preferences"] = {
     indexableHint: "本站的任何人都能搜索你的公开帖子。",
     hideFollows: "隐藏我的关注和粉丝",
     hideFollowsHint: "别人看不到你关注了谁，也看不到谁关注了你。",
+    presence: "显示我的在线状态",
+    presenceHint: "关注你的人可以在支持此功能的应用中看到。",
     posting: "新帖子",
     visibility: "默认可见范围",
     sensitive: "将我的图片标记为敏感内容",

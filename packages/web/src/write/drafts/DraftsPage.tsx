@@ -3,6 +3,7 @@ import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
 import { useApi } from "../../api/ApiContext.ts"
 import { type SignedIn, useMe } from "../../auth/Accounts.ts"
+import { notifiedOf } from "../../notifications/Texts.ts"
 import { ask } from "../../parts/Ask.tsx"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
@@ -24,16 +25,18 @@ import { partsOf } from "./ThreadParts.ts"
 interface RowProps {
   readonly title: ReactNode
   readonly audience: ReactNode
+  readonly problem?: string | undefined
   readonly text: string
   readonly pictures: ReadonlyArray<{ readonly id: string; readonly url: string }>
   readonly children: ReactNode
 }
 
-const Row = ({ audience, children, pictures, text, title }: RowProps): ReactNode => {
+const Row = ({ audience, children, pictures, problem, text, title }: RowProps): ReactNode => {
   const words = useWords().write
   return (
     <li className="draft-row">
       <h3 className="quiet">{title}</h3>
+      {problem !== undefined && <p className="field-error">{problem}</p>}
       {audience}
       <p className="post-text folded" dir={directionOf(text)}>
         {text.trim() === "" ? <span className="quiet">{words.empty}</span> : text}
@@ -124,7 +127,8 @@ const ScheduledRow = (
   const { code, words: { write: words } } = locale
   const api = useApi()
   const [isOpen, setOpen] = useState(false)
-  const { id, media_attachments: media, params, scheduled_at: at } = post
+  const reasons = notifiedOf(locale.words).failure
+  const { failure, id, media_attachments: media, params, scheduled_at: at } = post
   const target = new URLSearchParams({
     ...(params.in_reply_to_id === null ? {} : { reply: params.in_reply_to_id }),
     scheduled: id
@@ -141,6 +145,7 @@ const ScheduledRow = (
     <Row
       title={<time dateTime={at}>{Times.full(Date.parse(at), code)}</time>}
       audience={<DraftAudience draft={{ ...empty, group: params.group_id, visibility: params.visibility }} />}
+      problem={failure && `${reasons[failure.code]} ${reasons.kept}`}
       text={params.spoiler_text || params.text}
       pictures={media.map((one) => ({ id: one.id, url: one.preview_url }))}
     >

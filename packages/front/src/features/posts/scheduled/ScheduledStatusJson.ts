@@ -1,6 +1,7 @@
 /** Scheduled posts as clients see them. */
 import * as Groups from "@rookery/domain/groups/Groups"
 import type { PostDraft } from "@rookery/domain/posts/Post"
+import * as ScheduleFailures from "@rookery/domain/posts/ScheduleFailures"
 import * as Quotes from "@rookery/domain/quotes/Quotes"
 import type { ScheduledPost } from "@rookery/store/posts/ScheduledPostStore"
 import type { Addresses } from "../../../http/Addresses.ts"
@@ -40,10 +41,11 @@ const quoteParamsOf = (draft: PostDraft) => ({
 })
 
 /** The `ScheduledStatus` entity as JSON. */
-export const json = ({ draft, group, id, media, scheduledAt }: ScheduledPost, addresses: Addresses): string =>
+export const json = ({ draft, failure, group, id, media, scheduledAt }: ScheduledPost, addresses: Addresses): string =>
   JSON.stringify({
     id: String(id),
     scheduled_at: new Date(scheduledAt).toISOString(),
+    failure: failure && { code: failure, message: ScheduleFailures.messages[failure] },
     params: {
       ...paramsOf(draft),
       ...groupParamsOf(draft, group?.username, addresses),

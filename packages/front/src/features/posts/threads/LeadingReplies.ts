@@ -1,6 +1,7 @@
 /** Chooses the replies with which `order=top` begins for one viewer. domain/replies/TopOrder.ts has the rules. */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
+import type { Hidden } from "@rookery/domain/replies/ReplyRules"
 import * as TopOrder from "@rookery/domain/replies/TopOrder"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
@@ -20,7 +21,7 @@ export interface Query {
   /** Whether the reasons for leading take turns. */
   readonly alternates: boolean
   /** Replies that the author of the thread has hidden. They are left out with all below them, except the viewer's. */
-  readonly hidden?: ReadonlyArray<PostId> | undefined
+  readonly hidden?: Hidden | undefined
 }
 
 type Candidates = ReadonlyArray<TopOrder.Candidate>
@@ -31,7 +32,9 @@ const load = Effect.fnUntraced(function*(deps: Needs, { hidden = [], post, viewe
   let ids = candidates.map(({ id }) => id)
   for (let depth = 0; depth < TopOrder.depthMax && ids.length > 0; depth++) {
     const replies = (yield* deps.reader.visible(viewer, [...new Set(ids)], "offered", "thread"))
-      .map(({ rendered }) => rendered.post).filter(({ author, id }) => author === viewer?.id || !hidden.includes(id))
+      .map(({ rendered }) => rendered.post).filter(({ author, id }) =>
+        author === viewer?.id || (hidden !== "unknown" && !hidden.includes(id))
+      )
     for (const reply of replies) shown.set(reply.id, reply)
     ids = replies.flatMap(({ replyTo }) => replyTo === null || replyTo === post.id || shown.has(replyTo) ? [] : replyTo)
   }

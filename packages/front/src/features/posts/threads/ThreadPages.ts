@@ -65,11 +65,13 @@ const visible = (deps: Needs, { viewer }: ThreadQuery, ids: ReadonlyArray<PostId
 
 /**
  * Returns the replies of hidden branches. Only the author of a hidden reply keeps its branch. For others it stays
- * hidden also if they could not see that reply anyway, as when it is deleted.
+ * hidden also if they could not see that reply anyway, as when it is deleted. If the hidden replies are unknown,
+ * every branch counts as hidden.
  */
 const hiddenAmong = Effect.fnUntraced(
   function*(deps: Needs, query: ThreadQuery, branches: Replies.Branches, leading: ReadonlyArray<PostId>) {
-    const hidden = new Set(query.hidden)
+    const direct = () => branches.replies.flatMap(({ id, parent }) => parent === query.post.id ? id : [])
+    const hidden = new Set(query.hidden === "unknown" ? direct() : query.hidden)
     const ids = new Set(
       hidden.size === 0 ? [] : [...branches.replies.map(({ id }) => id), ...leading].filter((id) => hidden.has(id))
     )
