@@ -3,10 +3,11 @@ import { assert, it } from "@effect/vitest"
 import { load } from "@rookery/config/Load"
 import * as LastBackup from "@rookery/store/backup/LastBackup"
 import { Effect } from "effect"
-import { copyFileSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs"
+import { copyFileSync, readdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync } from "node:fs"
 import { basename, join } from "node:path"
 import * as Restore from "../../src/backup/Restore.ts"
 import * as Due from "../../src/backup/scheduled/Due.ts"
+import * as FolderDestination from "../../src/backup/scheduled/FolderDestination.ts"
 import * as Upkeep from "../../src/backup/scheduled/Upkeep.ts"
 import * as BackupCheck from "../../src/health/BackupCheck.ts"
 import * as CellFolder from "../../src/local/CellFolder.ts"
@@ -88,6 +89,17 @@ it.live("deleted media leave the local backups after three nights, or a week aft
     assert.strictEqual(yield* filesAfter(6, { BACKUP_WARN_DAYS: "0" }), 10)
     assert.strictEqual(yield* filesAfter(8, { BACKUP_TO: join(server.folder, "never-written") }), 10)
     assert.strictEqual(yield* filesAfter(8, { BACKUP_WARN_DAYS: "0" }), 0)
+  }))
+
+it.live("backups in BACKUP_TO do not expire as local ones, if that is the same folder under another name", () =>
+  Effect.gen(function*() {
+    const server = yield* makeServer(local)
+    yield* server.night()
+    const BACKUP_TO = join(server.folder, "link")
+    symlinkSync(server.destination.address, BACKUP_TO)
+    yield* server.night({ env: { BACKUP_TO }, destination: FolderDestination.make(BACKUP_TO) })
+    yield* server.provide(Upkeep.expireLocal(yield* settingsOf(server, { BACKUP_TO }), Date.now() + 8 * Due.DAY_MS))
+    assert.lengthOf(yield* server.backups, 2)
   }))
 
 it.live("backups by hand and after a restore push out no nightly backup", () =>

@@ -6,7 +6,7 @@ import * as ScheduledBackups from "@rookery/store/backup/ScheduledBackups"
 import * as DeletionPause from "@rookery/store/clock/DeletionPause"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { existsSync } from "node:fs"
+import { existsSync, statSync } from "node:fs"
 import * as PoolIndex from "../pool/PoolIndex.ts"
 import * as PoolPruning from "../pool/PoolPruning.ts"
 import type { Destination } from "./Destination.ts"
@@ -32,11 +32,18 @@ export const forgetVanished = Effect.fnUntraced(function*(destination: Destinati
   else if (noted !== undefined && !present.some(({ name }) => name === noted)) yield* LastBackup.replace(noted, left)
 })
 
+/** Whether BACKUP_TO is the folder of the local backups, perhaps through a symbolic link or a second mount. */
+const isBackupTo = (folder: string, { backupTo }: Configuration): boolean => {
+  if (backupTo === undefined || !existsSync(backupTo)) return false
+  const [one, other] = [statSync(folder, { bigint: true }), statSync(backupTo, { bigint: true })]
+  return one.dev === other.dev && one.ino === other.ino
+}
+
 /** True once the local backups are turned off, or the first backup is stored in another BACKUP_TO. */
 const isLocalFolderUnused = Effect.fnUntraced(function*(configuration: Configuration) {
   if (Local.addressOf(configuration) === undefined) return true
   const destination = yield* Destinations.ofSettings(configuration)
-  return destination.address !== Local.folderIn(configuration.dataDir) &&
+  return !Local.isOn(configuration) &&
     (yield* ScheduledBackups.last)?.setup === Due.setupOf(destination, configuration)
 })
 
@@ -46,7 +53,8 @@ const isLocalFolderUnused = Effect.fnUntraced(function*(configuration: Configura
  */
 export const expireLocal = Effect.fnUntraced(function*(configuration: Configuration, now: number) {
   const folder = Local.folderIn(configuration.dataDir)
-  if (!existsSync(folder) || !(yield* DeletionPause.allows(yield* SqlClient.SqlClient, LEFT_OVER_MILLIS))) return
+  if (!existsSync(folder) || isBackupTo(folder, configuration)) return
+  if (!(yield* DeletionPause.allows(yield* SqlClient.SqlClient, LEFT_OVER_MILLIS))) return
   const destination = FolderDestination.make(folder)
   const own = new Set((yield* ScheduledBackups.own).map(({ name }) => name))
   const servers = new Set([...own].map((name) => Names.parse(name)?.server))
