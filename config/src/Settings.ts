@@ -245,8 +245,9 @@ const dependencies = {
       "Default: the build that last ran the data; for new data an installed one, if there is one"
   }),
   allowTemporaryStorage: boolean("ALLOW_TEMPORARY_STORAGE", {
-    fallback: false,
-    doc: "Lets a server start in a container without a volume, where the next deploy loses its data"
+    fallback: true,
+    doc: "Lets a server start in a container without a volume, where the next deploy loses its data. " +
+      "Rookery's image sets it to false"
   }),
   allowNoSafetyCopy: boolean("ALLOW_NO_SAFETY_COPY", {
     fallback: false,

@@ -118,7 +118,6 @@ const start = async (name: string | undefined, args: ReadonlyArray<string>): Pro
 // Every program that a bench starts inherits it.
 process.env["LINK_PREVIEWS"] = "false"
 process.env["BACKUP_LOCAL"] = "false"
-process.env["ALLOW_TEMPORARY_STORAGE"] = "true"
 // Benches sign up on servers without an owner.
 process.env["REGISTRATIONS_OPEN"] = "true"
 

@@ -14,9 +14,8 @@ export default async function setup(project: TestProject): Promise<() => Promise
   provideRandomRun(project)
   // Workers, and all programs that they start, inherit it. So no link in a test's post is ever requested.
   process.env["LINK_PREVIEWS"] = "false"
-  // The servers of tests keep nothing, and the tests may run in a container.
+  // The servers of tests keep nothing.
   process.env["BACKUP_LOCAL"] = "false"
-  process.env["ALLOW_TEMPORARY_STORAGE"] = "true"
   // Most tests sign up on a server without an owner.
   process.env["REGISTRATIONS_OPEN"] = "true"
   // Otherwise the servers that tests start would depend on what the machine has installed.

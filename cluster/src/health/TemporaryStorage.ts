@@ -49,7 +49,10 @@ const describe = (configuration: Configuration, mountInfo: string, ignored?: str
 export const problemOf = (configuration: Configuration, mountInfo: string = ownMounts()): string | undefined =>
   describe(configuration, mountInfo)
 
-/** Refuses a container without a volume. A folder in memory, such as /tmp, is the operator's own choice for a trial. */
+/**
+ * Refuses Rookery's image without a volume. The Containerfile turns the refusal on, since another container may be for
+ * development or CI. A folder in memory, such as /tmp, is the operator's own choice for a trial.
+ */
 export const requireVolume = (
   configuration: Configuration,
   mountInfo: string = ownMounts()
