@@ -11,7 +11,7 @@ const titles: Readonly<Record<keyof Counts, string>> = {
   logins: "ended logins",
   keys: "revoked keys",
   invitations: "revoked invitations",
-  webhooks: "removed webhooks",
+  webhooks: "removed, stopped or changed webhooks",
   passwords: "changed passwords",
   addresses: "changed addresses",
   loginMethods: "accounts with changed second factors or single sign-on",

@@ -18,6 +18,29 @@ const relate = Effect.fnUntraced(function*(one, other, change) {
 const block = { _tag: "Block", blocked: true }
 const removeFollower = { _tag: "RemoveFollower" }
 
+it.live("webhooks and devices that were cut off get nothing again", () =>
+  inNewDatabase(Effect.gen(function*() {
+    const ada = yield* account()
+    yield* runAll([
+      `INSERT INTO webhooks (url, description, events, private, secrets)
+        SELECT 'https://old.invalid', unnest('{moved,off,rotated,same}'::text[]), '{status.deleted}', true, 'leaked'`,
+      `INSERT INTO push_subscriptions (token_hash, account, endpoint, p256dh, auth, standard, server_key, alerts, policy, language)
+        SELECT unnest('{removed,stays}'::text[]), ${ada.id}, '', '', '', true, '', '{}', 'all', 'en'`
+    ])
+    const backup = yield* backUp
+    yield* runAll([
+      "UPDATE webhooks SET url = 'https://new.invalid' WHERE description = 'moved'",
+      "UPDATE webhooks SET enabled = false WHERE description = 'off'",
+      "UPDATE webhooks SET secrets = 'new', rotated_at = now() WHERE description = 'rotated'",
+      "DELETE FROM push_subscriptions WHERE token_hash = 'removed'"
+    ])
+    assert.deepStrictEqual(yield* restore(backup), { webhooks: 3 })
+    yield* has("SELECT description FROM webhooks WHERE url = 'https://new.invalid'", ["moved"])
+    yield* has("SELECT description FROM webhooks WHERE NOT enabled", ["off"])
+    yield* has("SELECT description FROM webhooks WHERE secrets = 'new' AND rotated_at IS NOT NULL", ["rotated"])
+    yield* has("SELECT token_hash FROM push_subscriptions", ["stays"])
+  })), 200_000)
+
 it.live("every kind is kept, and an exact restore keeps none", () =>
   inNewDatabase(Effect.gen(function*() {
     const [accounts, moderation, posts] = [yield* AccountStore, yield* ModerationStore, yield* PostStore]

@@ -15,11 +15,12 @@ export const revokedTokens = (sql: SqlClient.SqlClient, since: Date): Sql<number
       WHERE n.token_hash = t.token_hash AND t.revoked_at IS NULL AND n.revoked_at > ${since} RETURNING 1`
   )
 
-/** Also ends the links and codes that lead to a login, without counting them. */
+/** Also ends the links and codes that lead to a login, and pushes to removed devices, without counting them. */
 export const deletedLogins = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   for (const table of ["account_keys", "pending_logins", "setup_links"]) yield* deleteGone(sql, table, "key_hash")
   yield* deleteGone(sql, "known_places", "account", "place_hash")
   yield* deleteGone(sql, "oauth_codes", "code_hash")
+  yield* deleteGone(sql, "push_subscriptions", "token_hash")
   yield* sql`DELETE FROM oauth_logins WHERE expires_at <= now()`
   const tokens = sql`
     UPDATE oauth_tokens t SET revoked_at = now()
@@ -36,6 +37,15 @@ export const invitations = (sql: SqlClient.SqlClient): Sql<number> =>
         sql.literal(isGone("invitations", "id"))
       } RETURNING 1`
   )
+
+/** Counts the webhooks that were removed, turned off, or given a new URL or secret. */
+export const webhooks = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
+  const changed = sql`
+    UPDATE webhooks t SET url = n.url, enabled = t.enabled AND n.enabled, secrets = n.secrets, rotated_at = n.rotated_at
+    FROM newer_webhooks n WHERE n.id = t.id
+      AND (n.url <> t.url OR (t.enabled AND NOT n.enabled) OR n.rotated_at IS DISTINCT FROM t.rotated_at) RETURNING 1`
+  return (yield* deleteGone(sql, "webhooks", "id")) + (yield* count(sql, changed))
+})
 
 export const passwords = (sql: SqlClient.SqlClient): Sql<number> =>
   count(

@@ -40,7 +40,7 @@ const grants = {
   group_invitations: "group_id, account",
   group_roles: "group_id, account, role",
   invitations: "id",
-  webhooks: "id"
+  webhooks: "id, url, enabled, secrets, rotated_at"
 }
 
 const queries: Readonly<Record<string, string>> = {
@@ -62,6 +62,7 @@ const queries: Readonly<Record<string, string>> = {
   oauth_logins: "SELECT login_hash FROM oauth_logins",
   oauth_tokens: "SELECT token_hash, revoked_at FROM oauth_tokens",
   pending_logins: "SELECT key_hash FROM pending_logins",
+  push_subscriptions: "SELECT token_hash FROM push_subscriptions",
   replicated_rows: `SELECT table_name, key FROM replicated_rows WHERE table_name IN ('${
     Object.keys(grants).join("', '")
   }')`,

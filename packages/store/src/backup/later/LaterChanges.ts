@@ -42,7 +42,7 @@ const apply = Effect.fnUntraced(function*(backupAt: number, isNewer: boolean) {
     locks: yield* ifNewer(Relations.locks(sql)),
     logins: (yield* Access.revokedTokens(sql, since)) + (yield* ifNewer(Access.deletedLogins(sql))),
     keys: yield* ifNewer(deleteGone(sql, "app_keys", "id")),
-    webhooks: yield* ifNewer(deleteGone(sql, "webhooks", "id")),
+    webhooks: yield* ifNewer(Access.webhooks(sql)),
     invitations: (yield* ifNewer(Access.invitations(sql))) + (yield* ifNewer(Relations.groupInvitations(sql))),
     passwords: yield* ifNewer(Access.passwords(sql)),
     addresses: yield* ifNewer(Access.addresses(sql)),
