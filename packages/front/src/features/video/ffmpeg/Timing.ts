@@ -2,7 +2,7 @@
  * Measures a clip by the times of all its packets. Headers do not tell its length or its frame rate: recordings state
  * none, and others include a start offset or tracks that are dropped. No I/O.
  */
-import type { Format } from "./Formats.ts"
+import type { Format } from "../Formats.ts"
 import * as Probe from "./Probe.ts"
 
 /** All times are in seconds. */

@@ -1,7 +1,7 @@
 /** Reads what ffprobe says about the header of a file, and chooses its streams as a player does. No I/O. */
 import type { Size } from "@rookery/domain/media/Media"
-import type { Facts } from "./Converter.ts"
-import { type Format, framesPerSecondMax } from "./Formats.ts"
+import type { Facts } from "../Converter.ts"
+import { type Format, framesPerSecondMax } from "../Formats.ts"
 import { inputPath } from "./Program.ts"
 
 const texts = [
