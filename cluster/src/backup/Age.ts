@@ -28,7 +28,8 @@ export type Encrypt = <E, R>(plain: Stream.Stream<Uint8Array, E, R>) => Stream.S
 
 /** Returns a function that encrypts a stream, unless `publicKeys` is empty. Any of their private keys decrypts it. */
 export const encrypterOf = Effect.fnUntraced(function*(publicKeys: ReadonlyArray<string>) {
-  if (publicKeys.length === 0) return ((plain) => plain) as Encrypt
+  const unchanged: Encrypt = (plain) => plain
+  if (publicKeys.length === 0) return unchanged
   const encrypter = new Encrypter()
   for (const key of publicKeys) {
     yield* Effect.try({

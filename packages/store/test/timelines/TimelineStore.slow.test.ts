@@ -193,7 +193,9 @@ layer(Database.layer, { excludeTestServices: true })("TimelineStore", (it) => {
       assert.deepStrictEqual(EntryBytes.entriesOf(window!.entries), [{ id: second.id, authorNo: bob!.no }])
       assert.strictEqual(window?.floor, 0n)
       assert.deepStrictEqual(window?.modes, [{ author: bob!.id, authorNo: bob!.no, mode: "both", epoch: row.epoch }])
-      const [reader] = yield* (yield* SqlClient.SqlClient)`SELECT follow_version FROM readers WHERE account = ${ann!.id}`
+      const [reader] = yield* (yield* SqlClient.SqlClient)`SELECT follow_version FROM readers WHERE account = ${
+        ann!.id
+      }`
       assert.strictEqual(window?.followVersion, Number(reader!.follow_version))
     }))
 

@@ -1,6 +1,6 @@
 /** Chooses ffmpeg's arguments for a file. No I/O. */
-import * as Filters from "./Filters.ts"
 import { type Format, pixelsMax } from "../Formats.ts"
+import * as Filters from "./Filters.ts"
 import { input, type Probe, ratioOf, rotationOf, type Stream } from "./Probe.ts"
 import type { Timed } from "./Timing.ts"
 
