@@ -12,16 +12,26 @@ export interface Kept {
 /** Sound can only be decoded with the packet or two before it. */
 const leadInSeconds = 0.05
 
+/** Camera apps may hide a recording's first frames, among them its key frame. Up to this length, such frames stay. */
+const warmUpSeconds = 0.1
+
 /** The last few frames before a cut may be decoded from a frame after it. They are dropped too, up to this length. */
 const lostSecondsMax = 0.5
 
 const isBefore = ({ duration, timestamp }: Bunny.EncodedPacket, start: number): boolean =>
   timestamp < start - roundingSeconds && timestamp + duration <= start + roundingSeconds
 
+/** The time from which packets are kept. */
+const startOf = async (track: Bunny.InputTrack, { start }: Span): Promise<number> => {
+  if (!track.isVideoTrack()) return start - leadInSeconds
+  const first = await track.getFirstTimestamp()
+  return first >= start - warmUpSeconds - roundingSeconds ? Math.min(first, start) : start
+}
+
 /** Throws if frames that are shown cannot be decoded without hidden ones. */
 export const keptOf = async (track: Bunny.InputTrack, span: Span): Promise<Kept> => {
   const isVideo = track.isVideoTrack()
-  const [start, end] = [span.start - (isVideo ? 0 : leadInSeconds), span.end - roundingSeconds]
+  const [start, end] = [await startOf(track, span), span.end - roundingSeconds]
   let first: number | undefined
   let [last, isOver, isKeyHidden] = [-1, false, false]
   for await (const packet of new Bunny.EncodedPacketSink(track).packets(undefined, undefined, { metadataOnly: true })) {

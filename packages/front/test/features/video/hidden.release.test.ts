@@ -52,6 +52,31 @@ describe("what was trimmed off", () => {
       }
     }))
 
+  test("may be the first two frames, which recorders hide by themselves", (clips) =>
+    Effect.gen(function*() {
+      yield* clips.ffmpeg(`${recording.replace("r=10", "r=25")} whole.mp4`)
+      const whole = yield* clips.read("whole.mp4")
+      writeFileSync(join(clips.folder, "trimmed"), trimmed(whole, 0.08, 2))
+      const { bytes, seconds } = yield* clips.convert("trimmed", "remux")
+      assert.closeTo(seconds, 2, 0.1)
+      const firstFrameOf = (file: Buffer) => clips.outputOf(file, "-an -frames:v 1 -f rawvideo")
+      assert.isTrue((yield* firstFrameOf(bytes)).equals(yield* firstFrameOf(yield* clips.read("trimmed"))))
+      // As many frames after a later key frame were trimmed by the author.
+      writeFileSync(join(clips.folder, "trimmed"), trimmed(whole, 0.48, 2))
+      assert.include((yield* Effect.flip(clips.convert("trimmed", "remux"))).message, "trimmed off the start")
+    }))
+
+  test("is removed before a key frame of an open GOP", (clips) =>
+    Effect.gen(function*() {
+      // The two frames before the second key frame follow it in the file.
+      yield* clips.ffmpeg(`${recording.replace("-g 10", "-g 12")} -x264-params open-gop=1 whole.mp4`)
+      writeFileSync(join(clips.folder, "trimmed"), trimmed(yield* clips.read("whole.mp4"), 1.2, 2.5))
+      const { bytes } = yield* clips.convert("trimmed", "remux")
+      assert.strictEqual((yield* contentOf(clips, bytes)).frames, 25)
+      const pixelsOf = (file: Buffer) => clips.outputOf(file, "-an -frames:v 25 -f rawvideo")
+      assert.isTrue((yield* pixelsOf(bytes)).equals(yield* pixelsOf(yield* clips.read("trimmed"))))
+    }))
+
   test("is the reason for a refusal without ffmpeg, if frames that are shown need it", (clips) =>
     Effect.gen(function*() {
       yield* clips.ffmpeg(`${recording} whole.mp4`)
