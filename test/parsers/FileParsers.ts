@@ -1,5 +1,6 @@
 /** Parsers of files, settings and binary messages, with valid samples for the fuzzer. To add a parser, add a row. */
 import * as Envelope from "@rookery/bus/nats/Envelope"
+import * as BackupFile from "@rookery/cluster/backup/BackupFile"
 import { makeDetector } from "@rookery/cluster/backup/media/Truncation"
 import * as EnvironmentFile from "@rookery/cluster/install/EnvironmentFile"
 import * as PostContentCodec from "@rookery/datacenters/messages/PostContentCodec"
@@ -18,9 +19,11 @@ import * as Flac from "@rookery/front/features/video/Flac"
 import * as H264 from "@rookery/front/features/video/H264"
 import { defaultLimits } from "@rookery/front/Settings"
 import { readFile } from "@rookery/web/transfer/ReadFile"
-import { Effect } from "effect"
+import { Effect, Stream } from "effect"
+import { createHash } from "node:crypto"
 import { readFileSync } from "node:fs"
-import { deflateSync } from "node:zlib"
+import { Readable } from "node:stream"
+import { deflateSync, zstdCompressSync } from "node:zlib"
 import sharp from "sharp"
 import type { Sample } from "./Mutations.ts"
 import { readGraph, readScores, withFile } from "./OnDisk.ts"
@@ -40,6 +43,9 @@ const fileAt = (path: string): Buffer => readFileSync(new URL(`../../${path}`, i
 const fixture = (name: string): Buffer => fileAt(`packages/front/test/fixtures/${name}`)
 const splitAt = (bytes: Buffer, ...places: ReadonlyArray<number>): Sample =>
   [0, ...places].map((start, n) => bytes.subarray(start, places[n]))
+
+/** Combining marks in the wrong order, which are slow to normalize. */
+const endingInMarks = (start: string): Sample => [start, "\u0315\u0316", "\n"].map((part) => Buffer.from(part))
 
 const megabyte = 2 ** 20
 /** Tables may be larger, but they take seconds for each megabyte of tiny cells. */
@@ -85,6 +91,32 @@ const compound = latin1(
   `${"B\0o\0o\0k".padEnd(64, "\0")}\n\0\x02`.padEnd(128, "\0")
 )
 const mp3 = latin1("\0", "\xff\xfb\x10\x01".padEnd(104, "a").repeat(5))
+
+const layout = {
+  schema: "a",
+  tables: [{ name: "a", columns: ["b"] }],
+  partitions: [],
+  sequences: [],
+  functions: [],
+  triggers: []
+}
+const key = `ab/7-${"ab".repeat(16)}-original.webp`
+const backupLines = latin1(
+  `rookery-backup\t2\t${JSON.stringify({ createdAt: "", hasPictures: true, layout })}\n`,
+  "rows\ta\t[]\n",
+  `picture\t${key}\t`,
+  "AAAA",
+  "\t",
+  "\n",
+  `piece\t${key}\t\tvoid\n`
+)
+/** Adds the right checksum, so that changed lines can be accepted too. */
+const backupOf = (lines: Buffer): Buffer =>
+  zstdCompressSync(
+    Buffer.concat([lines, ...latin1(`end\tsha256\t${createHash("sha256").update(lines).digest("hex")}\n`)])
+  )
+const readBackup = (file: Buffer) =>
+  Effect.runPromise(Stream.runDrain(BackupFile.read({ name: "a", open: () => Readable.from([file]) }, () => {})))
 
 const content = {
   id: 1n,
@@ -177,6 +209,20 @@ export const fileParsers: ReadonlyArray<FileParser> = [
     refusals: ["CutOff", "Error"]
   },
   {
+    name: "the lines of a backup",
+    bytesMax: tableBytes,
+    samples: [backupLines],
+    read: (bytes) => readBackup(backupOf(bytes)),
+    refusals: ["AdminError"]
+  },
+  {
+    name: "a compressed backup",
+    bytesMax: tableBytes,
+    samples: [[backupOf(Buffer.concat(backupLines))]],
+    read: readBackup,
+    refusals: ["AdminError"]
+  },
+  {
     name: "a stored file in a backup",
     bytesMax: megabyte,
     samples: [latin1("\0\0\0\x08ftyp", "\0\0\0\x01mdat\0\0\0\0\0\0\0\x10"), [webp], [jpeg]],
@@ -207,8 +253,7 @@ export const fileParsers: ReadonlyArray<FileParser> = [
     samples: [
       latin1("# a\n", "follower", ",a", ",followee\n", `1,"`, "a", `",2\n`, "2,a,1\n"),
       latin1("%%MatrixMarket matrix coordinate pattern symmetric\n", "2 2 1\n", "1", " 2", "\n"),
-      // Combining marks in the wrong order.
-      [Buffer.from("a"), Buffer.from("\u0315\u0316")]
+      endingInMarks("a")
     ],
     read: readGraph,
     refusals: ["AdminError"]
@@ -216,7 +261,10 @@ export const fileParsers: ReadonlyArray<FileParser> = [
   {
     name: "a table of scores",
     bytesMax: tableBytes,
-    samples: [latin1("id;influence;community\n", "1;0,5;1\n", "2;0,25;2", ";", "\n")],
+    samples: [
+      latin1("id;influence;community\n", "1;0,5;1\n", "2;0,25;2", ";", "\n"),
+      endingInMarks("id,influence,community\n1,1,a")
+    ],
     read: readScores,
     refusals: ["Error", "NotText", "TableError"]
   },
@@ -225,7 +273,8 @@ export const fileParsers: ReadonlyArray<FileParser> = [
     bytesMax: tableBytes,
     samples: [
       latin1("Account address", ",Show boosts", "\n", "ann@a.example,true\n"),
-      latin1("[", '{"acct":"ann"},', "{}]")
+      latin1("[", '{"acct":"ann"},', "{}]"),
+      endingInMarks("Account address,List\nann@a.example,a")
     ],
     read: (bytes) => readFile(new File([bytes], "following.csv"), ["a.example"], "windows-1252"),
     refusals: ["Unusable", "OtherJson"]

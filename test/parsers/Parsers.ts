@@ -13,6 +13,7 @@ import * as Media from "@rookery/domain/media/Media"
 import * as SearchQuery from "@rookery/domain/search/SearchQuery"
 import * as SearchText from "@rookery/domain/search/SearchText"
 import * as PeopleList from "@rookery/domain/signUp/list/PeopleList"
+import * as PersonalInvitations from "@rookery/domain/signUp/PersonalInvitations"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { localName } from "@rookery/front/features/accounts/AccountRoutes"
@@ -108,6 +109,7 @@ export const parsers: ReadonlyArray<Parser> = [
   },
   { name: "a formatted post", lengthMax: post, read: (text) => Markdown.problemOf(text) ?? Markdown.read(text) },
   { name: "a list of people to invite", lengthMax: 4_000, read: (text) => PeopleList.read(text) },
+  { name: "an invited person's name", lengthMax: body, read: (text) => PersonalInvitations.plainName(text) },
   { name: "the length check of a text", lengthMax: body, read: (text) => TextLength.fits(text, 500) },
   { name: "the length check of a post", lengthMax: body, read: (text) => TextLength.fitsInPost(text, 5_000) },
   { name: "a post as plain text, for pages and feeds", lengthMax: body, read: (text) => excerpt(text, 300) },

@@ -25,6 +25,8 @@ export interface Scores extends BrokenLines.BrokenLines {
 }
 
 const INFLUENCE_MAX = 1e30
+/** Normalization takes quadratic time for a run of combining marks. */
+const LABEL_LENGTH_MAX = 1_000
 
 /** With the types that Neo4j adds, as in `id:ID`. */
 const COLUMNS = {
@@ -131,6 +133,7 @@ export const scoreIn = ({ first, header, positions }: Layout, decimal: Decimal, 
   if (influence === undefined || influence < 0 || influence > INFLUENCE_MAX) {
     return `the influence ${BrokenLines.shown(number)} is not a number of 0 or more`
   }
+  if (label.length > LABEL_LENGTH_MAX) return `the community has more than ${LABEL_LENGTH_MAX} characters`
   const community = label.normalize("NFKC").trim()
   if (community === "" || isSpreadsheetError(community)) return "the community is missing"
   // Some programs name a community by the id of a member. Rounding merges such communities.

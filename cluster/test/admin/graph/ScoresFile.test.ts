@@ -47,6 +47,7 @@ describe("a file of scores", () => {
     ["id,influence,community,note\n2,1,7,\n1,1,250.75,7,\n", /line 3: more cells than the header/],
     [`${head}2.37612E+17,1,a\n`, /line 2: a spreadsheet has rounded/],
     [`${head}1,1,2.37612E+17\n`, /line 2: a spreadsheet has rounded/],
+    [`${head}1,1,a${"\u0315\u0316".repeat(500)}\n`, /line 2: the community has more than 1000 characters/],
     [`${head}1,0x10,a\n`, /line 2: the influence "0x10" is not a number/],
     [`${head}1,1,#N/A\n`, /line 2: the community is missing/],
     [`${head}1,1,a\nTotal,1,\n`, /line 3: "Total" is not an account id/],

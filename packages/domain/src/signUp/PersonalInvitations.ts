@@ -38,9 +38,13 @@ export const problems = [
 ] as const
 export type Problem = (typeof problems)[number]
 
+/** More than any accepted name has. Normalization takes quadratic time for a run of combining marks. */
+const typedMax = 5_000
+
 /** Names go into mails and profiles, where a line break or a change of direction would affect the text around them. */
 export const plainName = (typed: string): string =>
-  typed.replaceAll(/[\u200B\u202A-\u202E\u2066-\u2069]/g, "").replaceAll(/[\s\p{Cc}]+/gu, " ").trim().normalize("NFC")
+  typed.replaceAll(/[\u200B\u202A-\u202E\u2066-\u2069]/g, "").replaceAll(/[\s\p{Cc}]+/gu, " ").trim()
+    .slice(0, typedMax).normalize("NFC")
 
 /** Splits a cell that lists groups. Usernames with `@` may also be separated by spaces. */
 export const groupNamesIn = (text: string): ReadonlyArray<string> =>

@@ -52,6 +52,9 @@ const languageCode = /^[a-z]{2,3}(?:-[a-z0-9]{1,8}){0,2}$/i
 /** Other forms leave open which number is the day. */
 const isoDate = /^\d{4}-\d\d-\d\d/
 
+/** The server refuses a longer title, and normalization takes quadratic time for a run of combining marks. */
+const normalized = (title: string): string => title.length > 10_000 ? title : title.normalize("NFC")
+
 /** Returns the settings in a row, or undefined if one cannot be read. An empty switch is left as it is. */
 const settingsIn = (cells: ReadonlyArray<string>, columns: Columns): Omit<Entry, "name"> | undefined => {
   const cellOf = (name: keyof Columns): string | undefined =>
@@ -59,7 +62,7 @@ const settingsIn = (cells: ReadonlyArray<string>, columns: Columns): Omit<Entry,
   const switches = (["reblogs", "notify", "hidesNotifications"] as const).map((name) => cellOf(name) ?? "")
   const [reblogs, notify, hidesNotifications] = switches.map(booleanIn)
   const languages = cellOf("languages")?.split(/[\s,;]+/).filter((code) => code !== "")
-  const list = cellOf("list")?.trim().normalize("NFC")
+  const list = cellOf("list")?.trim()
   const end = cellOf("expiresAt") ?? ""
   const expiresAt = isoDate.test(end) ? Date.parse(end) : NaN
   if (end !== "" && Number.isNaN(expiresAt)) return undefined
@@ -74,7 +77,7 @@ const settingsIn = (cells: ReadonlyArray<string>, columns: Columns): Omit<Entry,
     ...(Object.keys(follow).length === 0 ? {} : { follow }),
     ...(hidesNotifications === undefined ? {} : { hidesNotifications }),
     ...(end === "" ? {} : { expiresAt }),
-    ...(list === undefined ? {} : { list })
+    ...(list === undefined ? {} : { list: normalized(list) })
   }
 }
 

@@ -8,7 +8,7 @@ export type Meaning = (typeof meanings)[number]
 const lengthMax = 100
 
 /** Without accents, and without the marks that Arabic may omit. */
-const keyOf = (text: string): string => columnName(text.normalize("NFKD").replaceAll(/\p{M}/gu, ""))
+const keyOf = (text: string): string => columnName(text.slice(0, lengthMax).normalize("NFKD").replaceAll(/\p{M}/gu, ""))
 
 const keysIn = (text: string): ReadonlyArray<string> => text.split(/\s+/).map(keyOf)
 
@@ -64,7 +64,7 @@ const without = (key: string, words: ReadonlyArray<string>): string =>
   words.reduce((rest, word) => rest.replace(word, ""), key)
 
 const mentions = (heading: string, words: ReadonlyArray<string>): boolean => {
-  const key = keyOf(heading.slice(0, lengthMax))
+  const key = keyOf(heading)
   return words.some((word) => key.includes(word))
 }
 
