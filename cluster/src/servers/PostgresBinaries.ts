@@ -112,6 +112,8 @@ const copyTo = async (target: string, source: string): Promise<string> => {
   const draft = `${target}.new-${process.pid}`
   await rm(draft, { recursive: true, force: true })
   await mkdir(dirname(target), { recursive: true, mode: 0o755 })
+  // In a shared folder, this fails if another user has made the draft meanwhile.
+  await mkdir(draft, { mode: 0o700 })
   await cp(source, draft, { recursive: true, verbatimSymlinks: true })
   await makeLinks(draft, true)
   await chmod(draft, 0o755)
