@@ -7,7 +7,7 @@ export const messages = {
   group_refused: "The group is gone, or the author may no longer post in it",
   unclear_audience: "The text begins with the name of a private group",
   attachment_gone: "An attachment is gone",
-  unreachable: "The datacenter that knows who may reply in the thread could not be reached",
+  unreachable: "The datacenter that knows who may reply or quote could not be reached",
   restored: "The server was restored from a backup, so the post may have been published already",
   unknown: "The reason is unknown"
 } as const

@@ -21,8 +21,8 @@ import { type DuePost, ScheduledPostStore } from "@rookery/store/posts/Scheduled
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import * as Replication from "../Replication.ts"
-import * as RemotePolicy from "../replies/RemotePolicy.ts"
 import type { Runtime } from "../Runtime.ts"
+import * as RemotePolicy from "./RemotePolicy.ts"
 
 type Needs = Runtime & ActorClients
 

@@ -30,7 +30,7 @@ export const notified = {
     group_refused: "Du kannst in dieser Gruppe nicht mehr posten.",
     unclear_audience: "Der Text beginnt mit dem Namen einer privaten Gruppe.",
     attachment_gone: "Ein Anhang fehlt.",
-    unreachable: "Der Server konnte nicht prüfen, wer in diesem Thread antworten darf.",
+    unreachable: "Der Server konnte nicht prüfen, wer auf den Beitrag antworten oder ihn zitieren darf.",
     restored: "Der Server wurde aus einer Sicherung wiederhergestellt. Prüfe, ob der Beitrag schon erschienen ist.",
     unknown: "Der Grund ist unbekannt."
   },

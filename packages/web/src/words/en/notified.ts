@@ -35,7 +35,7 @@ export const notified = {
     group_refused: "You can no longer post in this group.",
     unclear_audience: "The text begins with the name of a private group.",
     attachment_gone: "An attachment is gone.",
-    unreachable: "The server could not check who may reply in this thread.",
+    unreachable: "The server could not check who may reply to the post or quote it.",
     restored: "The server was restored from a backup. Check whether the post has already appeared.",
     unknown: "The reason is unknown."
   },

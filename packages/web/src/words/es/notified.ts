@@ -30,7 +30,7 @@ export const notified = {
     group_refused: "Ya no puedes publicar en este grupo.",
     unclear_audience: "El texto empieza con el nombre de un grupo privado.",
     attachment_gone: "Falta un adjunto.",
-    unreachable: "El servidor no pudo comprobar quién puede responder en este hilo.",
+    unreachable: "El servidor no pudo comprobar quién puede responder a la publicación o citarla.",
     restored: "El servidor se restauró desde una copia de seguridad. Comprueba si la publicación ya apareció.",
     unknown: "Se desconoce el motivo."
   },

@@ -31,7 +31,7 @@ export const notified: AreaTexts["notified"] = {
     group_refused: "このグループには投稿できなくなりました。",
     unclear_audience: "本文が非公開グループの名前で始まっています。",
     attachment_gone: "添付ファイルがなくなりました。",
-    unreachable: "このスレッドに返信できる人をサーバーが確認できませんでした。",
+    unreachable: "この投稿に返信または引用できる人をサーバーが確認できませんでした。",
     restored: "サーバーがバックアップから復元されました。すでに公開されていないか確認してください。",
     unknown: "理由は不明です。"
   },

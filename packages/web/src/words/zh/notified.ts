@@ -30,7 +30,7 @@ export const notified: AreaTexts["notified"] = {
     group_refused: "你已无法在该群组发帖。",
     unclear_audience: "正文以私密群组的名称开头。",
     attachment_gone: "有附件已不存在。",
-    unreachable: "服务器无法确认谁可以在该讨论串中回复。",
+    unreachable: "服务器无法确认谁可以回复或引用该帖子。",
     restored: "服务器已从备份恢复。请检查帖子是否已经发布。",
     unknown: "原因不明。"
   },
