@@ -10,9 +10,7 @@ import * as PackedValues from "./PackedValues.ts"
 
 export interface Options<K, V, D = V> {
   readonly bytesMax: number
-  /** Converts a value to the form that is cached. Default: unchanged. */
-  readonly compact?: (value: V) => V
-  /** Size in bytes of a value in either form. The cached form counts. */
+  /** Size in bytes of a value in the first level. */
   readonly sizeOf: (value: V) => number
   /** Makes the index of keys. Default: a `Map`. */
   readonly slots?: () => SlotAllocator.SlotAllocator<K>
@@ -62,7 +60,7 @@ const unpackedBytesMin = 256 * 1024
 const fullShare = 0.9
 
 export const make = <K, V, D>(options: Options<K, V, D>, unpackedBytesMax: number): CacheEntries<K, V> => {
-  const { bytesMax, compact = (value: V) => value, packed: packing } = options
+  const { bytesMax, packed: packing } = options
   const shareBytes = Math.min(
     bytesMax,
     Math.max(unpackedBytesMin, Math.floor(bytesMax * (packing?.unpackedShare ?? 1)))
@@ -73,8 +71,7 @@ export const make = <K, V, D>(options: Options<K, V, D>, unpackedBytesMax: numbe
   const isUnpacked = (key: K): boolean => unpacked.find(key, -Infinity) !== -1
 
   const setUnpacked = (key: K, value: V | undefined, until: number): void => {
-    const form = value === undefined ? undefined : compact(value)
-    unpacked.set(key, form, entryBytes + (form === undefined ? 0 : options.sizeOf(form)), until)
+    unpacked.set(key, value, entryBytes + (value === undefined ? 0 : options.sizeOf(value)), until)
   }
   const getUnpacked: CacheEntries<K, V>["getUnpacked"] = (key, now) => {
     const slot = unpacked.find(key, now)

@@ -9,8 +9,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
 import * as Counters from "@rookery/domain/posts/Counters"
 import type { Post } from "@rookery/domain/posts/Post"
-import type { RenderedPost } from "../features/posts/StatusJson.ts"
-import * as CompactPosts from "../read/CompactPosts.ts"
+import { type RenderedPost, withLikes } from "../features/posts/StatusJson.ts"
 import type { LoadingCache } from "./LoadingCache.ts"
 
 export interface CachedLikes {
@@ -59,9 +58,8 @@ export const make = (
     },
     rose: (id, likes, since) =>
       droppedAt[slotOf(id)]! >= since - Limits.clockSkewMillisMax ? all.invalidate(id) : change(id, (cached) => {
-        const { post } = cached
         // A higher cached count may be newer, or wrong after a repair of the counters. So drop the post.
-        return post.likes > likes ? undefined : CompactPosts.withLikes(cached, { ...post, likes })
+        return cached.post.likes > likes ? undefined : withLikes(cached, likes)
       }),
     dropUnlessEqual: (post) => change(post.id, (cached) => isEqual(cached.post, post) ? cached : undefined)
   }

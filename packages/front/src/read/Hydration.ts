@@ -21,7 +21,6 @@ import * as StatusJson from "../features/posts/StatusJson.ts"
 import type { Addresses } from "../http/Addresses.ts"
 import { type ApiError, notFound } from "../http/Errors.ts"
 import type { FrontSettings } from "../Settings.ts"
-import * as CompactPosts from "./CompactPosts.ts"
 import type { Owners } from "./Owners.ts"
 import * as PostComparison from "./PostComparison.ts"
 import * as RemotePosts from "./RemotePosts.ts"
@@ -39,7 +38,6 @@ export interface Hydrated {
   readonly thread?: ReplyRules.Thread
 }
 
-/** Unlike `Audience.of`, it does not unpack a cached post. */
 export const audienceOf = ({ group, rendered }: Hydrated): Audience.Audience =>
   Audience.from(rendered.visibility, group !== undefined)
 
@@ -137,8 +135,7 @@ const makePosts = (
   const remember = rememberMissing(limits.missingMillis)
   const cache = LoadingCache.make<bigint, StatusJson.RenderedPost, PackedPosts.PackedPost>({
     bytesMax: limits.postCacheBytes,
-    sizeOf: CompactPosts.sizeOf,
-    compact: CompactPosts.compact,
+    sizeOf: PackedPosts.sizeOf,
     packed: PackedPosts.packing(addresses),
     millis: Math.min(limits.postMillis, millis ?? Infinity),
     ...isLogged && { renewed: PostComparison.make(accounts) },

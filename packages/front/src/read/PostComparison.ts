@@ -5,7 +5,6 @@ import type * as Comparison from "../cache/Comparison.ts"
 import type { RenderedPost } from "../features/posts/StatusJson.ts"
 import type { RenderedAccounts } from "./RenderedAccounts.ts"
 
-/** What the compact and the full form both have. */
 const fields = [
   "prefix",
   "tail",

@@ -127,7 +127,6 @@ class ViewedPost implements VisibilityRules.ViewedPost {
     this.item = item
   }
 
-  /** Few decisions need the language, and a cached post must be unpacked for it. */
   get language(): string | null {
     return this.item.rendered.post.language
   }

@@ -8,7 +8,6 @@ import { hasTypeIn } from "../../src/features/activities/Activities.ts"
 import * as GroupMedia from "../../src/features/groups/GroupMedia.ts"
 import * as StatusJson from "../../src/features/posts/StatusJson.ts"
 import * as QuoteJson from "../../src/features/quotes/QuoteJson.ts"
-import * as CompactPosts from "../../src/read/CompactPosts.ts"
 import * as JsonBytes from "../../src/read/json/JsonBytes.ts"
 import * as Presentation from "../../src/read/Presentation.ts"
 import { extend } from "../../src/read/ViewerState.ts"
@@ -98,10 +97,9 @@ it.effect(`filled slots change their own values, and nothing else (seed ${seed})
       }
       const fill = (name, value) => extend(states, post.id, { fills: { [name]: () => JsonBytes.bytesOf(value) } })
 
-      maybe("compact", true, () => rendered = CompactPosts.compact(rendered))
       maybe("likes", true, () => {
         expected.favourites_count = random.pick([1, 10, 1_000])
-        rendered = CompactPosts.withLikes(rendered, { ...post, likes: expected.favourites_count })
+        rendered = StatusJson.withLikes(rendered, expected.favourites_count)
       })
       maybe("reaction", true, () => {
         const own = random.pick(emoji)
@@ -109,7 +107,7 @@ it.effect(`filled slots change their own values, and nothing else (seed ${seed})
         for (const reaction of expected.reactions ?? []) reaction.me = reaction.name === own
       })
       maybe("quote", true, () => {
-        extend(states, post.id, { fills: QuoteJson.linkTo(CompactPosts.compact(quoted)) })
+        extend(states, post.id, { fills: QuoteJson.linkTo(quoted) })
         const paragraph = `<p class="quote-inline">RE: <a href="${quotedUrl}">${quotedUrl}</a></p>`
         if (link !== quotedUrl) expected.content = paragraph + expected.content
       })
@@ -137,7 +135,7 @@ it.effect(`filled slots change their own values, and nothing else (seed ${seed})
       assert.deepStrictEqual(statusOf(item, all), expected, `seed ${seed}, run ${run}`)
       assert.strictEqual(hasTypeIn(["run", "ride"], item), expected.activity_type === "ride")
     }
-    assert.sameMembers([...filled], ["compact", "likes", "reaction", "quote", "card", "creator", "keys", "ticket"])
+    assert.sameMembers([...filled], ["likes", "reaction", "quote", "card", "creator", "keys", "ticket"])
   }))
 
 it("a page fills the slots of a post once", () => {

@@ -103,7 +103,6 @@ export const refusalOf = (reader: Reader, item: Hydrated): Refusal | undefined =
   // Among the earlier posts, those of followees may have any age.
   if (!isFollowed && ageOf(reader, rendered.id) > Score.postAgeMillisMax) return "too_old"
   if (reader.showLess.some(({ postId }) => postId === rendered.id)) return "show_less"
-  // Reading `rendered.post` unpacks it, so it is read only where it matters.
   const hasLanguages = !isFollowed && reader.controls.languages.length > 0
   if (hasLanguages && !Controls.wantsLanguage(reader.controls, rendered.post.language)) return "language"
   const choices = reader.bits.get(sourceOf(item).no) ?? 0

@@ -25,3 +25,16 @@ export const packing = (addresses: Addresses): PackedValues.Packing<bigint, Stat
     return reposters === undefined ? rendered : { ...rendered, reposters }
   }
 })
+
+/** Estimated overheads, in bytes. */
+const objectsBytes = 600
+const typedArrayBytes = 200
+
+/** The memory that a post takes while it is not packed, in bytes. */
+export const sizeOf = ({ emojis, post, prefix, reposters, slots, tail }: StatusJson.RenderedPost): number => {
+  const textBytes = (post.text.length + (post.parts?.length ?? 0)) * 2
+  // Its own tail, and the objects of the emoji.
+  const emojiBytes = emojis === undefined ? 0 : 3 * tail.length
+  const reposterBytes = reposters === undefined ? 0 : typedArrayBytes + reposters.byteLength
+  return objectsBytes + prefix.length + slots.length + textBytes + emojiBytes + reposterBytes
+}

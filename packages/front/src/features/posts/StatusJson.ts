@@ -18,7 +18,7 @@ import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { type Addresses, hostOf } from "../../http/Addresses.ts"
 import * as JsonBytes from "../../read/json/JsonBytes.ts"
-import type { Slotted } from "../../read/json/Slots.ts"
+import { filled, type Slotted } from "../../read/json/Slots.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as Emoji from "../community/Emoji.ts"
 import * as CardJson from "../links/CardJson.ts"
@@ -38,7 +38,7 @@ export interface RenderedPost extends Slotted {
   readonly groupName?: string | undefined
   /** As it is stored. The JSON of a private group's post has another. */
   readonly visibility: Visibility
-  readonly hasMedia?: boolean
+  readonly hasMedia: boolean
   readonly repostOf: PostId | null
   /** The ids of all who have reposted it, if they are known (RepeatedReposts.ts). */
   readonly reposters?: BigInt64Array | undefined
@@ -62,7 +62,6 @@ export interface RenderedPost extends Slotted {
   readonly emojis?: ReadonlyArray<Emoji.Entity> | undefined
   /** What CardStates.ts adds to its card for each viewer; undefined for most posts. */
   readonly liveCard?: CardJson.LiveCard | undefined
-  /** The whole post. A cached post builds this object at every access, so pages read the fields above instead. */
   readonly post: Post
   /** The author's username, which never changes. */
   readonly username: string
@@ -295,10 +294,9 @@ const repostTail = makeTail(PartsJson.statusDefaults, QuoteJson.repostTailEnd)
 const tailsBesideParts = makeTails({})
 
 /** Pages skip the viewer state of other posts. That is why bookmarks are counted, although nobody sees the number. */
-export const hasInteractions = ({ bookmarks, likes, reposts }: Post): boolean =>
-  likes > 0 || reposts > 0 || bookmarks > 0
+const hasInteractions = ({ bookmarks, likes, reposts }: Post): boolean => likes > 0 || reposts > 0 || bookmarks > 0
 
-export const tailOf = (isRepost: boolean, hasParts = false, policy: QuotePolicy = "public"): Buffer => {
+const tailOf = (isRepost: boolean, hasParts: boolean, policy: QuotePolicy): Buffer => {
   if (isRepost) return repostTail
   const tails = hasParts ? tailsBesideParts : plainTails
   return policy === "public" ? tails.public : tails[policy]
@@ -385,4 +383,11 @@ export const render = (
       ? tailOf(repostOf !== null, hasParts, quotePolicy)
       : tailWithEmojis(post, emojis, hasParts)
   }
+}
+
+/** Changes the number of likes without rendering the post again. */
+export const withLikes = (rendered: RenderedPost, likes: number): RenderedPost => {
+  const post = { ...rendered.post, likes }
+  const json = filled(rendered, { likes: () => String(likes) })
+  return { ...rendered, ...json, head: json.prefix, post, hasInteractions: hasInteractions(post) }
 }

@@ -5,7 +5,6 @@ import { Post } from "@rookery/domain/posts/Post"
 import * as PackedValues from "../../../src/cache/PackedValues.ts"
 import * as PackedPosts from "../../../src/features/posts/PackedPosts.ts"
 import * as StatusJson from "../../../src/features/posts/StatusJson.ts"
-import * as CompactPosts from "../../../src/read/CompactPosts.ts"
 import { picture, plain, storable } from "../../fixtures/Posts.ts"
 
 const addresses = { publicUrl: "https://rookery.example" }
@@ -20,7 +19,7 @@ describe("a packed post", () => {
     assert.deepStrictEqual([prefix, slots, tail], [rendered.prefix, rendered.slots, rendered.tail])
   })
 
-  it("keeps pictures, polls, reactions, its group and its reposters, also from the compact form", () => {
+  it("keeps pictures, polls, reactions, its group and its reposters", () => {
     const group = { id: AccountId.make(77n), no: LocalNo.make(5), username: "chess" }
     for (const facts of [
       {},
@@ -31,11 +30,11 @@ describe("a packed post", () => {
     ]) {
       const rendered = StatusJson.render({ ...plain, ...facts }, "ada", addresses)
       const reposted = { ...rendered, reposters: BigInt64Array.of(3n, 1n << 62n) }
-      for (const one of [rendered, reposted]) assert.deepStrictEqual(roundTrip(CompactPosts.compact(one)), one)
+      for (const one of [rendered, reposted]) assert.deepStrictEqual(roundTrip(one), one)
     }
     const inGroup = StatusJson.render({ ...plain, parts: PartsBlob.ofJson({ group: "77" }) }, "ada", addresses, group)
     assert.include(inGroup.prefix, '"group":{"id":"77","username":"chess"')
-    assert.deepStrictEqual(roundTrip(CompactPosts.compact(inGroup)), inGroup)
+    assert.deepStrictEqual(roundTrip(inGroup), inGroup)
   })
 
   it("never loses a byte order mark", () => {

@@ -9,7 +9,6 @@ import type { Hydrated } from "../../../read/Hydration.ts"
 /** The posts that a frame shows. */
 export type Versions = ReadonlyArray<{ readonly id: bigint; readonly version: number }>
 
-/** Unpacks cached posts, so call it once for all recipients. */
 export const versionsOf = (item: Hydrated | undefined): Versions =>
   item === undefined ? [] : [item.rendered.post, ...versionsOf(item.inner)]
 
