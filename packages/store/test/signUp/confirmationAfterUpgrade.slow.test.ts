@@ -62,6 +62,11 @@ it.live.each(
     ["a sign-up", [account("NULL::text"), signUp], [started]],
     ["an owner", [account("'owner'")], [started]],
     [
+      "an owner, and the option from a datacenter that was upgraded earlier",
+      [account("'owner'"), "INSERT INTO server_options VALUES ('sign_up_started', 'true')"],
+      [started]
+    ],
+    [
       "an account from before sign-ups were recorded",
       [
         account("NULL::text"),

@@ -4,6 +4,7 @@ import { SqlClient } from "effect/sql"
 
 /**
  * Accounts from before `0059_sign_up` have no row of `sign_ups`, so those with a password count as sign-ups.
+ * A datacenter may already have copied `sign_up_started` from one that was upgraded earlier.
  *
  * `0069_confirmation_stays_off` wrote its option with version 0. Version 1 replaces that in every datacenter, and loses
  * against each choice of an owner.
@@ -20,8 +21,8 @@ BEGIN
   END IF;
   ALTER TABLE server_options DISABLE TRIGGER replicated;
   IF has_started THEN
-    INSERT INTO server_options VALUES ('sign_up_started', 'true');
-    PERFORM replicated_record('server_options', '{"name": "sign_up_started"}', 0, own_datacenter());
+    INSERT INTO server_options VALUES ('sign_up_started', 'true') ON CONFLICT DO NOTHING;
+    IF FOUND THEN PERFORM replicated_record('server_options', '{"name": "sign_up_started"}', 0, own_datacenter()); END IF;
   END IF;
   UPDATE server_options SET value = 'true' WHERE name = 'confirm_emails' AND EXISTS (
     SELECT FROM replicated_rows WHERE table_name = 'server_options' AND key = '{"name": "confirm_emails"}' AND changed_at = 0);
