@@ -49,7 +49,7 @@ it.live("every kind is kept, and an exact restore keeps none", () =>
       `INSERT INTO groups (account, private, joining) VALUES (${group.id}, false, 'open')`,
       `INSERT INTO group_roles VALUES (${group.id}, ${bob.id}, 'owner'), (${group.id}, ${troll.id}, 'moderator')`,
       `INSERT INTO account_roles VALUES (${bob.id}, 'owner'), (${troll.id}, 'admin')`,
-      `UPDATE accounts SET password_hash = 'stolen', email = username || '@old'`,
+      `UPDATE accounts SET password_hash = 'stolen', email = username || '@old', proven_email = username || '@old'`,
       `UPDATE accounts SET avatar = 'face' WHERE id = ${ada.id}`,
       `INSERT INTO oauth_apps (client_id, secret_hash, name, redirect_uris, scopes) VALUES ('c', '', '', '{}', '')`,
       `INSERT INTO oauth_tokens (token_hash, app_id, account, scopes, created_at)
@@ -91,7 +91,7 @@ it.live("every kind is kept, and an exact restore keeps none", () =>
       "DELETE FROM login_methods WHERE secret = 'stolen'",
       `INSERT INTO login_methods (account, kind, secret) VALUES (${ada.id}, 'totp', 'new')`,
       "UPDATE login_methods SET counter = 7 WHERE secret = 'same'",
-      `UPDATE accounts SET email = '${leaver.username}@old', locked = true, avatar = NULL WHERE id = ${ada.id}`,
+      `UPDATE accounts SET email = '${leaver.username}@old', proven_email = NULL, locked = true, avatar = NULL WHERE id = ${ada.id}`,
       "UPDATE groups SET joining = 'invitation'",
       ...["account_roles", "group_roles"].map((table) => `DELETE FROM ${table}`),
       `INSERT INTO account_roles VALUES (${heir.id}, 'owner'), (${removed.id}, 'admin')`,
@@ -124,11 +124,14 @@ it.live("every kind is kept, and an exact restore keeps none", () =>
     yield* has(`SELECT follower FROM follows WHERE followee = ${ada.id} AND active`, [bob.id])
     const members = [ada, bob, troll, heir].map(({ id }) => id)
     yield* has(`SELECT follower FROM follows WHERE followee = ${group.id} AND active ORDER BY 1`, members)
+    yield* has("SELECT account FROM group_removals ORDER BY 1", [banned.id, expelled.id])
+    yield* has("SELECT proven_email FROM accounts WHERE proven_email <> email", [])
     yield* has("SELECT target FROM blocks ORDER BY 1", [blocked.id, banned.id])
     const credentials = `SELECT password_hash, email, locked, avatar FROM accounts WHERE id = ${ada.id}`
     yield* has(credentials, ["new", `${leaver.username}@old`, true, null])
     yield* has("SELECT token_hash FROM oauth_tokens WHERE revoked_at IS NULL", ["good"])
     yield* has("SELECT login_hash FROM oauth_logins UNION ALL SELECT key_hash FROM account_keys", [])
+    yield* has("SELECT failure FROM scheduled_posts WHERE attempt_at IS NULL", ["restored"])
     yield* has("SELECT id FROM app_keys", ["good"])
     yield* has("SELECT secret, counter::int FROM login_methods ORDER BY 1", ["new", 0, "same", 7])
     yield* has("SELECT id, role FROM accounts WHERE admin OR role IS NOT NULL", [heir.id, "owner"])

@@ -61,8 +61,8 @@ export const addresses = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
     SELECT count(*)::int AS count FROM accounts a
     WHERE EXISTS (SELECT ${changed}) AND id NOT IN (SELECT account FROM newer_deleted_accounts)`
   // Addresses are unique, and an account may have taken the former address of another account.
-  yield* sql`UPDATE accounts a SET email = NULL FROM newer_accounts n WHERE n.email = a.email AND n.id <> a.id`
-  yield* sql`UPDATE accounts a SET email = n.email ${changed}`
+  yield* sql`UPDATE accounts a SET email = NULL, proven_email = NULL FROM newer_accounts n WHERE n.email = a.email AND n.id <> a.id`
+  yield* sql`UPDATE accounts a SET email = n.email, proven_email = n.proven_email ${changed}`
   // With other datacenters, the rejoin brings the application. A new version would replace a later decision on it.
   yield* sql`
     UPDATE sign_ups s SET email = n.email FROM newer_accounts n

@@ -38,14 +38,14 @@ const grants = {
   account_roles: "account, role",
   app_keys: "id",
   group_invitations: "group_id, account",
-  group_roles: "group_id, account, role",
+  group_roles: "group_id, account, role, former_role",
   invitations: "id",
   webhooks: "id, url, enabled, secrets, rotated_at"
 }
 
 const queries: Readonly<Record<string, string>> = {
   ...Object.fromEntries(wholeTables.map((table) => [table, `TABLE ${table}`])),
-  accounts: `SELECT id, username_key, email, password_hash, locked, avatar, header FROM accounts
+  accounts: `SELECT id, username_key, email, proven_email, password_hash, locked, avatar, header FROM accounts
     WHERE NOT remote AND id NOT IN (${moved})`,
   ...Object.fromEntries(Object.entries(grants).map(([table, columns]) => [table, `SELECT ${columns} FROM ${table}`])),
   account_keys: "SELECT key_hash FROM account_keys",
@@ -54,6 +54,7 @@ const queries: Readonly<Record<string, string>> = {
   deleted_posts: "SELECT id, deleted_at FROM posts WHERE deleted_at IS NOT NULL AND NOT is_remote(id)",
   ended_follows: "SELECT follower, followee, created_at AS ended_at FROM follows WHERE NOT active",
   group_invitations: groupInvitations,
+  group_removals: "TABLE group_removals",
   groups: "SELECT account, joining FROM groups",
   invitations: "SELECT id FROM invitations WHERE NOT revoked",
   known_places: "SELECT account, place_hash FROM known_places",

@@ -6,6 +6,7 @@ import type { Sql } from "../../db/Statement.ts"
 import * as PostErasure from "../../erasure/PostErasure.ts"
 import { purposes, states } from "../../media/MediaRows.ts"
 import { hideDeleted } from "../../moderation/ModerationStore.ts"
+import * as FailedPosts from "../../posts/FailedPosts.ts"
 import * as PostChanges from "../../posts/PostChanges.ts"
 import * as Copies from "./Copies.ts"
 import { audit, count, forEachPage, isGone } from "./Steps.ts"
@@ -67,10 +68,11 @@ export const pictures = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
 })
 
 /** Holds back those that were cancelled or published since the backup. A published one may have been deleted. */
-export const scheduledPosts = (sql: SqlClient.SqlClient): Sql<number> =>
-  count(
-    sql,
-    sql`
-      UPDATE scheduled_posts t SET attempt_at = NULL, begun = false
-      WHERE attempt_at IS NOT NULL AND ${sql.literal(isGone("scheduled_posts", "id"))} RETURNING 1`
-  )
+export const scheduledPosts = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
+  const gone = sql`SELECT id FROM scheduled_posts t WHERE attempt_at IS NOT NULL AND ${
+    sql.literal(isGone("scheduled_posts", "id"))
+  }`
+  const held = yield* count(sql, gone)
+  yield* FailedPosts.fail(sql, sql`id IN (${gone})`, "restored")
+  return held
+})

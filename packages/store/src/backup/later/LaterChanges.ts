@@ -32,6 +32,7 @@ const apply = Effect.fnUntraced(function*(backupAt: number, isNewer: boolean) {
   const blocks = yield* Relations.blocks(sql, since, "people")
   const bans = yield* Relations.blocks(sql, since, "groups")
   yield* Relations.enforceBlocks(sql)
+  yield* Relations.groupRemovals(sql, since)
   const counts = {
     roles,
     blocks,

@@ -81,6 +81,13 @@ export const endedFollows = Effect.fnUntraced(function*(sql: SqlClient.SqlClient
   return yield* forEachPage(sql, ended, endAll(sql))
 })
 
+/** Keeps the times of removals from groups, so that older join links do not admit these people again. */
+export const groupRemovals = (sql: SqlClient.SqlClient, since: Date): Sql<unknown> => sql`
+    INSERT INTO group_removals AS r (group_id, account, removed_at)
+    SELECT group_id, account, removed_at FROM newer_group_removals
+    WHERE removed_at > ${since} AND group_id IN (SELECT id FROM accounts WHERE NOT remote)
+    ON CONFLICT (account, group_id) DO UPDATE SET removed_at = excluded.removed_at WHERE r.removed_at < excluded.removed_at`
+
 /** Includes the invitation of somebody who has joined since the backup, and was then removed. */
 export const groupInvitations = (sql: SqlClient.SqlClient): Sql<number> =>
   count(

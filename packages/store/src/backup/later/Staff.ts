@@ -62,12 +62,12 @@ export const groupRoles = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) 
   yield* sql`
     INSERT INTO group_roles (group_id, account, role)
     SELECT group_id, account, role FROM newer_group_roles r
-    WHERE role = 'owner' AND ${isInBoth} AND can_act_in_group(account, group_id) AND NOT EXISTS (
+    WHERE role = 'owner' AND former_role IS NULL AND ${isInBoth} AND can_act_in_group(account, group_id) AND NOT EXISTS (
       SELECT FROM group_roles JOIN newer_group_roles USING (group_id, account, role)
       WHERE group_id = r.group_id AND role = 'owner')
-    ON CONFLICT (group_id, account) DO UPDATE SET role = 'owner'`
+    ON CONFLICT (group_id, account) DO UPDATE SET role = 'owner', former_role = NULL`
   const lowered = sql`
-    UPDATE group_roles r SET role = n.role FROM newer_group_roles n
+    UPDATE group_roles r SET role = n.role, former_role = NULL FROM newer_group_roles n
     WHERE (n.group_id, n.account) = (r.group_id, r.account) AND ${isInBoth} AND r.role = 'owner' AND n.role <> 'owner' RETURNING 1`
   const ended = sql`
     DELETE FROM group_roles r WHERE ${isInBoth} 
