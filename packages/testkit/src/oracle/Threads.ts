@@ -54,5 +54,4 @@ export const mayHide = (model: Model, person: bigint, post: Post): boolean => {
     (isAddressed || isHidden(model, post) || mayOpen(model, person, post))
 }
 
-export const isHidden = (model: Model, post: Post): boolean =>
-  !firstPostOf(model, post).deleted && rulesOf(model, post).hidden.has(post.id)
+export const isHidden = (model: Model, post: Post): boolean => rulesOf(model, post).hidden.has(post.id)
