@@ -10,9 +10,17 @@ const tries = (person, status, more) => person.call("/v1/statuses", { method: "P
 it.live(
   "a message to a member whom the cell does not know yet is refused, and delivered later",
   Cells.run(function*({ east, west, ...cells }) {
-    const author = yield* cells.join(west)
+    const [author, approved] = [yield* cells.join(west), yield* cells.join(east)]
+    // Other cells have an account that awaits approval or confirmation as a disabled one.
+    yield* rows(east, `UPDATE accounts SET disabled_at = now() WHERE id = ${approved.id}`)
+    yield* Cells.holds(
+      west,
+      `EXISTS (SELECT FROM accounts WHERE username = '${approved.name}' AND disabled_at IS NOT NULL)`
+    )
     yield* cells.settle
     cells.stop("east", "west", "toAll", "repair")
+    yield* rows(east, `UPDATE accounts SET disabled_at = NULL WHERE id = ${approved.id}`)
+    assert.strictEqual((yield* tries(author, `@${approved.name} Welcome`, { visibility: "direct" })).status, 503)
     const newcomer = yield* cells.join(east)
     const earlier = yield* author.post("@nobody_at_all Hello", { visibility: "direct" })
     const text = `@${newcomer.name} Welcome`
@@ -55,6 +63,10 @@ it.live(
     assert.strictEqual((yield* tries(troll, "Again", { in_reply_to_id: kind.id })).status, 503)
     const context = reader.get(`/v1/statuses/${kind.id}/context`)
     assert.isEmpty((yield* context).descendants)
+    // While the reply waits, its author can still find it, and so cancel it.
+    yield* rows(west, "UPDATE scheduled_posts SET scheduled_at = now(), attempt_at = now()")
+    yield* Cells.holds(west, "EXISTS (SELECT FROM scheduled_posts WHERE attempt_at > now() + interval '3 seconds')")
+    yield* People.until("it is listed", troll.get("/v1/scheduled_statuses"), (all) => all.length === 1)
     yield* rows(west, "UPDATE scheduled_posts SET scheduled_at = now() - interval '1 day', attempt_at = now()")
     yield* Cells.holds(west, "NOT EXISTS (SELECT FROM scheduled_posts WHERE attempt_at IS NOT NULL)")
     assert.strictEqual((yield* troll.get("/v1/scheduled_statuses"))[0]?.failure.code, "unreachable")

@@ -46,6 +46,8 @@ const retryMillis = 500
 /** A reply whose thread's rules are in an unreachable datacenter is tried this often, and for this long. */
 const unreachableRetryMillis = 5_000
 const unreachableMillisMax = 3_600_000
+/** Shorter than a claim, so that a post is not postponed while another attempt publishes it. */
+const policyWaitMillisMax = claimMillis * 0.75
 
 /**
  * Whether a draft outside of groups begins with the name of a private group. An earlier version may have accepted the
@@ -96,7 +98,7 @@ const publish = (
       onSuccess: (outcome) => {
         if (outcome === "published") return Effect.as(store.complete(id), "published")
         return outcome === "unreachable" && lateMillis < unreachableMillisMax
-          ? Effect.as(store.retry(id, unreachableRetryMillis), "retried")
+          ? Effect.as(store.postpone(id, unreachableRetryMillis), "retried")
           : Effect.as(store.refuse(id, outcome), "refused")
       },
       onFailure: () => Effect.as(store.retry(id, retryMillis), "retried")
@@ -115,7 +117,8 @@ export const start = (runner: Needs, replication: Replication.Replication = Repl
   Effect.gen(function*() {
     const store = yield* ScheduledPostStore
     const send = yield* PostBatches.makeSender(runner.directory, runner.settings.messageTimeoutMillis)
-    const threadRefuses = yield* RemotePolicy.make(replication, runner.settings.messageTimeoutMillis / 2)
+    const waitMillis = Math.min(runner.settings.messageTimeoutMillis / 2, policyWaitMillisMax)
+    const threadRefuses = yield* RemotePolicy.make(replication, waitMillis)
     let inFlight = 0
     const publishLater = (post: DuePost) => {
       inFlight++

@@ -185,13 +185,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** Ignores case and compares in NFKC form. */
       byUsername: (username: string): Sql<AccountRow | undefined> =>
         Effect.map(sql<Row>`${from} WHERE a.username_key = ${usernameKey(username)}`, ([row]) => row && accountOf(row)),
-      /** Those of the keys of usernames that no account has here. */
+      /**
+       * Those of the keys of usernames that no account has here. A disabled copy of a remote account does not count,
+       * since its own datacenter may have approved or confirmed the account by now.
+       */
       unknownUsernames: (keys: ReadonlyArray<string>): Sql<ReadonlyArray<string>> =>
         Effect.map(
           sql<{ key: string }>`
-            SELECT key FROM unnest(${
-              texts(keys)
-            }) key WHERE NOT EXISTS (SELECT FROM accounts WHERE username_key = key)`,
+            SELECT key FROM unnest(${texts(keys)}) key WHERE NOT EXISTS (
+              SELECT FROM accounts WHERE username_key = key AND (disabled_at IS NULL OR gone OR NOT remote))`,
           (rows) => rows.map(({ key }) => key)
         ),
       /** Those of the keys that belong to active accounts of this datacenter. */

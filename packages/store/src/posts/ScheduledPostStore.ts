@@ -240,7 +240,15 @@ const forRunners = (sql: SqlClient.SqlClient) => {
   const retry = (id: bigint, millis: number) =>
     sql`UPDATE scheduled_posts SET attempt_at = clock_timestamp() + ${millis}::int * interval '1 millisecond' WHERE id = ${id}`
 
-  return { claim, complete, retry, untilNext }
+  const postpone = (id: bigint, millis: number) => sql`
+    WITH postponed AS (
+      UPDATE scheduled_posts SET begun = false, attempt_at = clock_timestamp() + ${millis}::int * interval '1 millisecond'
+      WHERE id = ${id} AND begun RETURNING media
+    )
+    UPDATE media m SET state = ${states.scheduled}, expires_at = NULL FROM postponed
+    WHERE m.id = ANY(postponed.media) AND ${sql.literal(isFree)}`
+
+  return { claim, complete, postpone, retry, untilNext }
 }
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
@@ -273,6 +281,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     complete: (id: bigint) => Effect.asVoid(runners.complete(id)),
     /** Tries a post again after `millis`. */
     retry: (id: bigint, millis: number) => Effect.asVoid(runners.retry(id, millis)),
+    /** Like `retry`, for a post that was not sent. Until the next attempt, its author can change or delete it. */
+    postpone: (id: bigint, millis: number) => Effect.asVoid(runners.postpone(id, millis)),
     /** Keeps a post that cannot be published, for its author to change or delete, and notifies the author. */
     refuse: (id: bigint, failure: ScheduleFailures.Failure) => FailedPosts.fail(sql, sql`id = ${id}`, failure),
     /** Why the commit of a draft ended with `NotFound`. */
