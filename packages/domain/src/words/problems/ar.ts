@@ -4,7 +4,7 @@ import type { ProblemTexts } from "./en.ts"
 const freeSpace = "حرّر بعض المساحة أو وسّع القرص. تعرض صفحة «التخزين» في الإدارة من يستخدمها، وتتيح تحديد حصة."
 
 const makeBackups =
-  "اضبط BACKUP_TO لإنشاء نسخة كل ليلة، أو شغّل «rookery backup». إذا كانت أداة أخرى تنشئ نسخك الاحتياطية، فاضبط BACKUP_WARN_DAYS=0."
+  "اضبط BACKUP_TO لإنشاء نسخة كل ليلة خارج مجلد البيانات، أو شغّل «rookery backup». إذا كانت أداة أخرى تنشئ نسخك الاحتياطية، فاضبط BACKUP_WARN_DAYS=0."
 
 const endTransaction =
   "أنهِ المعاملة في برنامجها، أو نفّذ «SELECT pg_terminate_backend(PID)» في PostgreSQL، وهذا يلغي تغييراتها."

@@ -4,7 +4,7 @@ const freeSpace =
   "Gib Speicherplatz frei oder vergrößere den Datenträger. Unter „Speicher“ in der Verwaltung siehst du, wer ihn belegt, und kannst ein Kontingent festlegen."
 
 const makeBackups =
-  "Setze BACKUP_TO für eine Sicherung jede Nacht oder führe „rookery backup“ aus. Wenn ein anderes Programm deine Sicherungen erstellt, setze BACKUP_WARN_DAYS=0."
+  "Setze BACKUP_TO für eine nächtliche Sicherung außerhalb des Datenordners oder führe „rookery backup“ aus. Wenn ein anderes Programm deine Sicherungen erstellt, setze BACKUP_WARN_DAYS=0."
 
 const endTransaction =
   "Beende die Transaktion in ihrem Programm, oder führe in PostgreSQL „SELECT pg_terminate_backend(PID)“ aus. Das verwirft ihre Änderungen."

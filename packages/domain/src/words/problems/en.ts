@@ -6,7 +6,7 @@ const freeSpace =
   "Free some space, or enlarge the disk. “Storage” in the administration area shows who uses it, and can set a quota."
 
 const makeBackups =
-  "Set BACKUP_TO for a backup every night, or run “rookery backup”. If another tool makes your backups, set BACKUP_WARN_DAYS=0."
+  "Set BACKUP_TO for a nightly backup outside the data folder, or run “rookery backup”. If another tool makes your backups, set BACKUP_WARN_DAYS=0."
 
 const endTransaction =
   "End the transaction in its program, or run “SELECT pg_terminate_backend(PID)” in PostgreSQL, which discards its changes."

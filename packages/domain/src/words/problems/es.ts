@@ -4,7 +4,7 @@ const freeSpace =
   "Libera espacio o amplía el disco. En «Almacenamiento», dentro de la administración, puedes ver quién lo usa y fijar una cuota."
 
 const makeBackups =
-  "Define BACKUP_TO para tener una copia cada noche, o ejecuta «rookery backup». Si otra herramienta hace tus copias, define BACKUP_WARN_DAYS=0."
+  "Define BACKUP_TO para tener cada noche una copia fuera de la carpeta de datos, o ejecuta «rookery backup». Si otra herramienta hace tus copias, define BACKUP_WARN_DAYS=0."
 
 const endTransaction =
   "Termina la transacción en su programa, o ejecuta «SELECT pg_terminate_backend(PID)» en PostgreSQL, lo que descarta sus cambios."

@@ -4,7 +4,7 @@ const freeSpace =
   "空き容量を増やすか、ディスクを拡張してください。管理画面の「ストレージ」で使用状況を確認し、容量の上限を設定できます。"
 
 const makeBackups =
-  "毎晩バックアップするには BACKUP_TO を設定するか、「rookery backup」を実行してください。別のツールでバックアップしている場合は BACKUP_WARN_DAYS=0 を設定してください。"
+  "データフォルダーの外へ毎晩バックアップするには BACKUP_TO を設定するか、「rookery backup」を実行してください。別のツールでバックアップしている場合は BACKUP_WARN_DAYS=0 を設定してください。"
 
 const endTransaction =
   "そのプログラムでトランザクションを終了するか、PostgreSQL で「SELECT pg_terminate_backend(PID)」を実行してください。実行すると、その変更は破棄されます。"

@@ -3,7 +3,7 @@ import type { ProblemTexts } from "./en.ts"
 const freeSpace = "请释放空间或扩容磁盘。在管理后台的“存储”中可以查看谁在占用空间，并设置配额。"
 
 const makeBackups =
-  "设置 BACKUP_TO 以便每晚备份，或运行“rookery backup”。如果你用其他工具备份，请设置 BACKUP_WARN_DAYS=0。"
+  "设置 BACKUP_TO 以便每晚备份到数据文件夹之外，或运行“rookery backup”。如果你用其他工具备份，请设置 BACKUP_WARN_DAYS=0。"
 
 const endTransaction =
   "请在相应程序中结束该事务，或在 PostgreSQL 中运行“SELECT pg_terminate_backend(PID)”，这会丢弃其更改。"
