@@ -5,7 +5,7 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Audience from "@rookery/domain/posts/Audience"
 import * as Parts from "@rookery/domain/posts/Parts"
-import { isVisibleToAnyone, type PostDraft } from "@rookery/domain/posts/Post"
+import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as Quotes from "@rookery/domain/quotes/Quotes"
 import * as ReplyRules from "@rookery/domain/replies/ReplyRules"
 import { PostStore } from "@rookery/store/posts/PostStore"
@@ -31,7 +31,10 @@ export const make = Effect.fnUntraced(function*({ fetchPost, ownerOf }: Replicat
     return fetchPost === undefined || owner === undefined ? Effect.undefined : fetchPost(owner, id).pipe(
       Effect.timeout(waitMillis),
       Effect.catch((error) =>
-        Effect.as(Effect.logWarning("a policy that a scheduled post needs is unavailable", error), "unreachable" as const)
+        Effect.as(
+          Effect.logWarning("a policy that a scheduled post needs is unavailable", error),
+          "unreachable" as const
+        )
       )
     )
   }
@@ -56,14 +59,14 @@ export const make = Effect.fnUntraced(function*({ fetchPost, ownerOf }: Replicat
     return ReplyRules.refusalOf({ choices, lockedBy: undefined }, replier) && "reply_refused"
   })
 
-  /** Only posts that anybody may see have a policy. The commit checks all else, such as blocks. */
+  /** It checks only the stored policy. The commit checks all else, such as the audience and blocks. */
   const quotedRefuses: Refuses = Effect.fnUntraced(function*(account, draft) {
     const id = Quotes.quotedBy(draft)
     const quoted = id === null ? undefined : yield* remotePost(id)
     if (quoted === undefined || quoted === "unreachable") return quoted
-    if (!isVisibleToAnyone(quoted.visibility)) return undefined
+    const policy = Quotes.policyOf({ ...quoted, visibility: "public" })
     const relation = { self: false, follows: yield* isFollower(account, quoted.author) }
-    return Quotes.mayQuote(Quotes.policyOf(quoted), quoted.visibility, relation) ? undefined : "quote_refused"
+    return Quotes.mayQuote(policy, "public", relation) ? undefined : "quote_refused"
   })
 
   const refuses: Refuses = (account, draft) =>

@@ -389,5 +389,5 @@ export const render = (
 export const withLikes = (rendered: RenderedPost, likes: number): RenderedPost => {
   const post = { ...rendered.post, likes }
   const json = filled(rendered, { likes: () => String(likes) })
-  return { ...rendered, ...json, head: json.prefix, post, hasInteractions: hasInteractions(post) }
+  return { ...rendered, ...json, post, hasInteractions: hasInteractions(post) }
 }
