@@ -8,6 +8,7 @@ import type { IdSource } from "@rookery/store/ids/IdSource"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Semaphore } from "effect"
 import { randomBytes } from "node:crypto"
+import { orUnavailable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, invalid, unavailable } from "../../http/Errors.ts"
 import * as Cells from "../signUp/Cells.ts"
@@ -47,7 +48,7 @@ const makeGuard = ({ registry: { appCells, site } }: Needs) => {
   const permits = Semaphore.makeUnsafe(atOnceInCell)
   return (create: Create): Create =>
     site === undefined || appCells === undefined ? create : Effect.fnUntraced(function*(app, externalId, names) {
-      const cell = yield* Cells.orUnavailable(appCells.find(app, externalId, true))
+      const cell = yield* orUnavailable(appCells.find(app, externalId, true))
       if (cell !== appCells.own) return yield* Effect.fail(cell === undefined ? Cells.noOpenCell : elsewhere)
       return yield* permits.withPermit(create(app, externalId, names))
     })

@@ -4,9 +4,9 @@ import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { Pending, Reset, ResetResult } from "@rookery/store/logIn/LogInStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
+import { orUnavailable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"
-import { orUnavailable } from "../signUp/Cells.ts"
 import * as Steps from "./Steps.ts"
 
 interface Needs extends Pick<Deps, "registry" | "settings"> {

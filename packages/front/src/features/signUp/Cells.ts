@@ -8,7 +8,7 @@ import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { IdSource } from "@rookery/store/ids/IdSource"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
-import { Unreachable } from "../../datacenters/Unreachable.ts"
+import { orUnavailable, Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, unavailable } from "../../http/Errors.ts"
 import type { DatacenterUnreachable, Welcome } from "../auth/Registry.ts"
@@ -26,13 +26,6 @@ export interface Needs extends Pick<Deps, "registry" | "settings"> {
 type Linked = Pick<Deps, "registry">
 type Minting = Linked & { readonly ids: IdSource["Service"] }
 type Call<A> = Effect.Effect<A, ApiError | StoreError>
-
-export const orUnavailable = <A>(call: Effect.Effect<A, ApiError | DatacenterUnreachable | StoreError>): Call<A> =>
-  Effect.catchTag(
-    call,
-    "DatacenterUnreachable",
-    ({ datacenter }) => Effect.fail(new Unreachable(`The datacenter ${datacenter} cannot be reached: try again later`))
-  )
 
 export const isHere = ({ registry }: Linked, account: AccountId): boolean => registry.site?.isHere(account) ?? true
 

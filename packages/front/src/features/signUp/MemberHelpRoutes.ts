@@ -6,6 +6,7 @@ import type { RateLimits } from "@rookery/store/admission/RateLimits"
 import { Effect, Schema, type Scope } from "effect"
 import { Propagation } from "../../datacenters/Propagation.ts"
 import { ScatterGather } from "../../datacenters/ScatterGather.ts"
+import { orUnavailable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { ApiError, invalid, notFound, tooMany, unavailable, withCode } from "../../http/Errors.ts"
@@ -16,7 +17,6 @@ import * as AccountChanges from "../accounts/AccountChanges.ts"
 import type { Account } from "../auth/Identity.ts"
 import { actOf, administrative, decodeReason, notAllowed } from "../moderation/AdminAccess.ts"
 import { anyAccount } from "../RouteSteps.ts"
-import * as Cells from "./Cells.ts"
 import type { Joining } from "./Joining.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings" | "tokens"> {
@@ -85,7 +85,7 @@ export const make = (deps: Needs): Effect.Effect<ReadonlyArray<Route>, never, Sc
       const row = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
       const asked = { account: row.id, by: me.id, role, reason: (yield* actOf(request, me)).reason, action }
       const { answers, missing } = yield* ask.owner(row.id, asked)
-      if (missing[0] !== undefined) return yield* Cells.orUnavailable<never>(Effect.fail(missing[0].error))
+      if (missing[0] !== undefined) return yield* orUnavailable<never>(Effect.fail(missing[0].error))
       const result = answers[0]?.answer ?? (yield* carryOut(asked))
       if (result !== "Done" && result !== "Confirmed") return yield* Effect.fail(refusals[result]())
       yield* propagation.account(row.id)

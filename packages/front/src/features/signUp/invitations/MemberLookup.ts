@@ -5,8 +5,8 @@ import type { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Array as Arrays, Effect, Schema, type Scope } from "effect"
 import { type Asker, ScatterGather } from "../../../datacenters/ScatterGather.ts"
+import { orUnavailable } from "../../../datacenters/Unreachable.ts"
 import type { ApiError } from "../../../http/Errors.ts"
-import * as Cells from "../Cells.ts"
 
 /** All fail with 503 while a cell does not answer. */
 export interface MemberLookup {
@@ -37,7 +37,7 @@ const askAll = <Q, A>(ask: Asker<Q, ReadonlyArray<A>>, questions: ReadonlyArray<
       questions,
       Effect.fnUntraced(function*(question) {
         const { answers, missing } = yield* ask.all(question, "site")
-        if (missing[0] !== undefined) return yield* Cells.orUnavailable<never>(Effect.fail(missing[0].error))
+        if (missing[0] !== undefined) return yield* orUnavailable<never>(Effect.fail(missing[0].error))
         return answers.flatMap(({ answer }) => answer)
       })
     ),
