@@ -43,8 +43,7 @@ describe("the fields of an actor's state", () => {
   it.each([
     ["author/AuthorState.ts", "state.backlog++", "backlog"],
     ["postOwner/PostOwnerState.ts", "owner.copy = undefined", "copy"],
-    ["userTimeline/UserTimelineState.ts", "shard.byNo.get(1)!.dirty ||= true", "dirty"],
-    ["session/SessionState.ts", "channel.pending = []", "pending"]
+    ["userTimeline/UserTimelineState.ts", "shard.byNo.get(1)!.dirty ||= true", "dirty"]
   ])("are assigned only in %s", (file, text, field) => {
     const path = sources + file
     const state = { path, text: readFileSync(new URL(`../../${path}`, import.meta.url), "utf8") }

@@ -153,8 +153,9 @@ const schemasOf = (load: Load) =>
 const neverSent = ["Session Session Presence", "TimelineShard TimelineShard ChangeFollow"]
   .flatMap((name) => [`@rookery/protocol/${name}`, `@rookery/protocol/${name} result`])
 
-/** The release declares `sharedBy` and `branches` as optional, but always sends them. */
+/** The release declares `sharedBy`, `branches` and `postIds` as optional, but always sends them. */
 const asSent = (name: string, value: unknown): unknown => {
+  if (Predicate.isTagged(value, "AuthorsPosted")) return { postIds: [], ...value }
   if (name.endsWith("thread request")) return { branches: { author: 1n, from: 0n, size: 1 }, ...value as object }
   return name.endsWith("TimelineShard Events") ? { sharedBy: "front", ...value as object } : value
 }

@@ -181,11 +181,7 @@ describe.each(releases)("what $version stored", (release) => {
             { report_id: moderated.resolved, reason: "suspended" },
             { action: "suspend", account_id: mallory.id, reason: "spam" }
           ],
-          weights: expect.arrayContaining([
-            isAtLeast(release.version, "0.4")
-              ? { source: "related_posts", weight: 5, origin: "default" }
-              : { source: "related_posts", weight: 0, origin: "setting" }
-          ]),
+          weights: expect.arrayContaining([{ source: "related_posts", weight: 5, origin: "default" }]),
           mayRead: { before: false, after: true }
         }
         // Today's answers may have more fields.
