@@ -100,6 +100,16 @@ export const notifications = async ({ ann, bob, cat, members, servers, staff }: 
   await servers.run("poll-endings")
   await movePolls(1)
   await members("GET v1/notifications?types[]=poll")
+  const parent = await post(ann, "A question")
+  const reply = await post(ann, "The answer", { in_reply_to_id: parent.id, scheduled_at: "2099-01-01T00:00:00Z" })
+  await ann(`DELETE v1/statuses/${parent.id}`)
+  await servers.inAll(
+    SqlClient.SqlClient.use((sql) =>
+      sql`UPDATE scheduled_posts SET scheduled_at = now(), attempt_at = now() WHERE id = ${BigInt(reply.id)}`
+    )
+  )
+  await ann("GET v1/notifications?types[]=scheduled_status.failure", undefined, { until: (all) => all.length > 0 })
+  await ann(`GET v1/scheduled_statuses/${reply.id}`)
   await staff("GET v1/notifications?types[]=admin.sign_up&limit=3")
   await ann.vary("v1/notifications?limit=2", ...kinds.map((kind) => `types[]=${kind}`))
   const filters = [
