@@ -101,7 +101,10 @@ export const notifications = async ({ ann, bob, cat, members, servers, staff }: 
   await movePolls(1)
   await members("GET v1/notifications?types[]=poll")
   const parent = await post(ann, "A question")
-  const reply = await post(ann, "The answer", { in_reply_to_id: parent.id, scheduled_at: "2099-01-01T00:00:00Z" })
+  const answer = { status: "The answer", in_reply_to_id: parent.id, scheduled_at: "2099-01-01T00:00:00Z" }
+  // `params` has the parent's id as a number, which JSON.parse rounds.
+  const onlyFailure = { steady: ({ failure }) => ({ failure }) }
+  const reply = await ann("POST v1/statuses", answer, onlyFailure)
   await ann(`DELETE v1/statuses/${parent.id}`)
   await servers.inAll(
     SqlClient.SqlClient.use((sql) =>
@@ -109,7 +112,7 @@ export const notifications = async ({ ann, bob, cat, members, servers, staff }: 
     )
   )
   await ann("GET v1/notifications?types[]=scheduled_status.failure", undefined, { until: (all) => all.length > 0 })
-  await ann(`GET v1/scheduled_statuses/${reply.id}`)
+  await ann(`GET v1/scheduled_statuses/${reply.id}`, undefined, onlyFailure)
   await staff("GET v1/notifications?types[]=admin.sign_up&limit=3")
   await ann.vary("v1/notifications?limit=2", ...kinds.map((kind) => `types[]=${kind}`))
   const filters = [
