@@ -171,8 +171,11 @@ const firstDay = async (site: Site, setupLink: string): Promise<void> => {
   const postPath = `/@sam/${(await (await published).json()).id}`
   await assertClosed(site, postPath)
 
+  const picture = owner.waitForResponse((answer) => answer.url().includes("signature=") && answer.ok())
   await owner.goto(postPath)
-  await until(owner, "document.querySelector('main img[src*=\"signature=\"]')?.naturalWidth > 0")
+  await picture
+  // With reduced motion, a picture that might move is drawn on a canvas.
+  await until(owner, "document.querySelector('main canvas[role=img]')?.width === 60")
   await fromMenu(owner, "Cheap seeds", "Report sam")
   await owner.getByRole("radio", { name: "It breaks the server’s rules" }).check()
   await owner.getByRole("checkbox", { name: "No advertising" }).check()
