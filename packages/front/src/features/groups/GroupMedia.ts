@@ -39,7 +39,7 @@ export const addressesFor = (addresses: Addresses, viewer: Account | undefined, 
     : withTicket(addresses, ticketFor(addresses, group, viewer))
 }
 
-const hasFiles = (item: Hydrated): boolean => privateGroupOf(item) !== undefined && item.rendered.hasMedia === true
+const hasFiles = (item: Hydrated): boolean => privateGroupOf(item) !== undefined && item.rendered.hasMedia
 
 /** Adds the viewer's tickets to the viewer states. */
 export const addTo = (others: ViewerStates, addresses: Addresses): ViewerStates => ({

@@ -11,8 +11,8 @@ import * as FeedInput from "../feeds/FeedInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import { PollInput } from "../polls/PollInput.ts"
-import { AllowedMentions } from "./AllowedMentions.ts"
 import * as FormatInput from "./formatting/FormatInput.ts"
+import { AllowedMentions } from "./mentions/AllowedMentions.ts"
 import * as PartsInput from "./PartsInput.ts"
 
 const Visibility = Schema.Union([Schema.Literals(visibilities), Schema.Literal("")])

@@ -4,10 +4,10 @@
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect, Schema } from "effect"
-import type { Deps } from "../../Deps.ts"
-import * as Answer from "../../http/Answer.ts"
-import * as Input from "../../http/input/Input.ts"
-import * as AccountJson from "../accounts/AccountJson.ts"
+import type { Deps } from "../../../Deps.ts"
+import * as Answer from "../../../http/Answer.ts"
+import * as Input from "../../../http/input/Input.ts"
+import * as AccountJson from "../../accounts/AccountJson.ts"
 
 /** Maximum accounts in the field. No post can mention as many. */
 const allowedMax = 1_000

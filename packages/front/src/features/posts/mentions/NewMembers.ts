@@ -6,10 +6,10 @@ import * as Audience from "@rookery/domain/posts/Audience"
 import type { Visibility } from "@rookery/domain/posts/Post"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema, type Scope } from "effect"
-import { ScatterGather } from "../../datacenters/ScatterGather.ts"
-import * as Waiting from "../../datacenters/Waiting.ts"
-import type { Deps } from "../../Deps.ts"
-import { type ApiError, unavailable } from "../../http/Errors.ts"
+import { ScatterGather } from "../../../datacenters/ScatterGather.ts"
+import * as Waiting from "../../../datacenters/Waiting.ts"
+import type { Deps } from "../../../Deps.ts"
+import { type ApiError, unavailable } from "../../../http/Errors.ts"
 
 export interface Needs {
   /** Fails with 503 if the post would miss somebody whom it names. `names` are in lower case. */

@@ -4,10 +4,10 @@ import { isVisibleToAnyone, type Visibility } from "@rookery/domain/posts/Post"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import type { Deps } from "../../Deps.ts"
-import { hostOf } from "../../http/Addresses.ts"
-import type { ApiError } from "../../http/Errors.ts"
-import { refuse } from "../../http/input/Checks.ts"
+import type { Deps } from "../../../Deps.ts"
+import { hostOf } from "../../../http/Addresses.ts"
+import type { ApiError } from "../../../http/Errors.ts"
+import { refuse } from "../../../http/input/Checks.ts"
 
 interface Written extends PostText.Source {
   readonly isFormatIgnored: boolean
