@@ -41,6 +41,35 @@ it.live("webhooks and devices that were cut off get nothing again", () =>
     yield* has("SELECT token_hash FROM push_subscriptions", ["stays"])
   })), 200_000)
 
+it.live(
+  "a group's former owner who stands in for the new one stays a stand-in",
+  () =>
+    inNewDatabase(Effect.gen(function*() {
+      const [former, heir, group] = yield* people(3)
+      yield* runAll([
+        `INSERT INTO groups (account, private, joining) VALUES (${group.id}, false, 'open')`,
+        `INSERT INTO group_roles VALUES (${group.id}, ${former.id}, 'owner')`
+      ])
+      for (const one of [former, heir]) yield* follow(one, group)
+      const backup = yield* backUp
+      yield* runAll([
+        `INSERT INTO group_roles VALUES (${group.id}, ${heir.id}, 'owner')`,
+        `UPDATE group_roles SET role = 'moderator' WHERE account = ${former.id}`
+      ])
+      yield* (yield* ModerationStore).setSuspension(heir.id, true, { by: null, reason: "" })
+      const roles = has("SELECT role, former_role FROM group_roles ORDER BY account", [
+        "owner",
+        "moderator",
+        "owner",
+        null
+      ])
+      yield* roles
+      yield* restore(backup)
+      yield* roles
+    })),
+  200_000
+)
+
 it.live("every kind is kept, and an exact restore keeps none", () =>
   inNewDatabase(Effect.gen(function*() {
     const [accounts, moderation, posts] = [yield* AccountStore, yield* ModerationStore, yield* PostStore]

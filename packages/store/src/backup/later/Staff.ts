@@ -59,6 +59,11 @@ export const serverRoles = Effect.fnUntraced(function*(sql: SqlClient.SqlClient)
 /** The same for groups. Without the successor, a trigger would make the oldest member the owner. */
 export const groupRoles = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   const isInBoth = sql.literal("r.group_id IN (SELECT id FROM newer_accounts)")
+  // A later stand-in counts with their own role. The owner's sanction, which is applied afterwards, appoints one again.
+  const isLaterStandIn = sql.literal(`n.former_role IS NOT NULL AND NOT EXISTS (
+    SELECT FROM group_roles r WHERE (r.group_id, r.account) = (n.group_id, n.account) AND r.former_role IS NOT NULL)`)
+  yield* sql`DELETE FROM newer_group_roles n WHERE ${isLaterStandIn} AND former_role = 'member'`
+  yield* sql`UPDATE newer_group_roles n SET role = former_role, former_role = NULL WHERE ${isLaterStandIn}`
   yield* sql`
     INSERT INTO group_roles (group_id, account, role)
     SELECT group_id, account, role FROM newer_group_roles r
