@@ -65,7 +65,8 @@ const readsLongTexts = Effect.fnUntraced(function*(reader: Person, author: Perso
   const page = yield* Effect.promise(async () =>
     (await fetch(`${reader.frontsUrl}/oauth/authorize?${query.toString()}`)).text()
   )
-  assert.include(page, app.client_name)
+  // The page leaves out invisible characters, such as the joiners of emoji.
+  assert.include(page, app.client_name.replaceAll(/\p{Default_Ignorable_Code_Point}/gu, ""))
 })
 
 /** Both post to a private group of `owner`, and read it. Somebody in the datacenter of `member` finds nothing of it. */

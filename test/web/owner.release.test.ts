@@ -196,7 +196,7 @@ const firstDay = async (site: Site, setupLink: string): Promise<void> => {
   await mona.getByRole("navigation").getByRole("link", { name: "Notifications" }).click()
   await mona.getByRole("link", { name: /New report about/ }).click()
   await mona.locator(".kept", { hasText: "Cheap seeds" }).getByText("Deleted since").waitFor()
-  await until(mona, "[...document.querySelectorAll('.kept img')].some((picture) => picture.naturalWidth === 60)")
+  await until(mona, "[...document.querySelectorAll('.kept canvas')].some((picture) => picture.width === 60)")
   await button(mona, "Warn or restrict").click()
   await mona.getByLabel("Message to the person").fill("Please do not sell here")
   assert.strictEqual(await mona.getByLabel("Duration").count(), 0)
