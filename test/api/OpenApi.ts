@@ -64,7 +64,11 @@ data[0]!.id satisfies number
 const useTheClient = Effect.fnUntraced(function*(page: Page, url: string, token: string) {
   const folder = yield* Program.folder
   // npm keeps to the versions of a project, so that no new release of these tools changes the test.
-  writeFileSync(join(folder, "package.json"), read("test/api/generator/package.json"))
+  const versionsIn = (path: string) => JSON.parse(read(`${path}/package.json`)).dependencies
+  const { "openapi-typescript": generator, typescript } = versionsIn("scripts")
+  const fetcher = versionsIn("packages/client")["openapi-fetch"]
+  const devDependencies = { "openapi-fetch": fetcher, "openapi-typescript": generator, typescript }
+  writeFileSync(join(folder, "package.json"), JSON.stringify({ devDependencies }))
   const terminal = yield* Terminal.open({ PATH: plainPath, TOKEN: token }, { cwd: folder })
   yield* terminal.type(page.take("Generate a client"))
 

@@ -24,6 +24,8 @@ export const PACKAGES: Readonly<Record<string, ReadonlyArray<string>>> = {
   datacenters: [...ports, "graph", "front", "entities"],
   // It uses the public API like any client. From `domain` it takes the rules for texts.
   web: ["domain"],
+  // Other people's programs install it, so it has nothing of the server.
+  client: [],
   testkit: [...ports, "fanout", "graph", "front", "entities"],
   config: ["domain", "observe"],
   cluster: [...ports, "fanout", "graph", "front", "entities", "datacenters", "web", "config"],
@@ -36,6 +38,7 @@ export const PACKAGES: Readonly<Record<string, ReadonlyArray<string>>> = {
     "entities",
     "datacenters",
     "web",
+    "client",
     "config",
     "cluster",
     "testkit",
