@@ -8,7 +8,8 @@ import { checkRecipients, including, leavingOut } from "../src/write/DirectPosts
 import { type Draft, type DraftPicture, empty, fieldsOf, isChanged } from "../src/write/drafts/Draft.ts"
 import { addPart, changePart, partsOf } from "../src/write/drafts/ThreadParts.ts"
 import { acceptedFiles, acceptedFormats, isReady, limitsOf, mayBePicture } from "../src/write/Limits.ts"
-import { type Progress, publishAll, PublishedEarlier, ThreadGone } from "../src/write/Publish.ts"
+import { type Progress, publishAll, ThreadGone } from "../src/write/Publish.ts"
+import { PublishedEarlier } from "../src/write/SendOnce.ts"
 import { stillFitting } from "../src/write/suggestions/useSuggestions.ts"
 
 const thread = (text: string, ...more: ReadonlyArray<string>): Draft => ({

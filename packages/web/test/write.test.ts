@@ -7,7 +7,7 @@ import { en } from "../src/words/en.ts"
 import { type Draft, empty, fieldsOf, isChanged, newPoll, visibilityOfReply } from "../src/write/drafts/Draft.ts"
 import * as Drafts from "../src/write/drafts/StoredDrafts.ts"
 import { charactersLeft, isReady, limitsOf } from "../src/write/Limits.ts"
-import { attemptFor, problemOf } from "../src/write/Send.ts"
+import { problemOf } from "../src/write/Send.ts"
 import { complete, typedAt } from "../src/write/suggestions/Completion.ts"
 
 const limits = limitsOf(undefined)
@@ -109,12 +109,6 @@ describe("drafts", () => {
 })
 
 describe("sending", () => {
-  it("repeats an attempt under its key until the content changes", () => {
-    const first = attemptFor(draft({ text: "one" }), undefined)
-    assert.strictEqual(attemptFor(draft({ text: "one" }), first).key, first.key)
-    assert.notStrictEqual(attemptFor(draft({ text: "two" }), first).key, first.key)
-  })
-
   it("leaves the end of a poll as it is in an edit, unless its author has chosen another", () => {
     const poll = { ...newPoll, options: ["a", "b"], endsAt: new Date(now + 90_000).toISOString() }
     assert.strictEqual(fieldsOf(draft({ poll }), now).poll?.expiresIn, 90)

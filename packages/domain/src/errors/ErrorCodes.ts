@@ -56,6 +56,7 @@ export const codes = [
   "safety_mode",
   "mention_required",
   "attachment_gone",
+  "being_published",
   "unusable_file",
   "over_quota",
   "already_voted",

@@ -17,7 +17,7 @@ import * as Jobs from "@rookery/observe/Jobs"
 import { scheduledPosts } from "@rookery/observe/Metrics"
 import * as PostBatches from "@rookery/protocol/PostBatches"
 import * as PendingWork from "@rookery/store/PendingWork"
-import { type DuePost, ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
+import { type DuePost, publishKeyOf, ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import * as Replication from "../Replication.ts"
@@ -74,7 +74,7 @@ const attempt = Effect.fnUntraced(function*(
   if (yield* missesItsGroup(store, draft)) return "unclear_audience"
   const refusal = yield* threadRefuses(account, draft)
   if (refusal !== undefined) return refusal
-  return yield* send({ author: account, requestKey: ExternalIds.requestKeyOf(draft) ?? `s:${id}`, draft }).pipe(
+  return yield* send({ author: account, requestKey: ExternalIds.requestKeyOf(draft) ?? publishKeyOf(id), draft }).pipe(
     Effect.as("published" as const),
     Effect.catchTags({
       NotFound: ({ what }) =>

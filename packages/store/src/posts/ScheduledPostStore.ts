@@ -47,6 +47,12 @@ export interface NewScheduledPost {
   readonly requestKey: string
 }
 
+/** What an edit leaves out stays as it is. */
+export interface ScheduleChange {
+  readonly draft?: PostDraft | undefined
+  readonly time?: Pick<NewScheduledPost, "leadMillis" | "scheduledAt"> | undefined
+}
+
 /** A scheduled post that one runner publishes now. */
 export interface DuePost {
   readonly id: bigint
@@ -57,6 +63,9 @@ export interface DuePost {
   /** Time since the post was due. */
   readonly lateMillis: number
 }
+
+/** The request key with which runners publish a post that has no external id. */
+export const publishKeyOf = (id: bigint): string => `s:${id}`
 
 /** Days that a refused post is kept, so that its author can schedule it again. */
 export const refusedDays = 30
@@ -94,6 +103,27 @@ const freeMedia = (sql: SqlClient.SqlClient, keepsMedia = true): Statement.Fragm
       expires_at = now() + ${keepsMedia ? unusedHours : 0}::int * interval '1 hour'
     FROM gone WHERE m.id = ANY(gone.media) AND m.state = ${states.scheduled}`
 
+/**
+ * Keeps the pictures `wanted` for a scheduled post that has the pictures `held` so far, and frees the others. Returns
+ * false and changes nothing if one is not available.
+ */
+const holdMedia = Effect.fnUntraced(function*(
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  wanted: ReadonlyArray<bigint>,
+  held: ReadonlyArray<bigint>
+) {
+  const available = yield* sql`
+    SELECT 1 FROM media m WHERE id = ANY(${int8s(wanted)}) AND account = ${account}
+      AND (${sql.literal(isFree)} OR (id = ANY(${int8s(held)}) AND state = ${states.scheduled}))
+    ORDER BY id FOR UPDATE`
+  if (available.length < wanted.length) return false
+  yield* sql`UPDATE media SET state = ${states.scheduled}, expires_at = NULL WHERE id = ANY(${int8s(wanted)})`
+  const dropped = held.filter((id) => !wanted.includes(id))
+  if (dropped.length > 0) yield* sql`WITH gone AS (SELECT ${int8s(dropped)} AS media) ${freeMedia(sql)}`
+  return true
+})
+
 /** Deletes posts that were refused long ago. Returns how many. */
 export const sweepRefused = (sql: SqlClient.SqlClient, limit: number): Effect.Effect<number, SqlError.SqlError> =>
   Effect.map(
@@ -122,8 +152,7 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
     })
   })
 
-  const find = (account: AccountId, id: bigint) =>
-    Effect.map(where(account, sql`id = ${id} AND NOT begun`), ([post]) => post)
+  const find = (account: AccountId, id: bigint) => Effect.map(where(account, sql`id = ${id}`), ([post]) => post)
 
   /**
    * Locks the account, so that two requests together cannot exceed a limit. `except` is the post that moves to another
@@ -153,13 +182,8 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
 
   const insert = ({ account, draft, requestKey, scheduledAt }: NewScheduledPost) =>
     Effect.gen(function*() {
+      if (!(yield* holdMedia(sql, account, draft.media ?? [], []))) return "NoMedia"
       const media = int8s(draft.media ?? [])
-      const held = yield* sql`
-        SELECT 1 FROM media m WHERE id = ANY(${media}) AND account = ${account} AND ${
-          sql.literal(isFree)
-        } ORDER BY id FOR UPDATE`
-      if (held.length < (draft.media?.length ?? 0)) return "NoMedia"
-      yield* sql`UPDATE media SET state = ${states.scheduled}, expires_at = NULL WHERE id = ANY(${media})`
       const at = new Date(scheduledAt)
       const [row] = yield* sql<{ id: bigint }>`
         INSERT INTO scheduled_posts (account, scheduled_at, attempt_at, draft, media, request_key)
@@ -177,31 +201,49 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
       return known ?? refusal ?? (yield* insert(post))
     }))
 
-  const reschedule = (account: AccountId, id: bigint, change: Pick<NewScheduledPost, "leadMillis" | "scheduledAt">) =>
+  /** Runners skip a locked row, so they publish either the post as it was or the whole change. */
+  const lock = (account: AccountId, id: bigint) =>
+    Effect.map(
+      sql<{ begun: boolean; media: ReadonlyArray<string> }>`
+        SELECT begun, media::text[] FROM scheduled_posts WHERE account = ${account} AND id = ${id} FOR UPDATE`,
+      ([row]) => row
+    )
+
+  const change = (account: AccountId, id: bigint, { draft, time }: ScheduleChange) =>
     sql.withTransaction(Effect.gen(function*() {
-      const refusal = yield* refusalOf(account, change, id)
-      if ((yield* find(account, id)) === undefined) return undefined
+      const refusal = time && (yield* refusalOf(account, time, id))
+      const row = yield* lock(account, id)
+      if (row === undefined) return undefined
+      if (row.begun) return "Begun"
       if (refusal !== undefined) return refusal
-      const at = new Date(change.scheduledAt)
-      yield* sql`UPDATE scheduled_posts SET scheduled_at = ${at}, attempt_at = ${at}, failure = NULL
-        WHERE account = ${account} AND id = ${id} AND NOT begun`
-      yield* FailedPosts.forget(sql, account, id)
+      if (draft !== undefined) {
+        const media = draft.media ?? []
+        if (!(yield* holdMedia(sql, account, media, row.media.map(BigInt)))) return "NoMedia"
+        const stored = JSON.stringify(encodeDraft(draft))
+        yield* sql`UPDATE scheduled_posts SET draft = ${stored}::jsonb, media = ${int8s(media)} WHERE id = ${id}`
+      }
+      if (time !== undefined) {
+        const at = new Date(time.scheduledAt)
+        yield* sql`UPDATE scheduled_posts SET scheduled_at = ${at}, attempt_at = ${at}, failure = NULL WHERE id = ${id}`
+        yield* FailedPosts.forget(sql, account, id)
+      }
       return yield* find(account, id)
     }))
 
   const page = (account: AccountId, query: CursorQuery) =>
-    Effect.map(where(account, sql`NOT begun AND ${pageBy(sql, "id", query)}`), (posts) => newestFirst(query, posts))
+    Effect.map(where(account, pageBy(sql, "id", query)), (posts) => newestFirst(query, posts))
 
   const remove = (account: AccountId, id: bigint, keepsMedia: boolean = true) =>
-    Effect.map(
-      sql`
-        WITH gone AS (DELETE FROM scheduled_posts WHERE account = ${account} AND id = ${id} AND NOT begun RETURNING media),
-          freed AS (${freeMedia(sql, keepsMedia)})
-        SELECT 1 AS one FROM gone`,
-      (rows) => rows.length > 0
-    )
+    sql.withTransaction(Effect.gen(function*() {
+      const row = yield* lock(account, id)
+      if (row === undefined) return undefined
+      if (row.begun) return "Begun"
+      yield* sql`
+        WITH gone AS (DELETE FROM scheduled_posts WHERE id = ${id} RETURNING media) ${freeMedia(sql, keepsMedia)}`
+      return "Removed"
+    }))
 
-  return { create, find, page, remove, reschedule }
+  return { change, create, find, page, remove }
 }
 
 /** Reads and changes for the runners that publish. */
@@ -235,7 +277,13 @@ const forRunners = (sql: SqlClient.SqlClient) => {
         rows.filter(({ draft }) => isDraft(draft)).map((row): DuePost => ({ ...row, draft: draftOf(row.draft) }))
     )
 
-  const complete = (id: bigint) => sql`DELETE FROM scheduled_posts WHERE id = ${id}`
+  /** The client's key passes to the published post, so that a late repeat of its request makes no second one. */
+  const complete = (id: bigint) => sql`
+    WITH done AS (DELETE FROM scheduled_posts WHERE id = ${id} RETURNING account, request_key)
+    INSERT INTO write_keys (account, key, post_id)
+    SELECT account, request_key, k.post_id FROM done, LATERAL (
+      SELECT post_id FROM write_keys WHERE account = done.account AND key = ${publishKeyOf(id)} OFFSET 0
+    ) k ON CONFLICT DO NOTHING`
 
   const retry = (id: bigint, millis: number) =>
     sql`UPDATE scheduled_posts SET attempt_at = clock_timestamp() + ${millis}::int * interval '1 millisecond' WHERE id = ${id}`
@@ -257,21 +305,20 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   return operations("ScheduledPostStore", {
     /** `NoMedia`: a picture does not belong to the account, or another post has it. */
     create: (post: NewScheduledPost): Sql<ScheduledPost | ScheduleRefusal | "NoMedia"> => authors.create(post),
-    /** Returns undefined if the account has no such post, or if the post is being published. */
-    reschedule: (
+    /** Undefined if the account has no such post. `Begun`: a runner has claimed the post, so it may be published. */
+    change: (
       account: AccountId,
       id: bigint,
-      change: Pick<NewScheduledPost, "leadMillis" | "scheduledAt">
-    ): Sql<ScheduledPost | ScheduleRefusal | undefined> => authors.reschedule(account, id, change),
-    /** Returns undefined in the same cases. */
+      change: ScheduleChange
+    ): Sql<ScheduledPost | ScheduleRefusal | "Begun" | "NoMedia" | undefined> => authors.change(account, id, change),
     find: (account: AccountId, id: bigint): Sql<ScheduledPost | undefined> => authors.find(account, id),
     /** Returns a page by id, newest first. */
     page: (account: AccountId, query: CursorQuery): Sql<ReadonlyArray<ScheduledPost>> => authors.page(account, query),
     /**
-     * Returns false in the same cases. The pictures stay available for a day, so that the author can use them in
+     * Refuses in the same cases as `change`. The pictures stay available for a day, so that the author can use them in
      * another post.
      */
-    remove: (account: AccountId, id: bigint, keepsMedia?: boolean): Sql<boolean> =>
+    remove: (account: AccountId, id: bigint, keepsMedia?: boolean): Sql<"Begun" | "Removed" | undefined> =>
       authors.remove(account, id, keepsMedia),
     /** Milliseconds until the next post is due; 0 or less if one is due now. Undefined if there is none. */
     untilNext: runners.untilNext,

@@ -8,11 +8,13 @@ import { say } from "../parts/Messages.tsx"
 import { useLocale } from "../words/Words.ts"
 import type { Draft } from "../write/drafts/Draft.ts"
 import * as Drafts from "../write/drafts/StoredDrafts.ts"
-import { attemptFor, create, explainUnsent } from "../write/Send.ts"
+import { explainUnsent, type Target } from "../write/Send.ts"
+import { PublishedEarlier, sendOnce } from "../write/SendOnce.ts"
 import { addressed } from "./Chats.ts"
 import { historyQuery } from "./History.ts"
 import { reloadMessages } from "./Queries.ts"
 import { unexpectedOf } from "./Recipients.ts"
+import { conversationsOf } from "./Texts.ts"
 
 export interface Outgoing {
   /** What the writer sees in the form. */
@@ -31,15 +33,26 @@ const deliver = async (api: Api, draftKey: string, { draft, people, replyTo, tex
     visibility: "direct",
     recipients: people.map(({ id }) => id)
   }
-  const attempt = attemptFor(message, Drafts.load(localStorage, draftKey)?.attempt)
-  Drafts.save(localStorage, draftKey, { draft, at: Date.now(), attempt })
-  const sent = await create(api, message, { replyTo }, attempt).catch((error: unknown) => {
+  const send = (target: Target) =>
+    sendOnce(api, message, target, Drafts.load(localStorage, draftKey)?.attempt, (attempt) => {
+      Drafts.save(localStorage, draftKey, {
+        draft: Drafts.load(localStorage, draftKey)?.draft ?? draft,
+        at: Date.now(),
+        attempt
+      })
+    })
+  const sent = await send({ replyTo }).catch((error: unknown) => {
     // The message before it may have been deleted just now.
     if (replyTo === undefined || !isMissing(error)) throw error
-    return create(api, message, {}, attempt)
+    return send({})
   })
   Drafts.remove(localStorage, draftKey)
   return sent as Post
+}
+
+const forgetAttempt = (draftKey: string): void => {
+  const saved = Drafts.load(localStorage, draftKey)
+  if (saved !== undefined) Drafts.save(localStorage, draftKey, { ...saved, attempt: undefined })
 }
 
 /** `unexpected` are the people whom the last attempt would have reached too. Nothing was sent then. */
@@ -65,10 +78,13 @@ export const useSendMessage = (draftKey: string, onSent: (outgoing: Outgoing) =>
       setState({})
       onSent(outgoing)
     }, (error: unknown) => {
+      const isEarlier = error instanceof PublishedEarlier
+      if (isEarlier) forgetAttempt(draftKey)
+      const problem = isEarlier ? conversationsOf(locale.words).sentEarlier : explainUnsent(error, locale)
       const unexpected = unexpectedOf(error)
-      setState(unexpected === undefined ? { problem: explainUnsent(error, locale) } : { unexpected })
+      setState(unexpected === undefined ? { problem } : { unexpected })
       // The writer has left the chat, and must not believe that the message went out.
-      if (form.current === null) say(explainUnsent(error, locale))
+      if (form.current === null) say(problem)
     })
   }
   return { ...state, form, send, dismiss: (): void => setState((current) => current.isSending ? current : {}) }

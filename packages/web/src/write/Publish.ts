@@ -1,14 +1,14 @@
 /**
- * Publishes a draft post by post. After each step it saves what is left, so a failure or a closed tab loses no post.
- * Each post has its key until the server has answered, so another attempt doubles none.
+ * Publishes a draft post by post, or schedules it. After each step it saves what is left, so a failure or a closed tab
+ * loses no post.
  */
 import type { Api, Post } from "../api/Api.ts"
 import { isMissing, unlessMissing } from "../api/Errors.ts"
-import { randomKey } from "../RandomKey.ts"
-import { type Draft, draftOf, writtenOptions, writtenText } from "./drafts/Draft.ts"
+import type { Draft } from "./drafts/Draft.ts"
 import type { Attempt } from "./drafts/StoredDrafts.ts"
 import { isBlank, partsOf, withParts } from "./drafts/ThreadParts.ts"
-import { create, type Target } from "./Send.ts"
+import { editScheduled, type Scheduled, type Target } from "./Send.ts"
+import { isScheduled, PublishedEarlier, sendOnce } from "./SendOnce.ts"
 
 export interface Progress {
   /** What is not published yet. */
@@ -23,26 +23,11 @@ interface Steps {
   readonly onPost: (post: Post) => void
 }
 
-/**
- * An attempt without an answer has published a post, and the author has changed that post since. The changes are not
- * published.
- */
-export class PublishedEarlier extends Error {}
+/** The scheduled post was published or deleted during the edit. Another attempt makes a new post. */
+export class ScheduledGone extends Error {}
 
 /** The published beginning of the thread is deleted. Another attempt starts a new one. */
 export class ThreadGone extends Error {}
-
-/** What readers would notice, without the white space and control characters that the server may change. */
-const essenceOf = ({ pictures, poll, text, visibility, warning = "" }: Draft): string =>
-  [warning, text, ...poll ? writtenOptions(poll) : [], ...pictures.map(({ id }) => id), visibility]
-    .join("")
-    .replaceAll(/[\s\p{C}\ufffd]/gu, "")
-
-/** Returns what the server has under the id of a post. Undefined if it is deleted. */
-const readBack = async (api: Api, post: Post): Promise<Draft | undefined> => {
-  const source = await api.v1.statuses.$select(post.id).source.fetch().catch(unlessMissing)
-  return source && draftOf(post, writtenText(source))
-}
 
 const after = (draft: Draft, post: Post): Draft => ({
   ...draft,
@@ -51,44 +36,64 @@ const after = (draft: Draft, post: Post): Draft => ({
   published: { count: (draft.published?.count ?? 0) + 1, last: post.id }
 })
 
-/**
- * Publishes the first post of the draft. The server answers a key that it knows with the post from then, whatever is
- * sent now.
- */
-const publishFirst = async (
-  api: Api,
-  { attempt: before, draft }: Progress,
-  target: Target,
-  steps: Steps
-): Promise<Post> => {
-  const first = { ...draft, more: undefined }
-  const attempt = before ?? { key: randomKey(), content: JSON.stringify(first) }
-  steps.save({ draft, attempt })
+const sendFirst = (api: Api, progress: Progress, target: Target, steps: Steps): Promise<Post | Scheduled> => {
+  const { draft } = progress
+  let { attempt } = progress
+  const save = (next: Attempt): void => {
+    attempt = next
+    steps.save({ draft, attempt })
+  }
   const to = draft.published === undefined ? target : { replyTo: draft.published.last }
-  const post = await create(api, first, to, attempt).catch((error: unknown) => {
+  return sendOnce(api, { ...draft, more: undefined }, to, attempt, save).catch((error: unknown) => {
+    if (error instanceof PublishedEarlier) {
+      const isThread = draft.more !== undefined || draft.published !== undefined
+      steps.save({ draft: isThread ? after(draft, error.post) : draft })
+      steps.onPost(error.post)
+    }
     if (draft.published === undefined || !isMissing(error)) throw error
     steps.save({ draft: { ...draft, published: undefined }, attempt })
     throw new ThreadGone()
-  }) as Post
-  if (before === undefined) return post
-  const stored = await readBack(api, post)
-  if (stored === undefined) return publishFirst(api, { draft }, target, steps)
-  if (essenceOf(stored) === essenceOf(first)) return post
-  const isThread = draft.more !== undefined || draft.published !== undefined
-  steps.save({ draft: isThread ? after(draft, post) : draft })
-  steps.onPost(post)
-  throw new PublishedEarlier()
+  })
 }
 
-/** Leaves out blank posts. The draft must not be scheduled. */
+/**
+ * Saves the edit of a scheduled post. If the draft has no time any more, it deletes the scheduled post instead, and
+ * returns the draft to publish. In this order, the two can never both appear.
+ */
+const replaceScheduled = async (
+  api: Api,
+  draft: Draft,
+  target: Target,
+  id: string,
+  steps: Steps
+): Promise<Progress | undefined> => {
+  const scheduled = api.v1.scheduledStatuses.$select(id)
+  const detached: Progress = { draft: { ...draft, isDetached: true } }
+  try {
+    await (draft.scheduledAt === undefined ? scheduled.remove() : editScheduled(api, draft, target, id))
+  } catch (error) {
+    // 404 can also be about the parent, the quoted post or the group.
+    if (!isMissing(error) || await scheduled.fetch().catch(unlessMissing)) throw error
+    steps.save(detached)
+    throw new ScheduledGone()
+  }
+  const left = draft.scheduledAt === undefined ? detached : undefined
+  steps.save(left)
+  return left
+}
+
+/** Leaves out blank posts. A draft with a time has only one post. */
 export const publishAll = async (api: Api, progress: Progress, target: Target, steps: Steps): Promise<void> => {
-  const written = partsOf(progress.draft).filter((part) => !isBlank(part))
-  let left: Progress | undefined = { ...progress, draft: withParts(progress.draft, written) }
+  const written = withParts(progress.draft, partsOf(progress.draft).filter((part) => !isBlank(part)))
+  let left: Progress | undefined = target.scheduled === undefined || written.isDetached
+    ? { ...progress, draft: written }
+    : await replaceScheduled(api, written, target, target.scheduled, steps)
   while (left !== undefined) {
-    const post = await publishFirst(api, left, target, steps)
+    const sent = await sendFirst(api, left, target, steps)
+    if (isScheduled(sent)) return steps.save(undefined)
     const { draft }: Progress = left
-    left = draft.more === undefined ? undefined : { draft: withParts(after(draft, post), draft.more) }
+    left = draft.more === undefined ? undefined : { draft: withParts(after(draft, sent), draft.more) }
     steps.save(left)
-    steps.onPost(post)
+    steps.onPost(sent)
   }
 }

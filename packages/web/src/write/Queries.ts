@@ -4,6 +4,7 @@ import { type QueryClient, queryOptions, useQuery } from "@tanstack/react-query"
 import type { Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { findPost } from "../api/Cache.ts"
+import { type Cursor, nextOf } from "../api/Pages.ts"
 import { ownAccountQuery } from "../api/PeopleQueries.ts"
 import { instanceQuery, postQuery } from "../api/Queries.ts"
 import { myGroupsQuery } from "../groups/Queries.ts"
@@ -41,27 +42,29 @@ export interface ScheduledPost {
   >
 }
 
-/** Most scheduled posts in one answer. Few people have more. */
-const scheduledMax = 40
+/** Most scheduled posts in one answer. */
+const scheduledPageSize = 40
+
+/** Ids of answered posts are numbers there, which JavaScript would round. So they become texts first. */
+const readScheduled = async (token: string, cursor: Cursor = {}): Promise<ReadonlyArray<ScheduledPost>> => {
+  const query = new URLSearchParams({ ...cursor, limit: String(scheduledPageSize) })
+  const answer = await fetch(`/api/v1/scheduled_statuses?${query}`, { headers: { authorization: `Bearer ${token}` } })
+  if (!answer.ok) throw new Error(`the server answered ${answer.status}`)
+  const text = (await answer.text()).replaceAll(/"in_reply_to_id":([0-9]+)/g, '"in_reply_to_id":"$1"')
+  const posts = JSON.parse(text) as ReadonlyArray<ScheduledPost>
+  const next = posts.length < scheduledPageSize ? undefined : nextOf(answer.headers.get("link"))
+  return next === undefined ? posts : [...posts, ...await readScheduled(token, next)]
+}
 
 /**
- * Reads scheduled posts, the next one first. Ids of answered posts are numbers there, which JavaScript would round. So
- * they become texts first.
+ * Reads scheduled posts, the next one first. The server pages them by id, so the next one can be on any page. An
+ * account has at most 300.
  */
 export const scheduledQuery = (token: string) =>
   queryOptions({
     queryKey: ["scheduled"],
-    queryFn: async (): Promise<ReadonlyArray<ScheduledPost>> => {
-      const answer = await fetch(`/api/v1/scheduled_statuses?limit=${scheduledMax}`, {
-        headers: { authorization: `Bearer ${token}` }
-      })
-      if (!answer.ok) throw new Error(`the server answered ${answer.status}`)
-      const text = await answer.text()
-      const posts = JSON.parse(text.replaceAll(/"in_reply_to_id":([0-9]+)/g, '"in_reply_to_id":"$1"')) as Array<
-        ScheduledPost
-      >
-      return posts.toSorted((a, b) => Date.parse(a.scheduled_at) - Date.parse(b.scheduled_at))
-    },
+    queryFn: async (): Promise<ReadonlyArray<ScheduledPost>> =>
+      (await readScheduled(token)).toSorted((a, b) => Date.parse(a.scheduled_at) - Date.parse(b.scheduled_at)),
     staleTime: 0
   })
 

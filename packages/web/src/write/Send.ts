@@ -15,24 +15,26 @@ import { isInPrivateGroup } from "../groups/Group.ts"
 import { addToThreads, removeFromThreads } from "../groups/threads/Threads.ts"
 import { isOnline } from "../offline/Network.ts"
 import { codeOf, explainFailure } from "../parts/ExplainFailure.ts"
-import { randomKey } from "../RandomKey.ts"
 import { addOwnPost } from "../timelines/OwnPosts.ts"
 import * as Times from "../words/Times.ts"
 import type { Locale, Words } from "../words/Words.ts"
-import { type Draft, type DraftPicture, fieldsOf, focusText, formatSent } from "./drafts/Draft.ts"
-import type { Attempt } from "./drafts/StoredDrafts.ts"
+import {
+  type Draft,
+  type DraftPicture,
+  type DraftPoll,
+  essenceOf,
+  fieldsOf,
+  focusText,
+  formatSent,
+  visibilities,
+  writtenText
+} from "./drafts/Draft.ts"
 
 /** What somebody writes: a new post, an answer, a new version of a post, or of a scheduled one. */
 export interface Target {
   readonly replyTo?: string | undefined
   readonly edit?: string | undefined
   readonly scheduled?: string | undefined
-}
-
-/** Returns the attempt to repeat, or a new one if the content has changed since. */
-export const attemptFor = (draft: Draft, before: Attempt | undefined): Attempt => {
-  const content = JSON.stringify(draft)
-  return before?.content === content ? before : { key: randomKey(), content }
 }
 
 /** Sends descriptions and focal points of uploaded pictures. */
@@ -54,25 +56,45 @@ const parametersOf = (draft: Draft) => {
   return fields as unknown as mastodon.rest.v1.CreateStatusParams
 }
 
-/** Publishes a new post, or schedules it. A scheduled post has `scheduledAt`. */
-export const create = async (
-  api: Api,
-  draft: Draft,
-  { replyTo, scheduled }: Target,
-  { key }: Attempt
-): Promise<Post | { readonly scheduledAt: string }> => {
-  await describe(api, draft.pictures)
+const parametersOfNew = (draft: Draft, replyTo: string | undefined) => {
   const at = draft.scheduledAt === undefined ? {} : { scheduledAt: new Date(draft.scheduledAt).toISOString() }
   const { replyPolicy, visibility } = draft
   const policy = replyPolicy === undefined || visibility === "direct" ? {} : { replyPolicy }
-  const sent = await api.v1.statuses.create(
-    { ...parametersOf(draft), ...at, ...(replyTo === undefined ? policy : { inReplyToId: replyTo }) },
-    { requestInit: { headers: { "Idempotency-Key": key } } }
-  )
-  // Only now, so that there is always one of them. If this fails, the next attempt gets the same new post, and removes
-  // the old one.
-  if (scheduled !== undefined) await api.v1.scheduledStatuses.$select(scheduled).remove().catch(unlessMissing)
-  return sent
+  return { ...parametersOf(draft), ...at, ...(replyTo === undefined ? policy : { inReplyToId: replyTo }) }
+}
+
+export type Scheduled = Pick<mastodon.v1.ScheduledStatus, "id" | "scheduledAt">
+
+/** Publishes a new post, or schedules it. Only `SendOnce.ts` may call it. */
+export const create = async (api: Api, draft: Draft, { replyTo }: Target, key: string): Promise<Post | Scheduled> => {
+  await describe(api, draft.pictures)
+  const meta = { requestInit: { headers: { "Idempotency-Key": key } } }
+  return api.v1.statuses.create(parametersOfNew(draft, replyTo), meta)
+}
+
+/** The server keeps what an edit of a scheduled post leaves out. */
+const cleared = {
+  contentType: contentTypes.plain,
+  groupId: null,
+  inReplyToId: null,
+  mediaIds: [],
+  poll: null,
+  quotedStatusId: null,
+  replyPolicy: null
+}
+
+/** Replaces the content and the time of a scheduled post. */
+export const editScheduled = async (api: Api, draft: Draft, { replyTo }: Target, id: string): Promise<Scheduled> => {
+  await describe(api, draft.pictures)
+  const fields = { ...cleared, ...parametersOfNew(draft, replyTo) }
+  const saved = await api.v1.scheduledStatuses.$select(id).update(fields as never)
+  // During a rolling upgrade, a front of 0.10 takes only the time.
+  const { mediaAttachments, params } = saved
+  const { poll } = params as unknown as { readonly poll: DraftPoll | null }
+  const stored = { text: writtenText(params), warning: params.spoilerText, pictures: mediaAttachments, poll }
+  const isWider = visibilities.indexOf(params.visibility) < visibilities.indexOf(draft.visibility ?? "public")
+  if (isWider || essenceOf(stored) !== essenceOf(draft)) throw new Error("the server has kept the earlier content")
+  return saved
 }
 
 /** Saves a new version of a post. */

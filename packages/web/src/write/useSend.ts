@@ -18,8 +18,9 @@ import { checkRecipients, including, leavingOut, type Question } from "./DirectP
 import type { Draft } from "./drafts/Draft.ts"
 import { isSending, keep, setSending, watchSending } from "./drafts/OpenDrafts.ts"
 import * as Drafts from "./drafts/StoredDrafts.ts"
-import { publishAll, PublishedEarlier, ThreadGone } from "./Publish.ts"
-import { attemptFor, create, edit, explainUnsent, remove, showPublished, type Target } from "./Send.ts"
+import { publishAll, ScheduledGone, ThreadGone } from "./Publish.ts"
+import { edit, explainUnsent, remove, showPublished, type Target } from "./Send.ts"
+import { PublishedEarlier } from "./SendOnce.ts"
 
 interface Sending {
   readonly api: Api
@@ -46,6 +47,15 @@ const offerUndo = ({ address, api, key, locale, queries }: Sending, draft: Draft
   })
 }
 
+const sayScheduled = ({ locale, queries }: Sending, at: string): void => {
+  const { write: words } = locale.words
+  void queries.invalidateQueries({ queryKey: ["scheduled"] })
+  say(
+    words.scheduledFor(Times.full(Date.parse(at), locale.code)),
+    { label: words.show, run: () => navigate("/drafts") }
+  )
+}
+
 const publish = async (sending: Sending, draft: Draft): Promise<void> => {
   const { api, key, queries, target } = sending
   const posts: Array<Post> = []
@@ -56,20 +66,8 @@ const publish = async (sending: Sending, draft: Draft): Promise<void> => {
       showPublished(queries, post, target.replyTo !== undefined)
     }
   })
-  offerUndo(sending, draft, posts)
-}
-
-const schedule = async ({ api, key, locale, queries, target }: Sending, draft: Draft, at: string): Promise<void> => {
-  const { write: words } = locale.words
-  const attempt = attemptFor(draft, Drafts.load(localStorage, key)?.attempt)
-  keep(key, { draft, at: Date.now(), attempt })
-  await create(api, draft, { ...target, replyTo: draft.published?.last ?? target.replyTo }, attempt)
-  keep(key, undefined)
-  void queries.invalidateQueries({ queryKey: ["scheduled"] })
-  say(
-    words.scheduledFor(Times.full(Date.parse(at), locale.code)),
-    { label: words.show, run: () => navigate("/drafts") }
-  )
+  if (draft.scheduledAt === undefined) offerUndo(sending, draft, posts)
+  else sayScheduled(sending, draft.scheduledAt)
 }
 
 const saveEdit = async ({ api, key, locale, queries }: Sending, draft: Draft, id: string): Promise<void> => {
@@ -80,13 +78,12 @@ const saveEdit = async ({ api, key, locale, queries }: Sending, draft: Draft, id
   say(locale.words.write.saved)
 }
 
-const deliver = (sending: Sending, draft: Draft): Promise<void> => {
-  if (sending.target.edit !== undefined) return saveEdit(sending, draft, sending.target.edit)
-  return draft.scheduledAt === undefined ? publish(sending, draft) : schedule(sending, draft, draft.scheduledAt)
-}
+const deliver = (sending: Sending, draft: Draft): Promise<void> =>
+  sending.target.edit === undefined ? publish(sending, draft) : saveEdit(sending, draft, sending.target.edit)
 
 const explain = (error: unknown, locale: Locale, target: Target): string => {
   if (error instanceof PublishedEarlier) return locale.words.threads.postedEarlier
+  if (error instanceof ScheduledGone) return locale.words.threads.scheduledGone
   return error instanceof ThreadGone ? locale.words.write.targetGone : explainUnsent(error, locale, target)
 }
 

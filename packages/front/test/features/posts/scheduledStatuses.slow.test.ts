@@ -242,3 +242,115 @@ describe("scheduled posts", () => {
         assert.isUndefined(yield* scheduled.find(AccountId.make(BigInt(bob.id)), BigInt(orphan.body.id)))
       }), { limits: { scheduleLeadMillis: 0 } }), 60_000)
 })
+
+const makeDue = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => sql`UPDATE scheduled_posts SET scheduled_at = now(), attempt_at = now()`
+)
+
+describe("an edit of a scheduled post", () => {
+  it.live(
+    "changes what it names, keeps the rest, and changes nothing if it is refused",
+    () =>
+      withFront((client) =>
+        Effect.gen(function*() {
+          const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
+          const [kept, dropped, added] = yield* Effect.replicateEffect(picture(client, ann), 3)
+          const parent = yield* client.post(bob, "a question")
+          const { body: first } = yield* schedule(client, ann, "@bob **one**", inMillis(day), {
+            in_reply_to_id: parent.id,
+            visibility: "direct",
+            spoiler_text: "cw",
+            language: "de",
+            content_type: "text/markdown",
+            custom: { km: 5 },
+            external_id: "run-1",
+            media_ids: [kept, dropped]
+          })
+          const one = `${path}/${first.id}`
+          const edit = (json: object, by = ann) => client.call("PUT", one, { token: by.token, json })
+          const second = { ...first, params: { ...first.params, text: "@bob **two**" } }
+          assert.deepStrictEqual((yield* edit({ status: "@bob **two**", visibility: "" })).body, second)
+
+          const poll = { options: ["yes", "no"], expires_in: 300, multiple: true, hide_totals: false }
+          for (
+            const [json, status] of [
+              [{ status: "x".repeat(5_000) }, 422],
+              [{ poll }, 422],
+              [{ media_ids: [added, yield* picture(client, bob)] }, 422],
+              [{ media_ids: [added], scheduled_at: inMillis(1_000) }, 422],
+              [{ in_reply_to_id: "7" }, 404],
+              [{ allowed_mentions: [] }, 422]
+            ] as const
+          ) {
+            assert.strictEqual((yield* edit({ status: "@bob three", ...json })).status, status, JSON.stringify(json))
+          }
+          assert.strictEqual((yield* edit({ status: "mine now" }, bob)).status, 404)
+          assert.deepStrictEqual(yield* listOf(client, ann), [second])
+
+          const { body: asking } = yield* edit({ status: "Well?", media_ids: [], poll, spoiler_text: "" })
+          assert.deepInclude(asking.params, { media_ids: null, poll, spoiler_text: "" })
+          assert.deepStrictEqual((yield* edit({ status: "Well then?" })).body.params.poll, poll)
+          const later = inMillis(2 * day)
+          const last = { status: "@bob four", poll: null, media_ids: [added, kept], scheduled_at: later }
+          assert.deepInclude((yield* edit(last)).body, { id: first.id, scheduled_at: later })
+          const tries = (id: string) =>
+            client.call("POST", "/api/v1/statuses", { token: ann.token, json: { media_ids: [id] } })
+          const uses = yield* Effect.forEach([kept!, added!, dropped!], tries)
+          assert.deepStrictEqual(uses.map(({ status }) => status), [422, 422, 200])
+
+          yield* makeDue
+          yield* eventually(listOf(client, ann), (list) => list.length === 0)
+          assert.strictEqual((yield* edit({ status: "too late" })).status, 404)
+          const [post, ...others] = yield* client.ok("GET", "/api/v1/timelines/direct", { token: bob.token })
+          assert.deepStrictEqual(
+            [texts([post, ...others]), post.media_attachments.map(({ id }: { id: string }) => id), post.in_reply_to_id],
+            [["@bob four"], [added, kept], parent.id]
+          )
+        })
+      ),
+    60_000
+  )
+
+  it.live("is refused while the post is being published, which stays in the list", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const ann = yield* client.signUp("ann")
+        const { body } = yield* schedule(client, ann, "one", inMillis(day))
+        yield* (yield* SqlClient.SqlClient)`UPDATE scheduled_posts SET begun = true`
+        for (
+          const [method, json] of [
+            ["PUT", { status: "two" }],
+            ["PUT", { scheduled_at: inMillis(2 * day) }],
+            ["DELETE", {}]
+          ] as const
+        ) {
+          const { status } = yield* client.call(method, `${path}/${body.id}`, { token: ann.token, json })
+          assert.strictEqual(status, 409)
+        }
+        assert.deepStrictEqual(yield* listOf(client, ann), [body])
+      })
+    ))
+})
+
+it.live(
+  "a key makes one post, whether that is scheduled or published by now",
+  () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const ann = yield* client.signUp("ann")
+        const send = (key: string, json: object) =>
+          client.ok("POST", "/api/v1/statuses", { token: ann.token, headers: { "idempotency-key": key }, json })
+        const again = { status: "again", scheduled_at: inMillis(day) }
+        const atOnce = yield* send("a", { status: "at once" })
+        assert.strictEqual((yield* send("a", again)).id, atOnce.id)
+
+        yield* send("b", { status: "later", scheduled_at: inMillis(day) })
+        yield* makeDue
+        yield* eventually(listOf(client, ann), (list) => list.length === 0)
+        const repeats = [yield* send("b", again), yield* send("b", { status: "again" })]
+        assert.deepStrictEqual([texts(repeats), yield* listOf(client, ann)], [["later", "later"], []])
+      })
+    ),
+  60_000
+)

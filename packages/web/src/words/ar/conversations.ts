@@ -28,6 +28,7 @@ export const conversations: AreaTexts["conversations"] = {
   start: (names) => `هذه بداية محادثتك مع ${isolated(names)}.`,
   notEncrypted: "الرسائل غير مشفّرة من طرف إلى طرف.",
   earlier: "عرض الرسائل الأقدم",
+  sentEarlier: "تبيّن أن رسالتك السابقة قد أُرسلت. تعديلاتك ما زالت هنا: أرسلها أيضًا أو أزلها.",
   placeholder: "كتابة رسالة",
   send: "إرسال",
   blocked: (name) => `لقد حظرت ${isolated(name)}. يلزم إلغاء الحظر لإرسال رسالة.`,

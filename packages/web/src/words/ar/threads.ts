@@ -11,6 +11,7 @@ export const threads: Words["threads"] = {
   continues: counted("ar", {
     other: "ما نُشر من هذه السلسلة حتى الآن: #. سيُنشر الباقي بعده."
   }),
+  scheduledGone: "نُشر المنشور المجدول أو حُذف في هذه الأثناء. تعديلاتك ما زالت هنا، ويمكن إرسالها كمنشور جديد.",
   postedEarlier: "تبيّن أن نسختك السابقة قد نُشرت. تعديلاتك ما زالت هنا: انشرها أيضًا أو أزلها.",
   postBy: (name: string) => `منشور ${isolated(name)}`,
   react: "تفاعل",

@@ -25,6 +25,8 @@ export const conversations = {
   start: (names: string) => `Hier beginnt deine Unterhaltung mit ${names}.`,
   notEncrypted: "Nachrichten sind nicht Ende-zu-Ende-verschlüsselt.",
   earlier: "Frühere Nachrichten zeigen",
+  sentEarlier:
+    "Deine frühere Nachricht wurde doch gesendet. Deine Änderungen sind noch hier: Sende sie zusätzlich oder entferne sie.",
   placeholder: "Schreib eine Nachricht",
   send: "Senden",
   blocked: (name: string) => `Du hast ${name} blockiert. Heb die Blockierung auf, um zu schreiben.`,

@@ -12,6 +12,8 @@ export const threads: Words["threads"] = {
     one: "# Beitrag dieses Threads ist schon veröffentlicht. Der Rest schließt daran an.",
     other: "# Beiträge dieses Threads sind schon veröffentlicht. Der Rest schließt daran an."
   }),
+  scheduledGone:
+    "Der geplante Beitrag wurde inzwischen veröffentlicht oder gelöscht. Deine Änderungen sind noch hier, und du kannst sie als neuen Beitrag senden.",
   postedEarlier:
     "Deine frühere Fassung wurde doch veröffentlicht. Deine Änderungen sind noch hier: Poste sie zusätzlich oder entferne sie.",
   postBy: (name: string) => `Beitrag von ${name}`,

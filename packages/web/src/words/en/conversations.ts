@@ -25,6 +25,8 @@ export const conversations = {
   start: (names: string) => `This is the start of your conversation with ${names}.`,
   notEncrypted: "Messages are not end-to-end encrypted.",
   earlier: "Show earlier messages",
+  sentEarlier:
+    "Your earlier message was sent after all. Your changes are still here: send them as well, or remove them.",
   placeholder: "Write a message",
   send: "Send",
   blocked: (name: string) => `You blocked ${name}. Unblock them to send a message.`,

@@ -11,6 +11,8 @@ export const threads = {
     one: "# post of this thread is already published. The rest will follow it.",
     other: "# posts of this thread are already published. The rest will follow them."
   }),
+  scheduledGone:
+    "The scheduled post has been published or deleted in the meantime. Your changes are still here, and can be sent as a new post.",
   postedEarlier:
     "Your earlier version was published after all. Your changes are still here: post them as well, or remove them.",
   postBy: (name: string) => `Post by ${name}`,

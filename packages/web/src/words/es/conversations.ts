@@ -25,6 +25,7 @@ export const conversations = {
   start: (names: string) => `Aquí empieza tu conversación con ${names}.`,
   notEncrypted: "Los mensajes no tienen cifrado de extremo a extremo.",
   earlier: "Mostrar mensajes anteriores",
+  sentEarlier: "Tu mensaje anterior sí se envió. Tus cambios siguen aquí: envíalos también o quítalos.",
   placeholder: "Escribe un mensaje",
   send: "Enviar",
   blocked: (name: string) => `Has bloqueado a ${name}. Quita el bloqueo para escribirle.`,

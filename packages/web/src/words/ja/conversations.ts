@@ -27,6 +27,8 @@ export const conversations: AreaTexts["conversations"] = {
   start: (names) => `${names}さんとの会話はここから始まります。`,
   notEncrypted: "メッセージはエンドツーエンドで暗号化されていません。",
   earlier: "以前のメッセージを表示",
+  sentEarlier:
+    "変更前のメッセージはすでに送信されていました。変更後の内容はここに残っています。追加で送信するか、削除してください。",
   placeholder: "メッセージを入力",
   send: "送信",
   blocked: (name) => `${name}さんをブロックしています。送信するにはブロックを解除してください。`,

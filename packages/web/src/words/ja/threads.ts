@@ -11,6 +11,8 @@ export const threads: Words["threads"] = {
   continues: counted("ja", {
     other: "このスレッドの#件は投稿済みです。残りはその続きになります。"
   }),
+  scheduledGone:
+    "この予約投稿はすでに公開されたか、削除されています。変更後の内容はここに残っており、新しい投稿として送信できます。",
   postedEarlier:
     "変更前の内容はすでに投稿されていました。変更後の内容はここに残っています。追加で投稿するか、削除してください。",
   postBy: (name: string) => `${name}さんの投稿`,

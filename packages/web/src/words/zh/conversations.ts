@@ -27,6 +27,7 @@ export const conversations: AreaTexts["conversations"] = {
   start: (names) => `这是你与 ${names} 对话的开头。`,
   notEncrypted: "私信未经端到端加密。",
   earlier: "查看更早的私信",
+  sentEarlier: "修改前的消息其实已经发出。修改后的内容还在这里，你可以再发送一条，或将其移除。",
   placeholder: "输入私信",
   send: "发送",
   blocked: (name) => `你已屏蔽 ${name}。取消屏蔽后才能发私信。`,

@@ -11,6 +11,7 @@ export const threads: Words["threads"] = {
   continues: counted("zh", {
     other: "这组串文已发布 # 条，其余的会接在后面。"
   }),
+  scheduledGone: "这条定时帖子已经发布或被删除。修改后的内容还在这里，可以作为新帖子发布。",
   postedEarlier: "修改前的版本其实已经发布。修改后的内容还在这里，你可以再发布一条，或将其移除。",
   postBy: (name: string) => `${name} 的帖子`,
   react: "用表情回应",

@@ -69,6 +69,8 @@ export interface Draft extends Part {
   readonly group?: string | undefined
   /** Local time, as in a `datetime-local` field. */
   readonly scheduledAt?: string | undefined
+  /** The draft began as an edit of a scheduled post, which is gone. So it is sent as a new post. */
+  readonly isDetached?: true | undefined
 }
 
 export const empty: Draft = { text: "", pictures: [] }
@@ -165,6 +167,17 @@ export const focusText = ({ x, y }: DraftPicture["focus"]): string => `${x.toFix
 
 export const writtenOptions = ({ options }: DraftPoll): ReadonlyArray<string> =>
   options.map((option) => option.trim()).filter((option) => option !== "")
+
+interface Content extends Pick<Part, "text" | "warning"> {
+  readonly pictures: ReadonlyArray<{ readonly id: string }>
+  readonly poll?: DraftPoll | null | undefined
+}
+
+/** What readers would notice, without the white space and control characters that the server may change. */
+export const essenceOf = ({ pictures, poll, text, warning = "" }: Content): string =>
+  [warning, text, ...poll ? writtenOptions(poll) : [], ...pictures.map(({ id }) => id)]
+    .join("")
+    .replaceAll(/[\s\p{C}\ufffd]/gu, "")
 
 export const hasEqualOptions = (poll: DraftPoll): boolean =>
   new Set(writtenOptions(poll)).size < writtenOptions(poll).length

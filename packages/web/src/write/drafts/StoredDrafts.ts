@@ -4,13 +4,11 @@
  */
 import type { Draft } from "./Draft.ts"
 
-/**
- * An attempt to publish. The server publishes one post for each key, so a repeated attempt with the same content does
- * no harm.
- */
+/** Attempts to send a draft that got no answer. They share one key, and the server makes one post for each key. */
 export interface Attempt {
   readonly key: string
-  readonly content: string
+  /** The local time for which one of them may have scheduled the post. */
+  readonly scheduledAt?: string | undefined
 }
 
 export interface Saved {

@@ -40,17 +40,19 @@ const quoteParamsOf = (draft: PostDraft) => ({
   quote_approval_policy: Quotes.policyOf(draft)
 })
 
+export const allParamsOf = ({ draft, group }: ScheduledPost, addresses: Addresses) => ({
+  ...paramsOf(draft),
+  ...groupParamsOf(draft, group?.username, addresses),
+  ...quoteParamsOf(draft),
+  ...PartsJson.ofScheduled(draft.parts, addresses)
+})
+
 /** The `ScheduledStatus` entity as JSON. */
-export const json = ({ draft, failure, group, id, media, scheduledAt }: ScheduledPost, addresses: Addresses): string =>
+export const json = (post: ScheduledPost, addresses: Addresses): string =>
   JSON.stringify({
-    id: String(id),
-    scheduled_at: new Date(scheduledAt).toISOString(),
-    failure: failure && { code: failure, message: ScheduleFailures.messages[failure] },
-    params: {
-      ...paramsOf(draft),
-      ...groupParamsOf(draft, group?.username, addresses),
-      ...quoteParamsOf(draft),
-      ...PartsJson.ofScheduled(draft.parts, addresses)
-    },
-    media_attachments: media.map((one) => MediaJson.entity(one, addresses))
+    id: String(post.id),
+    scheduled_at: new Date(post.scheduledAt).toISOString(),
+    failure: post.failure && { code: post.failure, message: ScheduleFailures.messages[post.failure] },
+    params: allParamsOf(post, addresses),
+    media_attachments: post.media.map((one) => MediaJson.entity(one, addresses))
   })

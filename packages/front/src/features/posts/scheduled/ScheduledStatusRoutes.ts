@@ -8,34 +8,40 @@ import { unusable } from "@rookery/domain/media/Media"
 import type { PostDraft } from "@rookery/domain/posts/Post"
 import type { ScheduledPost, ScheduledPostStore, ScheduleRefusal } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
-import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
-import { type ApiError, invalid, notFound, withCode } from "../../../http/Errors.ts"
+import { ApiError, invalid, notFound, withCode } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
 import * as LinkHeader from "../../../http/LinkHeader.ts"
 import * as Output from "../../../http/Output.ts"
-import { documented, personal, type Request, type Route } from "../../../http/Route.ts"
+import { documented, personal, type Request, type Route, withRateClass } from "../../../http/Route.ts"
 import type { Account } from "../../auth/Identity.ts"
 import * as GroupInput from "../../groups/GroupInput.ts"
 import { addressOf } from "../../RouteSteps.ts"
+import type * as NewStatus from "../NewStatus.ts"
 import * as PostSchemas from "../PostSchemas.ts"
+import * as StatusInput from "../StatusInput.ts"
+import * as ScheduledEdit from "./ScheduledEdit.ts"
 import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
 
-interface Needs extends Pick<Deps, "reader" | "settings"> {
+interface Needs extends NewStatus.Needs {
   readonly scheduledPosts: ScheduledPostStore["Service"]
 }
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
-const decodeTime = Input.decoder(
-  Schema.Struct({ scheduled_at: Schema.optionalKey(Schema.NullOr(Schema.Union([Schema.Literal(""), Input.Instant]))) })
-)
+const decodeChange = Input.decoder(Schema.Struct({
+  status: Input.maybe(Input.Text),
+  scheduled_at: Input.maybe(Schema.Union([Schema.Literal(""), Input.Instant]))
+}))
 
 const idOf = (request: Request): Effect.Effect<bigint, ApiError> => {
   const id = Snowflake.parse(request.params[0]!)
   return id === undefined ? Effect.fail(notFound()) : Effect.succeed(id)
 }
 
-const reasons: Readonly<Record<ScheduleRefusal | "NoMedia", ApiError>> = {
+type Refusal = ScheduleRefusal | "Begun" | "NoMedia"
+
+const reasons: Readonly<Record<Refusal, ApiError>> = {
+  Begun: withCode(new ApiError({ status: 409, error: "The post is being published" }), "being_published"),
   TooSoon: withCode(invalid("Validation failed: Scheduled at must be at least 5 minutes in the future"), "too_early"),
   DayFull: withCode(
     invalid(
@@ -55,7 +61,7 @@ const reasons: Readonly<Record<ScheduleRefusal | "NoMedia", ApiError>> = {
 /** Answers with a scheduled post, or with the error. */
 const answer = (
   { settings }: Needs,
-  result: ScheduledPost | ScheduleRefusal | "NoMedia" | undefined
+  result: ScheduledPost | Refusal | undefined
 ): Effect.Effect<Answer.Answer, ApiError> => {
   if (result === undefined) return Effect.fail(notFound())
   return typeof result === "string"
@@ -112,16 +118,20 @@ const read = (deps: Needs) =>
       )
   )
 
-const reschedule = (deps: Needs) =>
+const edit = (deps: Needs) =>
   personal("PUT", "/api/v1/scheduled_statuses/:id", "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const id = yield* idOf(request)
-      const { scheduled_at } = yield* decodeTime(request.fields)
+      const { scheduled_at, status } = yield* decodeChange(request.fields)
       const post = yield* deps.scheduledPosts.find(me.id, id)
-      if (post === undefined || !scheduled_at) return yield* answer(deps, post)
-      yield* GroupInput.checkScheduled(post)
-      yield* deps.reader.threads.check(me.id, post.draft)
-      return yield* answer(deps, yield* deps.scheduledPosts.reschedule(me.id, id, timeOf(deps, scheduled_at)))
+      const hasContent = typeof status === "string"
+      if (post === undefined || !(hasContent || scheduled_at)) return yield* answer(deps, post)
+      if (!hasContent) yield* GroupInput.checkScheduled(post)
+      const draft = hasContent ? yield* ScheduledEdit.draftOf(deps, request, me, post, status) : undefined
+      if (draft !== undefined && "status" in draft) return draft
+      yield* deps.reader.threads.check(me.id, draft ?? post.draft)
+      const time = scheduled_at ? timeOf(deps, scheduled_at) : undefined
+      return yield* answer(deps, yield* deps.scheduledPosts.change(me.id, id, { draft, time }))
     }))
 
 const decodeRemoval = Input.decoder(Schema.Struct({ delete_media: Input.maybe(Input.Flag) }))
@@ -130,9 +140,11 @@ const remove = (deps: Needs) =>
   personal("DELETE", "/api/v1/scheduled_statuses/:id", "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const keepsMedia = (yield* decodeRemoval(request.fields)).delete_media !== true
-      const isRemoved = yield* deps.scheduledPosts.remove(me.id, yield* idOf(request), keepsMedia)
-      return isRemoved ? Answer.json({}) : yield* Effect.fail(notFound())
+      const result = yield* deps.scheduledPosts.remove(me.id, yield* idOf(request), keepsMedia)
+      return result === "Removed" ? Answer.json({}) : yield* answer(deps, result)
     }))
+
+const beingPublished = "The server is trying to publish the post right now"
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(list(deps), {
@@ -141,16 +153,23 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     answer: Output.paged(PostSchemas.ScheduledStatus)
   }),
   documented(read(deps), { summary: "One scheduled post", answer: PostSchemas.ScheduledStatus }),
-  documented(reschedule(deps), {
-    summary: "Change when a post is published",
-    input: decodeTime,
-    answer: PostSchemas.ScheduledStatus,
-    errors: { 403: "The author is no longer in the post's group", 404: "The post or its group is gone" }
+  documented(withRateClass("post", edit(deps)), {
+    summary: "Change the time of a scheduled post, its content, or both. Fields that are left out stay",
+    input: StatusInput.decodeStatus,
+    fields: { status: "The text. Without it, only `scheduled_at` counts" },
+    ignored: ["external_id", "media_attributes"],
+    answer: [PostSchemas.ScheduledStatus, Output.json(PostSchemas.InvalidStatus, "A field is invalid", 422)],
+    errors: {
+      403: "The thread or the group takes no such post from the caller",
+      404: "The post is published or deleted, or its group, its parent or the quoted post is gone",
+      409: beingPublished
+    }
   }),
   documented(remove(deps), {
     summary: "Cancel a scheduled post",
     input: decodeRemoval,
     fields: { delete_media: "As for a published post" },
-    answer: Output.empty
+    answer: Output.empty,
+    errors: { 409: beingPublished }
   })
 ]

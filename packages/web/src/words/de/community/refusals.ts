@@ -51,6 +51,7 @@ export const refusals: Words["refusals"] = {
     cannot_quote: "Du darfst diesen Beitrag nicht zitieren.",
     safety_mode: "Zurzeit können nur Leute antworten oder zitieren, denen diese Person folgt.",
     mention_required: "Eine Direktnachricht muss die zitierte Person erwähnen.",
+    being_published: "Dieser Beitrag wird gerade veröffentlicht. Versuch es gleich noch einmal.",
     attachment_gone: "Ein Anhang ist abgelaufen. Füge ihn noch einmal hinzu.",
     unusable_file: "Die Datei ist beschädigt, zu groß oder hat ein nicht erlaubtes Format.",
     over_quota: "Dein Speicher ist aufgebraucht. Lösche Beiträge mit großen Anhängen, um Platz zu schaffen.",

@@ -59,6 +59,7 @@ export const refusals = {
     cannot_quote: "The author doesn’t allow you to quote this post.",
     safety_mode: "For now, only people the author follows can reply or quote.",
     mention_required: "A direct post must mention the author whom it quotes.",
+    being_published: "This post is being published right now. Try again in a moment.",
     attachment_gone: "An attachment has expired. Add it again.",
     unusable_file: "The file is damaged, too large, or in a format that isn’t accepted.",
     over_quota: "You have used up your storage. Delete posts with large attachments to make room.",

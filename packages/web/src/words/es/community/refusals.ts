@@ -50,6 +50,7 @@ export const refusals: Words["refusals"] = {
     cannot_quote: "El autor no te permite citar esta publicación.",
     safety_mode: "Por ahora, solo pueden responder o citar las personas a las que sigue el autor.",
     mention_required: "Un mensaje directo debe mencionar al autor que cita.",
+    being_published: "Esta publicación se está publicando ahora mismo. Inténtalo de nuevo en un momento.",
     attachment_gone: "Un adjunto ha caducado. Añádelo de nuevo.",
     unusable_file: "El archivo está dañado, es demasiado grande o tiene un formato no admitido.",
     over_quota: "Has agotado tu almacenamiento. Elimina publicaciones con adjuntos grandes para hacer sitio.",

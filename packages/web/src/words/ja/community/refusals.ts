@@ -50,6 +50,7 @@ export const refusals: Words["refusals"] = {
     cannot_quote: "この投稿の引用は許可されていません。",
     safety_mode: "現在、返信や引用ができるのは投稿者がフォローしている人だけです。",
     mention_required: "ダイレクト投稿では引用元の投稿者をメンションしてください。",
+    being_published: "この投稿は現在公開処理中です。しばらくしてからもう一度お試しください。",
     attachment_gone: "添付ファイルの期限が切れました。もう一度追加してください。",
     unusable_file: "ファイルが壊れているか、大きすぎるか、未対応の形式です。",
     over_quota: "容量の上限に達しました。大きな添付ファイルのある投稿を削除してください。",

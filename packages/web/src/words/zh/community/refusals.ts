@@ -50,6 +50,7 @@ export const refusals: Words["refusals"] = {
     cannot_quote: "作者不允许你引用该帖子。",
     safety_mode: "目前只有作者关注的人可以回复或引用。",
     mention_required: "私信必须提及被引用的作者。",
+    being_published: "这条帖子正在发布，请稍后再试。",
     attachment_gone: "附件已过期，请重新添加。",
     unusable_file: "文件已损坏、过大或格式不受支持。",
     over_quota: "你的存储空间已用完。请删除带有大附件的帖子来腾出空间。",

@@ -1,0 +1,43 @@
+/**
+ * Makes the new draft of a scheduled post, with the checks of a new post. A field that the request leaves out keeps its
+ * value, so that an edit never widens the audience unasked.
+ */
+import * as Parts from "@rookery/domain/posts/Parts"
+import type { ScheduledPost } from "@rookery/store/posts/ScheduledPostStore"
+import { Effect } from "effect"
+import type { Request } from "../../../http/Route.ts"
+import type { Account } from "../../auth/Identity.ts"
+import * as HandedBack from "../../groups/HandedBack.ts"
+import * as AllowedMentions from "../mentions/AllowedMentions.ts"
+import * as NewStatus from "../NewStatus.ts"
+import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
+
+/** Returns the draft, or the refusal of `allowed_mentions`. */
+export const draftOf = Effect.fnUntraced(function*(
+  deps: NewStatus.Needs,
+  request: Request,
+  me: Account,
+  post: ScheduledPost,
+  status: string
+) {
+  const { draft: before, group } = post
+  const kept = ScheduledStatusJson.allParamsOf(post, deps.settings)
+  const { externalId, feeds } = before.parts === undefined ? {} as Parts.Parts : Parts.read(before.parts)
+  const fields = {
+    ...kept,
+    in_reply_to_id: before.replyTo?.toString() ?? null,
+    group_id: kept.group_id ?? null,
+    feeds: null,
+    ...request.fields,
+    status: HandedBack.restoredIn(status, before, group?.username, deps.settings.publicUrl),
+    visibility: request.fields["visibility"] || kept.visibility
+  }
+  const read = yield* NewStatus.readRequest(deps, { ...request, fields }, me)
+  // An external id and feeds belong to the app that scheduled the post, whichever app edits it.
+  const asked = { ...read, app: before.app ?? read.app, externalId }
+  const content = yield* NewStatus.checkContent(deps, asked)
+  const audience = yield* NewStatus.decideAudience(deps, asked, content)
+  const keepsFeeds = request.fields["feeds"] === undefined && audience.quoting.visibility === "public"
+  const draft = yield* NewStatus.buildDraft(asked, content, keepsFeeds ? { ...audience, feeds: { feeds } } : audience)
+  return (yield* AllowedMentions.refusalOf(deps, me.id, asked.input.allowed_mentions, content.mentions)) ?? draft
+})
