@@ -39,6 +39,10 @@ export const logs = {
     fallback: "off",
     doc: "Which requests get a line in the log, at the level Info. `errors` are those with status 400 or higher"
   }),
+  slowRequestMillis: integer("SLOW_REQUEST_MILLIS", 50, 600_000, {
+    fallback: 1_000,
+    doc: "A request that takes this many milliseconds is logged as slow, with where its time went"
+  }),
   homeCheckMillis: integer("HOME_CHECK_MILLIS", 10, 86_400_000, {
     fallback: 10_000,
     doc: "How often each front compares one home timeline and a few cached entries with the database, in milliseconds"

@@ -17,6 +17,9 @@ const figuresOf = (n: number, isRunner: boolean) => ({
   full_mailboxes_per_second: 0,
   pool_waiters: 0,
   lags: [],
+  slow_routes: isRunner || n > 2 ? [] : [
+    { route: "GET /api/v1/accounts/:id/statuses", requests: 2, seconds_max: 3, seconds: { front: 1, postgres: 3 } }
+  ],
   runner: !isRunner ? null : {
     actors: { author: 1_200 + n, post_owner: 256, user_timeline: 81_000 + n, session: 12_400 + n },
     timelines: 81_000 + n,

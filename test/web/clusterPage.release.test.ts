@@ -68,6 +68,7 @@ it("stays readable with 16 cells of 8 runners, and works by keyboard", async () 
   await page.getByRole("link", { name: "Cluster" }).click()
   const [cells, cards] = [page.locator(".cluster-cell"), page.locator(".cluster-runner")]
   await page.getByRole("status").getByText("Restore the link to").waitFor()
+  assert.match(await page.locator(".cluster-slow tbody tr").innerText(), /statuses\s+\d+\s+3 sec\s+Postgres \(75%\)/)
   assert.deepStrictEqual([await cells.count(), await cards.count()], [16, 8])
   assert.match(await cells.nth(2).innerText(), /Not responding.*Cut 42 sec.*Backlog 1,250/s)
   assert.match(await cells.nth(1).innerText(), /Needs attention.*Lag 11 ms/s)

@@ -226,6 +226,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   passwordGrant: configuration.passwordGrant ?? false,
   mail: mailOf(configuration),
   accessLog: configuration.accessLog,
+  slowRequestMillis: configuration.slowRequestMillis,
   compressesApi: configuration.apiCompression,
   totalsSecondsMax: configuration.totalsSecondsMax,
   trustedProxies: configuration.trustedProxies,

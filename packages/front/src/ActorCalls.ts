@@ -10,6 +10,7 @@ import type { Post, PostDraft } from "@rookery/domain/posts/Post"
 import * as Disk from "@rookery/observe/Disk"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
+import * as Waits from "@rookery/observe/slow/Waits"
 import * as Tracing from "@rookery/observe/Tracing"
 import { Author } from "@rookery/protocol/Author"
 import {
@@ -61,6 +62,8 @@ const isRetryable = (error: CallError): boolean => {
   return true
 }
 
+const inRunners = Waits.on("runners")
+
 /** Waits 20, 40, 80 … 640 ms with jitter, until the surrounding timeout ends it. */
 const backoff = Schedule.exponential(20).pipe(
   Schedule.modifyDelay(({ duration }) => Effect.succeed(Duration.min(duration, Duration.millis(640)))),
@@ -93,7 +96,8 @@ const bounded =
         Tracing.span("message", { kind: "client" }),
         Effect.retry({ while: (error) => isRetryable(last = error), schedule: backoff }),
         Effect.mapError(answerOf),
-        Effect.timeoutOrElse({ duration: millis, orElse: giveUp })
+        Effect.timeoutOrElse({ duration: millis, orElse: giveUp }),
+        inRunners
       )
     })
 
@@ -246,7 +250,7 @@ export const make = (
     const shardIdOf = (account: AccountId): string => directory.timelineShardId(directory.shardOf(String(account)))
     const graphOf = (viewer: AccountId) => relationships(shardIdOf(viewer))
     const like = (one: NewLike): Effect.Effect<LikedPost, ApiError> =>
-      Effect.matchEffect(needsPostgres(likeEnvelopes(one)), {
+      Effect.matchEffect(needsPostgres(inRunners(likeEnvelopes(one))), {
         onSuccess: (done) =>
           done !== undefined ? Effect.succeed(done) : Effect.map(
             write(
@@ -283,7 +287,7 @@ export const make = (
       },
       recommend: (id, request) => read(recommendations(shardIdOf(id)).Recommend(request)),
       publish: (id, requestKey, draft) =>
-        Effect.matchEffect(needsPostgres(postBatches({ author: id, requestKey, draft })), {
+        Effect.matchEffect(needsPostgres(inRunners(postBatches({ author: id, requestKey, draft }))), {
           onSuccess: (post) =>
             post === undefined ? write(author(String(id)).Publish({ requestKey, draft })) : Effect.succeed(post),
           onFailure: (error) => Effect.fail(answerOf(error))

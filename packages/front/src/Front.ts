@@ -273,6 +273,7 @@ export const serve = (
       overload,
       shareOf,
       compresses: settings.compressesApi,
+      slowMillis: settings.slowRequestMillis,
       errorPage: Refusals.pageFor(instance.settings),
       uploads: Upload.make({
         fileBytesMax: limits.uploadBytesMax,

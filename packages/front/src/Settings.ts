@@ -82,6 +82,8 @@ export interface FrontSettings extends Addresses {
   readonly trustedProxies?: ReadonlyArray<string>
   /** Which requests get a line in the log. `errors` have status 400 or higher. Default: `off`. */
   readonly accessLog?: "off" | "errors" | "all"
+  /** The time from which a request is logged as slow. A second by default. */
+  readonly slowRequestMillis?: number
   /** Whether answers of the API are compressed for clients that accept it. They are unless it is false. */
   readonly compressesApi?: boolean
   /** Limits the time between two counts of the instance's totals, which otherwise grows with the server. */

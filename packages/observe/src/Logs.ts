@@ -103,6 +103,7 @@ export const names = {
   tracesBack: "traces are sent again",
   request: "request",
   requestFailed: "a request failed",
+  requestSlow: "a request was slow",
   savingWork: "the front saves work with older and simpler answers",
   overloaded: "the front is overloaded and refuses some requests",
   overloadFalls: "the front is less overloaded",

@@ -6,6 +6,7 @@ import { Effect, type Scope } from "effect"
 import * as Counters from "./Counters.ts"
 import * as Metrics from "./Metrics.ts"
 import { targetShare } from "./Scaling.ts"
+import * as SlowRoutes from "./slow/SlowRoutes.ts"
 
 /** Each read of a home timeline that a runner answers counts in one of them. */
 export const homeReads = { fromMemory: 0, withPostgres: 0 }
@@ -98,6 +99,7 @@ export const read = (version: string) => {
       const posts = sum.posts - earlier.posts
       return posts > 0 ? [{ cell, posts, seconds: (sum.seconds - earlier.seconds) / posts }] : []
     }),
+    slow_routes: SlowRoutes.read(),
     runner: runner === undefined ? null : {
       actors: {
         author: runner.authors(),

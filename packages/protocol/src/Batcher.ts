@@ -8,6 +8,7 @@
  * If a caller is interrupted before its item is sent, the item is dropped. So memory grows only with the number of
  * callers that still wait.
  */
+import * as Waits from "@rookery/observe/slow/Waits"
 import * as Tracing from "@rookery/observe/Tracing"
 import { Effect, Exit, FiberSet, Function, type Scope } from "effect"
 
@@ -88,6 +89,8 @@ export const makeKeyed = <K, A, B, E>(
 ): Effect.Effect<KeyedBatcher<K, A, B, E>, never, Scope.Scope> =>
   Effect.map(FiberSet.makeRuntime(), (run) => {
     const queues = new Map<K, Queue<A, B, E>>()
+    const sending: Waits.Waiter = []
+    const inBatch = Waits.on(sending)
     let pending = 0
 
     const finish = (batch: ReadonlyArray<Caller<A, B, E>>, exit: Exit.Exit<ReadonlyArray<B>, E>): void => {
@@ -103,7 +106,8 @@ export const makeKeyed = <K, A, B, E>(
         return caller.item
       })
       queue.inFlight++
-      run(Tracing.batch("batch", batch, Effect.suspend(() => send(key, items)))).addObserver((exit) => {
+      const sent = Tracing.batch("batch", batch, Effect.suspend(() => send(key, items)))
+      run(Waits.as(sending, sent)).addObserver((exit) => {
         queue.inFlight--
         finish(batch, exit)
         collect(key, queue)
@@ -156,7 +160,7 @@ export const makeKeyed = <K, A, B, E>(
       pending: () => pending,
       add: (key, item) => void enqueue(key, queueOf(key), item, Function.constVoid),
       request: (key, item) =>
-        Effect.callback<B, E>((resume) => {
+        inBatch(Effect.callback<B, E>((resume) => {
           const queue = queueOf(key)
           if (limit !== undefined && queue.waiting.length - queue.left >= limit.waitingMax) {
             resume(Effect.fail(limit.full(key)))
@@ -164,7 +168,7 @@ export const makeKeyed = <K, A, B, E>(
           }
           const caller = enqueue(key, queue, item, resume)
           return Effect.sync(() => leave(queue, caller))
-        })
+        }))
     }
   })
 

@@ -3,6 +3,7 @@
  * gossip.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Waits from "@rookery/observe/slow/Waits"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import * as Datacenters from "../Datacenters.ts"
@@ -26,7 +27,7 @@ export class WrongAnswer
 export type RequestError = AskError | WrongAnswer | StoreError
 
 const request = <T>(context: GossipContext, owner: number, kind: string, codec: Schema.Codec<T, string>, value: T) =>
-  context.links.ask(nameOf(context, owner), kind, JsonMessage.encode(codec, value), askMillis)
+  context.links.ask(nameOf(context, owner), kind, JsonMessage.encode(codec, value), askMillis).pipe(Waits.on("cells"))
 
 export const rangeOf = ({ deletedAfter, from, kind, rowsFrom, to }: GossipRange): ReplicationRequests.Range => ({
   kind: gossipKinds.indexOf(kind),

@@ -9,6 +9,7 @@ import * as Body from "@rookery/front/http/input/Body"
 import type { RequestForwarder } from "@rookery/front/http/RequestForwarder"
 import type { Route } from "@rookery/front/http/Route"
 import { producingMillisMax } from "@rookery/front/http/StreamedBody"
+import * as Waits from "@rookery/observe/slow/Waits"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { RateLimits } from "@rookery/store/admission/RateLimits"
 import { Effect } from "effect"
@@ -123,7 +124,10 @@ export const make = (topology: Topology.Topology, options: ForwarderOptions) =>
             request.headers,
             fields
           ),
-          (owner) => owner === undefined ? Effect.succeed(undefined) : forwarding.forwardBuffered(owner, request, body)
+          (owner) =>
+            owner === undefined
+              ? Effect.succeed(undefined)
+              : Waits.on("cells")(forwarding.forwardBuffered(owner, request, body))
         ),
       tryForwardStream: (request, response) => {
         const owner = ofStream(request)

@@ -1,6 +1,7 @@
 /** Typed requests to other datacenters, and the handlers for such requests. */
 import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import { reasonOf } from "@rookery/observe/ReasonOf"
+import * as Waits from "@rookery/observe/slow/Waits"
 import { Effect, Schema, type Scope } from "effect"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"
@@ -23,7 +24,7 @@ export const send = (
   data: Uint8Array,
   millis = askMillis
 ): Effect.Effect<Uint8Array, AskError> => {
-  const request = topology.links.ask(Topology.nameOf(topology, to), name, data, millis)
+  const request = topology.links.ask(Topology.nameOf(topology, to), name, data, millis).pipe(Waits.on("cells"))
   const state = readsFrom && topology.health?.(to, readsFrom)
   if (state === undefined) return request
   return Effect.suspend(() => worksWithoutDatabase === true && !state.isFrozen() ? request : state.read(request))

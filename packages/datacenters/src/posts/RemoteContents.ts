@@ -6,6 +6,7 @@
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Metrics from "@rookery/observe/Metrics"
+import * as Waits from "@rookery/observe/slow/Waits"
 import * as Batcher from "@rookery/protocol/Batcher"
 import type { StoreError } from "@rookery/store/StoreError"
 import { type Cause, Data, Deferred, Effect, type Scope } from "effect"
@@ -190,7 +191,7 @@ export const make = (context: GossipContext, listener: ApplyListener): Effect.Ef
       Effect.suspend(() => {
         const known = pending.get(want.id)
         return known !== undefined && known.version >= want.version ? Deferred.await(known.result) : begin(origin, want)
-      })
+      }).pipe(Waits.on("cells"))
     const keep: Fetcher["keep"] = Effect.fnUntraced(function*(origin, id, bytes) {
       const decoded = ReplicationRequests.decodeChanges(context.datacenters, origin, bytes)
       if (decoded._tag === "Refused") return yield* new UnreadableAnswer({ message: decoded.reason, cause: undefined })

@@ -28,6 +28,16 @@ const RunnerFigures = Struct({
   graph_share: about(Decimal, "The used share of `GRAPH_MEGABYTES_MAX`")
 })
 
+const SlowRoute = Struct({
+  route: about(Text, "The method and the pattern"),
+  requests: Count,
+  seconds_max: Decimal,
+  seconds: about(
+    Schema.Record(Text, Decimal),
+    "The time that these requests spent in `front`, `postgres`, `runners`, `cells` and `other`"
+  )
+})
+
 /** What a process says about itself. */
 export const Figures = Struct({
   version: Text,
@@ -41,6 +51,9 @@ export const Figures = Struct({
   full_mailboxes_per_second: Decimal,
   pool_waiters: about(Decimal, "The mean number of operations that waited for a connection to Postgres"),
   lags: about(List(Struct({ cell: Text, posts: Count, seconds: Decimal })), "The mean delay of posts from other cells"),
+  slow_routes: Schema.optionalKey(
+    List(SlowRoute).annotate({ description: "The requests of the last hour that took `SLOW_REQUEST_MILLIS`, by route" })
+  ),
   runner: NullOr(RunnerFigures)
 })
 export type Figures = typeof Figures.Type

@@ -7,6 +7,7 @@
  * reads do not count as load, so a client cannot make the front refuse others.
  */
 import * as Metrics from "@rookery/observe/Metrics"
+import * as Waits from "@rookery/observe/slow/Waits"
 import { Effect, Exit } from "effect"
 
 /** Reads of one client that run at the same time. After a large answer it is one, until the queue is empty. */
@@ -103,7 +104,7 @@ export const make = <A>(bytesOf: (answer: A) => number): ClientQueues<A> => {
         queue.waiting.push(read)
         Metrics.httpQueued.value++
       }
-      const inTurn = read.hasTurn ? work : Effect.andThen(turnOf(read), work)
+      const inTurn = read.hasTurn ? work : Effect.andThen(Waits.on("front")(turnOf(read)), work)
       return Effect.onExit(
         restore(inTurn),
         (exit) => Effect.sync(() => end(client, queue, read, Exit.isSuccess(exit) ? bytesOf(exit.value) : 0))

@@ -3,6 +3,7 @@
  * tasks delays only itself. For tasks that occupy a thread or a connection for long: password hashes, pictures, pages
  * and searches.
  */
+import * as Waits from "@rookery/observe/slow/Waits"
 import { Effect } from "effect"
 import { type ApiError, unavailable } from "../http/Errors.ts"
 
@@ -79,6 +80,7 @@ export const make = ({ atOnce, atOncePerKey = atOnce, waitingMax, waitingPerKey 
     Effect.uninterruptibleMask((restore) => {
       const place: Place = { hasTurn: false, start: () => {} }
       return restore(turn(key, place)).pipe(
+        Waits.on("front"),
         Effect.andThen(Effect.suspend(() => isGone?.() === true ? Effect.interrupt : work)),
         // This also runs if the caller is interrupted after its turn began and before the work starts.
         Effect.ensuring(Effect.sync(() => place.hasTurn ? end(key) : leave(key, place)))

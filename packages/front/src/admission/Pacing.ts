@@ -2,6 +2,7 @@
  * Lets the log-ins and sign-ups of one address begin a few at a time. Each is counted before its result is known, so a
  * class that presses the button together would otherwise reach a limit with requests that are all about to be refunded.
  */
+import * as Waits from "@rookery/observe/slow/Waits"
 import { Deferred, Effect, Semaphore } from "effect"
 
 /** After this time a request no longer holds up the next one. It may be waiting for another server. */
@@ -21,7 +22,7 @@ export const make = (): Pacing => {
         const turn = yield* Deferred.make<void>()
         const holding = Effect.andThen(Deferred.succeed(turn, undefined), Effect.sleep(holdMillisMax))
         yield* Effect.forkScoped(queue.places.withPermit(holding), { startImmediately: true })
-        yield* Deferred.await(turn)
+        yield* Waits.on("front")(Deferred.await(turn))
         return yield* work
       })
       return Effect.ensuring(

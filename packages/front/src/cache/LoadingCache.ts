@@ -4,6 +4,7 @@
  * bytes (CacheEntries.ts). Absent keys are remembered too. If a key is invalidated during a load, the
  * waiting readers get the value, but the value is not cached.
  */
+import * as Waits from "@rookery/observe/slow/Waits"
 import * as Tracing from "@rookery/observe/Tracing"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Context, Effect, Exit } from "effect"
@@ -101,6 +102,7 @@ export const make = <K, V, D = V>(
     const storedMillis = renewal === undefined ? extension?.millis ?? options.millis : Renewal.ageMillisMax
     const revalidation = Revalidation.make(storedMillis)
     let queue: Array<PendingLoad<K, V>> = []
+    const loading: Waits.Waiter = []
     let loads = 0
     /** Whether loads will start at the end of this turn of the event loop. */
     let isScheduled = false
@@ -156,7 +158,7 @@ export const make = <K, V, D = V>(
         const batch = queue.slice(0, options.batchMax)
         queue = queue.slice(batch.length)
         loads++
-        run(Tracing.batch("cache miss", batch, loadKeys(batch.map((load) => load.key))), {
+        run(Waits.as(loading, Tracing.batch("cache miss", batch, loadKeys(batch.map((load) => load.key)))), {
           onExit: (exit) => {
             loads--
             finishLoads(batch, exit)
@@ -194,7 +196,7 @@ export const make = <K, V, D = V>(
           })
         }
         scheduleLoads()
-      })
+      }).pipe(Waits.on(loading))
     /** Loads all keys even if cached. Readers get the cached values meanwhile. */
     const reload = (keys: ReadonlyArray<K>) => Effect.runForkWith(services)(loadAll([], keys, keys.map((_, i) => i)))
     const refreshAhead = options.refreshesAhead === true

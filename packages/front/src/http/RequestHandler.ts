@@ -1,9 +1,11 @@
 /** Handles each request from Node: routing, body, token, handler, answer, errors and metrics. */
+import * as Waits from "@rookery/observe/slow/Waits"
 import type { StoreError } from "@rookery/store/StoreError"
 import { type Context, Effect, Exit } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import * as ActiveRequests from "../admission/ActiveRequests.ts"
 import * as ClientQueues from "../admission/ClientQueues.ts"
+import * as EarlyRefusals from "../admission/EarlyRefusals.ts"
 import type { Overload } from "../admission/Overload.ts"
 import type { Peer, Peers } from "../admission/Peers.ts"
 import * as RestartedReads from "../admission/RestartedReads.ts"
@@ -15,7 +17,7 @@ import * as WithoutDatabase from "../read/WithoutDatabase.ts"
 import type { FrontLimits } from "../Settings.ts"
 import type { Answer } from "./Answer.ts"
 import { hasToken } from "./Authorize.ts"
-import type { Client, ClientAddress } from "./ClientAddress.ts"
+import type { ClientAddress } from "./ClientAddress.ts"
 import * as Compression from "./Compression.ts"
 import { ApiError, notFound, requestTooSlow, timedOut, tooManyAtOnce, unavailable } from "./Errors.ts"
 import * as Failures from "./Failures.ts"
@@ -27,6 +29,7 @@ import type { Route } from "./Route.ts"
 import type { Router } from "./Router.ts"
 import * as RequestLog from "./telemetry/RequestLog.ts"
 import type { RouteMetrics } from "./telemetry/RouteMetrics.ts"
+import * as SlowRequests from "./telemetry/SlowRequests.ts"
 import * as Writer from "./Writer.ts"
 
 export interface RequestHandlerOptions {
@@ -43,6 +46,8 @@ export interface RequestHandlerOptions {
   readonly shareOf?: RouteShares.RouteShares
   /** Whether answers of the API are compressed for clients that accept it. They are unless it is false. */
   readonly compresses?: boolean | undefined
+  /** The time from which a request is logged as slow. A second by default. */
+  readonly slowMillis?: number | undefined
   /** Returns the page that a browser gets instead of this error, if there is one. */
   readonly errorPage?: (request: IncomingMessage, failure: ApiError, route?: Route) => Answer | undefined
 }
@@ -69,13 +74,6 @@ const makeQueues = () => ClientQueues.make(({ body }: Answer) => body.length)
 
 const withoutSlash = (path: string): string => path.length > 1 && path.endsWith("/") ? path.slice(0, -1) : path
 
-/**
- * Delay of a 429 in milliseconds. A client in a flood sends its next request as soon as it has an answer, and each
- * costs the server as much as the client. Proxies get the answer at once, since other clients need the connection. A
- * random part spreads a burst over time.
- */
-const refusalMillis = () => 500 + 250 * Math.random()
-
 /** Says why an answer may be older or simpler than usual: the level of overload, or `database`. */
 const degradedHeader = "x-rookery-degraded"
 
@@ -101,6 +99,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   // Each class has its own queues, so that slow searches of a person do not delay their home timeline.
   const queues = { core: makeQueues(), normal: makeQueues(), extra: makeQueues() }
   const log = Failures.makeLog(run)
+  const slow = SlowRequests.make(options.slowMillis ?? 1_000, run)
   const encode = Compression.forApi(options.compresses !== false, overload.isSaving)
   const wasForwarded = (request: IncomingMessage): boolean => forwarder.directing?.wasForwarded(request) === true
 
@@ -224,8 +223,16 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     return failure.status
   }
 
+  const { answerWithoutRoute, countForAddress, refuse, refuseByLimit } = EarlyRefusals.make(options, run, writeError)
+
+  const record = ({ pattern }: Route, status: number, since: number, sampled: SlowRequests.Sampled): void => {
+    const now = performance.now()
+    metrics.record(pattern, status, now - since)
+    slow.end(sampled, pattern, status, now)
+  }
+
   /** Starts to answer a request. `peer` comes from `peers.begin`. */
-  const start = (routed: RoutedRequest, peer: Peer) => {
+  const start = (routed: RoutedRequest, peer: Peer, sampled: SlowRequests.Sampled) => {
     const { request, response, route } = routed
     const hasFiles = fileNamesOf(route, request) !== undefined
     const entry = active.open(peer, hasFiles ? limits.uploadMillisMax : limits.requestMillisMax)
@@ -242,7 +249,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         response,
         Exit.isSuccess(exit) && exit.value.stream !== undefined ? exit.value.stream.size : 0
       )
-      if (isFirst) metrics.record(route.pattern, status, performance.now() - entry.since)
+      if (isFirst) record(route, status, entry.since, sampled)
     }
     entry.onTimeout = () => end(Exit.fail(request.complete ? timedOut() : requestTooSlow))
     const begin = (body: Buffer | undefined): void => {
@@ -250,7 +257,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         if (WithoutDatabase.isActive() && !response.headersSent) response.setHeader(degradedHeader, "database")
         const answering = Effect.suspend(() => answer(routed, entry, counted, body))
         const paced = throttle.pace(counted, wasForwarded(request), answering)
-        const interrupt = run(RequestLog.within(request, watch.inShare(paced)), { onExit })
+        const interrupt = run(RequestLog.within(request, Waits.as(sampled.waiter, watch.inShare(paced))), { onExit })
         if (active.isOpen(entry)) entry.interrupt = interrupt
       }
       if (request.method === "GET" && Shedding.isRead(route)) RestartedReads.run(entry, attempt, end)
@@ -271,37 +278,40 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     })
   }
 
-  const countForAddress = (client: Client, rateClass: Route["rateClass"]): void => {
-    const counting = throttle.enter(Throttle.makeCounted(client, rateClass), true)
-    if (counting !== Effect.void) run(Effect.ignore(counting))
+  /** Ends a request that this front does not answer itself, once its connection is free or closed. */
+  const release = ({ route }: RoutedRequest, peer: Peer, sampled: SlowRequests.Sampled): void => {
+    peers.end(peer)
+    slow.end(sampled, route.pattern, RequestLog.clientLeft, performance.now())
   }
 
   /** Forwards the request to the datacenter that owns it. It counts for its address until the client has the answer. */
-  const forward = (owner: number, routed: RoutedRequest, peer: Peer): void => {
+  const forward = (owner: number, routed: RoutedRequest, peer: Peer, sampled: SlowRequests.Sampled): void => {
     const { request, response, route } = routed
     const since = performance.now()
     let isLocal = false
-    response.once("close", () => isLocal || peers.end(peer))
+    sampled.waiter.push("cells")
+    response.once("close", () => isLocal || release(routed, peer, sampled))
     forwarder.forward(owner, route, request, response, {
       done: (status, isRefunded) => {
-        metrics.record(route.pattern, status, performance.now() - since)
+        record(route, status, since, sampled)
         // The other datacenter counts it for the account. We count it for the address.
         countForAddress(peer, isRefunded === true ? "file" : rateClassOf(route, request))
       },
       writeError: (failure) => writeError(request, response, failure, route),
       answerAnonymously: () => {
         isLocal = true
+        sampled.waiter.pop()
         delete request.headers.authorization
         response.setHeader("x-rookery-owning-datacenter", "unreachable")
-        start(routed, peer)
+        start(routed, peer, sampled)
       }
     })
   }
 
-  const dispatch = (routed: RoutedRequest, peer: Peer): void => {
+  const dispatch = (routed: RoutedRequest, peer: Peer, sampled: SlowRequests.Sampled): void => {
     const owner = forwarder.ownerOf(routed.route, routed.request, routed.rawQuery)
-    if (owner === undefined) start(routed, peer)
-    else forward(owner, routed, peer)
+    if (owner === undefined) start(routed, peer, sampled)
+    else forward(owner, routed, peer, sampled)
   }
 
   /** Returns an error for a request over a limit, before any other work for it. */
@@ -309,33 +319,6 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     const rateClass = rateClassOf(route, request)
     if (rateClass === "probe") return undefined
     return peers.isOverLimit(peer) ? tooManyAtOnce : throttle.refusalOf(peer, rateClass, request, route.isEntrance)
-  }
-
-  const refuse = (response: ServerResponse, request: IncomingMessage, failure: ApiError, route?: Route): void => {
-    Body.discard(request)
-    writeError(request, response, failure, route)
-    metrics.record(route?.pattern ?? "none", failure.status, 0)
-  }
-
-  /** Refuses a request over a limit. */
-  const refuseByLimit = (
-    response: ServerResponse,
-    request: IncomingMessage,
-    refusal: ApiError,
-    route?: Route
-  ): void => {
-    const answer = () => refuse(response, request, refusal, route)
-    if (peers.isDirect(request)) setTimeout(answer, refusalMillis())
-    else answer()
-  }
-
-  /** Answers a request without a route. It counts for its address like any other. */
-  const answerWithoutRoute = (response: ServerResponse, request: IncomingMessage, answer: () => void): void => {
-    const client = peers.of(request)
-    const refusal = throttle.refusalOf(client, "file", request)
-    if (refusal !== undefined) return refuseByLimit(response, request, refusal)
-    countForAddress(client, "file")
-    answer()
   }
 
   return {
@@ -381,9 +364,10 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       else if (match.route.priority === "extra" && overload.isSaving()) {
         response.setHeader(degradedHeader, overload.level())
       }
+      const sampled = slow.begin(request)
       const locating = match.route.access.kind === "open" ? undefined : forwarder.locate?.(request, match)
-      if (locating === undefined) dispatch(routed, peer)
-      else void locating.then(() => response.destroyed ? peers.end(peer) : dispatch(routed, peer))
+      if (locating === undefined) dispatch(routed, peer, sampled)
+      else void locating.then(() => (response.destroyed ? release : dispatch)(routed, peer, sampled))
     }
   }
 }

@@ -4,6 +4,7 @@ import * as Limits from "@rookery/domain/Limits"
 import type { BreakerOpen } from "@rookery/observe/Breaker"
 import * as Disk from "@rookery/observe/Disk"
 import * as Outages from "@rookery/observe/Outages"
+import * as Waits from "@rookery/observe/slow/Waits"
 import * as Tracing from "@rookery/observe/Tracing"
 import { type Cause, Effect, Result, Schedule } from "effect"
 import type { SqlError } from "effect/sql"
@@ -62,6 +63,8 @@ const storeError = (name: string) => (cause: SqlError.SqlError | Cause.TimeoutEr
 const throughBreaker = <A, E, R>(call: Effect.Effect<A, E, R>): Effect.Effect<A, E | BreakerOpen, R> =>
   Outages.breakers.Postgres.isOpen() ? Outages.breakers.Postgres.guard(call, () => false) : call
 
+const inPostgres = Waits.on("postgres")
+
 const answered = Effect.sync(() => Outages.answered("Postgres"))
 
 /**
@@ -82,6 +85,7 @@ export const operation = <A, R>(
       asOperation(name),
       measured(name),
       Tracing.span(name),
+      inPostgres,
       Effect.tap(answered),
       Effect.timeout(millisMax()),
       throughBreaker,

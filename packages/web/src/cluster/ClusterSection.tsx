@@ -14,6 +14,7 @@ import * as Interval from "./Interval.ts"
 import { StateIcon } from "./Marks.tsx"
 import { PostWay } from "./PostWay.tsx"
 import { next, type Scene } from "./Scene.ts"
+import { SlowRoutes } from "./SlowRoutes.tsx"
 import { useClusterTexts, useFormats } from "./Texts.ts"
 import { Verdict } from "./Verdict.tsx"
 import type { Cluster } from "./View.ts"
@@ -77,6 +78,9 @@ const ChosenCell = ({ scene }: { readonly scene: Scene }): ReactNode => {
       </Block>
       {details !== null && (
         <>
+          <Block title={texts.slow.title} hint={texts.slow.hint}>
+            <SlowRoutes processes={details.processes} />
+          </Block>
           <Block title={texts.actors} hint={texts.actorsHint}>
             <ActorTable details={details} labels={scene.labels} />
             <ActorJobs />

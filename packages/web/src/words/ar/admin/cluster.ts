@@ -81,6 +81,16 @@ export const cluster: WordsOf<typeof english> = {
   partOf: (part, whole) => `${part} من ${whole}`,
   deliveries: "التسليم في الثانية",
   postgresReads: "قراءات تحتاج Postgres",
+  slow: {
+    title: "أبطأ المسارات",
+    hint: "الطلبات البطيئة في الساعة الأخيرة. التفاصيل في السجل",
+    none: "لا توجد طلبات بطيئة.",
+    route: "المسار",
+    requests: "الطلبات البطيئة",
+    slowest: "الأبطأ",
+    mostly: "معظم الانتظار عند",
+    places: { front: "الواجهة", postgres: "Postgres", runners: "المشغّلات", cells: "خلايا أخرى", other: "شيء آخر" }
+  },
   pulled: {
     title: "الكتّاب بطريقة السحب",
     hint: "تُدمج منشوراتهم في الخط الزمني عند قراءته",

@@ -86,6 +86,16 @@ export const cluster: WordsOf<typeof english> = {
   partOf: (part, whole) => `${part} von ${whole}`,
   deliveries: "Zustellungen pro Sekunde",
   postgresReads: "Abrufe mit Postgres",
+  slow: {
+    title: "Langsamste Routen",
+    hint: "Langsame Anfragen der letzten Stunde. Die Details stehen im Log",
+    none: "Keine Anfrage war langsam.",
+    route: "Route",
+    requests: "Langsame Anfragen",
+    slowest: "Langsamste",
+    mostly: "Wartet meist auf",
+    places: { front: "Front", postgres: "Postgres", runners: "Runner", cells: "Andere Zellen", other: "Etwas anderes" }
+  },
   pulled: {
     title: "Autoren mit Pull",
     hint: "Ihre Beiträge kommen erst beim Lesen in eine Timeline",

@@ -82,6 +82,22 @@ export const cluster = {
   partOf: (part: string, whole: string) => `${part} of ${whole}`,
   deliveries: "Deliveries per second",
   postgresReads: "Reads that need Postgres",
+  slow: {
+    title: "Slowest routes",
+    hint: "Slow requests of the last hour. The log has the details",
+    none: "No request was slow.",
+    route: "Route",
+    requests: "Slow requests",
+    slowest: "Slowest",
+    mostly: "Mostly waiting for",
+    places: {
+      front: "The front",
+      postgres: "Postgres",
+      runners: "Runners",
+      cells: "Other cells",
+      other: "Something else"
+    }
+  },
   pulled: {
     title: "Pulled authors",
     hint: "Their posts are merged into a timeline when it is read",

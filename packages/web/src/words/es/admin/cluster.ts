@@ -82,6 +82,16 @@ export const cluster: WordsOf<typeof english> = {
   partOf: (part, whole) => `${part} de ${whole}`,
   deliveries: "Entregas por segundo",
   postgresReads: "Lecturas con Postgres",
+  slow: {
+    title: "Rutas más lentas",
+    hint: "Solicitudes lentas de la última hora. El registro tiene los detalles",
+    none: "Ninguna solicitud fue lenta.",
+    route: "Ruta",
+    requests: "Solicitudes lentas",
+    slowest: "La más lenta",
+    mostly: "Espera sobre todo a",
+    places: { front: "El frontal", postgres: "Postgres", runners: "Runners", cells: "Otras celdas", other: "Otra cosa" }
+  },
   pulled: {
     title: "Autores en modo pull",
     hint: "Sus publicaciones se añaden a la cronología al leerla",

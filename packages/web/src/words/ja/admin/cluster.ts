@@ -86,6 +86,16 @@ export const cluster: WordsOf<typeof english> = {
   partOf: (part, whole) => `${part} / ${whole}`,
   deliveries: "毎秒の配信",
   postgresReads: "Postgres が必要な読み取り",
+  slow: {
+    title: "遅いルート",
+    hint: "直近1時間の遅いリクエスト。詳細はログにあります",
+    none: "遅いリクエストはありません。",
+    route: "ルート",
+    requests: "遅いリクエスト",
+    slowest: "最長",
+    mostly: "主な待ち先",
+    places: { front: "フロント", postgres: "Postgres", runners: "ランナー", cells: "ほかのセル", other: "その他" }
+  },
   pulled: {
     title: "プル方式の投稿者",
     hint: "投稿はタイムラインを読むときに合成されます",

@@ -81,6 +81,16 @@ export const cluster: WordsOf<typeof english> = {
   partOf: (part, whole) => `${part} / ${whole}`,
   deliveries: "每秒投递",
   postgresReads: "需要 Postgres 的读取",
+  slow: {
+    title: "最慢的路由",
+    hint: "最近一小时的慢请求。详情见日志",
+    none: "没有慢请求。",
+    route: "路由",
+    requests: "慢请求",
+    slowest: "最慢",
+    mostly: "主要等待",
+    places: { front: "前端节点", postgres: "Postgres", runners: "运行节点", cells: "其他单元", other: "其他" }
+  },
   pulled: {
     title: "拉取模式的作者",
     hint: "他们的帖子在读取时间线时才合并进来",
