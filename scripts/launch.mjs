@@ -115,7 +115,8 @@ function examine(file, program) {
 }
 
 function runAsChild(node, args, env) {
-  const child = spawn(node, args, { stdio: "inherit", env })
+  // The channel closes when this process is killed, and the program then stops (cluster/src/programs/Main.ts).
+  const child = spawn(node, args, { stdio: ["inherit", "inherit", "inherit", "ipc"], env })
   child.once("error", (error) => fail(`${node} cannot be run: ${error.message}`, 1))
   // On a terminal, the child already received the signal. Programs ignore the repeated one.
   for (const signal of FORWARDED_SIGNALS) process.on(signal, () => child.kill(signal))

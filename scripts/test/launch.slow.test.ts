@@ -1,6 +1,7 @@
 /** Which Node runs a program. */
 import { assert, it } from "@effect/vitest"
-import { spawnSync } from "node:child_process"
+import { spawn, spawnSync } from "node:child_process"
+import { once } from "node:events"
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { delimiter, join } from "node:path"
@@ -60,3 +61,17 @@ it("ROOKERY_NODE chooses, and is refused if that Node does not fit", () => {
   )
   assert.include(launch(current, join(top, "none")), "is no Node that runs here")
 })
+
+it("a program ends with a killed launcher that could not replace itself, as under Node 20", async () => {
+  const lasting = fileURLToPath(new URL("lastingProgram.ts", import.meta.url))
+  const code = `import { launch } from "${new URL("../launch.mjs", import.meta.url).href}"
+    process.execve = undefined
+    launch(process.argv[1], [], {})`
+  const launcher = spawn(npmCopy, ["--input-type=module", "-e", code, lasting], {
+    stdio: ["ignore", "pipe", "inherit"]
+  })
+  await once(launcher.stdout, "data")
+  launcher.kill("SIGKILL")
+  // The program has inherited the pipe, which closes when it ends.
+  assert.deepStrictEqual((await launcher.stdout.toArray()).map(String), ["stopped\n"])
+}, 60_000)

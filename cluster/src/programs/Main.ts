@@ -51,6 +51,8 @@ export const exitWithError = (error: Error): Effect.Effect<void> =>
 /** If another Rookery process started this one, it ends with its parent. */
 const stopWithParent = (): void => {
   if (process.send === undefined) return
+  // The parent may have ended while this process loaded its modules.
+  if (!process.connected) return stop()
   process.once("disconnect", stop)
   process.channel?.unref()
 }
