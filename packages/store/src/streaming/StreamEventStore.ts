@@ -30,6 +30,8 @@ import {
 
 export * from "./StreamEventTypes.ts"
 
+export type Unreadable = "tooOld" | "otherDatabase"
+
 interface SnapshotRow {
   readonly oldest: bigint
   readonly next: bigint
@@ -160,19 +162,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ORDER BY page.arrived, page.kind, page.id`
   }
 
-  const isReadable = (from: Position, now: SnapshotRow): boolean =>
-    from.transaction <= now.next && from.millis > now.millis - positionAgeMax
-
-  /**
-   * Returns up to `limit` events after `position`. Undefined if the position is too old or belongs to another database.
-   */
-  const after = (account: AccountId, from: Position, limit: number): Sql<StreamEventPage | undefined> =>
-    Effect.map(rows(account, from, limit), (found): StreamEventPage | undefined => {
+  /** Returns up to `limit` events after `from`, or the reason why that position cannot be used. */
+  const after = (account: AccountId, from: Position, limit: number): Sql<StreamEventPage | Unreadable> =>
+    Effect.map(rows(account, from, limit), (found): StreamEventPage | Unreadable => {
       const { expiredTo, firstHeld, next, now, oldest, restoredAt } = found[0]!
-      // Remote posts that arrived after the position may have lost their rows.
-      if (expiredTo > 0n && from.millis < Snowflake.millisOf(expiredTo)) return undefined
+      if (from.millis <= now - positionAgeMax) return "tooOld"
       // A position from before a restore or a move counts the transactions of another server.
-      if (from.millis < restoredAt || !isReadable(from, { oldest, next, millis: now })) return undefined
+      if (from.millis < restoredAt || from.transaction > next) return "otherDatabase"
+      // Remote posts that arrived after the position may have lost their rows.
+      if (expiredTo > 0n && from.millis < Snowflake.millisOf(expiredTo)) return "tooOld"
       const events = found[0]!.id === null ? [] : found.map(eventOf)
       const more = events.length === limit
       // Another program's transaction can outlast `lookBackMillis`, so the time must not pass a post that waits.

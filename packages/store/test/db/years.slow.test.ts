@@ -121,7 +121,7 @@ layer(Database.layer, { excludeTestServices: true })("an old database", (it) => 
       yield* Database.follow(bob, ann)
       yield* (yield* PostStore).edit(post.id, 1, { text: "sloe", spoiler: "", sensitive: false, language: null })
       yield* Moved.repair
-      assert.isDefined(yield* events.after(ann.id, from, 10))
+      assert.isObject(yield* events.after(ann.id, from, 10))
 
       const tables = ["posts", "post_changes", "notifications"]
       for (const table of tables) yield* sql`UPDATE ${sql(table)} SET arrived = '900000001'`
@@ -136,7 +136,7 @@ layer(Database.layer, { excludeTestServices: true })("an old database", (it) => 
           UNION ALL SELECT xid FROM cache_changes
         ) t WHERE arrived > '10'`
       )
-      assert.isUndefined(yield* events.after(ann.id, from, 10))
+      assert.strictEqual(yield* events.after(ann.id, from, 10), "otherDatabase")
       yield* eventuallyAnswers(findAll(ann.id, "sloe"), [post.id])
       assert.isEmpty(yield* sql`SELECT FROM post_changes, search_progress WHERE arrived >= changes_from`)
     }))

@@ -5,7 +5,7 @@
  */
 import type { OwnKind } from "@rookery/domain/notifications/Notification"
 import type { StoreError } from "@rookery/store/StoreError"
-import type { StreamEventPage, StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
+import type { StreamEventPage, StreamEventStore, Unreadable } from "@rookery/store/streaming/StreamEventStore"
 import { Effect, Latch } from "effect"
 import type { ServerResponse } from "node:http"
 import { ApiError, badRequest } from "../../http/Errors.ts"
@@ -42,7 +42,13 @@ export const cursorOf = (
   return cursor === undefined ? Effect.fail(badRequest("The cursor is invalid")) : Effect.succeed(cursor)
 }
 
-const gone = new ApiError({ status: 410, error: "The cursor is too old: read the timelines, and start without one" })
+const reasons: Readonly<Record<Unreadable, string>> = {
+  tooOld: "The cursor is too old",
+  otherDatabase: "The cursor is from before the server's database was moved or restored, or from another server"
+}
+
+const gone = (reason: Unreadable): ApiError =>
+  new ApiError({ status: 410, error: `${reasons[reason]}: read the timelines, and start without one` })
 
 /** Returns a line that moves the client's cursor without an event. */
 const idLine = (cursor: Cursor.Cursor): string => `id: ${Cursor.encode(cursor)}\n\n`
@@ -91,7 +97,7 @@ const buildStep = (
 export interface ResumableStream {
   /** Says that new events may exist. */
   readonly wake: () => void
-  /** Fails with 410 if the cursor is too old. */
+  /** Fails with 410 if the cursor cannot be used. */
   readonly check: (from: Cursor.Cursor) => Effect.Effect<void, ApiError | StoreError>
   /** Sends all events after the cursor, for as long as the client keeps up. */
   readonly follow: (from: Cursor.Cursor) => Effect.Effect<void, StoreError>
@@ -148,7 +154,7 @@ export const make = (
       while (true) {
         yield* newEvents.close
         const page = yield* deps.streamEvents.after(viewer.id, cursor.position, pageMax)
-        if (page === undefined) return
+        if (typeof page === "string") return
         const due = performance.now() - retriedAt >= pendingRetryMillis ? cursor.pending : []
         if (due.length > 0) retriedAt = performance.now()
         const step = buildStep(
@@ -174,7 +180,7 @@ export const make = (
     check: (from) =>
       Effect.flatMap(
         deps.streamEvents.after(viewer.id, from.position, 1),
-        (page) => page === undefined ? Effect.fail(gone) : Effect.void
+        (page) => typeof page === "string" ? Effect.fail(gone(page)) : Effect.void
       ),
     follow
   }

@@ -227,10 +227,10 @@ describe("streams", () => {
           (yield* client.call("GET", "/api/x/stream?cursor=nonsense", { token: bob.token })).status,
           400
         )
-        assert.strictEqual(
-          (yield* client.call("GET", "/api/x/stream?cursor=1-0-0-1", { token: bob.token })).status,
-          410
-        )
+        for (const [from, reason] of [["1-0-0-1", "too old"], [`${2 ** 50}-0-0-${Date.now()}`, "database was moved"]]) {
+          const { body, status } = yield* client.call("GET", `/api/x/stream?cursor=${from}`, { token: bob.token })
+          assert.deepStrictEqual([status, body.error.includes(reason)], [410, true])
+        }
       }).pipe(Effect.scoped)
     ), 120_000)
 })
