@@ -136,6 +136,19 @@ describe("the doctor on NATS", () => {
       assert.match(yield* lineFor("NATS messages", as("a")), /^failure .*4096 bytes.*→ set max_payload/)
       assert.match(yield* lineFor("NATS messages", as("b")), /^failure .*→ allow the user .* rookery\.>/)
       assert.match(yield* lineFor("NATS connection", as("c")), /^failure .*→ correct the user or the password/)
+
+      const impatient = yield* startNats("authorization { user: a, password: p, timeout: 0.2 }")
+      const delayed = (target: number) =>
+        listen((socket) => {
+          const server = connect(target, "127.0.0.1").on("error", () => socket.destroy())
+          socket.on("data", (data) => setTimeout(() => server.writable && server.write(data), 2_200))
+          socket.on("close", () => server.destroy())
+          server.pipe(socket)
+        })
+      const late = { NATS_URL: `nats://a:p@127.0.0.1:${yield* delayed(impatient.port)}` }
+      assert.match(yield* lineFor("NATS connection", late), /^failure .*→ NATS answers too slowly/)
+      const slow = { NATS_URL: `nats://127.0.0.1:${yield* delayed(good.port)}` }
+      assert.match(yield* lineFor("NATS messages", slow), /^failure .*→ NATS answers too slowly/)
     }))
 
   it.live("follows the link to another datacenter, and creates no stream", () =>

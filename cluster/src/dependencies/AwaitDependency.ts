@@ -26,6 +26,9 @@ export class DependencyError extends Data.TaggedError("DependencyError")<{
   }
 }
 
+export const adviceIfSlow = (name: string, setting: string): string =>
+  `${name} answers too slowly or not at all: check its load, the network, and the address in ${setting}`
+
 /** Advice for an operator, chosen by the error text of the server or its client library. */
 export const whatToDo = (reason: string, name: string, setting: string): string => {
   if (Disk.isCauseOf(reason)) return Disk.advice
@@ -43,6 +46,8 @@ export const whatToDo = (reason: string, name: string, setting: string): string 
       return `name the server's CA with sslrootcert in ${setting}, and use the host name that its certificate has`
     }
   }
+  // NATS says "Authentication Timeout", and Postgres "canceling authentication due to timeout", for a right password too.
+  if (/timeout|timed out|no answer within/i.test(reason)) return adviceIfSlow(name, setting)
   if (/password|authenti|authoriz|noauth|noperm|wrongpass|role "|sasl|pg_hba/i.test(reason)) {
     return `correct the user or the password in ${setting}`
   }

@@ -33,7 +33,10 @@ const ownCheck = ({ datacenter, natsStreamReplicas: replicas = 1 }: Configuratio
     const nats = yield* connectAs(links, datacenter, links.credentials.own)
     const error = yield* Effect.catch(askJetStream(nats, "$JS.API.INFO"), (cause) => Effect.succeed(reasonOf(cause)))
     if (error !== undefined) {
-      return failure(`JetStream cannot be used: ${error}`, `turn it on for this account; ${configure}`)
+      return failure(
+        `JetStream cannot be used: ${error}`,
+        error === "timeout" ? advise(error) : `turn it on for this account; ${configure}`
+      )
     }
     // A single server with leaf nodes gives its own name as that of its cluster.
     const { cluster, server_name: serverName } = nats.info!

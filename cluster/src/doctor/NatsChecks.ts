@@ -7,7 +7,7 @@ import * as UrlParts from "@rookery/domain/servers/UrlParts"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Effect, identity, Option, Schedule } from "effect"
 import { randomUUID } from "node:crypto"
-import { addressOf, whatToDo } from "../dependencies/AwaitDependency.ts"
+import { addressOf, adviceIfSlow, whatToDo } from "../dependencies/AwaitDependency.ts"
 import { PREFIX } from "../dependencies/Prefix.ts"
 import { type Check, clientName, failure, type Finding, type Group, ok, warning } from "./Check.ts"
 import * as Encryption from "./Encryption.ts"
@@ -19,6 +19,7 @@ export type Nats = Effect.Success<ReturnType<typeof connect>>
 /** The oldest that Rookery is tested with. */
 const oldest = { major: 2, minor: 9 }
 const deliveryMillisMax = 2_000
+const roundTripMillisMax = deliveryMillisMax / 4
 
 const advise = (reason: string): string => whatToDo(reason, "NATS", "NATS_URL")
 
@@ -50,12 +51,24 @@ const delivers = (from: Nats, to: Nats): Effect.Effect<boolean> =>
     )
   })
 
+/** Returns a failure if the server is so slow that a message could miss its time limit. A delivery needs two round trips. */
+const tooSlow = (nats: Nats): Effect.Effect<Finding | undefined> =>
+  Effect.promise(() => nats.flush()).pipe(
+    Effect.as(undefined),
+    Effect.timeoutOrElse({
+      duration: roundTripMillisMax,
+      orElse: () =>
+        Effect.succeed(failure(`no answer within ${roundTripMillisMax} ms`, adviceIfSlow("NATS", "NATS_URL")))
+    })
+  )
+
 const messages = (nats: Nats): Effect.Effect<Finding> => {
   const largest = Envelope.encode({ kind: "message", sender: 0n, number: 1, data: new Uint8Array(dataBytesMax) })
-  return Effect.map(delivers(nats, nats), (isDelivered) =>
+  const forbidden = failure("a message did not arrive", `allow the user to publish and to subscribe to ${PREFIX}.>`)
+  return Effect.flatMap(delivers(nats, nats), (isDelivered) =>
     isDelivered
-      ? tooSmall(nats, largest.length) ?? ok("a message was published and received")
-      : failure("a message did not arrive", `allow the user to publish and to subscribe to ${PREFIX}.>`))
+      ? Effect.succeed(tooSmall(nats, largest.length) ?? ok("a message was published and received"))
+      : Effect.map(tooSlow(nats), (slow) => slow ?? forbidden))
 }
 
 const urlOfOne = ({ login, requiresTls }: NatsUrl.NatsUrl, address: UrlParts.Address): string => {
@@ -76,7 +89,8 @@ const servers = Effect.fnUntraced(function*(url: NatsUrl.NatsUrl) {
   const [first, ...others] = results.flatMap((result) => result._tag === "Success" ? [result.success] : [])
   for (const { name, nats } of others) {
     if (yield* delivers(first!.nats, nats)) continue
-    return failure(`messages do not get from ${first!.name} to ${name}`, "join the servers of NATS_URL in one cluster")
+    return (yield* tooSlow(first!.nats)) ?? (yield* tooSlow(nats)) ??
+      failure(`messages do not get from ${first!.name} to ${name}`, "join the servers of NATS_URL in one cluster")
   }
   return away.length === 0
     ? ok(`all ${results.length} answer and form one cluster`)

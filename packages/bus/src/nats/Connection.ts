@@ -87,7 +87,8 @@ const open = async (options: ConnectionOptions): Promise<NatsConnection> => {
   try {
     return await logIn(options, url, login)
   } catch (cause) {
-    if (!(cause instanceof AuthorizationError && login !== undefined && "token" in login)) throw cause
+    const isRefused = cause instanceof AuthorizationError && !cause.message.toLowerCase().includes("timeout")
+    if (!(isRefused && login !== undefined && "token" in login)) throw cause
     // A user without a password looks like a token in a URL.
     return await logIn(options, url, { user: login.token, password: "" })
   }
