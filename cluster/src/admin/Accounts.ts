@@ -19,6 +19,7 @@ import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect, Option, Stream } from "effect"
 import { AdminError } from "./AdminError.ts"
+import * as AppIds from "./AppIds.ts"
 
 export interface NewPerson {
   readonly username: string
@@ -74,8 +75,12 @@ export const create = Effect.fnUntraced(function*(person: NewPerson, registry: R
   return made
 })
 
+/** Also takes an app's id of its user, as `ext:ID`. */
 export const find = Effect.fnUntraced(function*(username: string) {
-  const account = yield* (yield* AccountStore).byUsername(username.replace(/^@/, ""))
+  const accounts = yield* AccountStore
+  const account = AppIds.isReference(username)
+    ? (yield* accounts.byIds([yield* AppIds.accountOf(username)]))[0]
+    : yield* accounts.byUsername(username.replace(/^@/, ""))
   return account ?? (yield* new AdminError({ message: `there is no account ${username}` }))
 })
 

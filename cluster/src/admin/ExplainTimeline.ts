@@ -19,6 +19,7 @@ import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 import * as accounts from "./Accounts.ts"
 import { AdminError } from "./AdminError.ts"
+import * as AppIds from "./AppIds.ts"
 
 /** Makes the parts of a front that decide what a person sees. */
 const makeParts = Effect.fnUntraced(function*(publicUrl: string) {
@@ -47,8 +48,8 @@ const idOf = (post: string) => {
 
 /** Returns whether the home timeline of `username` has the post, and why, as a sentence. */
 export const explain = Effect.fnUntraced(function*(username: string, post: string, publicUrl: string) {
-  const id = yield* idOf(post)
   const account = yield* accounts.find(username)
+  const id = yield* AppIds.isReference(post) ? AppIds.postOf(post, account.id) : idOf(post)
   const parts = yield* makeParts(publicUrl)
   const explanation = yield* HomeExplanation.explain(parts, account, id, HomeTimeline.idsFromDatabase(parts, account))
   return { isShown: explanation.isShown, sentence: HomeExplanation.sentenceOf(explanation, `@${account.username}`) }

@@ -14,9 +14,9 @@ import { withSteps } from "../admin/ProgressBar.ts"
 
 const explain = Command.make("explain", {
   reader: Argument.String("reader").pipe(
-    Argument.withDescription("name of the person who reads the timeline, without @")
+    Argument.withDescription("name of the person who reads the timeline, or ext:ID for an app's user")
   ),
-  post: Argument.String("post").pipe(Argument.withDescription("id or address of the post"))
+  post: Argument.String("post").pipe(Argument.withDescription("id or address of the post, or ext:AUTHOR:POST"))
 }, ({ post, reader }) =>
   Effect.gen(function*() {
     const { isShown, sentence } = yield* ExplainTimeline.explain(

@@ -31,6 +31,8 @@ it.live("an app's ids work wherever ours do, and for many posts at once", () =>
     assert.deepNestedInclude(reply, { "in_reply_to_id": run.id, "quote.quoted_status.id": run.id })
     assert.strictEqual((yield* client.ok("GET", `${pathOf(reference)}/context`, bob)).descendants[0].id, reply.id)
     assert.isTrue((yield* client.ok("POST", "/api/v1/accounts/ext:user:1/follow", bob)).following)
+    const why = `/api/x/timelines/home/explain?status_id=${encodeURIComponent(reference)}`
+    assert.strictEqual((yield* client.ok("GET", why, ann)).shown, true)
     const longest = "走".repeat(128)
     yield* post(owner, { status: "By a member", external_id: longest })
 

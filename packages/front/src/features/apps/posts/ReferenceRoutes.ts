@@ -61,7 +61,11 @@ const kinds: ReadonlyMap<string, readonly [Resolve, description: string]> = new 
   ["accounts", [ofAccount, aboutAccount]]
 ])
 
-const postFields = ["in_reply_to_id", "quoted_status_id"]
+/** The fields that name a post, by route. */
+const postFields: ReadonlyMap<string, ReadonlyArray<string>> = new Map([
+  ["POST /api/v1/statuses", ["in_reply_to_id", "quoted_status_id"]],
+  ["GET /api/x/timelines/home/explain", ["status_id"]]
+])
 
 const inPath = (deps: Needs, resolve: Resolve, handle: Handler): Handler => (request) =>
   request.params[0]!.startsWith(References.prefix)
@@ -71,8 +75,8 @@ const inPath = (deps: Needs, resolve: Resolve, handle: Handler): Handler => (req
     )
     : handle(request)
 
-const inFields = (deps: Needs, handle: Handler): Handler => (request) => {
-  const references = Fields.startingWith(request.fields, postFields, References.prefix)
+const inFields = (deps: Needs, names: ReadonlyArray<string>, handle: Handler): Handler => (request) => {
+  const references = Fields.startingWith(request.fields, names, References.prefix)
   return references.length === 0 ? handle(request) : Effect.flatMap(
     Effect.forEach(references, ([name, text]) => Effect.map(ofPost(deps, request, text), (id) => [name, String(id)])),
     (ids) => handle({ ...request, fields: { ...request.fields, ...Object.fromEntries(ids) } })
@@ -89,9 +93,8 @@ const described = (route: Route, handle: Handler, names: ReadonlyArray<string>, 
 
 /** Returns other routes unchanged. */
 export const addTo = (deps: Needs, route: Route): Route => {
-  if (route.method === "POST" && route.pattern === "/api/v1/statuses") {
-    return described(route, inFields(deps, route.handle), postFields, aboutPost)
-  }
+  const names = postFields.get(`${route.method} ${route.pattern}`)
+  if (names !== undefined) return described(route, inFields(deps, names, route.handle), names, aboutPost)
   const [, root, , segment = "", parameter] = route.pattern.split("/")
   const kind = root === "api" && parameter === ":id" && route.access.kind !== "open" ? kinds.get(segment) : undefined
   return kind === undefined ? route : described(route, inPath(deps, kind[0], route.handle), ["id"], kind[1])
