@@ -6,7 +6,7 @@ import { Effect } from "effect"
 export const read = Effect.flatMap(FeatureLevelStore.make, (store) => store.read)
 
 const ofOther = (level: number | null): string =>
-  level === null ? "unknown (no answer yet)" : FeatureLevels.describe(level)
+  level === null ? "not reported its level yet" : FeatureLevels.describe(level)
 
 /** One text for each process and each other datacenter that is behind this program. */
 export const laggards = ({ behind, others }: Levels): ReadonlyArray<string> => [

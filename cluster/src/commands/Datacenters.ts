@@ -17,6 +17,7 @@ import { rejoin } from "../admin/datacenters/Rejoin.ts"
 import * as RejoinReport from "../admin/datacenters/RejoinReport.ts"
 import * as LevelReport from "../admin/LevelReport.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
+import * as TopologyReport from "../admin/TopologyReport.ts"
 import * as Derive from "../programs/Derive.ts"
 import * as LocalSharding from "../sharding/LocalSharding.ts"
 
@@ -34,6 +35,7 @@ const show = Effect.gen(function*() {
     `contents of remote posts: ${
       cacheHitRate === undefined ? "none was requested" : `${(cacheHitRate * 100).toFixed(1)} % found in the cache`
     }`,
+    ...(yield* TopologyReport.describe),
     ...LevelReport.describe(yield* LevelReport.read)
   ].join("\n"))
 })

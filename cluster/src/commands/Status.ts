@@ -9,6 +9,7 @@ import * as JobStatus from "../admin/JobStatus.ts"
 import * as LevelReport from "../admin/LevelReport.ts"
 import * as ReadReplicas from "../admin/ReadReplicas.ts"
 import * as status from "../admin/Status.ts"
+import * as TopologyReport from "../admin/TopologyReport.ts"
 
 const number = (value: number | undefined): string => value === undefined ? "?" : value.toLocaleString("en-US")
 
@@ -72,6 +73,7 @@ const show = Effect.gen(function*() {
   const totals = yield* status.totals
   yield* Console.log([
     ...(processes.length === 0 ? ["nothing serves this database"] : processes.map(({ line }) => line)),
+    ...(yield* TopologyReport.describe),
     ...LevelReport.describe(yield* LevelReport.read),
     ...(yield* SqlClient.SqlClient.use(OnlineChanges.report)),
     ...(yield* ReadReplicas.describe),

@@ -107,11 +107,11 @@ export const gossipContext = (
   copies: Copies.RemotePostCache["Service"]
 ) => Effect.map(gossipParts(configuration, linked.datacenters), (parts) => ({ ...linked, ...parts, copies }))
 
-export const connected = (configuration: Configuration, growing: TopologyWatch.Growing) =>
+export const connected = (configuration: Configuration, growing: TopologyWatch.Growing, processName: string) =>
   Effect.gen(function*() {
     const Probes = yield* Effect.promise(() => import("@rookery/datacenters/links/Probes"))
     const linked = yield* Probes.watch(growing)
-    const addresses = yield* TopologyWatch.start(configuration, linked)
+    const addresses = yield* TopologyWatch.start(configuration, linked, processName)
     const Gossip = yield* Effect.promise(() => import("@rookery/datacenters/gossip/Gossip"))
     const forFronts = yield* Effect.promise(() => import("@rookery/datacenters/ForFronts"))
     const Trends = yield* Effect.promise(() => import("@rookery/datacenters/discovery/TrendsElsewhere"))
@@ -150,7 +150,7 @@ export const alone = {
 export const make = (configuration: Configuration, processName: string, retryPolicy: RetryPolicy) =>
   Effect.gen(function*() {
     const linked = yield* link(configuration, processName, retryPolicy)
-    return linked === undefined ? alone : yield* connected(configuration, linked)
+    return linked === undefined ? alone : yield* connected(configuration, linked, processName)
   })
 
 export type OtherDatacenters = Effect.Success<ReturnType<typeof make>>

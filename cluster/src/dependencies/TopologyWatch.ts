@@ -5,11 +5,10 @@ import * as TopologyFile from "@rookery/config/Topology"
 import * as Datacenters from "@rookery/datacenters/Datacenters"
 import * as GossipStore from "@rookery/datacenters/gossip/GossipStore"
 import type { LinksNats } from "@rookery/datacenters/nats/LinksNats"
-import * as CellStore from "@rookery/datacenters/site/CellStore"
+import * as StaleProcesses from "@rookery/datacenters/site/StaleProcesses"
 import type { Linked } from "@rookery/datacenters/Topology"
 import * as Jobs from "@rookery/observe/Jobs"
 import { Effect } from "effect"
-import { randomUUID } from "node:crypto"
 
 export interface Growing extends Linked, LinksNats {}
 
@@ -37,7 +36,7 @@ const readAdded = Effect.fnUntraced(function*(configuration: Configuration, { da
 })
 
 /** Runs until the scope closes. Returns the addresses by datacenter, which grow with the topology. */
-export const start = Effect.fnUntraced(function*(configuration: Configuration, linked: Growing) {
+export const start = Effect.fnUntraced(function*(configuration: Configuration, linked: Growing, processName: string) {
   const { datacenters } = linked
   const addresses = { fronts: new Array<ReadonlyArray<string>>(), media: new Array<string | undefined>() }
   const note = ({ fronts = [], media }: TopologyFile.Datacenter): void => {
@@ -46,10 +45,10 @@ export const start = Effect.fnUntraced(function*(configuration: Configuration, l
   }
   configuration.datacenters.forEach(note)
 
-  const store = yield* CellStore.make
-  const process = randomUUID()
-  const report = Effect.suspend(() => store.saveReader(process, datacenters.names.length))
-  yield* Jobs.start({ name: "topology-report", everyMillis: CellStore.readerMillis }, report)
+  const store = yield* StaleProcesses.make
+  const reader = StaleProcesses.readerOf(processName)
+  const report = Effect.suspend(() => store.saveReader(reader, datacenters.names.length))
+  yield* Jobs.start({ name: "topology-report", everyMillis: StaleProcesses.readerMillis }, report)
 
   const add = Effect.fnUntraced(function*(datacenter: TopologyFile.Datacenter) {
     note(datacenter)

@@ -13,11 +13,7 @@ export interface AddressClaim {
   readonly lock: string
 }
 
-export const readerMillis = 10_000
-
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
-  // A process that has been silent for three intervals has ended.
-  const readersSince = sql.literal(`now() - interval '${3 * readerMillis} milliseconds'`)
   const lockAddress = Effect.fnUntraced(function*({ cell, key, lock }: AddressClaim, millis: number) {
     yield* sql`SELECT pg_advisory_xact_lock(hashtext('address_claims'), ${key}::int)`
     const claims = yield* sql<{ cell: number; isLocked: boolean | null }>`
@@ -46,23 +42,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     /** Opens the cell for new accounts, unless an operator has closed it meanwhile. */
     finishJoining: () =>
       Effect.asVoid(sql`UPDATE gossip_datacenters SET takes_accounts = true WHERE own AND takes_accounts IS NULL`),
-    /** Records how many datacenters a process knows. Repeat it every `readerMillis`. */
-    saveReader: (process: string, datacenters: number) =>
-      Effect.asVoid(sql`
-        WITH ended AS (
-          DELETE FROM topology_readers WHERE process IN (
-            SELECT process FROM topology_readers WHERE process <> ${process} AND seen_at < ${readersSince}
-            FOR UPDATE SKIP LOCKED))
-        INSERT INTO topology_readers VALUES (${process}, ${datacenters}, now())
-        ON CONFLICT (process) DO UPDATE SET datacenters = excluded.datacenters, seen_at = excluded.seen_at`),
-    /** Whether every running process of this datacenter knows the one with this number. */
-    isKnownByAll: (datacenter: number) =>
-      Effect.map(
-        sql<{ byAll: boolean }>`
-          SELECT NOT EXISTS (
-            SELECT FROM topology_readers WHERE datacenters <= ${datacenter} AND seen_at >= ${readersSince}) AS "byAll"`,
-        ([row]) => row!.byAll
-      ),
     /** Returns the cells that have locked the key before, or null if another attempt has it now. */
     lockAddress: (claim: AddressClaim, millis: number) => sql.withTransaction(lockAddress(claim, millis)),
     unlockAddress: ({ cell, key, lock }: AddressClaim) =>

@@ -16,28 +16,39 @@ import * as TableReplication from "../tables/TableReplication.ts"
 import * as Topology from "../Topology.ts"
 import * as CellStore from "./CellStore.ts"
 import * as Placement from "./Placement.ts"
+import * as StaleProcesses from "./StaleProcesses.ts"
 
 const job: Jobs.Job = { name: "cell-joining", everyMillis: 1_000, failure: "this cell could not catch up; retrying" }
 
-/** Returns the names of the datacenters that do not answer, or have a process that does not know this one. */
-const unaware = (context: GossipContext) =>
-  Effect.map(
-    askAll(context, SiteRequests.isKnown, {}),
-    ({ answers, missing }) =>
-      [...answers.filter(({ answer }) => !answer.byAll), ...missing].map(({ datacenter }) => datacenter)
-        .sort((a, b) => a - b).map((datacenter) => Topology.nameOf(context, datacenter))
-  )
+/** Names the datacenters that do not answer, and the processes that do not know this one. Empty if there are none. */
+const awaited = (context: GossipContext): Effect.Effect<string> =>
+  Effect.map(askAll(context, SiteRequests.isKnown, {}), ({ answers, missing }) =>
+    [
+      ...answers.filter(({ answer }) => !answer.byAll).map(({ answer, datacenter }) =>
+        `${Topology.nameOf(context, datacenter)} (${
+          answer.unaware?.join(", ") ?? "a process"
+        } without the current topology)`
+      ),
+      ...missing.map(({ datacenter }) => `${Topology.nameOf(context, datacenter)} (no answer)`)
+    ].sort().join(", "))
 
-const join = (context: GossipContext, listener: ApplyListener, store: CellStore.CellStore) => {
-  let logged = ""
+const join = (
+  context: GossipContext,
+  listener: ApplyListener,
+  store: CellStore.CellStore,
+  stale: StaleProcesses.StaleProcesses
+) => {
+  let saved: string | undefined
   return Effect.gen(function*() {
-    if ((yield* Placement.stateOf(context, store)) !== "joining") return Jobs.after(Infinity)
-    const waitsFor = (yield* unaware(context)).join(", ")
-    if (waitsFor !== "") {
-      if (waitsFor !== logged) yield* Effect.logInfo(`this cell waits until all processes of ${waitsFor} know it`)
-      logged = waitsFor
-      return undefined
+    const isJoining = (yield* Placement.stateOf(context, store)) === "joining"
+    const waitsFor = isJoining ? yield* awaited(context) : ""
+    if (waitsFor !== saved) {
+      yield* stale.setAwaited(waitsFor)
+      saved = waitsFor
+      if (waitsFor !== "") yield* Effect.logInfo(`this cell waits for ${waitsFor}`)
     }
+    if (!isJoining) return Jobs.after(Infinity)
+    if (waitsFor !== "") return undefined
     for (const other of Topology.others(context)) {
       if (!(yield* TableReplication.catchUp(context, other, () => true))) return undefined
       yield* Jobs.idle(RepairLoop.catchUp(context, listener, other))
@@ -51,13 +62,13 @@ const join = (context: GossipContext, listener: ApplyListener, store: CellStore.
 /** Answers the cells that join, and lets this one join, until the scope closes. */
 export const start = Effect.fnUntraced(function*(context: GossipContext, listener: ApplyListener) {
   const { datacenters } = context
-  const store = yield* CellStore.make
+  const [store, stale] = [yield* CellStore.make, yield* StaleProcesses.make]
   yield* answer(
     context,
     SiteRequests.isKnown,
-    (_, from) => Effect.map(store.isKnownByAll(from), (byAll) => ({ byAll }))
+    (_, from) => Effect.map(stale.unawareOf(from), (unaware) => ({ byAll: unaware.length === 0, unaware }))
   )
   if (datacenters.site === undefined || Datacenters.hasSlots(datacenters, datacenters.own)) return
   const services = yield* Effect.context<SqlClient.SqlClient>()
-  yield* Jobs.singleton(job, Effect.provideContext(join(context, listener, store), services))
+  yield* Jobs.singleton(job, Effect.provideContext(join(context, listener, store, stale), services))
 })

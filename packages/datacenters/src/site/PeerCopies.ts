@@ -14,14 +14,14 @@ import * as PeerRequests from "../messages/requests/PeerRequests.ts"
 import * as Topology from "../Topology.ts"
 import * as Addresses from "./Addresses.ts"
 import { answerCells } from "./CellCalls.ts"
-import * as CellStore from "./CellStore.ts"
 import { type Copy, rowsMax } from "./PeerStore.ts"
 import * as QuorumPeers from "./QuorumPeers.ts"
+import * as StaleProcesses from "./StaleProcesses.ts"
 
 const makeDeps = Effect.fnUntraced(function*(topology: Topology.Linked) {
   const names = yield* UsernameReservationStore.make
-  const [cell, oauth] = yield* Effect.all([CellStore.make, OAuthStore.make])
-  return { topology, cell, names, oauth, store: names.peers }
+  const [stale, oauth] = yield* Effect.all([StaleProcesses.make, OAuthStore.make])
+  return { topology, stale, names, oauth, store: names.peers }
 })
 
 type Deps = Effect.Success<ReturnType<typeof makeDeps>>
@@ -43,14 +43,14 @@ const appsAfter = Effect.fnUntraced(function*({ store, topology }: Deps, after: 
 })
 
 const updatesFor = Effect.fnUntraced(function*(deps: Deps, peer: number, lastApp: bigint) {
-  const { cell, store, topology: { datacenters } } = deps
+  const { stale, store, topology: { datacenters } } = deps
   const enrolment = yield* store.enrolment(peer, Addresses.lockMillis)
   if (enrolment?.isQuiet === true) {
     const { epoch, newestApp } = enrolment
     return newestApp > lastApp ? { epoch, ...yield* appsAfter(deps, lastApp) } : { epoch, apps: [], lastApp }
   }
   const isNew = enrolment === undefined && QuorumPeers.of(datacenters, datacenters.own).includes(peer)
-  if (isNew && (yield* cell.isKnownByAll(peer))) yield* store.enrol(peer)
+  if (isNew && (yield* stale.unawareOf(peer)).length === 0) yield* store.enrol(peer)
   return null
 })
 

@@ -11,7 +11,9 @@ export const features = {
   /** Signs the URLs of pictures and clips that are not in an open post, so that unsigned ones can be refused. */
   signedPictures: 7,
   /** Members of a cluster prove its secret when they connect. */
-  memberProof: 7
+  memberProof: 7,
+  /** A process reports its topology under its name, so one that reports none can be told from its lease. */
+  namedReaders: 7
 } as const
 
 export type Feature = keyof typeof features

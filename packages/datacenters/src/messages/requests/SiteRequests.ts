@@ -87,4 +87,12 @@ export const lockAddress = kind("address-lock", Claim, { cells: Schema.NullOr(Sc
 export const unlockAddress = kind("address-unlock", Claim, {})
 
 /** A cell that was added asks every datacenter whether all its processes know it. */
-export const isKnown = kind("cell-known", {}, { byAll: Schema.Boolean })
+export const isKnown = kind(
+  "cell-known",
+  {},
+  {
+    byAll: Schema.Boolean,
+    /** The names of the processes that do not. */
+    unaware: Schema.optionalKey(Schema.Array(Schema.String))
+  }
+)
