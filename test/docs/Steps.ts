@@ -21,7 +21,7 @@ export const cells = readme.inline("npm run cluster")
 export const [installTarball, installFromGit, startInstalled] = commands(install.take("The package"), 3)
 export const [installPackages, installForServer, installServer] = commands(singleServer.take("Install"), 3)
 export const uninstall = install.take("Uninstall")
-export const cluster = install.inline("npm run cluster --")
+export const cluster = Manual.open("docs/operations/growing.md").inline("npm run cluster --")
 
 const takeAll = (heading: string, count: number) => Array.from({ length: count }, () => install.take(heading))
 

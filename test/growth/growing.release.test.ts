@@ -20,8 +20,8 @@ import { childrenOf, makeOperator } from "./Operator.ts"
 const restarts = Number(process.env["ROOKERY_RESTARTS"] ?? 2)
 
 const plainStart = Steps.startInstalled
-const [startFronts] = commandsIn("docs/operations/cluster.md", "More cores")
-const [growB, startB, listCells, growC, startC] = commandsIn("docs/operations/cells.md", "Add a cell")
+const [startFronts] = commandsIn("docs/operations/growing.md", "More cores")
+const [growB, startB, listCells, growC, startC] = commandsIn("docs/operations/growing.md", "Add a cell")
 const [backUp, restore] = commandsIn("docs/operations/backup.md", "A site of cells")
   .map((line) => `npx ${line.split(" $BACKUPS")[0]} site.backup`)
 
