@@ -75,8 +75,14 @@ export const isFiltered = (oracle: Oracle, reader: bigint, post: OraclePost): bo
 export const mentionedIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> =>
   TextTokens.namesOf((originalOf(oracle, post) ?? post).text, "").flatMap((name) => oracle.names.get(name) ?? [])
 
-const answeredBy = (oracle: Oracle, post: OraclePost): bigint | undefined =>
-  post.replyTo === null ? undefined : oracle.posts.get(post.replyTo)?.author
+/** A reply to one's own reply answers the same person, if its readers may read that parent. */
+const answeredBy = (oracle: Oracle, post: OraclePost): bigint | undefined => {
+  const parent = post.replyTo === null ? undefined : oracle.posts.get(post.replyTo)
+  if (parent?.author !== post.author) return parent?.author
+  const isReadable = isVisibleToAnyone(parent.visibility) ||
+    (parent.visibility === post.visibility && [parent, post].every((one) => one.visibility !== "direct" || one.group))
+  return (isReadable ? answeredBy(oracle, parent) : undefined) ?? parent.author
+}
 
 /** All people whose relation to a reader decides whether the post is in the reader's home timeline. */
 export const peopleIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> => {
@@ -190,7 +196,7 @@ const withoutRepeats = (oracle: Oracle, entries: ReadonlyArray<bigint>): Array<b
   )
 }
 
-/** Whether the post answers another person. A reply to one's own post does not count. */
+/** Whether the post answers another person. The author's own thread does not count. */
 export const isReplyToOther = (oracle: Oracle, post: OraclePost): boolean =>
   post.replyTo !== null && answeredBy(oracle, post) !== post.author
 

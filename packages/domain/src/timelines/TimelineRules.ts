@@ -6,7 +6,7 @@ import type { AccountId } from "../ids/Ids.ts"
 
 export interface ReplyFacts {
   readonly author: AccountId
-  /** The author of the post replied to. Null if the post is not a reply. */
+  /** Whom it answers. A reply to one's own reply to Eve answers Eve. Null if the post is not a reply. */
   readonly replyToAuthor: AccountId | null
 }
 

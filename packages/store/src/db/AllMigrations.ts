@@ -131,6 +131,7 @@ import whoGetsIn from "./migrations/0159_who_gets_in.ts"
 import mediaOpenUntil from "./migrations/0160_media_open_until.ts"
 import sharing from "./migrations/0161_sharing.ts"
 import appUndos from "./migrations/0162_app_undos.ts"
+import continuedReplies from "./migrations/0169_continued_replies.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -264,5 +265,6 @@ export const migrations = {
   "0159_who_gets_in": whoGetsIn,
   "0160_media_open_until": mediaOpenUntil,
   "0161_sharing": sharing,
-  "0162_app_undos": appUndos
+  "0162_app_undos": appUndos,
+  "0169_continued_replies": continuedReplies
 }

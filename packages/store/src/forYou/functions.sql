@@ -38,6 +38,9 @@ AS $function$
 BEGIN
   IF TG_OP = 'INSERT' AND (NOT is_open(NEW.visibility) OR NEW.deleted_at IS NOT NULL OR current_setting('rookery.quiet', true) IS NOT DISTINCT FROM 'on'
     OR (NEW.repost_of IS NULL AND NEW.reply_to_author = NEW.author)) THEN RETURN NULL; END IF;
+  IF NEW.repost_of IS NULL THEN
+    IF EXISTS (SELECT FROM post_by_id(NEW.reply_to) p WHERE p.author = NEW.author) THEN RETURN NULL; END IF;
+  END IF;
   INSERT INTO engagements (account, post_id, kind)
   SELECT * FROM (SELECT NEW.author, coalesce(NEW.repost_of, NEW.reply_to),
       CASE WHEN NEW.repost_of IS NULL THEN 3 ELSE 2 END * CASE WHEN NEW.deleted_at IS NULL THEN 1 ELSE -1 END

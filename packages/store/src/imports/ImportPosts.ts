@@ -11,7 +11,7 @@ import { byAccount } from "../apps/AppAccountSql.ts"
 import * as CacheChanges from "../cache/CacheChanges.ts"
 import { float8s, int8s, type Sql, texts } from "../db/Statement.ts"
 import * as ErasedImports from "../erasure/ErasedImports.ts"
-import { isOpen } from "../posts/AudienceSql.ts"
+import { isOpen, stored } from "../posts/AudienceSql.ts"
 import * as HasReplies from "../posts/HasReplies.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { insertMentionsAndTags } from "../posts/PublishMentionsAndTags.ts"
@@ -42,11 +42,14 @@ interface Parent {
 
 export interface Found extends Parent {
   readonly externalId: string
+  /** Only this cell's posts have it. */
+  readonly replyToAuthor?: AccountId | null
 }
 
 interface Row extends PublishRow {
   readonly at: number
   readonly parent: Parent | undefined
+  readonly replyToAuthor: AccountId | null
 }
 
 const { standInPrefix } = ExternalIds
@@ -78,7 +81,7 @@ export const find = (
   externalIds: ReadonlyArray<string>
 ): Sql<ReadonlyArray<Found>> => sql<Found>`
   SELECT wanted.id AS "externalId", k.author, k.id, (SELECT conversation FROM posts WHERE id = k.id),
-    (SELECT visibility FROM posts WHERE id = k.id)
+    (SELECT visibility FROM posts WHERE id = k.id), (SELECT reply_to_author AS "replyToAuthor" FROM posts WHERE id = k.id)
   FROM unnest(${texts([...new Set(externalIds)])}) AS wanted (id)
   CROSS JOIN LATERAL (${postsNamed(sql, app, "wanted.id")} OFFSET 0) k`
 
@@ -106,6 +109,10 @@ const visibilityOf = ({ draft, inheritsVisibility }: EarlierPost, parent: Parent
     ? visibilities[Math.min(parent?.visibility ?? 0, visibilities.indexOf("private"))]!
     : draft.visibility
 
+/** Whom a reply to the author's own post answers, by the rule of `answeredAuthor` in PublishRows.ts. */
+const continuedAnswer = (own: Found | undefined, visibility: number): AccountId | null | undefined =>
+  own !== undefined && (own.visibility === visibility || own.visibility! <= stored.unlisted) ? own.replyToAuthor : null
+
 /** Counts every post, as publishing does. A trigger subtracts private ones. */
 const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>) => {
   const columns = columnsOf(rows)
@@ -114,9 +121,7 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>) => {
       SELECT i.*, a.no FROM unnest(${columns.ids}, ${columns.authors}, ${columns.keys}, ${columns.texts},
         ${columns.spoilers}, ${columns.sensitive}, ${columns.visibility}, ${columns.languages}, ${columns.apps},
         ${columns.parts}, ${int8s(rows.map(({ parent }) => parent?.id ?? null))},
-        ${int8s(rows.map(({ parent }) => parent?.author ?? null))}, ${
-          int8s(rows.map(({ parent }) => threadOf(parent)))
-        },
+        ${int8s(rows.map((row) => row.replyToAuthor))}, ${int8s(rows.map(({ parent }) => threadOf(parent)))},
         ${float8s(rows.map(({ at }) => at))})
       WITH ORDINALITY AS i (id, author, key, text, spoiler, sensitive, visibility, language, app, parts, reply_to,
         reply_to_author, thread, at, ord)
@@ -188,10 +193,23 @@ export const write = Effect.fnUntraced(function*(
     const [id, { author, externalId }] = [ids[i]!, post]
     const parent = post.parent && (post.parent.found ?? known.get(post.parent))
     const visibility = visibilityOf(post, parent)
-    known.add({ externalId, author, id, conversation: threadOf(parent), visibility: visibilities.indexOf(visibility) })
+    const number = visibilities.indexOf(visibility)
+    const own = parent?.author === author ? known.get({ ...post.parent!, author }) : undefined
+    const replyToAuthor = continuedAnswer(own, number) ?? parent?.author ?? null
+    known.add({ externalId, author, id, conversation: threadOf(parent), visibility: number, replyToAuthor })
     const key = ExternalIds.requestKey(app.client, externalId)
     const draft = { ...post.draft, visibility, mentions: post.draft.mentions?.filter((name) => names.has(name)) ?? [] }
-    return { id, author, at: post.at, parent, draft, requestKey: key, version: undefined, claimMillis: 0 }
+    return {
+      id,
+      author,
+      at: post.at,
+      parent,
+      replyToAuthor,
+      draft,
+      requestKey: key,
+      version: undefined,
+      claimMillis: 0
+    }
   })
   yield* insert(sql, rows)
   yield* logParents(sql, rows)

@@ -4,7 +4,7 @@ import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import { visibilityNumber } from "@rookery/domain/posts/Post"
 import { bools, int2s, int4s, int8s, storable, texts } from "../db/Statement.ts"
 import { blockedText } from "../relations/RelationRules.ts"
-import { groupOf, isFollowersOnly, isInAudience, isInGroup, isOpen } from "./AudienceSql.ts"
+import { groupOf, isFollowersOnly, isInAudience, isInGroup, isMessage, isOpen } from "./AudienceSql.ts"
 import type { PublishRow } from "./PostTypes.ts"
 
 /** Converts rows to columns. A repost has no text and is not a reply. */
@@ -55,3 +55,11 @@ const unblocked = `NOT ${blockedText("c.author", "p.author")} AND (NOT ${isInGro
 export const mayRepost = `((${isOpen("p")} OR (${isFollowersOnly("p")} AND p.author = c.author)) AND ${unblocked})`
 
 export const mayReply = `(${isInAudience("c.author", "p")} AND ${unblocked})`
+
+/**
+ * The account that the reply `c` answers. As in Mastodon, a reply to one's own reply to Eve answers Eve. Every reader of
+ * the reply learns this account, so it is not taken from a parent that they may not read.
+ */
+export const answeredAuthor = `CASE WHEN p.author = c.author AND (${isOpen("p")}
+    OR (p.visibility = c.visibility AND NOT ${isMessage("p")} AND NOT ${isMessage("c")}))
+  THEN coalesce(p.reply_to_author, p.author) ELSE p.author END`

@@ -24,6 +24,8 @@ export interface Rules {
   /** Joins the post `p` that the candidate `c` replies to. */
   readonly parent: Statement.Fragment
   readonly mayReply: string
+  /** The account that `c` answers. */
+  readonly answeredAuthor: string
   /** Joins the post `p` that the candidate `c` reposts. */
   readonly original: Statement.Fragment
   readonly mayRepost: string
@@ -88,7 +90,8 @@ export const lockOriginals = (sql: SqlClient.SqlClient, rules: Rules): Statement
 /** Adds replies and reposts to `accepted`. */
 const acceptedWithTarget = (sql: SqlClient.SqlClient, rules: Rules): Statement.Fragment => sql`
       UNION ALL
-      SELECT c.*, p.id, p.author, NULL, coalesce(p.conversation, p.id) FROM candidate c ${rules.parent}
+      SELECT c.*, p.id, ${sql.literal(rules.answeredAuthor)}, NULL, coalesce(p.conversation, p.id)
+      FROM candidate c ${rules.parent}
       WHERE c.reply_to IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayReply)}
         AND c.ord NOT IN (SELECT ord FROM lacking)
       UNION ALL

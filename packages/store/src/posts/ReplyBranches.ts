@@ -64,12 +64,14 @@ const withParents = (
     )
     SELECT id, parent, author = ${author} AS "isByAuthor" FROM above WHERE parent IS NOT NULL LIMIT ${rowsMax}`
 
-/** It may bring replies that are elsewhere in the thread. */
-const ownThread = (sql: SqlClient.SqlClient, id: PostId, { author }: BranchQuery) =>
-  withParents(sql, { id, author }, repliesBy(sql, author, id, sql`reply_to_author = author`, "ASC"), {
+/** It may bring replies that are elsewhere in the thread. Below an answer to somebody, the author's replies answer them too. */
+const ownThread = (sql: SqlClient.SqlClient, id: PostId, { author }: BranchQuery) => {
+  const isOwn = sql`reply_to_author IN (author, (SELECT reply_to_author FROM posts WHERE id = ${id}))`
+  return withParents(sql, { id, author }, repliesBy(sql, author, id, isOwn, "ASC"), {
     count: readMax,
     rowsMax: readMax
   })
+}
 
 /** Enough to add an account's replies of the last seconds to an older read. */
 export const latestBy = (sql: SqlClient.SqlClient, post: Opened, account: AccountId): Sql<ReadonlyArray<Reply>> =>

@@ -44,13 +44,12 @@ export const authorsOf = (
 export const mostAnswered = (
   entries: ReadonlyArray<Post>
 ): ReadonlyArray<{ readonly post: Post; readonly friends: number }> => {
-  const replies = Map.groupBy(
-    entries.filter(({ account, inReplyToAccountId }) => account.id !== inReplyToAccountId),
-    ({ inReplyToId }) => inReplyToId
-  )
+  const replies = Map.groupBy(entries, ({ inReplyToId }) => inReplyToId)
+  const friendsOf = (post: Post): number =>
+    authorsOf(replies.get(post.id) ?? []).filter(({ account }) => account.id !== post.account.id).length
   const posts = new Map(entries.map((entry) => entry.reblog ?? entry).map((post) => [post.id, post]))
   return [...posts.values()]
-    .map((post) => ({ post, friends: authorsOf(replies.get(post.id) ?? []).length }))
+    .map((post) => ({ post, friends: friendsOf(post) }))
     .filter(({ friends, post }) => friends + post.repliesCount > 0 && !post.filtered?.length)
     .sort((a, b) => b.friends - a.friends || b.post.repliesCount - a.post.repliesCount)
 }

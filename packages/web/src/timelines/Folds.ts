@@ -79,7 +79,9 @@ export const fold = (rows: ReadonlyArray<Row>, me: string | undefined, opened: R
     const conversation = earlier ?? begin(block, isOthers)
     for (const id of [parent ?? [], block.map((row) => shownOf(row).id)].flat()) known.set(id, conversation)
     // The earlier posts of an author's own thread are no replies of others.
-    const isOwnThread = earlier?.count === 0 && block.every(({ post }) => post.account.id === post.inReplyToAccountId)
+    const above = earlier?.head.map(shownOf).find(({ id }) => id === parent)
+    const isOwnThread = earlier?.count === 0 &&
+      block.every(({ post }) => [post.inReplyToAccountId, above?.account.id].includes(post.account.id))
     if (earlier === undefined) all.push(conversation)
     else if (isOwnThread || (earlier.count += block.length) <= unfoldedMax) all.push(begin(block, isOthers))
     else {
