@@ -1,5 +1,5 @@
 /** Reads a time in the spellings of databases, spreadsheets, mail and programming languages. It does not guess. */
-import { instantOf } from "@rookery/front/http/input/Input"
+import { instantOf } from "@rookery/domain/text/IsoTime"
 import { Result } from "effect"
 
 /** Says what 04/05/2021 means. */

@@ -2,8 +2,10 @@
  * Parses search queries with Mastodon's syntax: words, "exact phrases", -excluded, #tag, @name, and the operators
  * `from:`, `has:`, `is:`, `language:`, `before:`, `after:` and `during:`. Everything else counts as words.
  */
+import { DateTime, Option } from "effect"
 import * as PastIds from "../ids/PastIds.ts"
 import * as HashtagScanner from "../text/HashtagScanner.ts"
+import * as IsoTime from "../text/IsoTime.ts"
 import * as Letters from "../text/Letters.ts"
 import * as IndexTerms from "./IndexTerms.ts"
 import * as OutdatedText from "./OutdatedText.ts"
@@ -68,12 +70,14 @@ const flags: Readonly<Record<string, string>> = {
   "is:sensitive": IndexTerms.sensitive
 }
 
-/** The start of a day such as 2026-01-31 (UTC), in milliseconds since 1970. */
-const dayOf = (text: string): number | undefined => {
-  if (!/^\d{4}-\d{2}-\d{2}$/.test(text)) return undefined
-  const millis = Date.parse(`${text}T00:00:00Z`)
-  return Number.isNaN(millis) ? undefined : millis
-}
+/** When a day begins in a time zone. `day` is its start in UTC. Both are in milliseconds since 1970. */
+const startIn = (timeZone: string | undefined, day: number): number =>
+  timeZone === undefined ? day : DateTime.toEpochMillis(
+    DateTime.makeZonedUnsafe(day, { timeZone, adjustForTimeZone: true, disambiguation: "compatible" })
+  )
+
+/** Whether it names a zone of the IANA database. Offsets do not count, since each would be cached with a formatter. */
+export const isTimeZone = (name: string): boolean => /^[a-z]/i.test(name) && Option.isSome(DateTime.zoneMakeNamed(name))
 
 interface Bounds {
   above: bigint
@@ -81,11 +85,12 @@ interface Bounds {
 }
 
 /** Narrows `bounds` by `before:`, `after:` or `during:`. Returns false if `value` is not a date. */
-const narrow = (bounds: Bounds, name: string, value: string): boolean => {
-  const day = dayOf(value)
+const narrow = (bounds: Bounds, name: string, value: string, timeZone: string | undefined): boolean => {
+  const day = IsoTime.dayOf(value)
   if (day === undefined) return false
-  const from = name === "after" ? day + dayMillis : name === "during" ? day : undefined
-  const to = name === "before" ? day : name === "during" ? day + dayMillis : undefined
+  const [start, end] = [startIn(timeZone, day), startIn(timeZone, day + dayMillis)]
+  const from = name === "after" ? end : name === "during" ? start : undefined
+  const to = name === "before" ? start : name === "during" ? end : undefined
   if (from !== undefined && PastIds.floorAt(from) - 1n > bounds.above) bounds.above = PastIds.floorAt(from) - 1n
   if (to !== undefined) {
     bounds.below = bounds.below === undefined || PastIds.floorAt(to) < bounds.below
@@ -152,7 +157,7 @@ const plain = (text: string, isNot: boolean): Term | undefined =>
     ? { kind: "term", term: IndexTerms.mention(nameOf(text)), isNot }
     : wordsTerm(text, isNot)
 
-const read = (typed: string, anyForm: boolean): SearchQuery => {
+const read = (typed: string, anyForm: boolean, timeZone: string | undefined): SearchQuery => {
   const text = Punctuation.toAscii(typed)
   const terms: Array<Term> = []
   const bounds: Bounds = { above: 0n, below: undefined }
@@ -169,7 +174,7 @@ const read = (typed: string, anyForm: boolean): SearchQuery => {
     }
     const value = quotedValue ?? bareValue ?? ""
     const key = name?.toLowerCase() ?? ""
-    if (["before", "after", "during"].includes(key) && !isNot && narrow(bounds, key, value)) continue
+    if (["before", "after", "during"].includes(key) && !isNot && narrow(bounds, key, value, timeZone)) continue
     const term = quoted !== undefined
       ? wordsTerm(quoted, isNot)
       : (name === undefined ? undefined : operator(key, value, isNot)) ??
@@ -180,10 +185,11 @@ const read = (typed: string, anyForm: boolean): SearchQuery => {
   return { terms, ...bounds }
 }
 
-export const parse = (text: string): SearchQuery => read(text, false)
+/** Days are those of UTC, or of `timeZone`, which must pass `isTimeZone`. */
+export const parse = (text: string, timeZone?: string): SearchQuery => read(text, false, timeZone)
 
 /** Words outside quotation marks also match their other forms. */
-export const parseWithForms = (text: string): SearchQuery => read(text, true)
+export const parseWithForms = (text: string, timeZone?: string): SearchQuery => read(text, true, timeZone)
 
 /** Whether the query has neither conditions nor dates. */
 export const isEmpty = ({ above, below, terms }: SearchQuery): boolean =>

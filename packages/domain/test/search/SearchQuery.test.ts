@@ -128,3 +128,21 @@ describe("slices of time", () => {
     assert.deepStrictEqual([...IndexTerms.downwards(now, now)], [])
   })
 })
+
+it("days begin and end at midnight in the time zone", () => {
+  const days = [
+    ["Pacific/Kiritimati", "2026-01-31", "2026-01-30T10:00Z", 24],
+    ["Asia/Kathmandu", "2026-01-31", "2026-01-30T18:15Z", 24],
+    ["Europe/Berlin", "2026-03-29", "2026-03-28T23:00Z", 23],
+    ["Australia/Lord_Howe", "2026-04-05", "2026-04-04T13:00Z", 24.5],
+    // Clocks skip midnight, and repeat the hour after it.
+    ["America/Havana", "2026-03-08", "2026-03-08T05:00Z", 23],
+    ["America/Havana", "2026-11-01", "2026-11-01T04:00Z", 25]
+  ] as const
+  for (const [zone, day, start, hours] of days) {
+    const [from, to] = [0, hours].map((more) => PastIds.floorAt(Date.parse(start) + more * 3_600_000))
+    const parse = (operator: string) => SearchQuery.parse(`${operator}:${day}`, zone)
+    assert.deepStrictEqual(parse("during"), { terms: [], above: from - 1n, below: to }, `${zone} ${day}`)
+    assert.deepStrictEqual([parse("before").below, parse("after").above], [from, to - 1n])
+  }
+})

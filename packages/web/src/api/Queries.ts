@@ -37,7 +37,11 @@ export interface WithWordForms {
   readonly wordForms?: ReadonlyArray<string>
 }
 
-const anyForm: object = { wordForms: true }
+/** Only a search with days sends the time zone, so that a zone that the server does not know fails no other search. */
+const searchOptions = (text: string): object => ({
+  wordForms: true,
+  ...(/(?:before|after|during)[:：]/i.test(text) && { timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone })
+})
 
 const readSearch = async (
   api: Api,
@@ -50,7 +54,7 @@ const readSearch = async (
     const { data, headers } = await api.v2.search.list.$raw({
       q: text,
       type: "statuses",
-      ...anyForm,
+      ...searchOptions(text),
       ...place,
       ...params
     })
@@ -206,7 +210,7 @@ export const searchQuery = (api: Api, text: string) =>
     queryKey: ["posts", "search", text],
     queryFn: async () => {
       const limit = pageSizeOf({ kind: "search" })
-      const answer = await api.v2.search.list.$raw({ q: text, limit, ...anyForm })
+      const answer = await api.v2.search.list.$raw({ q: text, limit, ...searchOptions(text) })
       const found = await readObject(Promise.resolve(answer))
       const last = found.statuses.at(-1)?.id
       const reached = nextOf(answer.headers.get("link"))?.["max_id"] ?? last

@@ -152,6 +152,7 @@ export default function ChartsSection(): ReactNode {
         </label>
       </section>
       <Charts days={days} />
+      <p className="quiet">{texts.utcDays}</p>
       <section className="setting">
         <h2>{texts.retention}</h2>
         <p className="quiet">{texts.retentionHint}</p>

@@ -2,6 +2,7 @@
  * Recognises JSON files. Of Rookery's download, followed hashtags, private notes and filters can be imported; of
  * Mastodon's, likes, bookmarks and filters.
  */
+import * as IsoTime from "@rookery/domain/text/IsoTime"
 import type { mastodon } from "masto"
 import { isHere, personIn, postIn } from "./Addresses.ts"
 import { type Action, type Content, type Entry, OtherJson, type Plan, suggestedBy } from "./Plan.ts"
@@ -25,8 +26,7 @@ const noteIn: ReadItem = ({ account, note }, hosts) => {
   return isHere(address, hosts) ? { name: address.name, note } : "elsewhere"
 }
 
-/** Mastodon writes `2026-05-01 12:00:00 UTC`, which not all browsers read. */
-const millisOf = (time: string): number => Date.parse(time.replace(" ", "T").replace(" UTC", "Z").replace(" ", ""))
+const millisOf = (time: string): number => IsoTime.instantOrDayOf(time, IsoTime.local) ?? NaN
 
 /** The server checks the values. A filter that has expired stays so. Mastodon names its posts by their addresses. */
 const filterIn: ReadItem = ({ action, context, expires_at: end, statuses, title, ...more }, hosts) => {

@@ -2,6 +2,7 @@
 import type { Row } from "@rookery/domain/tables/Records"
 import * as Table from "@rookery/domain/tables/Table"
 import { booleanIn } from "@rookery/domain/tables/Values"
+import * as IsoTime from "@rookery/domain/text/IsoTime"
 import { type Address, isHere, personIn, postIn } from "./Addresses.ts"
 import { type Action, type Entry, listsName, type Plan, suggestedBy } from "./Plan.ts"
 
@@ -49,9 +50,6 @@ const meaningOf = (columns: Columns, hasHeader: boolean, fileName: string): Mean
 
 const languageCode = /^[a-z]{2,3}(?:-[a-z0-9]{1,8}){0,2}$/i
 
-/** Other forms leave open which number is the day. */
-const isoDate = /^\d{4}-\d\d-\d\d/
-
 /** The server refuses a longer title, and normalization takes quadratic time for a run of combining marks. */
 const normalized = (title: string): string => title.length > 10_000 ? title : title.normalize("NFC")
 
@@ -64,7 +62,8 @@ const settingsIn = (cells: ReadonlyArray<string>, columns: Columns): Omit<Entry,
   const languages = cellOf("languages")?.split(/[\s,;]+/).filter((code) => code !== "")
   const list = cellOf("list")?.trim()
   const end = cellOf("expiresAt") ?? ""
-  const expiresAt = isoDate.test(end) ? Date.parse(end) : NaN
+  // Other forms than ISO 8601 leave open which number is the day.
+  const expiresAt = IsoTime.instantOrDayOf(end, IsoTime.local) ?? NaN
   if (end !== "" && Number.isNaN(expiresAt)) return undefined
   if (switches.some((cell) => cell !== "" && booleanIn(cell) === undefined)) return undefined
   if (languages?.some((code) => !languageCode.test(code)) === true || list === "") return undefined

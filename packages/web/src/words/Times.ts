@@ -21,6 +21,7 @@ const formats = {
   ),
   full: perLanguage((language) => new Intl.DateTimeFormat(language, { dateStyle: "long", timeStyle: "short" })),
   date: perLanguage((language) => new Intl.DateTimeFormat(language, { dateStyle: "long" })),
+  utcDate: perLanguage((language) => new Intl.DateTimeFormat(language, { dateStyle: "long", timeZone: "UTC" })),
   compact: perLanguage((language) => new Intl.NumberFormat(language, { notation: "compact" }))
 }
 
@@ -47,11 +48,9 @@ export const after = (seconds: number, language: string): string => {
   return seconds < 60 ? ago.format(seconds, "second") : ago.format(Math.ceil(seconds / 60), "minute")
 }
 
-/** The day of a time, in UTC: `today`, `yesterday`, or a date after a week. */
-export const dayOf = (time: number, now: number, language: string): string => {
-  const days = Math.floor(now / day) - Math.floor(time / day)
-  return days < 7 ? formats.ago(language).format(-days, "day") : date(time, language)
-}
+/** A day that the server counts in UTC, such as `2026-01-31`. It covers parts of two of the reader's days, so it names its zone. */
+export const utcDay = (text: string, language: string): string =>
+  `${formats.utcDate(language).format(Date.parse(text))} (UTC)`
 
 /** A short time for lists: relative within a week, then the date. */
 export const short = (time: number, now: number, language: string): string => {

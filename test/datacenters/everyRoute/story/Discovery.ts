@@ -19,7 +19,7 @@ export const search = async ({ ann, bob, members, servers, visitors }: Cast) => 
   ) {
     await members(`GET v2/search?q=${query}`)
   }
-  await members("GET v2/search?q=trees&word_forms=true")
+  await members("GET v2/search?q=trees&word_forms=true&time_zone=Asia/Tokyo")
   const { url } = await post(bob, "Found by its address")
   await members(`GET v2/search?resolve=true&q=${url}`)
   await members("GET v1/accounts/search?q=rook")

@@ -1,5 +1,6 @@
 /** Admins write announcements. */
 import { type Announcement, announcementsMax, textMax } from "@rookery/domain/community/Announcements"
+import * as IsoTime from "@rookery/domain/text/IsoTime"
 import type { AnnouncementDraft, AnnouncementStore } from "@rookery/store/community/AnnouncementStore"
 import { Clock, Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -32,7 +33,7 @@ const decode = Input.decoder(
 )
 
 const timeOf = (given: string | null | undefined, before: number | null): number | null =>
-  given === undefined ? before : Input.instantOf(given ?? "") ?? null
+  given === undefined ? before : IsoTime.instantOf(given ?? "") ?? null
 
 const read = Effect.fnUntraced(function*(request: Request, before: AnnouncementDraft) {
   const input = yield* decode(request.fields)

@@ -1,5 +1,6 @@
 /** The privacy policy and the terms in the API, and the routes with which admins write all documents. */
 import { dayOf, kinds, textMax, type Version, versionsMax } from "@rookery/domain/community/Documents"
+import * as IsoTime from "@rookery/domain/text/IsoTime"
 import type { DocumentStore } from "@rookery/store/community/DocumentStore"
 import { Clock, Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -26,7 +27,8 @@ const bytesMax = 240_000
 
 const decode = Input.decoder(Schema.Struct({ text: Input.Text, effective_date: Input.maybe(Input.Text) }))
 
-const isDay = (text: string): boolean => text.length === 10 && Input.instantOf(`${text}T00:00Z`) !== undefined
+/** Whether it is a day as versions store it, such as `2026-01-31`. */
+const isDay = (text: string): boolean => /^\d{4}-\d\d-\d\d$/.test(text) && IsoTime.dayOf(text) !== undefined
 
 const kindIn = ({ params }: Request) => found(kinds.find((kind) => kind === params[0]))
 
@@ -34,8 +36,9 @@ const read = Effect.fnUntraced(function*(request: Request) {
   const kind = yield* kindIn(request)
   const input = yield* decode(request.fields)
   const today = dayOf(yield* Clock.currentTimeMillis)
-  const day = kind === "about" ? today : input.effective_date || today
-  if (!isDay(day)) return yield* refuse("Effective date must be a date such as 2026-01-31")
+  const start = IsoTime.dayOf(kind === "about" ? today : input.effective_date || today)
+  if (start === undefined) return yield* refuse("Effective date must be a date such as 2026-01-31")
+  const day = dayOf(start)
   if (day < today) {
     return yield* refuse(`Effective date must be ${today} or later, since earlier versions cannot change`, "too_early")
   }

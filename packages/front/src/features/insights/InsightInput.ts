@@ -1,5 +1,6 @@
 /** Reads what the routes for measures, dimensions and retention have in common. */
 import { dayMillis, type Question } from "@rookery/domain/insights/Insights"
+import * as IsoTime from "@rookery/domain/text/IsoTime"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Clock, Effect, Schema } from "effect"
 import { type ApiError, invalid } from "../../http/Errors.ts"
@@ -20,7 +21,7 @@ const midnightOf = (
   text: string | null | undefined,
   otherwise: number
 ): Effect.Effect<number, ApiError> => {
-  const millis = text ? Input.instantOf(`${text.slice(0, 10)}T00:00Z`) : otherwise
+  const millis = text ? IsoTime.writtenDayOf(text) : otherwise
   return millis === undefined
     ? Effect.fail(invalid(`Validation failed: ${name} must be a date such as 2026-01-31`))
     : Effect.succeed(millis)

@@ -1,5 +1,6 @@
 /** Reads what an HTML page says about itself, from Open Graph and from plain HTML. */
 import { lengthsMax, type Preview } from "@rookery/domain/links/Card"
+import * as IsoTime from "@rookery/domain/text/IsoTime"
 import { setImmediate } from "node:timers/promises"
 import * as PageEncoding from "./PageEncoding.ts"
 
@@ -123,7 +124,7 @@ const creatorOf = (handle: string, ownHost: string): string => {
   return host?.toLowerCase() === ownHost ? username : ""
 }
 
-const instantOf = (text: string): string => /^\d{4}-/.test(text) ? new Date(text).toJSON() ?? "" : ""
+const instantOf = (text: string): string => new Date(IsoTime.instantOrDayOf(text) ?? NaN).toJSON() ?? ""
 
 /** Returns the address in a value such as `0; URL='/new'`; empty if it has none, or waits for long. */
 const targetOf = (refresh: string): string => {

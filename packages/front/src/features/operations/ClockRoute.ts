@@ -1,4 +1,5 @@
 /** The owner says what time it is, which ends the pause of deletion after a jump of the clock. */
+import * as IsoTime from "@rookery/domain/text/IsoTime"
 import { ClockStore } from "@rookery/store/clock/ClockStore"
 import { Effect, Schema, type Scope } from "effect"
 import * as ScatterGather from "../../datacenters/ScatterGather.ts"
@@ -36,7 +37,7 @@ export const make = (deps: Pick<Deps, "accounts">): Effect.Effect<Route, never, 
     return forRole("owner")(deps, "POST", "clock/confirm", "admin:write", doc, (request) =>
       Effect.gen(function*() {
         const { now } = yield* decode(request.fields)
-        const [wrong] = (yield* ask({ millis: Input.instantOf(now)! })).flatMap(({ shows }) => shows ?? [])
+        const [wrong] = (yield* ask({ millis: IsoTime.instantOf(now)! })).flatMap(({ shows }) => shows ?? [])
         if (wrong === undefined) return Answer.json({})
         return yield* Effect.fail(
           invalid(`The server's clock shows ${new Date(wrong).toISOString()}, and yours ${now}`)

@@ -1,6 +1,7 @@
 /** Searches people, hashtags and posts. If the text is a URL of this server, the result is what the URL shows. */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { isTimeZone } from "@rookery/domain/search/SearchQuery"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
 import type { SearchStore } from "@rookery/store/search/SearchStore"
@@ -38,6 +39,10 @@ interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "reader" | "r
 
 const kinds = ["accounts", "hashtags", "statuses"] as const
 
+const TimeZone = Input.Text.check(
+  Schema.makeFilter((name) => name === "" || isTimeZone(name) || "expected a time zone such as Europe/Berlin")
+)
+
 const decode = Input.decoder(Schema.Struct({
   ...Input.Paging,
   offset: Input.Offsets.offset,
@@ -48,7 +53,8 @@ const decode = Input.decoder(Schema.Struct({
   exclude_unreviewed: Schema.optionalKey(Input.Flag),
   account_id: Input.MaybeId,
   group_id: Input.MaybeId,
-  word_forms: Schema.optionalKey(Input.Flag)
+  word_forms: Schema.optionalKey(Input.Flag),
+  time_zone: Schema.optionalKey(TimeZone)
 }))
 
 const SearchResults = Output.entity("SearchResults", "What a search has found", () => ({
@@ -154,6 +160,7 @@ const makeFind = (
       ? statusesPage(deps, offsetCursors, request, viewer, {
         text,
         anyForm: input.word_forms === true,
+        timeZone: input.time_zone || undefined,
         author: Input.idOf(input.account_id),
         group: yield* groupOf(deps, viewer, input),
         ...bounds,
@@ -226,6 +233,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
           following: "Only accounts that I follow",
           account_id: "Only posts by this account",
           group_id: "Only posts in this group. In a private one, only members find any",
+          time_zone: "The zone of the days in `before:`, `after:` and `during:`, such as `Asia/Tokyo`. Default: UTC",
           word_forms: "Words outside quotation marks also find their other forms. The response lists those in its posts"
         },
         required: ["q"],

@@ -25,6 +25,8 @@ export interface StatusesQuestion {
   readonly text: string
   /** Whether words also match their other forms. */
   readonly anyForm?: boolean
+  /** Of the days in the text. Default: UTC. */
+  readonly timeZone?: string | undefined
   readonly author: bigint | undefined
   readonly group?: PostQuestion["group"]
   readonly maxId: bigint | undefined
@@ -70,10 +72,10 @@ const larger = (a: bigint, b: bigint): bigint => a > b ? a : b
 const questionOf = (
   deps: Needs,
   me: Account,
-  { anyForm = false, author, group, limit, maxId, minId, sinceId, text }: StatusesQuestion
+  { anyForm = false, author, group, limit, maxId, minId, sinceId, text, timeZone }: StatusesQuestion
 ) =>
   Effect.gen(function*() {
-    const query = anyForm ? SearchQuery.parseWithForms(text) : SearchQuery.parse(text)
+    const query = anyForm ? SearchQuery.parseWithForms(text, timeZone) : SearchQuery.parse(text, timeZone)
     const conditions = SearchQuery.isEmpty(query) ? undefined : yield* conditionsOf(deps, me, query.terms)
     if (conditions === undefined) return undefined
     const own: SearchQuery.Condition | undefined = author === undefined
@@ -122,9 +124,9 @@ export const statusesPage = (
     if (input.offset > offsetMax) return yield* Effect.fail(invalid(`Validation failed: offset: at most ${offsetMax}`))
     const question = yield* questionOf(deps, me, input)
     if (question === undefined) return nothing
+    const { anyForm, author, group, maxId, minId, sinceId, text, timeZone } = input
     const keyOf = (offset: number) =>
-      [me.id, input.author, input.group?.id, input.minId, input.sinceId, input.maxId, offset, input.anyForm, input.text]
-        .join(" ")
+      [me.id, author, group?.id, minId, sinceId, maxId, offset, anyForm, timeZone, text].join(" ")
     const known = input.offset === 0 ? undefined : offsetCursors.get(keyOf(input.offset))
     const skipped = known === undefined ? input.offset : 0
     const bounds = known === undefined ? {} : question.upwards ? { above: known } : { below: known }

@@ -2,6 +2,7 @@
 import { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
+import * as IsoTime from "@rookery/domain/text/IsoTime"
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import { Effect, Exit, Schema, SchemaIssue, SchemaTransformation } from "effect"
 import { type ApiError, invalid, notFound } from "../Errors.ts"
@@ -79,25 +80,9 @@ export const orBlank = <S extends Schema.Constraint>(schema: S) => Schema.Union(
 /** An id that may be left out, null or empty. */
 export const MaybeId = maybe(Schema.Union([Schema.Literal(""), Id]))
 
-const instant =
-  /^([0-9]{4}-[0-9]{2}-[0-9]{2})[T ]([0-9]{2}:[0-9]{2}(?::[0-9]{2}(?:\.[0-9]{1,9})?)?)(Z|[+-][0-9]{2}:?[0-9]{2})?$/i
-
-/**
- * Returns a time in ISO 8601 as milliseconds since 1970. Without an offset it is in UTC. Undefined if the text is not a
- * time.
- */
-export const instantOf = (text: string): number | undefined => {
-  const [, day = "", time = "", offset = "Z"] = (text.length > 40 ? null : instant.exec(text)) ?? []
-  const midnight = Date.parse(`${day}T00:00Z`)
-  // Date.parse would turn the last days of a short month into days of the next one.
-  if (Number.isNaN(midnight) || !new Date(midnight).toISOString().startsWith(day)) return undefined
-  const millis = Date.parse(`${day}T${time}${offset}`)
-  return Number.isNaN(millis) ? undefined : millis
-}
-
-/** A time in ISO 8601, for `instantOf`. */
+/** A time in ISO 8601, for `IsoTime.instantOf`. */
 export const Instant = Schema.String.check(
-  Schema.makeFilter((text) => instantOf(text) !== undefined || "expected a time such as 2026-01-31T12:00:00Z", {
+  Schema.makeFilter((text) => IsoTime.instantOf(text) !== undefined || "expected a time such as 2026-01-31T12:00:00Z", {
     format: "date-time"
   })
 )

@@ -5,6 +5,7 @@ import { Loaded } from "../../parts/Loaded.tsx"
 import { useNow } from "../../parts/Time.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { community } from "../../words/en/community.ts"
+import * as Times from "../../words/Times.ts"
 import { useLocale } from "../../words/Words.ts"
 import { DeleteButton, Field, Form, useAdminList, useChange } from "./Editing.tsx"
 import { MarkdownField } from "./MarkdownField.tsx"
@@ -18,7 +19,7 @@ interface Version {
 /** The form begins with the newest version. One that does not apply yet keeps its date. */
 const Editor = ({ kind, versions }: { readonly kind: Kind; readonly versions: ReadonlyArray<Version> }): ReactNode => {
   const texts = useTexts("community", community).documents
-  const dates = new Intl.DateTimeFormat(useLocale().code, { dateStyle: "long", timeZone: "UTC" })
+  const { code } = useLocale()
   const change = useChange()
   const today = dayOf(useNow())
   const [newest] = versions
@@ -47,7 +48,7 @@ const Editor = ({ kind, versions }: { readonly kind: Kind; readonly versions: Re
         {versions.map(({ effectiveDate }) => (
           <li key={effectiveDate}>
             <a href={kind === "about" ? paths.about : `${paths[kind]}/${effectiveDate}`}>
-              {texts.version(dates.format(new Date(effectiveDate)))}
+              {texts.version(Times.utcDay(effectiveDate, code))}
             </a>
             <DeleteButton path={`${path}/${effectiveDate}`} question={texts.confirm} />
           </li>

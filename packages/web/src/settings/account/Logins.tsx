@@ -22,7 +22,7 @@ const Row = ({ login: { app, created_at: since, current, device, last_used_on: d
   // Several log-ins of one browser look the same otherwise.
   const about = since.startsWith(day)
     ? logins.since(Times.short(Date.parse(since), Math.max(now, Date.parse(since)), code))
-    : logins.lastUsed(Times.dayOf(Date.parse(day), now, code))
+    : logins.lastUsed(Times.utcDay(day, code))
   return (
     <li>
       <span>

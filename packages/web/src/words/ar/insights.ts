@@ -2,6 +2,7 @@
 export const insights = {
   charts: "الإحصاءات",
   chartsHint: "الأعضاء والتسجيلات والنشاط والاستمرار",
+  utcDays: "تبدأ الأيام عند منتصف الليل بتوقيت UTC.",
   period: "الفترة",
   before: (n: string) => `الفترة السابقة: ${n}`,
   measures: {

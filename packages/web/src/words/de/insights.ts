@@ -2,6 +2,7 @@
 export const insights = {
   charts: "Statistik",
   chartsHint: "Mitglieder, Registrierungen, Aktivität und Bindung",
+  utcDays: "Tage beginnen um Mitternacht UTC.",
   period: "Zeitraum",
   before: (n: string) => `Zeitraum davor: ${n}`,
   measures: {

@@ -2,6 +2,7 @@
 export const insights = {
   charts: "Analytics",
   chartsHint: "Members, sign-ups, activity and retention",
+  utcDays: "Days begin at midnight UTC.",
   period: "Period",
   before: (n: string) => `Previous period: ${n}`,
   measures: {

@@ -2,6 +2,7 @@
 export const insights = {
   charts: "Estadísticas",
   chartsHint: "Miembros, registros, actividad y retención",
+  utcDays: "Los días empiezan a medianoche UTC.",
   period: "Periodo",
   before: (n: string) => `Periodo anterior: ${n}`,
   measures: {

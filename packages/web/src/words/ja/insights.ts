@@ -2,6 +2,7 @@
 export const insights = {
   charts: "統計",
   chartsHint: "メンバー、新規登録、アクティビティ、継続率",
+  utcDays: "1日は UTC の午前0時に始まります。",
   period: "期間",
   before: (n: string) => `前の期間: ${n}`,
   measures: {

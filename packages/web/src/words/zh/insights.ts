@@ -2,6 +2,7 @@
 export const insights = {
   charts: "统计",
   chartsHint: "成员、注册、活跃度和留存",
+  utcDays: "每天从 UTC 零点开始。",
   period: "时间段",
   before: (n: string) => `上一时间段：${n}`,
   measures: {

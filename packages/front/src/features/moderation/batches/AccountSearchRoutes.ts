@@ -2,6 +2,7 @@
 import * as Roles from "@rookery/domain/accounts/Roles"
 import { accountsMax } from "@rookery/domain/moderation/Batches"
 import { unquoted } from "@rookery/domain/search/Punctuation"
+import * as IsoTime from "@rookery/domain/text/IsoTime"
 import { type Filter, searchStatuses, type Standing } from "@rookery/store/moderation/sanctions/StaffStore"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../../http/Answer.ts"
@@ -43,8 +44,8 @@ const filterOf = (input: typeof Filters.Type): Filter => ({
   name: given(input.name)?.replace(/^@/, ""),
   emailDomain: given(input.email_domain)?.split("@").at(-1),
   ip: given(input.ip),
-  joinedAfter: Input.instantOf(input.joined_after ?? ""),
-  joinedBefore: Input.instantOf(input.joined_before ?? ""),
+  joinedAfter: IsoTime.instantOf(input.joined_after ?? ""),
+  joinedBefore: IsoTime.instantOf(input.joined_before ?? ""),
   posted: given(unquoted(given(input.posted) ?? "")),
   batch: Input.idOf(input.batch_id)
 })

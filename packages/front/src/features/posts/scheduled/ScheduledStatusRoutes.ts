@@ -6,6 +6,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
 import { unusable } from "@rookery/domain/media/Media"
 import type { PostDraft } from "@rookery/domain/posts/Post"
+import * as IsoTime from "@rookery/domain/text/IsoTime"
 import type { ScheduledPost, ScheduledPostStore, ScheduleRefusal } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../../http/Answer.ts"
@@ -71,7 +72,7 @@ const answer = (
 
 /** `text` must be valid by `Input.Instant`. */
 const timeOf = ({ settings }: Needs, text: string) => ({
-  scheduledAt: Input.instantOf(text)!,
+  scheduledAt: IsoTime.instantOf(text)!,
   leadMillis: settings.limits.scheduleLeadMillis
 })
 
