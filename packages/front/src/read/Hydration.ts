@@ -15,6 +15,7 @@ import type { PostStore } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Struct } from "effect"
 import * as CachedLikes from "../cache/CachedLikes.ts"
+import * as LikelyPosts from "../cache/LikelyPosts.ts"
 import * as LoadingCache from "../cache/LoadingCache.ts"
 import * as PackedPosts from "../features/posts/PackedPosts.ts"
 import * as StatusJson from "../features/posts/StatusJson.ts"
@@ -105,8 +106,13 @@ const rememberMissing = (millis: number) => (id: bigint): number =>
 
 type Limits = FrontSettings["limits"]
 
-const ownPosts = (posts: PostStore["Service"]): RemotePosts.PostSource => ({
-  byIds: (ids) => Effect.map(posts.byIds(ids, "page"), (found) => ({ posts: found, later: [] })),
+/** `along` returns more posts to load with the same statement. */
+const ownPosts = (posts: PostStore["Service"], along: () => ReadonlyArray<bigint>): RemotePosts.PostSource => ({
+  byIds: (ids) =>
+    Effect.map(
+      posts.byIds([...new Set([...ids, ...along().map((id) => PostId.make(id))])], "page"),
+      (found) => ({ posts: found, later: [] })
+    ),
   loadsMax: postLoadsMax,
   isLogged: true
 })
@@ -186,7 +192,9 @@ export const make = (
         makePosts(source, accounts, addresses, limits, keepsReposters),
         (made) => Effect.sync(() => postCaches.push(made))
       )
-    const own = yield* makeCache(ownPosts(stores.posts))
+    const likely = LikelyPosts.make()
+    const isCached = (id: bigint): boolean => own.has(id)
+    const own = yield* makeCache(ownPosts(stores.posts, () => likely.take((id) => !isCached(id))))
     const posts = yield* remotePosts.addTo(own, makeCache)
     const likes = CachedLikes.make(own, posts, remotePosts.isRemote)
     const clear = (): void => {
@@ -235,13 +243,18 @@ export const make = (
       accountsByIds: accounts.byIds,
       fillAccountsDuring: accounts.fillAccountsDuring,
       isUnavailable: posts.unavailablePosts.has,
-      dropPost: likes.drop,
+      dropPost: (id) => {
+        if (isCached(id)) likely.add(id)
+        likes.drop(id)
+      },
       likesRose: likes.rose,
       dropPostUnlessEqual: likes.dropUnlessEqual,
       dropAccountNo: accounts.invalidate,
       published: (post) => accounts.change(post.authorNo, (account) => RenderedAccounts.afterPost(account, post)),
       countPost: (author, post, isOpen) => {
-        if (!remotePosts.isRemote(author)) accounts.countPost(author, post, isOpen)
+        if (remotePosts.isRemote(author)) return
+        accounts.countPost(author, post, isOpen)
+        if (isOpen === true) likely.add(post)
       },
       dropAccount: accounts.invalidateId,
       dropRenderings: () => [accounts, ...postCaches].forEach((cache) => cache.clearUnpacked()),
