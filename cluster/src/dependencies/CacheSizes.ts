@@ -43,9 +43,21 @@ export const of = (megabytes: number): Sizes => {
   }
 }
 
-/** No cache is smaller than in `defaultLimits`. */
-export const byDefault = (fronts: number, memory: Memory): Sizes =>
-  Record.map(of(defaultMegabytes(fronts, memory)), (size, name) => Math.max(size, defaultLimits[name]))
+/** The caches of posts and accounts stay as large as those of one process for up to this many fronts. */
+const undividedFrontsMax = 4
+
+/**
+ * A proxy keeps each person on one front, so the fronts divide the caches of people's own data. But the people of each
+ * front follow nearly all authors. So each front needs all recent posts and accounts, as far as the machine has room:
+ * together, the caches take at most 36 % of its memory. No cache is smaller than in `defaultLimits`.
+ */
+export const byDefault = (fronts: number, memory: Memory): Sizes => {
+  const { accountCacheBytes, authorPageBytes, postCacheBytes } = of(
+    defaultMegabytes(Math.max(1, fronts / undividedFrontsMax), memory)
+  )
+  const sizes: Sizes = { ...of(defaultMegabytes(fronts, memory)), accountCacheBytes, authorPageBytes, postCacheBytes }
+  return Record.map(sizes, (size, name) => Math.max(size, defaultLimits[name]))
+}
 
 /** Without the setting, sizes the caches by the memory. */
 export const withDefault = (

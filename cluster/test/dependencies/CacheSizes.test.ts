@@ -13,11 +13,18 @@ it.each([[1, 0.5, 0.25, 64], [1, 4, 2, 512], [4, 4, 2, 128], [1, 64, 4, 1_024]])
     )
 )
 
-it("the caches add up to the setting", () => {
-  const sizes = CacheSizes.of(1_024)
-  const sum = sizes.postCacheBytes + sizes.accountCacheBytes + 5.5 * sizes.viewerCacheBytes +
-    600 * sizes.tokensCached + sizes.listFeedBytes + sizes.authorPageBytes
-  assert.closeTo(sum, gigabyte, 1_000)
+const sumOf = (sizes) =>
+  sizes.postCacheBytes + sizes.accountCacheBytes + 5.5 * sizes.viewerCacheBytes + 600 * sizes.tokensCached +
+  sizes.listFeedBytes + sizes.authorPageBytes
+
+it("the caches add up to the setting", () => assert.closeTo(sumOf(CacheSizes.of(1_024)), gigabyte, 1_000))
+
+it.each([2, 4, 8])("%i fronts divide only people's own data, and fit into the machine", (fronts) => {
+  const memory = { total: 64 * gigabyte, heap: 32 * gigabyte }
+  const [one, each] = [CacheSizes.byDefault(1, memory), CacheSizes.byDefault(fronts, memory)]
+  assert.closeTo(each.viewerCacheBytes * fronts, one.viewerCacheBytes, 8)
+  assert.strictEqual(each.postCacheBytes, one.postCacheBytes * Math.min(1, 4 / fronts))
+  assert.isBelow(fronts * sumOf(each), 0.36 * memory.total)
 })
 
 it("without the setting, a small machine gets the smallest sizes", () =>
