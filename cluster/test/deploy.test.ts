@@ -147,7 +147,7 @@ describe("stopping", () => {
 describe("ports and paths", () => {
   it("all units can run on one machine, and the firewall knows their ports", () => {
     const ports = [..."123456789"].flatMap((n) => [unit("front@", n), unit("runner@", n)]).flatMap(
-      Object.entries<string | undefined>
+      (ofUnit) => Object.entries(ofUnit).filter(([name]) => name !== "EXTRA_HOST")
     )
     assert.strictEqual(new Set(ports.map(([, port]) => port)).size, ports.length)
     for (const [name, port] of ports) {

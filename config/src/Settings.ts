@@ -76,6 +76,14 @@ const trustedProxies: Setting<ReadonlyArray<string>> = {
 
 const serving = {
   host: host("HOST", { fallback: "127.0.0.1", doc: "Address on which the HTTP server listens" }),
+  extraHost: optional(
+    host("EXTRA_HOST", {
+      fallback: "127.0.1.1",
+      doc:
+        "A second address at which a front listens on PORT, so that a proxy can tell it from other fronts. Linux only"
+    }),
+    "none; with `--fronts`, 127.0.1.N for front N"
+  ),
   port: integer("PORT", 0, 65_535, { fallback: 8_080, doc: "Port of the HTTP server; 0 means any free port" }),
   opsHost: host("OPS_HOST", {
     fallback: "127.0.0.1",
@@ -125,7 +133,7 @@ const caching = {
       doc:
         "Memory of one front for cached posts, accounts, tokens, relations and lists. Remote posts take up to half as much again. Keep the sum below half of Node's heap limit"
     }),
-    "an eighth of the machine's or container's memory, divided by `--fronts`; at most a quarter of the heap limit, but at least about 470"
+    "an eighth of the machine's or container's memory; at most a quarter of the heap limit, but at least about 470. With `--fronts`, [less for each front](capacity.md#many-fronts)"
   ),
   edgeCacheSeconds: integer("EDGE_CACHE_SECONDS", 60, 180, {
     fallback: 60,

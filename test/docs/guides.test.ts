@@ -82,15 +82,18 @@ describe("with systemd", () => {
     const written = bash(`DOMAIN=school.example\n${edit}`)
     assert.notInclude(written, "social.example")
     assert.include(written, "server_name school.example;")
-    assert.include(written, `server 127.0.0.1:${portOf("rookery-single", "PORT")};`)
+    assert.include(written, `server 127.0.0.1:${portOf("rookery-single", "PORT")} `)
   })
 
   it("the proxy gets the domain, and the address of each front that was started", () => {
     const started = scripts["needs root and systemd"].filter((block) => block.includes("FRONTS="))
     assert.lengthOf(started, 2)
     for (const block of started) {
-      const ports = matches(block, /enable --now (.{1,200})/g)[0].split(" ").map((unit) => portOf(unit, "PORT"))
-      const fronts = ports.filter((port) => port !== "").map((port) => `127.0.0.1:${port}`).join(" ")
+      const units = matches(block, /enable --now (.{1,200})/g)[0].split(" ").filter((unit) =>
+        portOf(unit, "PORT") !== ""
+      )
+      const hostOf = (unit) => unit.includes("@") ? `127.0.1.${unit.at(-1)}` : "127.0.0.1"
+      const fronts = units.map((unit) => `${hostOf(unit)}:${portOf(unit, "PORT")}`).join(" ")
       const edit = commandWith("/Caddyfile").split(" > ")[0].replace("/opt/rookery/current/", "")
       const written = bash([commandsOf(block).at(-1), "DOMAIN=school.example", edit].join("\n"))
       assert.include(written, `reverse_proxy ${fronts} {`)

@@ -63,6 +63,9 @@ it.live.runIf(process.platform === "linux")(
       const statuses = yield* Effect.replicateEffect(addAppFrom("127.0.0.2", url), 40)
       assert.deepStrictEqual(statuses, statuses.map((_, i) => i < 5 ? 200 : 429))
       assert.strictEqual(yield* addAppFrom("127.0.0.3", url), 200)
+      for (const host of ["127.0.1.1", "127.0.1.2"]) {
+        assert.strictEqual((yield* call(`${url.replace("127.0.0.1", host)}/api/v2/instance`)).status, 200)
+      }
       const metricsUrls = [...a.said.matchAll(/of front \d: (\S+)/g)].map((found) => found[1]!)
       assert.lengthOf(metricsUrls, 2)
       for (const metrics of metricsUrls) {

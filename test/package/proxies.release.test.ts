@@ -1,6 +1,7 @@
-/** The Caddyfile and the manual's HAProxy configuration, in the real proxies. The fronts are stand-ins. */
+/** The Caddyfile, the routing of nginx.conf and the manual's HAProxy configuration, in the real proxies. The fronts are stand-ins. */
 import { assert, describe, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
+import { hostOfFront } from "@rookery/cluster/programs/ServerDefaults"
 import { requireServer } from "@rookery/cluster/servers/Debian"
 import { awaitReady } from "@rookery/cluster/servers/Readiness"
 import { spawn } from "@rookery/cluster/servers/ServerProcess"
@@ -39,6 +40,26 @@ const caddy = Effect.fnUntraced(function*(cwd: string, port: number, fronts: Arr
   return { file, args: ["run"], env: { ...env, ...folders, FRONTS: fronts.join(" ") } }
 })
 
+/** Only the part before the first site, which chooses the front. nginx.release.test.ts has the rest. */
+const nginx = Effect.fnUntraced(function*(cwd: string, port: number, fronts: Array<string>) {
+  const routing = edit(
+    read("cluster/deploy/nginx.conf").split("\nserver {")[0],
+    [
+      / {2}server 127\.0\.0\.1:8080.{0,50}\n/,
+      (line) => fronts.map((one) => line.replace("127.0.0.1:8080", one)).join("")
+    ]
+  )
+  const folders = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((name) => `${name}_temp_path ${name};`)
+  const site = `server { listen 127.0.0.1:${port}; location / { proxy_pass http://rookery; } }`
+  writeFileSync(
+    join(cwd, "nginx.conf"),
+    `daemon off; master_process off; pid nginx.pid; events {} http { access_log off; ${
+      folders.join(" ")
+    } ${routing} ${site} }`
+  )
+  return { ...yield* requireServer("nginx"), args: ["-p", cwd, "-c", "nginx.conf", "-e", "stderr"] }
+})
+
 const haproxy = Effect.fnUntraced(function*(cwd: string, port: number, fronts: Array<string>, hasCells = false) {
   const network = (word: string) => blockWith("docs/operations/network.md", word)
   const frontend = blockWith("docs/operations/security.md", "frontend clients")
@@ -58,7 +79,8 @@ const haproxy = Effect.fnUntraced(function*(cwd: string, port: number, fronts: A
 })
 
 /** The front answers with its number. A response to a URL that ends with `?hold` never ends. */
-const startFront = Effect.fnUntraced(function*(number: number) {
+const startFront = Effect.fnUntraced(function*(number: number, port: number) {
+  const host = hostOfFront(number + 1)
   const front = { held: 0, isReady: true, stop: () => server.close().closeAllConnections() }
   const server = createServer(({ url }, response) => {
     if (url === "/ready" && !front.isReady) response.statusCode = 503
@@ -66,13 +88,14 @@ const startFront = Effect.fnUntraced(function*(number: number) {
     front.held++
     response.write(Buffer.alloc(8_192))
   })
-  yield* Effect.promise(() => once(server.listen(0, "127.0.0.1", 2_048), "listening"))
+  yield* Effect.promise(() => once(server.listen(port, host, 2_048), "listening"))
   yield* Effect.addFinalizer(() => Effect.sync(front.stop))
-  return Object.assign(front, { address: `127.0.0.1:${server.address().port}` })
+  return Object.assign(front, { address: `${host}:${port}` })
 })
 
 const startSite = Effect.fnUntraced(function*(configure, frontCount: number) {
-  const fronts = yield* Effect.forEach(Array(frontCount).keys(), startFront)
+  const sharedPort = yield* findFreePort
+  const fronts = yield* Effect.forEach(Array(frontCount).keys(), (number) => startFront(number, sharedPort))
   const cwd = yield* Program.folder
   const port = yield* findFreePort
   const url = `http://127.0.0.1:${port}`
@@ -133,16 +156,37 @@ it.live.each([{ name: "Caddy", configure: caddy }, { name: "HAProxy", configure:
   120_000
 )
 
-describe("HAProxy", () => {
-  const serverKey = KeyFormat.newServerKey(KeyFormat.newKeyId(1))
+const serverKey = KeyFormat.newServerKey(KeyFormat.newKeyId(1))
 
+it.live.each([{ name: "Caddy", configure: caddy }, { name: "nginx", configure: nginx }])(
+  "$name keeps a person on one of eight fronts until it fails, and loads them evenly",
+  ({ configure }) =>
+    Effect.gen(function*() {
+      const { fronts, frontsFor } = yield* startSite(configure, 8)
+      const tokens = times(800, (_, n) => n % 2 === 0 ? Secrets.mint() : `${serverKey}:${n}`)
+      const chosen = yield* Effect.forEach(tokens, (token) => frontsFor(token), { concurrency: 4 })
+      const people = Object.groupBy(chosen, (numbers) => numbers)
+      assert.hasAllKeys(people, times(8, (_, n) => String(n).repeat(4)))
+      // The mean is 100.
+      for (const one of Object.values(people)) assert.isAtMost(one.length, 160)
+      for (const token of [undefined, serverKey]) {
+        assert.isAbove(new Set((yield* Effect.replicateEffect(frontsFor(token), 10)).join("")).size, 4)
+      }
+      fronts[0].stop()
+      assert.notInclude(yield* frontsFor(tokens[chosen.indexOf("0000")]), "0")
+      assert.strictEqual(yield* frontsFor(tokens[chosen.indexOf("1111")]), "1111")
+    }),
+  120_000
+)
+
+describe("HAProxy", () => {
   it.live("keeps a person on one front until it fails, and spreads keys and visitors", () =>
     Effect.gen(function*() {
       const { fronts, frontsFor } = yield* startSite(haproxy, 2)
-      const tokens = times(40, () => Secrets.mint())
+      const tokens = times(40, (_, n) => n % 2 === 0 ? Secrets.mint() : `${serverKey}:${n}`)
       const chosen = yield* Effect.forEach(tokens, frontsFor)
       assert.sameMembers([...new Set(chosen)], ["0000", "1111"])
-      for (const token of [undefined, serverKey, `${serverKey}:ann`]) {
+      for (const token of [undefined, serverKey]) {
         assert.strictEqual(yield* frontsFor(token), "0011")
       }
       fronts[0].stop()

@@ -2,6 +2,7 @@
 import { hash } from "node:crypto"
 import { lstat, readFile } from "node:fs/promises"
 import { join } from "node:path"
+import { hostOfFront } from "../programs/ServerDefaults.ts"
 import * as Folders from "./Folders.ts"
 import type { Ledger } from "./Ledger.ts"
 import * as Machine from "./Machine.ts"
@@ -43,18 +44,19 @@ const withVariable = (text: string, name: string, value: string): string =>
   text.split(`{$${name}:`).map((part, i) => i === 0 ? part : value + part.slice(part.indexOf("}") + 1)).join("")
 
 /** The files that the guide makes from the package in `folder`, by their paths. An earlier package may lack some. */
-const fromPackage = async (folder: string, { domain, settings }: Choices): Promise<Map<string, string>> => {
+const fromPackage = async (folder: string, { domain, fronts, settings }: Choices): Promise<Map<string, string>> => {
   const files = new Map<string, string>()
   const add = async (path: string, source: string, fill = (text: string) => text) => {
     const text = await Machine.unlessMissing(readFile(join(folder, "cluster/deploy", source), "utf8"))
     if (text !== undefined) files.set(path, fill(text))
   }
   for (const name of SHIPPED_UNITS) await add(`${UNITS}/${name}`, `systemd/units/${name}`)
-  const front = `127.0.0.1:${Number(settings["PORT"]) || 8080}`
+  const hosts = fronts > 1 ? Array.from({ length: fronts }, (_, i) => hostOfFront(i + 1)) : ["127.0.0.1"]
+  const addresses = hosts.map((host) => `${host}:${Number(settings["PORT"]) || 8080}`).join(" ")
   await add(
     CADDYFILE,
     "Caddyfile",
-    (text) => withVariable(withVariable(text, "DOMAIN", domain), "FRONTS", front)
+    (text) => withVariable(withVariable(text, "DOMAIN", domain), "FRONTS", addresses)
   )
   return files
 }

@@ -123,7 +123,12 @@ export const serve = Effect.fnUntraced(function*(given: Configuration, options: 
       name,
       program: process.argv[1]!,
       args: [kind],
-      env: { ...env, OPS_PORT: `${ops}`, RUNNER_PORT: `${yield* findFreePort}` },
+      env: {
+        ...env,
+        OPS_PORT: `${ops}`,
+        RUNNER_PORT: `${yield* findFreePort}`,
+        EXTRA_HOST: kind === "front" && fronts > 1 ? ServerDefaults.hostOfFront(number) : undefined
+      },
       onLine: (line) => {
         const [, info = ""] = line.split(" INFO  ", 2)
         if (!StartLog.hides(given, info)) console.log(isPretty ? `[${name}] ${line}` : line)

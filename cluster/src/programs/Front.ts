@@ -1,6 +1,6 @@
 /** A front: serves clients. It holds no shards and no data that must not be lost. */
 import { load } from "@rookery/config/Load"
-import { IsPortShared } from "@rookery/front/http/Listeners"
+import { ExtraHost, IsPortShared } from "@rookery/front/http/Listeners"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
@@ -51,5 +51,8 @@ export const program = Effect.gen(function*() {
     else yield* Effect.forkScoped(logSetupLink(setupLink))
     return readiness
   })
-  yield* Effect.provideService(Member.run(configuration, "front", serve), IsPortShared, isPartOfServer)
+  yield* Member.run(configuration, "front", serve).pipe(
+    Effect.provideService(IsPortShared, isPartOfServer),
+    Effect.provideService(ExtraHost, configuration.extraHost)
+  )
 })

@@ -11,6 +11,9 @@ export const isPartOfServer: boolean = process.env[partOfServer] !== undefined
 
 export const frontCount: number = Number(process.env[partOfServer]) || 1
 
+/** The `EXTRA_HOST` of one of several fronts, counted from 1. */
+export const hostOfFront = (number: number): string => `127.0.1.${number}`
+
 /**
  * The password grant is allowed, so that people can try any client. `shutdownDelayMillis` does not apply, since no
  * front stays for the clients. The secret for push is kept in the data folder.

@@ -174,6 +174,7 @@ describe("another run", () => {
   it("changes no file, and keeps the fronts until it is told otherwise", async (test) => {
     const { go, read, refuses, snapshot } = setUp(test, ["systemctl", "curl", "caddy", "redis-server", "nats-server"])
     await go({ domain, fronts: 3 })
+    assert.include(read(CADDYFILE), "reverse_proxy 127.0.1.1:8080 127.0.1.2:8080 127.0.1.3:8080 {")
     assert.include(
       read(OPTIONS),
       "ExecStart=\nExecStart=/opt/rookery/current/cluster/deploy/rookery start --fronts 3\n"

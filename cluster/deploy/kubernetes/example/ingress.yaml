@@ -11,6 +11,8 @@ metadata:
     nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
     nginx.ingress.kubernetes.io/proxy-buffer-size: 16k
     nginx.ingress.kubernetes.io/proxy-read-timeout: "600"
+    # A person stays on one front, so only that front caches their data. The address spreads visitors.
+    nginx.ingress.kubernetes.io/upstream-hash-by: $http_authorization$remote_addr
 spec:
   tls:
     - { hosts: [social.example], secretName: rookery-tls }

@@ -56,6 +56,11 @@ export const IsPortShared = Context.Reference<boolean>("@rookery/front/http/List
   defaultValue: () => false
 })
 
+/** A second address to listen on. The fronts that share a port each have their own, by which a proxy chooses one. */
+export const ExtraHost = Context.Reference<string | undefined>("@rookery/front/http/Listeners/ExtraHost", {
+  defaultValue: () => undefined
+})
+
 /** Returns all servers that accept connections for `server`, itself included. Close all of them. */
 export const open = (
   server: WithBlockList,
@@ -65,15 +70,17 @@ export const open = (
   if (socketsMax === 1) return Effect.map(listen(server, { host, port, backlog: waitingMax }), (only) => [only])
   return Effect.gen(function*() {
     const found = (yield* IsPortShared) ? port : yield* findPort(host, port)
-    const shared = { host, port: found, backlog: waitingMax / socketsMax, reusePort: true }
-    const others = Array.from({ length: socketsMax - 1 }, () =>
+    const shared = { port: found, backlog: waitingMax / socketsMax, reusePort: true }
+    const extraHost = yield* ExtraHost
+    const hosts = extraHost === undefined ? [host] : [host, extraHost]
+    const others = Array.from({ length: hosts.length * socketsMax - 1 }, () =>
       // The same options as in Node's HTTP server.
       createServer(
         { allowHalfOpen: true, noDelay: true, blockList: server.blockList },
         (socket) => void server.emit("connection", socket)
       ))
     const all = [server, ...others]
-    return yield* Effect.forEach(all, (one) => listen(one, shared)).pipe(
+    return yield* Effect.forEach(all, (one, i) => listen(one, { ...shared, host: hosts[i % hosts.length] })).pipe(
       Effect.onError(() => Effect.forEach(all.filter(({ listening }) => listening), close))
     )
   })
