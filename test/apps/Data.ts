@@ -7,6 +7,7 @@ import * as TableFile from "@rookery/cluster/admin/tables/TableFile"
 import * as SiteExport from "@rookery/datacenters/apps/SiteExport"
 import * as SiteImport from "@rookery/datacenters/apps/SiteImport"
 import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
+import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Effect } from "effect"
 import { writeFile } from "node:fs/promises"
 import { join } from "node:path"
@@ -21,6 +22,13 @@ export const follow = (follower: string, followee: string, more = {}) => ({
   ...more
 })
 export const like = (person: string, post: string, more = {}) => ({ type: "like", person, post, ...more })
+export const repost = (reposter: string, post: string, created_at: string, more = {}) => ({
+  type: "repost",
+  reposter,
+  post,
+  created_at,
+  ...more
+})
 export const post = (id: string, author: string, created_at: string, more = {}) => ({
   type: "post",
   id,
@@ -46,20 +54,21 @@ export const importInto = Effect.fnUntraced(function*(at: Datacenter, content: s
     ...more
   }
   const { replication } = at.running()!
-  const siteFor = (app, spreads) =>
+  const siteFor = (app, spreads, readPicture) =>
     replication.datacenters.site === undefined
       ? Effect.undefined
-      : SiteImport.make(replication, app, spreads, explainFailure)
+      : SiteImport.make(replication, app, spreads, explainFailure, readPicture)
   return yield* at.run(Effect.scoped(
     Effect.flatMap(ImportReserved.make(replication), (importAccounts) => importData(options, importAccounts, siteFor))
   ))
 })
 
-/** `cell` replaces the other cells. */
-export const exportFrom = Effect.fnUntraced(function*(at: Datacenter, format: "jsonl" | "csv", cell?) {
+/** `cell` replaces the other cells, and `folder` gets the pictures. */
+export const exportFrom = Effect.fnUntraced(function*(at: Datacenter, format: "jsonl" | "csv", cell?, folder?: string) {
   let text = ""
   const output = { write: (more: string) => Effect.sync(() => void (text += more)), finish: Effect.void }
   const cellsOf = (app) =>
-    Effect.succeed(cell ? [cell] : SiteExport.sources(at.running()!.replication, app, explainFailure))
-  return { ...(yield* at.run(exportData({ app: "recipes", format, output }, cellsOf))), text }
+    Effect.succeed(cell ? { sources: [cell] } : SiteExport.cells(at.running()!.replication, app, explainFailure))
+  const pictures = folder && { folder, objects: yield* at.run(Effect.service(MediaStore)) }
+  return { ...(yield* at.run(exportData({ app: "recipes", format, output, pictures }, cellsOf))), text }
 })

@@ -133,6 +133,7 @@ it.live(
         feed_follow: 1,
         post: many + 14,
         like: 5,
+        repost: 1,
         block: 0,
         mute: 0
       })
@@ -141,8 +142,7 @@ it.live(
         "follows that refer to something that is not in the file": 1,
         "links of replies to posts that are not in the file": 2,
         "direct messages": 1,
-        "reposts": 1,
-        "attachments": 1,
+        "pictures, since --pictures names no folder for them": 1,
         "posts that have only attachments": 1,
         "polls": 1
       })

@@ -6,8 +6,9 @@ import * as Client from "@rookery/store/db/Client"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
-import { writeFile } from "node:fs/promises"
+import { readFile, writeFile } from "node:fs/promises"
 import { join } from "node:path"
+import { png } from "../cluster/Pictures.ts"
 import * as Program from "../cluster/Program.ts"
 import { until } from "../datacenters/People.ts"
 
@@ -121,4 +122,21 @@ it.live("the erased posts of an account do not return when its id is used again"
         [["bob", "soup:1"], ["heir", "bread"]]
       )
     }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(env.DATABASE_URL), applicationName: "test" })))
+  }), 240_000)
+
+it.live("the commands take and write pictures in the folder that --pictures names", () =>
+  Effect.gen(function*() {
+    const env = { DATABASE_URL: yield* TestCluster.database(inject("postgresUrl")), DATA_DIR: yield* Program.folder }
+    const [folder, exported] = [yield* Program.folder, yield* Program.folder]
+    const path = join(folder, "people.csv")
+    yield* Effect.promise(() => writeFile(path, "id,username,avatar\n1,ann,ann.png\n"))
+    yield* Effect.promise(() => writeFile(join(folder, "ann.png"), png))
+    yield* Effect.flatMap(AppStore.make, (apps) => apps.add("recipes", { by: null, reason: "" })).pipe(
+      Effect.provide(Client.operatorLayer({ url: Redacted.make(env.DATABASE_URL), applicationName: "test" }))
+    )
+    const { output } = yield* Program.run("rookery", ["import", path, "--app", "recipes", "--pictures", folder], env)
+    assert.include(output, "profile pictures: 1 imported")
+    const { stdout } = yield* Program.run("rookery", ["export", "--app", "recipes", "--pictures", exported], env)
+    const copy = yield* Effect.promise(() => readFile(join(exported, JSON.parse(stdout).avatar)))
+    assert.strictEqual(copy.toString("latin1", 8, 12), "WEBP")
   }), 240_000)

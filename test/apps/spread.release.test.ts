@@ -231,7 +231,7 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, network, sizes 
   const { leftOut, text, written: exported } = yield* exportFrom(east!, "jsonl")
   assert.deepStrictEqual(
     [exported, [...leftOut]],
-    [{ person: 13, follow: 8, feed_follow: 9, post: 11, like: 18, block: 7, mute: 7 }, []]
+    [{ person: 13, follow: 8, feed_follow: 9, post: 11, like: 18, repost: 0, block: 7, mute: 7 }, []]
   )
   assert.match(text, /"id":"tasty".*"in_reply_to":"soup","in_reply_to_author":"ann"/)
   assert.deepStrictEqual([/"emoji":"🎉"/g, /"custom":/g].map((field) => text.match(field)?.length), [9, 9])

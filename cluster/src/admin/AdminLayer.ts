@@ -4,7 +4,8 @@ import * as Logs from "@rookery/observe/Logs"
 import * as Client from "@rookery/store/db/Client"
 import { checkShardCount, migrate, requireSchema } from "@rookery/store/db/Migrate"
 import * as LeasedIds from "@rookery/store/ids/LeasedIds"
-import { Effect, Latch, Layer, Redacted } from "effect"
+import { MediaStore } from "@rookery/store/media/MediaStore"
+import { Context, Effect, Latch, Layer, Redacted } from "effect"
 import type { SqlClient } from "effect/sql"
 import { isatty } from "node:tty"
 import { awaitPostgres } from "../dependencies/AwaitPostgres.ts"
@@ -104,6 +105,9 @@ export const withMedia = <A, E, R>(effect: Effect.Effect<A, E, R>) => Effect.pro
 /** Shares no part with other builds, so that a command can hold the databases of several cells. */
 const buildApart = <A, E, R>(layer: Layer.Layer<A, E, R>) =>
   Effect.flatMap(Effect.scope, (scope) => Layer.buildWithMemoMap(layer, Layer.makeMemoMapUnsafe(), scope))
+
+/** Opens the store of pictures, until the scope closes. */
+export const openMedia = Effect.map(buildApart(layerMedia), Context.get(MediaStore))
 
 /** Opens what `withAnySchema` and `withMedia` provide, until the scope closes. */
 export const openAnySchema = (options: { readonly mustExist: boolean }) =>

@@ -49,11 +49,12 @@ const announcingAccounts = (bus: Bus["Service"], registry: RegistryPort): Regist
 
 /** The connection ends with the scope. `more` overrides individual limits. */
 export const connect = (
-  { limits, publicUrl, trustedProxies = [] }: FrontSettings,
+  settings: FrontSettings,
   given: Topology,
   more: Partial<ForwardingLimits.ForwardingLimits> = {}
 ) =>
   Effect.gen(function*() {
+    const { limits, publicUrl, trustedProxies = [] } = settings
     const topology = yield* RestrictionsLive.addTo(yield* Probes.watch(given))
     yield* Registry.serve(topology)
     yield* RemoteLogIns.serve(topology)
@@ -62,7 +63,7 @@ export const connect = (
     const site = topology.datacenters.site === undefined
       ? undefined
       : yield* Site.make(topology, registry.createAccount)
-    if (site !== undefined) yield* ImportAnswers.serve(topology)
+    if (site !== undefined) yield* ImportAnswers.serve(topology, settings)
     const remotePosts = yield* RemotePosts.make(topology, limits)
     const propagation = yield* Propagating.make(topology, remotePosts.owners)
     const others: OtherDatacenters = {

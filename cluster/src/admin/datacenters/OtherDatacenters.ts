@@ -59,16 +59,16 @@ export const forImport = Effect.gen(function*() {
   const [linked, { cellAccountsMax }] = [yield* link, yield* load]
   return {
     importAccounts: linked === undefined ? importHere : yield* ImportReserved.make(linked),
-    siteFor: (app: ImportingApp, spreads: boolean | null) =>
+    siteFor: (app: ImportingApp, spreads: boolean | null, readPicture: SiteImport.ReadPicture) =>
       linked?.datacenters.site === undefined
         ? Effect.undefined
-        : SiteImport.make({ ...linked, cellAccountsMax }, app, spreads, explainFailure)
+        : SiteImport.make({ ...linked, cellAccountsMax }, app, spreads, explainFailure, readPicture)
   }
 })
 
 /** Returns the other cells, for the export of an app that has spread its accounts. */
 export const forExport = (app: ImportingApp) =>
-  Effect.map(requireLinks, (linked) => SiteExport.sources(linked, app, explainFailure))
+  Effect.map(requireLinks, (linked) => SiteExport.cells(linked, app, explainFailure))
 
 /** For commands that need other datacenters. The links stay open until the scope closes. */
 export const requireLinks = Effect.gen(function*() {

@@ -10,11 +10,14 @@ import * as ExportStaging from "@rookery/store/imports/ExportStaging"
 import { standInId } from "@rookery/store/imports/ImportPosts"
 import type { ImportingApp } from "@rookery/store/imports/ImportWrites"
 import { type Kind, kinds } from "@rookery/store/imports/Staging"
+import { type MediaStore, readPart } from "@rookery/store/media/MediaStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import type { AdminError } from "../AdminError.ts"
 import * as ProgressBar from "../ProgressBar.ts"
 import type { Output } from "../tables/OutputFile.ts"
+import * as ExportPictures from "./ExportPictures.ts"
 import * as Fields from "./Fields.ts"
 import * as Formats from "./Formats.ts"
 import { findApp, plurals } from "./ImportData.ts"
@@ -25,9 +28,18 @@ export interface Options {
   readonly app: string
   readonly format: Formats.Name
   readonly output: Output
+  /** Without it, pictures are left out. */
+  readonly pictures?: { readonly folder: string; readonly objects: Pick<MediaStore["Service"], "get"> } | undefined
 }
 
 type Source = ExportRows.Source<AdminError | SqlError.SqlError>
+
+/** The other cells of the site. */
+export interface Cells {
+  readonly sources: ReadonlyArray<Source>
+  /** Returns how to read an object of another cell. Undefined for an object of this cell. */
+  readonly readElsewhere: (key: string) => Effect.Effect<Uint8Array | undefined, AdminError> | undefined
+}
 
 /** Counts things of the app that the file lacks. */
 type LeaveOut = (what: string, count: number) => void
@@ -40,11 +52,19 @@ const BATCH = 1_000
 
 /** Returns the reason for which an import could not take a post, or would show it to other people. */
 const obstacleOf = (post: ExportRows.Data["post"], parts: Parts.Parts): string | undefined => {
-  if (post.isRepost) return "reposts"
   if (parts.group !== undefined) return "posts in groups"
   if (Audience.isMessage(Audience.of(post))) return "direct messages"
   if (post.isLost) return "posts whose text the archive could not give"
-  return hasContent(post.text, parts.custom) ? undefined : "posts that have only attachments"
+  return hasContent(post.text, parts.custom, post.pictures) ? undefined : "posts that have only attachments"
+}
+
+/** Takes the pictures out of a row, for an export without a folder. */
+const withoutPictures = (kind: Kind, row: ExportRows.Row, leaveOut: LeaveOut): ExportRows.Row => {
+  if (kind !== "person" && kind !== "post") return row
+  const data = row.data as Partial<ExportRows.Data["person"] & ExportRows.Data["post"]>
+  const all = [data.avatar ?? [], data.header ?? [], data.pictures ?? []].flat()
+  leaveOut("pictures, since --pictures names no folder for them", all.length)
+  return { ...row, data: { ...data, avatar: null, header: null, pictures: [] } }
 }
 
 /** Undefined for a row that is left out. */
@@ -54,16 +74,17 @@ const collect = (kind: Kind, row: ExportRows.Row, leaveOut: LeaveOut): ExportSta
     return { ...row, id, replyTo, data: JSON.stringify(Object.fromEntries(values)) }
   }
   if (kind === "person") {
-    const { externalId, isSuspended, pictures } = row.data as ExportRows.Data["person"]
+    const { externalId, isSuspended } = row.data as ExportRows.Data["person"]
     leaveOut("suspended people, with all that is theirs", Number(isSuspended))
-    leaveOut("pictures of profiles", pictures)
     return isSuspended ? undefined : collected(externalId)
   }
   if (kind !== "post") return collected(null)
   const post = row.data as ExportRows.Data["post"]
+  // The kind `repost` has it.
+  if (post.isRepost) return undefined
   const parts = Parts.read(post.parts)
   const obstacle = obstacleOf(post, parts)
-  leaveOut("attachments", post.attachments)
+  leaveOut("attached videos, sounds and files", post.otherAttachments)
   if (obstacle !== undefined) {
     leaveOut(obstacle, 1)
     return undefined
@@ -88,24 +109,36 @@ const lineOf = (kind: Kind, row: ExportStaging.Exported): Record<string, unknown
 /** `cellsOf` returns the other cells. It is asked only for an app that has spread its accounts. */
 export const exportData = <E, R>(
   options: Options,
-  cellsOf: (app: ImportingApp) => Effect.Effect<ReadonlyArray<Source>, E, R>
+  cellsOf: (app: ImportingApp) => Effect.Effect<Cells, E, R>
 ) =>
   Effect.scoped(ProgressBar.withSteps(Effect.fnUntraced(function*(onStep) {
     const [sql, app] = [yield* SqlClient.SqlClient, yield* findApp(options.app, "export")]
-    const cells = app.spreads === null ? [] : yield* cellsOf(app)
+    const cells = app.spreads === null ? undefined : yield* cellsOf(app)
     const staging = yield* ExportStaging.make(BATCH)
     const leftOut = new Map<string, number>()
     const leaveOut: LeaveOut = (what, count) => {
       if (count > 0) leftOut.set(what, (leftOut.get(what) ?? 0) + count)
     }
+    const { pictures } = options
+    const destination = pictures && {
+      folder: pictures.folder,
+      read: (key: string): Effect.Effect<Uint8Array | undefined, AdminError | StoreError> =>
+        cells?.readElsewhere(key) ?? Effect.map(readPart(pictures.objects, key), (part) => part?.bytes)
+    }
+    const withFiles = (line: Record<string, unknown>) =>
+      destination === undefined
+        ? Effect.succeed(line)
+        : ExportPictures.copyAll(destination, line, () => leaveOut("pictures whose files are gone", 1))
     const [collected, written] = [noCounts(), noCounts()]
 
     const readAll = Effect.fnUntraced(function*(kind: Kind, accounts: number) {
       let [seen, last] = [0, 0n]
       onStep(plurals[kind], 0)
-      for (const source of [ExportRows.make(sql, app) as Source, ...cells]) {
+      for (const source of [ExportRows.make(sql, app) as Source, ...cells?.sources ?? []]) {
         for (let rows = yield* source(kind, null); rows.length > 0; rows = yield* source(kind, rows.at(-1)!)) {
-          const kept = rows.flatMap((row) => collect(kind, row, leaveOut) ?? [])
+          const kept = rows.flatMap((row) =>
+            collect(kind, pictures ? row : withoutPictures(kind, row, leaveOut), leaveOut) ?? []
+          )
           yield* staging.add(kind, kept)
           collected[kind] += kept.length
           for (const { account } of rows) {
@@ -130,7 +163,10 @@ export const exportData = <E, R>(
         written[kind] += rows.length
         leaveOut("links of replies to posts that are not in the file", rows.filter((row) => row.isOrphan).length)
         onStep("writing", total(written) / total(collected))
-        return options.output.write(rows.map((row) => textOf(lineOf(kind, row))).join(""))
+        return Effect.flatMap(
+          Effect.forEach(rows, (row) => withFiles(lineOf(kind, row))),
+          (lines) => options.output.write(lines.map(textOf).join(""))
+        )
       })
       leaveOut(`${plurals[kind]} that refer to something that is not in the file`, collected[kind] - written[kind])
     }

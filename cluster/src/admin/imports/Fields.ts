@@ -5,7 +5,7 @@
 import * as Apps from "@rookery/domain/apps/Apps"
 import * as Feeds from "@rookery/domain/feeds/Feeds"
 import { contentTypes, formatNamed } from "@rookery/domain/formatting/Formats"
-import { displayNameMax, noteMax } from "@rookery/domain/Limits"
+import { displayNameMax, mediaDescriptionMax, mediaPerPostMax, noteMax } from "@rookery/domain/Limits"
 import * as ActivityTypes from "@rookery/domain/posts/ActivityTypes"
 import * as CustomFields from "@rookery/domain/posts/CustomFields"
 import { ExternalId } from "@rookery/domain/posts/ExternalIds"
@@ -16,8 +16,9 @@ import * as Reactions from "@rookery/domain/reactions/Reactions"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import { languageOf } from "@rookery/front/http/input/Input"
 import type { Data } from "@rookery/store/imports/ExportRows"
+import type { Picture } from "@rookery/store/imports/ImportPictures"
 import type { Kind } from "@rookery/store/imports/Staging"
-import { Result, Schema } from "effect"
+import { Predicate, Result, Schema } from "effect"
 import * as Values from "./Values.ts"
 
 export interface Field<A = unknown, Stored = never> {
@@ -82,6 +83,47 @@ const emoji = Values.refined(Values.text, (given, { shortcodes }) =>
     () => "it is neither one emoji nor one of this server's own"
   ))
 
+const notAPicture = 'expected the name of a file, or {"file": "a.jpg", "description": "A soup"}'
+
+/** PictureFolder.ts checks where the path leads. */
+const pictureOf = (given: unknown): Values.Read<Picture> => {
+  const { description, file, ...others }: Record<string, unknown> = Predicate.isObject(given) ? given : { file: given }
+  const text = description ?? ""
+  if (typeof file !== "string" || typeof text !== "string" || Object.keys(others).length > 0) {
+    return Result.fail(notAPicture)
+  }
+  if (/^(?:[a-z][a-z\d+.-]{0,30}:\/\/|data:|\/\/)/i.test(file)) {
+    return Result.fail("the import loads no URLs; download the picture into the folder, and give its path there")
+  }
+  if (file.startsWith("/") || file.length > 1_024) return Result.fail("expected a path relative to the folder")
+  return TextLength.fits(text, mediaDescriptionMax)
+    ? Result.succeed({ file, description: text.toWellFormed().trim() || null })
+    : Result.fail(`a description has more than ${mediaDescriptionMax} characters`)
+}
+
+const picture: Values.Value<Picture> = {
+  read: pictureOf,
+  fromCell: (cell) => cell.startsWith("{") ? Values.jsonIn(cell, notAPicture) : Result.succeed(cell)
+}
+
+const pictureList = Values.list(picture)
+
+const pictures = Values.refined(
+  // A single object in a cell would pass for an array of Postgres.
+  { ...pictureList, fromCell: (cell) => pictureList.fromCell!(/^\{\s*"\w{1,30}"\s*:/.test(cell) ? `[${cell}]` : cell) },
+  (all): Values.Read<ReadonlyArray<Picture> | undefined> =>
+    all.length > mediaPerPostMax
+      ? Result.fail(`a post can have ${mediaPerPostMax}`)
+      : Result.succeed(all.length === 0 ? undefined : all)
+)
+
+const visibility = {
+  value: Values.oneOf(["public", "unlisted", "private"]),
+  restrictsAudience: true,
+  mostPrivate: "private",
+  of: (stored: Data["post" | "repost"]) => stored.visibility
+} as const
+
 const createdAt = { value: Values.time, column: "at" } as const
 
 /** `write` turns the stored part into the field. */
@@ -107,7 +149,9 @@ export const fields = {
       value: custom,
       of: (person) => person.custom && CustomFields.valueOf(person.custom)
     },
-    created_at: createdAt
+    created_at: createdAt,
+    avatar: { value: picture, of: (person) => person.avatar },
+    header: { value: picture, of: (person) => person.header }
   },
   follow: {
     follower: { value: personId, column: "person", isRequired: true, namesReaders: true },
@@ -126,12 +170,7 @@ export const fields = {
     created_at: { ...createdAt, isRequired: true },
     in_reply_to: { value: postId, column: "other" },
     in_reply_to_author: { value: personId, column: "otherPerson" },
-    visibility: {
-      value: Values.oneOf(["public", "unlisted", "private"]),
-      restrictsAudience: true,
-      mostPrivate: "private",
-      of: (post) => post.visibility
-    },
+    visibility,
     spoiler_text: { value: Values.text, of: (post) => post.spoiler },
     sensitive: { value: Values.flag, of: ({ sensitive, spoiler }) => sensitive || spoiler ? sensitive : undefined },
     language: { value: language, of: (post) => post.language },
@@ -140,7 +179,8 @@ export const fields = {
     content_type: part("format", format, (stored) => contentTypes[stored]),
     reply_policy: { ...part("replyPolicy", replyPolicy), mostPrivate: "nobody" },
     quote_approval_policy: { ...part("quotePolicy", quotePolicy), mostPrivate: "nobody" },
-    feeds: part("feeds", feeds, Feeds.namesOf)
+    feeds: part("feeds", feeds, Feeds.namesOf),
+    pictures: { value: pictures, of: (post) => post.pictures.length === 0 ? undefined : post.pictures }
   },
   like: {
     person: { value: personId, column: "person", isRequired: true },
@@ -148,6 +188,13 @@ export const fields = {
     post_author: { value: personId, column: "otherPerson" },
     emoji: { value: emoji, of: (like) => like.emoji && Reactions.textOf(like.emoji) },
     created_at: createdAt
+  },
+  repost: {
+    reposter: { value: personId, column: "person", isRequired: true },
+    post: { value: postId, column: "other", isRequired: true },
+    post_author: { value: personId, column: "otherPerson" },
+    created_at: { ...createdAt, isRequired: true },
+    visibility
   },
   block: {
     blocker: { value: personId, column: "person", isRequired: true, namesReaders: true },

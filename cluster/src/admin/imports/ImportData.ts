@@ -1,5 +1,5 @@
 /**
- * Imports an app's people, follows, posts, likes, blocks and mutes. What the app has already is skipped.
+ * Imports an app's people, follows, posts, pictures, likes, reposts, blocks and mutes. What the app has already is skipped.
  * So an interrupted import can simply be run again. Running servers watch the progress, and reload what changed.
  */
 import * as PostText from "@rookery/domain/formatting/PostText"
@@ -15,7 +15,7 @@ import * as ImportPosts from "@rookery/store/imports/ImportPosts"
 import * as ImportWriter from "@rookery/store/imports/ImportWriter"
 import type * as ImportWrites from "@rookery/store/imports/ImportWrites"
 import * as Staging from "@rookery/store/imports/Staging"
-import { Array, Console, Effect, Result, Stream } from "effect"
+import { Console, Effect, Result, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../AdminError.ts"
 import * as AuthorMode from "../AuthorMode.ts"
@@ -24,6 +24,7 @@ import * as ProgressBar from "../ProgressBar.ts"
 import { attempt, cannotRead, type TableFile } from "../tables/TableFile.ts"
 import type { Line } from "./Fields.ts"
 import * as Formats from "./Formats.ts"
+import * as PictureImport from "./PictureImport.ts"
 import * as Records from "./Records.ts"
 import * as Rules from "./Rules.ts"
 
@@ -37,6 +38,7 @@ export interface Options extends Rules.Given {
   /** The server's host, as in `@name@host`. */
   readonly host: string
   readonly threshold: Threshold
+  readonly pictures?: PictureImport.Options | undefined
 }
 
 /** The good lines of one kind, and how many of them were written. */
@@ -51,6 +53,7 @@ export const plurals: Record<Staging.Kind, string> = {
   feed_follow: "follows of feeds",
   post: "posts",
   like: "likes",
+  repost: "reposts",
   block: "blocks",
   mute: "mutes"
 }
@@ -62,14 +65,16 @@ const LINES_SHOWN = 10
 /** Returns the other cells for an import of the app, whose option is `spreads`. Undefined without a site. */
 type SiteFor<R> = (
   app: ImportWrites.ImportingApp,
-  spreads: boolean | null
-) => Effect.Effect<Site | undefined, never, R>
+  spreads: boolean | null,
+  readPicture: PictureImport.Pictures["read"]
+) => Effect.Effect<Site | undefined, AdminError, R>
 
 type Site = ImportWriter.Site<AdminError>
 
 interface Run {
   readonly options: Options
   readonly app: ImportWrites.ImportingApp
+  readonly pictures: PictureImport.Pictures
 }
 
 /** Works on the next batch while the following step has the last one, so that this process and Postgres overlap. */
@@ -86,7 +91,8 @@ export const findApp = Effect.fnUntraced(function*(name: string, verb: "import" 
 })
 
 /** Reads the file into `staging`, and checks each line by itself. */
-const read = Effect.fnUntraced(function*(staging: Staging.Staging, file: TableFile, rules: Rules.Rules) {
+const read = Effect.fnUntraced(function*(staging: Staging.Staging, run: Run, rules: Rules.Rules) {
+  const { file } = run.options
   const format = yield* attempt(file.path, () => Formats.byContent(file))
   if (format === "csv" && file.encoding === "windows-1252") {
     yield* Console.error(`${file.path} is read as Windows-1252; --encoding names another encoding`)
@@ -108,8 +114,8 @@ const read = Effect.fnUntraced(function*(staging: Staging.Staging, file: TableFi
       return batch.map(check)
     })
     return Stream.runForEach(
-      ahead(checked),
-      (results) => staging.add(Array.getSuccesses(results), Array.getFailures(results))
+      ahead(Stream.mapEffect(checked, (results) => PictureImport.checkLines(run.pictures, results))),
+      ({ bad, good }) => staging.add(good, bad)
     )
   })
   for (const warning of warnings) yield* Console.error(`warning: ${warning}`)
@@ -117,9 +123,9 @@ const read = Effect.fnUntraced(function*(staging: Staging.Staging, file: TableFi
 
 /** Reads and checks the whole file. Fails unless its good lines may be imported. */
 const stage = Effect.fnUntraced(
-  function*(staging: Staging.Staging, options: Options, rules: Rules.Rules, site: Site | undefined) {
-    const { file, skipBadLines } = options
-    yield* read(staging, file, rules)
+  function*(staging: Staging.Staging, run: Run, rules: Rules.Rules, site: Site | undefined) {
+    const { file, skipBadLines } = run.options
+    yield* read(staging, run, rules)
     if (site !== undefined) {
       yield* Stream.runForEach(
         staging.missingPosts,
@@ -178,7 +184,7 @@ const hidingsOf = (kind: "block" | "mute", batch: ReadonlyArray<Staging.Resolved
     return [{ account, target, ...kind === "mute" && { mute: { notifications, expiresAt } } }]
   })
 
-/** The post that a line replies to or likes. Undefined if there is none, or its author is gone. */
+/** The post that a line replies to, likes or reposts. Undefined if there is none, or its author is gone. */
 const referenceOf = ({ other, otherAccount, otherPerson }: Staging.Resolved): ImportPosts.Reference | undefined =>
   other === null || (otherPerson && otherAccount === null) ? undefined : { externalId: other, author: otherAccount }
 
@@ -206,6 +212,7 @@ const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: Account
     at,
     parent: referenceOf(staged),
     inheritsVisibility,
+    ...post.pictures !== undefined && { pictures: post.pictures },
     draft: PartsBlob.attach(draft, parts)
   }
 }
@@ -214,22 +221,23 @@ const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: Account
 const postsOf = (run: Run, batch: ReadonlyArray<Staging.Resolved>) =>
   batch.map((staged) => staged.account === null ? undefined : postOf(run, staged, staged.account))
 
-const writePosts = (writer: ImportWriter.Writer<AdminError>, batch: ReturnType<typeof postsOf>) =>
+const writePosts = (writer: ImportWriter.Writer<AdminError>, batch: Readonly<ReturnType<typeof postsOf>>) =>
   Effect.map(writer.posts(batch.filter((post) => post !== undefined)), (written) => ({
     ...written,
     length: batch.length
   }))
 
-const writeLikes = Effect.fnUntraced(
+/** Adds their posts to likes or reposts. It leaves out those whose person or post is gone. */
+const actsOf = Effect.fnUntraced(
   function*(writer: ImportWriter.Writer<AdminError>, batch: ReadonlyArray<Staging.Resolved>) {
     const posts = ImportPosts.indexOf(yield* writer.find(batch.map(({ other }) => other!)))
-    return yield* writer.likes(batch.flatMap((staged) => {
+    return batch.flatMap((staged) => {
       const [{ account }, reference] = [staged, referenceOf(staged)]
       const post = reference && posts.get(reference)
       if (account === null || post === undefined) return []
-      const { emoji = null } = JSON.parse(staged.data) as Line<"like">
-      return [{ account, post: post.id, author: post.author, emoji }]
-    }))
+      const { emoji = null, visibility = "public" } = JSON.parse(staged.data) as Line<"like"> & Line<"repost">
+      return [{ account, post: post.id, author: post.author, at: staged.at, emoji, visibility }]
+    })
   }
 )
 
@@ -276,13 +284,21 @@ export const importData = Effect.fnUntraced(
     const start = yield* people.ids.mint
     const machine = Snowflake.machineOf(start)
     yield* requirePastIds(sql, machine)
-    const site = yield* siteFor(app, app.spreads)
+    const pictures = yield* PictureImport.open(options.pictures)
+    const site = yield* siteFor(app, app.spreads, pictures.read)
     const { shardOf } = people.directory
-    const here = ImportWriter.make(sql, { app, machine, shardOf, createAccounts: importAccounts, namesTaken })
+    const here = ImportWriter.make(sql, {
+      app,
+      machine,
+      shardOf,
+      createAccounts: importAccounts,
+      namesTaken,
+      uploads: pictures.uploads
+    })
     const writer = site?.around(here) ?? here
-    const run: Run = { options, app }
+    const run: Run = { options, app, pictures }
     if (site !== undefined) yield* site.awaitPeople([])
-    const counts = yield* stage(staging, options, yield* Rules.load(options, app.id, Snowflake.millisOf(start)), site)
+    const counts = yield* stage(staging, run, yield* Rules.load(options, app.id, Snowflake.millisOf(start)), site)
 
     const persons = yield* writeAll(
       "people",
@@ -294,7 +310,8 @@ export const importData = Effect.fnUntraced(
       yield* Stream.runForEach(staging.everybody, (some) => site.awaitPeople(some.map(({ id }) => id)))
     }
     yield* staging.analyzePeople
-    const tooMany = { follow: 0, feed_follow: 0, like: 0, block: 0, mute: 0 }
+    const profilePictures = yield* PictureImport.writeProfiles(writer, staging, counts.person)
+    const tooMany = { follow: 0, feed_follow: 0, like: 0, repost: 0, block: 0, mute: 0 }
     const tally = (kind: keyof typeof tooMany) => (written: ImportWrites.Limited): number => {
       tooMany[kind] += written.tooMany
       return written.count
@@ -317,20 +334,28 @@ export const importData = Effect.fnUntraced(
       (batch) => Effect.map(writer.feedFollows(feedFollowsOf(batch)), tally("feed_follow"))
     )
     yield* AuthorMode.promoteCrowded(options.threshold)
-    const prepared = ahead(Stream.map(staging.posts, (batch) => postsOf(run, batch)))
+    const prepared = ahead(
+      Stream.flatMap(staging.posts, (batch) => Stream.fromIterable(PictureImport.split(postsOf(run, batch))))
+    )
     const posts = yield* writeAll(
       "posts",
       counts.post,
       ahead(Stream.mapEffect(prepared, (batch) => writePosts(writer, batch))),
       ({ count, ids }) => Effect.as(ImportPosts.index(sql, ids), count)
     )
+    const reposts = yield* writeAll(
+      "reposts",
+      counts.repost,
+      staging.acts("repost"),
+      (batch) => Effect.map(Effect.flatMap(actsOf(writer, batch), writer.reposts), tally("repost"))
+    )
     // Also if no post was new, since an earlier run may have ended before this step.
     yield* Stream.runForEach(staging.authors, (authors) => writer.refresh(authors.map(({ account }) => account)))
     const likes = yield* writeAll(
       "likes",
       counts.like,
-      staging.likes,
-      (batch) => Effect.map(writeLikes(writer, batch), tally("like"))
+      staging.acts("like"),
+      (batch) => Effect.map(Effect.flatMap(actsOf(writer, batch), writer.likes), tally("like"))
     )
     const hide = (kind: "block" | "mute") =>
       writeAll(
@@ -342,7 +367,20 @@ export const importData = Effect.fnUntraced(
     const [otherBlocks, mutes] = [yield* hide("block"), yield* hide("mute")]
     const blocks = { ...otherBlocks, written: earlyBlocks.written + otherBlocks.written }
     const { bad: badLines, orphans } = counts
-    return { people: persons, follows, feeds, posts, likes, blocks, mutes, badLines, orphans, tooMany }
+    return {
+      people: persons,
+      profilePictures,
+      follows,
+      feeds,
+      posts,
+      likes,
+      reposts,
+      blocks,
+      mutes,
+      badLines,
+      orphans,
+      tooMany
+    }
   },
   Effect.scoped
 )

@@ -56,15 +56,15 @@ export const partsOf = (post: Fields.Line<"post">): Read<PartsBlob.PartsBlob | u
 }
 
 /** An activity has custom fields in place of a text. */
-export const hasContent = (text: string, custom: string | undefined): boolean =>
-  text.replaceAll("\0", "").trim() !== "" || CustomFields.hasAny(custom)
+export const hasContent = (text: string, custom: string | undefined, pictures: ReadonlyArray<unknown> = []): boolean =>
+  pictures.length > 0 || text.replaceAll("\0", "").trim() !== "" || CustomFields.hasAny(custom)
 
 const causeOf = (result: Read<unknown>, name: string): string | undefined =>
   Result.isFailure(result) ? about(name, result.failure) : undefined
 
 const problemOfPost = (post: Fields.Line<"post">, { app, postCharactersMax }: Rules): string | undefined => {
   const { feeds = [], reply_policy = "everybody", text = "", visibility = "public" } = post
-  if (!hasContent(text, post.custom)) return "text: is empty"
+  if (!hasContent(text, post.custom, post.pictures)) return "text: is empty"
   if (!TextLength.fitsInPost(text, postCharactersMax, post.spoiler_text)) {
     return `text: has more than ${postCharactersMax} characters; POST_TEXT_MAX or the owner sets this limit`
   }
@@ -84,8 +84,19 @@ const problems: { readonly [K in Kind]?: (line: Fields.Line<K>, rules: Rules) =>
   mute: ({ muted, muter }) => muter === muted ? "people cannot mute themselves" : undefined
 }
 
+export interface Checked extends Staged {
+  /** The pictures that the line names, with their fields. */
+  readonly files: ReadonlyArray<readonly [field: string, file: string]>
+}
+
+const filesOf = ({ avatar, header, pictures = [] }: Fields.Line<"person"> & Fields.Line<"post">): Checked["files"] => [
+  ...avatar === undefined ? [] : [["avatar", avatar.file] as const],
+  ...header === undefined ? [] : [["header", header.file] as const],
+  ...pictures.map(({ file }) => ["pictures", file] as const)
+]
+
 /** Fails with the cause. The `data` of the result is the JSON of a `Fields.Line`. */
-export const stage = (number: number, given: unknown, rules: Rules): Read<Staged> => {
+export const stage = (number: number, given: unknown, rules: Rules): Read<Checked> => {
   const type = Predicate.hasProperty(given, "type") && typeof given.type === "string" ? given.type : ""
   const kind = kinds.find((one) => one === type.trim().toLowerCase())
   if (kind === undefined) return Result.fail(unknownType)
@@ -94,7 +105,16 @@ export const stage = (number: number, given: unknown, rules: Rules): Read<Staged
     if (problem !== undefined) return Result.fail(problem)
     const other = kind === "person" ? (line as Fields.Line<"person">).username!.toLowerCase() : null
     const data = kind === "follow" || kind === "feed_follow" ? "" : JSON.stringify(line)
-    const staged: Staged = { kind, line: number, id: null, person: null, other, at: rules.now, data }
+    const staged: Checked = {
+      kind,
+      line: number,
+      id: null,
+      person: null,
+      other,
+      at: rules.now,
+      data,
+      files: filesOf(line)
+    }
     for (const [name, { column }] of Fields.of(kind)) {
       if (column !== undefined && name in line) Object.assign(staged, { [column]: line[name] })
     }

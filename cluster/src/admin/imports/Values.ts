@@ -88,6 +88,9 @@ export const refined = <A, B>(value: Value<A>, next: (read: A, rules: Rules) => 
 
 const notAList = 'expected a list such as ["a", "b"]'
 
+export const jsonIn = (cell: string, otherwise: string): Read<unknown> =>
+  Result.try({ try: (): unknown => JSON.parse(cell), catch: () => otherwise })
+
 /** Postgres writes an array as `{a,"b,c"}`. */
 const postgresArray = (cell: string): ReadonlyArray<string> =>
   Array.from(
@@ -100,7 +103,7 @@ export const list = <A>(item: Value<A>): Value<ReadonlyArray<A>> => ({
   read: (given, rules) =>
     Array.isArray(given) ? Result.all(given.map((one) => item.read(one, rules))) : Result.fail(notAList),
   fromCell: (cell) => {
-    if (cell.startsWith("[")) return Result.try({ try: (): unknown => JSON.parse(cell), catch: () => notAList })
+    if (cell.startsWith("[")) return jsonIn(cell, notAList)
     if (cell.startsWith("{") && cell.endsWith("}")) return Result.succeed(postgresArray(cell))
     return /[,;]/.test(cell) ? Result.fail(notAList) : Result.succeed([cell])
   }

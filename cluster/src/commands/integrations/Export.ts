@@ -8,12 +8,16 @@ import { count } from "../../admin/Figures.ts"
 import { exportData } from "../../admin/imports/ExportData.ts"
 import * as Formats from "../../admin/imports/Formats.ts"
 import { plurals } from "../../admin/imports/ImportData.ts"
-import { pathArgument } from "../../admin/PathArgument.ts"
+import { pathArgument, pathFlag } from "../../admin/PathArgument.ts"
 import * as OutputFile from "../../admin/tables/OutputFile.ts"
 
 const flags = {
   path: Argument.optional(pathArgument("file", "gzipped if its name ends with .gz; default: standard output")),
   app: Flag.String("app").pipe(Flag.withDescription("the app whose data it writes")),
+  pictures: pathFlag("pictures").pipe(
+    Flag.withDescription("the folder into which it copies the pictures"),
+    Flag.optional
+  ),
   format: Flag.Literals("format", Formats.names).pipe(
     Flag.withDescription("default: csv for a file whose name ends with .csv, otherwise jsonl"),
     Flag.optional
@@ -32,7 +36,9 @@ export const command = Command.make(
     const output = yield* path === undefined ? OutputFile.standardOutput : open(path)
     // Logs and the report must not get into the data.
     const messages = path === undefined ? new console.Console(process.stderr) : yield* Console.Console
-    const { leftOut, written } = yield* exportData({ app, format, output }, OtherDatacenters.forExport).pipe(
+    const folder = Option.getOrUndefined(given.pictures)
+    const pictures = folder === undefined ? undefined : { folder, objects: yield* AdminLayer.openMedia }
+    const { leftOut, written } = yield* exportData({ app, format, output, pictures }, OtherDatacenters.forExport).pipe(
       AdminLayer.withStores,
       Effect.provideService(Console.Console, messages)
     )

@@ -12,13 +12,20 @@ import * as DiskReserve from "../../admin/DiskReserve.ts"
 import { count } from "../../admin/Figures.ts"
 import * as ImportData from "../../admin/imports/ImportData.ts"
 import { dateOrders } from "../../admin/imports/Times.ts"
-import { pathArgument } from "../../admin/PathArgument.ts"
+import { pathArgument, pathFlag } from "../../admin/PathArgument.ts"
 import * as TableFile from "../../admin/tables/TableFile.ts"
 import * as Derive from "../../programs/Derive.ts"
 
 const flags = {
-  path: pathArgument("file", "people, follows, posts, likes, blocks and mutes as JSON Lines or CSV, plain or gzipped"),
+  path: pathArgument(
+    "file",
+    "people, follows, posts, likes, reposts, blocks and mutes as JSON Lines or CSV, plain or gzipped"
+  ),
   app: Flag.String("app").pipe(Flag.withDescription("the app whose ids the file uses")),
+  pictures: pathFlag("pictures").pipe(
+    Flag.withDescription("the folder of the pictures that the file names"),
+    Flag.optional
+  ),
   skipBadLines: Flag.Boolean("skip-bad-lines").pipe(
     Flag.withDefault(false),
     Flag.withDescription("list bad lines and leave them out, instead of refusing the file")
@@ -45,12 +52,17 @@ const describe = (what: string, { lines, written }: ImportData.Tally): string =>
 export const command = Command.make(
   "import",
   flags,
-  Effect.fnUntraced(function*({ dates, encoding, path, ...given }) {
+  Effect.fnUntraced(function*({ dates, encoding, path, pictures, ...given }) {
     const configuration = yield* load
     const file = yield* TableFile.attempt(path, () => TableFile.open(path))
     const options = {
       ...given,
       file: Option.isSome(encoding) && !file.encoding.startsWith("utf") ? { ...file, encoding: encoding.value } : file,
+      pictures: Option.isNone(pictures) ? undefined : {
+        folder: pictures.value,
+        objects: yield* AdminLayer.openMedia,
+        settings: Derive.front(configuration, "import")
+      },
       dates: Option.getOrUndefined(dates),
       postCharactersMax: configuration.postTextMax,
       isPostLengthFixed: configuration.given.has("postTextMax"),
@@ -63,13 +75,30 @@ export const command = Command.make(
       DiskReserve.stopImport(configuration),
       AdminLayer.withIds
     )
-    const { badLines, blocks, feeds, follows, likes, mutes, orphans, people, posts, tooMany } = done
+    const {
+      badLines,
+      blocks,
+      feeds,
+      follows,
+      likes,
+      mutes,
+      orphans,
+      people,
+      posts,
+      profilePictures,
+      reposts,
+      tooMany
+    } = done
     const report = [
       describe("people", people),
+      profilePictures.lines > 0 && describe("profile pictures", profilePictures),
       describe("follows", { ...follows, lines: follows.lines - tooMany.follow }),
       feeds.lines > 0 && describe("follows of feeds", { ...feeds, lines: feeds.lines - tooMany.feed_follow }),
       describe("posts", posts),
       likes.lines > 0 && describe("likes", likes),
+      reposts.lines > 0 && describe("reposts", { ...reposts, lines: reposts.lines - tooMany.repost }),
+      tooMany.repost > 0 &&
+      `further reposts: ${count(tooMany.repost)} left out, since their posts are private, or a block forbids them`,
       blocks.lines > 0 && describe("blocks", { ...blocks, lines: blocks.lines - tooMany.block }),
       mutes.lines > 0 && describe("mutes", { ...mutes, lines: mutes.lines - tooMany.mute }),
       tooMany.block + tooMany.mute > 0 &&
@@ -83,9 +112,9 @@ export const command = Command.make(
       badLines > 0 && `bad lines: ${count(badLines)} left out`
     ]
     yield* Console.log(report.filter((line) => line !== false).join("\n"))
-  })
+  }, Effect.scoped)
 ).pipe(
   Command.withDescription(
-    "Import an app's people, follows, posts, likes, blocks and mutes. Nobody is notified. If interrupted, run it again"
+    "Import an app's people, follows, posts, pictures, likes, reposts, blocks and mutes. Nobody is notified. If interrupted, run it again"
   )
 )

@@ -1,6 +1,8 @@
 /** Does this cell's share of an import or export that runs in another cell (SiteImport.ts, SiteExport.ts). */
 import { type AccountId, AppId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Media from "@rookery/domain/media/Media"
+import * as ImportUploads from "@rookery/front/features/media/ImportUploads"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { AppStore } from "@rookery/store/apps/AppStore"
 import * as BulkImport from "@rookery/store/graph/BulkImport"
@@ -10,6 +12,9 @@ import * as ImportLikes from "@rookery/store/imports/ImportLikes"
 import * as ImportPosts from "@rookery/store/imports/ImportPosts"
 import * as ImportWriter from "@rookery/store/imports/ImportWriter"
 import type { ImportingApp } from "@rookery/store/imports/ImportWrites"
+import type { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import { MediaStore, readPart } from "@rookery/store/media/MediaStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as UsernameReservations from "../identity/UsernameReservations.ts"
@@ -21,6 +26,7 @@ import { answerCells } from "../site/CellCalls.ts"
 import type * as Topology from "../Topology.ts"
 import * as AppCellStore from "./AppCellStore.ts"
 import * as LikedPosts from "./LikedPosts.ts"
+import * as PictureParts from "./PictureParts.ts"
 import * as SiteExport from "./SiteExport.ts"
 
 export type Batch<T> = { readonly app: bigint; readonly items: ReadonlyArray<T> }
@@ -32,11 +38,22 @@ export const expectFollowers = (sql: SqlClient.SqlClient, edges: ReadonlyArray<B
 const namesTaken = (usernames: ReadonlyArray<string>): string => `the username ${usernames[0]} was taken meanwhile`
 
 /** Answers until the scope closes. */
-export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
+export const serve = Effect.fnUntraced(function*(topology: Topology.Linked, settings: ImportUploads.Settings) {
   const [sql, apps, ids, store] = yield* Effect.all([SqlClient.SqlClient, AppStore, IdSource, AppCellStore.make])
   const { shardOf } = yield* ShardDirectory.make
   const reservations = { topology, usernameReservations: yield* UsernameReservationStore.make }
   const keepLiked = yield* LikedPosts.makeKeep(topology)
+  const [objects, stores] = [yield* MediaStore, yield* Effect.context<AttachmentStore | IdSource | InstanceStore>()]
+
+  /** The command runs in the cell that has asked. */
+  const uploadsFrom = (cell: number) => {
+    const read = (file: string) =>
+      PictureParts.fetch(topology, cell, AppRequests.importedFile, file).pipe(
+        Effect.mapError(({ reason }) => `the command did not send a picture: ${reason}`),
+        Effect.filterOrFail((bytes) => bytes !== undefined, () => "the command lacks a picture")
+      )
+    return Effect.provideContext(ImportUploads.make({ objects, settings }, read, (message) => message), stores)
+  }
 
   const createAccounts: ImportWriter.Needs<string>["createAccounts"] = (accounts, around) =>
     UsernameReservations.createAccounts(reservations, accounts, around(BulkImport.importReservedAccounts(accounts)))
@@ -54,10 +71,13 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
   const requireApp = (id: bigint) =>
     Effect.filterOrFail(findApp(id), (app) => app !== undefined, () => "it does not know the app")
 
-  const writerFor = Effect.fnUntraced(function*(app: ImportingApp, makesIds: boolean) {
+  const writerFor = Effect.fnUntraced(function*(app: ImportingApp, from: number, makesIds: boolean) {
+    const uploads = yield* uploadsFrom(from)
     const machine = Snowflake.machineOf(yield* ids.mint)
     const former = makesIds ? yield* ImportWriter.formerOwner(sql, machine) : undefined
-    if (former === undefined) return ImportWriter.make(sql, { app, machine, shardOf, createAccounts, namesTaken })
+    if (former === undefined) {
+      return ImportWriter.make(sql, { app, machine, shardOf, createAccounts, namesTaken, uploads })
+    }
     return yield* Effect.fail(`it has its machine numbers from ${former}, so it cannot make ids for earlier times`)
   })
 
@@ -66,13 +86,13 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
 
   const on = <T, A, E>(
     kind: RequestKind<Batch<T>, A>,
-    handle: (app: ImportingApp, items: ReadonlyArray<T>) => Effect.Effect<A, E, SqlClient.SqlClient>
+    handle: (app: ImportingApp, items: ReadonlyArray<T>, from: number) => Effect.Effect<A, E, SqlClient.SqlClient>
   ) =>
     answerCells(
       topology,
       kind,
-      ({ app: id, items }) =>
-        Effect.flatMap(requireApp(id), (app) => handle(app, items)).pipe(
+      ({ app: id, items }, from) =>
+        Effect.flatMap(requireApp(id), (app) => handle(app, items, from)).pipe(
           Effect.provideService(SqlClient.SqlClient, sql)
         )
     )
@@ -86,8 +106,15 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
   )
   yield* on(
     AppRequests.people,
-    Effect.fnUntraced(function*(app, people) {
-      return { count: yield* (yield* writerFor(app, true)).people(people) }
+    Effect.fnUntraced(function*(app, people, from) {
+      return { count: yield* (yield* writerFor(app, from, true)).people(people) }
+    })
+  )
+  yield* on(
+    AppRequests.profilePictures,
+    Effect.fnUntraced(function*(app, sent, from) {
+      const pictures = yield* writable(app, sent, ({ account }) => account)
+      return { count: yield* (yield* writerFor(app, from, false)).profilePictures(pictures) }
     })
   )
   yield* on(
@@ -99,15 +126,15 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
   )
   yield* on(
     AppRequests.follows,
-    Effect.fnUntraced(function*(app, edges) {
-      const writer = yield* writerFor(app, false)
+    Effect.fnUntraced(function*(app, edges, from) {
+      const writer = yield* writerFor(app, from, false)
       return yield* writer.follows(yield* writable(app, edges, ({ follower }) => follower))
     })
   )
   yield* on(
     AppRequests.feedFollows,
-    Effect.fnUntraced(function*(app, follows) {
-      const writer = yield* writerFor(app, false)
+    Effect.fnUntraced(function*(app, follows, from) {
+      const writer = yield* writerFor(app, from, false)
       return yield* writer.feedFollows(yield* writable(app, follows, ({ account }) => account))
     })
   )
@@ -115,45 +142,72 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
     AppRequests.findPosts,
     (app, wanted) => Effect.map(ImportPosts.find(sql, app, wanted), (posts) => ({ posts }))
   )
-  yield* on(
-    AppRequests.posts,
-    Effect.fnUntraced(function*(app, sent) {
-      const posts = (yield* writable(app, sent, ({ author }) => author)).map(({ draft, parent, ...post }) => ({
-        ...post,
-        parent,
-        draft: { ...draft, replyTo: null, repostOf: null, app: app.client }
-      }))
-      const written = yield* (yield* writerFor(app, true)).posts(posts)
-      yield* ImportPosts.index(sql, written.ids)
-      return { count: written.count }
-    })
-  )
+  for (const kind of [AppRequests.posts, AppRequests.postsWithPictures]) {
+    yield* on(
+      kind,
+      Effect.fnUntraced(function*(app, sent, from) {
+        const posts = (yield* writable(app, sent, ({ author }) => author)).map(({ draft, parent, ...post }) => ({
+          ...post,
+          parent,
+          draft: { ...draft, replyTo: null, repostOf: null, app: app.client }
+        }))
+        const written = yield* (yield* writerFor(app, from, true)).posts(posts)
+        yield* ImportPosts.index(sql, written.ids)
+        return { count: written.count }
+      })
+    )
+  }
   yield* on(
     AppRequests.refresh,
-    Effect.fnUntraced(function*(app, authors) {
-      yield* (yield* writerFor(app, false)).refresh(authors)
+    Effect.fnUntraced(function*(app, authors, from) {
+      yield* (yield* writerFor(app, from, false)).refresh(authors)
       return {}
     })
   )
   yield* on(
     AppRequests.likers,
     Effect.fnUntraced(function*(app, likes) {
-      yield* ImportLikes.expect(sql, yield* writable(app, likes, ({ author }) => author))
+      yield* ImportLikes.expect(sql, "favourite", yield* writable(app, likes, ({ author }) => author))
       return {}
     })
   )
   yield* on(
     AppRequests.likes,
-    Effect.fnUntraced(function*(app, sent) {
+    Effect.fnUntraced(function*(app, sent, from) {
       const likes = yield* writable(app, sent, ({ account }) => account)
       yield* keepLiked(likes)
-      return yield* (yield* writerFor(app, false)).likes(likes)
+      return yield* (yield* writerFor(app, from, false)).likes(likes)
+    })
+  )
+  yield* on(
+    AppRequests.reposters,
+    Effect.fnUntraced(function*(app, reposts) {
+      yield* ImportLikes.expect(sql, "reblog", yield* writable(app, reposts, ({ author }) => author))
+      return {}
+    })
+  )
+  yield* on(
+    AppRequests.reposts,
+    Effect.fnUntraced(function*(app, sent, from) {
+      const reposts = yield* writable(app, sent, ({ account }) => account)
+      yield* keepLiked(reposts)
+      return yield* (yield* writerFor(app, from, true)).reposts(reposts)
     })
   )
   yield* on(
     AppRequests.blocksAndMutes,
-    Effect.fnUntraced(function*(app, sent) {
-      return yield* (yield* writerFor(app, false)).blocksAndMutes(yield* writable(app, sent, ({ account }) => account))
+    Effect.fnUntraced(function*(app, sent, from) {
+      return yield* (yield* writerFor(app, from, false)).blocksAndMutes(
+        yield* writable(app, sent, ({ account }) => account)
+      )
+    })
+  )
+  yield* answerCells(
+    topology,
+    AppRequests.exportedFile,
+    Effect.fnUntraced(function*({ file, start }) {
+      if (!Media.isKey(file) || !Media.isPicture(file)) return yield* Effect.fail("that is no key of a picture")
+      return { part: (yield* readPart(objects, file, { start, end: start + PictureParts.partBytes - 1 })) ?? null }
     })
   )
   yield* answerCells(

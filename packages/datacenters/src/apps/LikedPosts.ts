@@ -1,8 +1,8 @@
-/** Gives rows to the posts of other cells that an import is about to like, as a front does before a like. */
+/** Gives rows to the posts of other cells that an import is about to like or repost, as a front does before a like. */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { int8s } from "@rookery/store/db/Statement"
-import type { EarlierLike } from "@rookery/store/imports/ImportLikes"
+import type { Act } from "@rookery/store/imports/ImportLikes"
 import { Array, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { ownerOf } from "../Datacenters.ts"
@@ -28,7 +28,7 @@ export const makeKeep = Effect.fnUntraced(function*(topology: Linked) {
       "NotCaughtUp",
       ({ message }) => unanswered(topology, owner, message)
     )
-  return Effect.fnUntraced(function*(likes: ReadonlyArray<EarlierLike>) {
+  return Effect.fnUntraced(function*(likes: ReadonlyArray<Act>) {
     const ids = int8s(likes.map(({ post }) => post))
     const missing = yield* sql<{ id: PostId }>`
       SELECT id FROM unnest(${ids}) AS id WHERE is_remote(id) EXCEPT SELECT id FROM posts WHERE id = ANY(${ids})`

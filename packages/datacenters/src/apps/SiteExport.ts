@@ -1,14 +1,16 @@
 /** Reads the other cells' shares of an export. The command runs in the app's cell. */
+import * as Media from "@rookery/domain/media/Media"
 import type * as ExportRows from "@rookery/store/imports/ExportRows"
 import type { ImportingApp } from "@rookery/store/imports/ImportWrites"
 import { Effect } from "effect"
+import * as Datacenters from "../Datacenters.ts"
 import { askWithLongTimeout } from "../links/DatacenterCalls.ts"
 import { answerBytesMax } from "../links/LinkBounds.ts"
 import * as AppRequests from "../messages/requests/AppRequests.ts"
 import * as Topology from "../Topology.ts"
+import * as PictureParts from "./PictureParts.ts"
 
-/** `explain` makes the command's error. */
-export const sources = <E>(
+const sources = <E>(
   topology: Topology.Linked,
   app: ImportingApp,
   explain: (error: unknown) => E
@@ -19,6 +21,17 @@ export const sources = <E>(
       onSuccess: ({ rows }) => rows
     })
   )
+
+/** `explain` makes the command's error. */
+export const cells = <E>(topology: Topology.Linked, app: ImportingApp, explain: (error: unknown) => E) => ({
+  sources: sources(topology, app, explain),
+  readElsewhere: (key: string): Effect.Effect<Uint8Array | undefined, E> | undefined => {
+    const cell = Datacenters.ownerOf(topology.datacenters, Media.idOf(key))
+    return cell === undefined || cell === topology.datacenters.own
+      ? undefined
+      : Effect.mapError(PictureParts.fetch(topology, cell, AppRequests.exportedFile, key), explain)
+  }
+})
 
 /** The overhead of a row in a response, apart from its key and its data. */
 const frameBytes = 100

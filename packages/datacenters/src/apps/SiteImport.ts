@@ -1,6 +1,6 @@
 /**
  * Implements the port `Site` of imports. The command runs in the app's cell, and sends each other cell its people, with
- * their follows, posts and likes. ImportAnswers.ts writes them there.
+ * their follows, posts, pictures, likes and reposts. ImportAnswers.ts writes them there.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
@@ -11,21 +11,29 @@ import type { ImportingApp, Limited } from "@rookery/store/imports/ImportWrites"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
-import { askWithLongTimeout } from "../links/DatacenterCalls.ts"
+import { ask, commandMillis } from "../links/DatacenterCalls.ts"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as AppRequests from "../messages/requests/AppRequests.ts"
 import { Refused } from "../Refused.ts"
+import { answerCells } from "../site/CellCalls.ts"
 import * as Placement from "../site/Placement.ts"
 import * as Topology from "../Topology.ts"
 import * as AppCells from "./AppCells.ts"
 import * as AppCellStore from "./AppCellStore.ts"
 import { type Batch, expectFollowers } from "./ImportAnswers.ts"
 import * as LikedPosts from "./LikedPosts.ts"
+import { partBytes } from "./PictureParts.ts"
 
 type Post = ImportPosts.EarlierPost
 
 /** Below the size limit of a request. */
 const partBytesMax = 48_000
+
+/** A cell answers when it has fetched and encoded the pictures of a batch. */
+const encodingMillis = 600_000
+
+/** Returns a file of the import's folder. Fails with a message that names it. */
+export type ReadPicture = (file: string) => Effect.Effect<Uint8Array, string>
 
 const whileCopying = Schedule.spaced(250).pipe(Schedule.upTo({ duration: "10 minutes" }))
 
@@ -50,7 +58,12 @@ const nextWave = (posts: ReadonlyArray<Post>, cellOf: (account: AccountId) => nu
 
 const makeCalls = <E>(topology: Topology.Linked, app: ImportingApp, explain: (error: unknown) => E) => ({
   /** Sends the items in order, in as few questions as possible, but at least one. */
-  send: <T, A>(cell: number, kind: JsonMessage.RequestKind<Batch<T>, A>, all: ReadonlyArray<T>) => {
+  send: <T, A>(
+    cell: number,
+    kind: JsonMessage.RequestKind<Batch<T>, A>,
+    all: ReadonlyArray<T>,
+    millis = commandMillis
+  ) => {
     const parts: Array<Array<T>> = [[]]
     let bytes = 0
     for (const item of all) {
@@ -62,7 +75,7 @@ const makeCalls = <E>(topology: Topology.Linked, app: ImportingApp, explain: (er
       bytes += size
       parts.at(-1)!.push(item)
     }
-    const asking = Effect.forEach(parts, (items) => askWithLongTimeout(topology, cell, kind, { app: app.id, items }))
+    const asking = Effect.forEach(parts, (items) => ask(topology, cell, kind, { app: app.id, items }, millis))
     return Effect.mapError(asking, explain)
   },
   /** Runs `write` for the items of each cell, for all cells at once. */
@@ -79,7 +92,8 @@ export const make = Effect.fnUntraced(
     topology: Placement.Limited,
     app: ImportingApp,
     spreads: boolean | null,
-    explain: (error: unknown) => E
+    explain: (error: unknown) => E,
+    readPicture: ReadPicture
   ) {
     const { datacenters } = topology
     const { own } = datacenters
@@ -102,6 +116,21 @@ export const make = Effect.fnUntraced(
     const counted = <R>(answers: Effect.Effect<ReadonlyArray<{ readonly count: number }>, E, R>) =>
       Effect.map(answers, (all) => sum(all.map(({ count }) => count)))
 
+    // Only one import runs in a cell at a time, so no other process answers this.
+    yield* answerCells(
+      topology,
+      AppRequests.importedFile,
+      ({ file, start }) =>
+        Effect.map(readPicture(file), (all) => ({
+          part: { bytes: all.subarray(start, start + partBytes), total: all.length }
+        }))
+    ).pipe(Effect.mapError(explain))
+
+    const sendPosts = (cell: number, posts: ReadonlyArray<Post>) =>
+      posts.some(({ pictures }) => pictures !== undefined)
+        ? send(cell, AppRequests.postsWithPictures, posts, encodingMillis)
+        : send(cell, AppRequests.posts, posts)
+
     /** Writes each item in the cell of its account. */
     const byOwner = <T>(
       items: ReadonlyArray<T>,
@@ -118,6 +147,27 @@ export const make = Effect.fnUntraced(
         const all = answers.flat()
         return { count: sum(all.map(({ count }) => count)), tooMany: sum(all.map(({ tooMany }) => tooMany)) }
       }))
+
+    /** Writes likes or reposts. First it tells the cells of their posts, so that these notify nobody. */
+    const writeActs = <T extends ImportLikes.Act>(
+      notification: "favourite" | "reblog",
+      [announcement, request]: readonly [
+        JsonMessage.RequestKind<Batch<T>, unknown>,
+        JsonMessage.RequestKind<Batch<T>, Limited>
+      ],
+      writeHere: (some: ReadonlyArray<T>) => Write<Limited, E>
+    ) =>
+      Effect.fnUntraced(function*(acts: ReadonlyArray<T>) {
+        yield* byCell(
+          acts.filter(({ account, author }) => cellOf(account) !== cellOf(author)),
+          ({ author }) => cellOf(author),
+          (cell, some): Write<unknown, E> =>
+            cell === own ? ImportLikes.expect(sql, notification, some) : send(cell, announcement, some)
+        )
+        const write = (some: ReadonlyArray<T>) =>
+          Effect.andThen(Effect.mapError(keepLiked(some), explain), writeHere(some))
+        return yield* byOwner(acts, ({ account }) => account, write, request)
+      })
 
     const findIn = (cells: ReadonlyArray<number>, ids: ReadonlyArray<string>) =>
       Effect.forEach(ids.length === 0 ? [] : cells, (cell): Write<ReadonlyArray<ImportPosts.Found>, E> =>
@@ -151,6 +201,14 @@ export const make = Effect.fnUntraced(
           )
         )
       }),
+      profilePictures: (pictures) =>
+        Effect.map(
+          byCell(pictures, ({ account }) => cellOf(account), (cell, some) =>
+            cell === own
+              ? here.profilePictures(some)
+              : counted(send(cell, AppRequests.profilePictures, some, encodingMillis))),
+          sum
+        ),
       follows: Effect.fnUntraced(function*(edges) {
         const crossing = edges.filter(({ followee, follower }) => cellOf(followee) !== cellOf(follower))
         yield* byCell(
@@ -170,24 +228,15 @@ export const make = Effect.fnUntraced(
             ...yield* byCell(yield* withParents(now), ({ author }) => cellOf(author), (cell, some) =>
               cell === own
                 ? here.posts(some)
-                : Effect.map(counted(send(cell, AppRequests.posts, some)), (count) => ({ count, ids: [] })))
+                : Effect.map(counted(sendPosts(cell, some)), (count) => ({ count, ids: [] })))
           )
           rest = later
         }
         return { count: sum(written.map(({ count }) => count)), ids: written.flatMap(({ ids }) => ids) }
       }),
       find: (ids) => findIn([own, ...others], [...new Set(ids)]),
-      likes: Effect.fnUntraced(function*(likes) {
-        yield* byCell(
-          likes.filter(({ account, author }) => cellOf(account) !== cellOf(author)),
-          ({ author }) => cellOf(author),
-          (cell, some): Write<unknown, E> =>
-            cell === own ? ImportLikes.expect(sql, some) : send(cell, AppRequests.likers, some)
-        )
-        const write: Writer<E>["likes"] = (some) =>
-          Effect.andThen(Effect.mapError(keepLiked(some), explain), here.likes(some))
-        return yield* byOwner(likes, ({ account }) => account, write, AppRequests.likes)
-      }),
+      likes: writeActs("favourite", [AppRequests.likers, AppRequests.likes], here.likes),
+      reposts: writeActs("reblog", [AppRequests.reposters, AppRequests.reposts], here.reposts),
       blocksAndMutes: (all) => byOwner(all, ({ account }) => account, here.blocksAndMutes, AppRequests.blocksAndMutes),
       refresh: (authors) =>
         Effect.asVoid(

@@ -43,7 +43,7 @@ export const ask = <Q, A>(
     Effect.mapError((reason) => unanswered(topology, to, reason))
   )
 
-const commandMillis = 30_000
+export const commandMillis = 30_000
 
 /** Asks for an operator's command, which can wait longer than a client. */
 export const askWithLongTimeout = <Q, A>(

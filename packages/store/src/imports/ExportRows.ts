@@ -1,8 +1,9 @@
 /** Reads what an app's accounts have in this datacenter, in pages, for an export. */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as PastIds from "@rookery/domain/ids/PastIds"
+import * as Media from "@rookery/domain/media/Media"
 import * as Parts from "@rookery/domain/posts/Parts"
-import type { Post } from "@rookery/domain/posts/Post"
+import { type Post, visibilities, type Visibility } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"
@@ -27,6 +28,12 @@ export interface Row<Data = unknown> extends Place {
   readonly data: Data
 }
 
+export interface StoredPicture {
+  /** Of its object. */
+  readonly key: string
+  readonly description: string | null
+}
+
 interface PersonData {
   readonly externalId: string
   readonly username: string
@@ -35,7 +42,8 @@ interface PersonData {
   readonly locked: boolean
   readonly custom: string | null
   readonly isSuspended: boolean
-  readonly pictures: number
+  readonly avatar: StoredPicture | null
+  readonly header: StoredPicture | null
 }
 
 interface PostData extends Pick<Post, "language" | "parts" | "sensitive" | "spoiler" | "text" | "visibility"> {
@@ -46,7 +54,9 @@ interface PostData extends Pick<Post, "language" | "parts" | "sensitive" | "spoi
   /** Whether the archive has lost its text. */
   readonly isLost: boolean
   readonly hasPoll: boolean
-  readonly attachments: number
+  readonly pictures: ReadonlyArray<StoredPicture>
+  /** The number of clips and files. */
+  readonly otherAttachments: number
 }
 
 export interface Data {
@@ -55,6 +65,7 @@ export interface Data {
   readonly feed_follow: { readonly tag: string }
   readonly post: PostData
   readonly like: { readonly emoji: string | null }
+  readonly repost: { readonly visibility: Visibility }
   readonly block: object
   readonly mute: { readonly notifications: boolean; readonly expiresAt: number | null }
 }
@@ -72,8 +83,12 @@ const likes = `(SELECT account, post_id, id, coalesce(l.emoji, w.emoji) AS emoji
 const shownEmoji = `CASE WHEN octet_length(emoji) > length(emoji)
   OR EXISTS (SELECT FROM custom_emoji WHERE shortcode = likes.emoji) THEN emoji END`
 
+const pictureIn = (column: "avatar" | "header"): string => `CASE WHEN ${column} IS NOT NULL
+  THEN json_build_object('key', ${column}, 'description', ${column}_description) END AS ${column}`
+
 const dataOf = (app: ImportingApp, post: Post): PostData => {
   const { language, parts, sensitive, spoiler, text, visibility } = post
+  const pictures = post.media.filter(({ clip, file }) => clip === undefined && file === undefined)
   return {
     text,
     spoiler,
@@ -86,7 +101,11 @@ const dataOf = (app: ImportingApp, post: Post): PostData => {
     isOfApp: post.app === app.client,
     isLost: post.absent === true,
     hasPoll: post.poll !== undefined,
-    attachments: post.media.length
+    pictures: pictures.map(({ description, extension, stem }) => ({
+      key: Media.keyOf(stem, "original", extension),
+      description
+    })),
+    otherAttachments: post.media.length - pictures.length
   }
 }
 
@@ -104,7 +123,9 @@ export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
     Effect.map(
       sql<{ account: AccountId } & PersonData>`
         SELECT m.account, m.external_id AS "externalId", username, display_name AS "displayName", note, locked, custom,
-          disabled_at IS NOT NULL AS "isSuspended", num_nonnulls(avatar, header) AS pictures
+          disabled_at IS NOT NULL AS "isSuspended", ${sql.literal(pictureIn("avatar"))}, ${
+            sql.literal(pictureIn("header"))
+          }
         FROM app_accounts m JOIN accounts a ON a.id = m.account
         WHERE ${ownAccounts} AND m.account > ${after?.account ?? 0n}
           AND NOT EXISTS (SELECT FROM account_removals r WHERE r.account = a.id)
@@ -137,6 +158,20 @@ export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
       })
     })
 
+  const reposts = (after: Place | null) =>
+    Effect.map(
+      owned(
+        `SELECT post_id, 0, json_build_array(wrapper::text, (SELECT visibility FROM post_by_id(wrapper)))
+        FROM reposts WHERE account = m.account`,
+        after
+      ),
+      (rows) =>
+        rows.map((row): Row => {
+          const [id, visibility] = row.data as readonly [string, number]
+          return { ...row, at: PastIds.millisOf(BigInt(id)), data: { visibility: visibilities[visibility] } }
+        })
+    )
+
   const pages: Record<Kind, (after: Place | null) => Sql<ReadonlyArray<Row>>> = {
     person: people,
     follow: (after) =>
@@ -157,6 +192,7 @@ export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
         `SELECT post_id, id, json_build_object('emoji', ${shownEmoji}) FROM ${likes} WHERE account = m.account`,
         after
       ),
+    repost: reposts,
     block: (after) => owned("SELECT target, id, '{}'::json FROM blocks WHERE account = m.account", after),
     mute: (after) =>
       owned(

@@ -50,6 +50,10 @@ const queries: Record<Kind, string> = {
     SELECT a.id AS person, q.id AS other, b.id AS "otherPerson", NULL AS at, r.data
     FROM collected_like r JOIN collected_person a USING (account) JOIN ${withAuthors} ON q.key = r.key
     ORDER BY a.id, r.at`,
+  repost: `
+    SELECT a.id AS person, q.id AS other, b.id AS "otherPerson", r.at, r.data
+    FROM collected_repost r JOIN collected_person a USING (account) JOIN ${withAuthors} ON q.key = r.key
+    ORDER BY r.at, a.id, b.id, q.id`,
   block: hidden("block"),
   mute: hidden("mute")
 }

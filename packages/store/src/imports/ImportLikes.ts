@@ -10,17 +10,21 @@ import { blockedText } from "../relations/RelationRules.ts"
 import type { Limited } from "./ImportWrites.ts"
 import { isUndone } from "./Undos.ts"
 
-export interface EarlierLike {
+/** What a like and a repost have in common. */
+export interface Act {
   readonly account: AccountId
   readonly post: PostId
   /** Of the post. */
   readonly author: AccountId
+}
+
+export interface EarlierLike extends Act {
   readonly emoji: string | null
 }
 
-const given = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike>) => sql`
+const given = (sql: SqlClient.SqlClient, likes: ReadonlyArray<Act & { readonly emoji?: string | null }>) => sql`
   unnest(${int8s(likes.map(({ account }) => account))}, ${int8s(likes.map(({ post }) => post))},
-    ${int8s(likes.map(({ author }) => author))}, ${texts(likes.map(({ emoji }) => emoji))})
+    ${int8s(likes.map(({ author }) => author))}, ${texts(likes.map(({ emoji = null }) => emoji))})
     WITH ORDINALITY AS i (account, post, author, emoji, ord)`
 
 /**
@@ -28,15 +32,15 @@ const given = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike>) => s
  * and stays when the like is taken back, so that a later import does not restore it. Their ids are negative, so that
  * no page of notifications has to read past them.
  */
-const silenced = (sql: SqlClient.SqlClient, likes: Statement.Fragment) => sql`
+const silenced = (sql: SqlClient.SqlClient, kind: "favourite" | "reblog", likes: Statement.Fragment) => sql`
   INSERT INTO notifications (id, account, kind, object, from_account, dismissed)
-  SELECT -nextval('notifications_id_seq'), author, ${notificationKind.favourite}::smallint, post, account, true
+  SELECT -nextval('notifications_id_seq'), author, ${notificationKind[kind]}::smallint, post, account, true
   FROM ${likes}
   WHERE NOT is_remote(author) ORDER BY 2, 4, 5 ON CONFLICT DO NOTHING`
 
-/** For the cell of the posts, before that of the people writes the likes. */
-export const expect = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike>): Sql<void> =>
-  Effect.asVoid(silenced(sql, given(sql, likes)))
+/** For the cell of the posts, before that of the people writes the likes or reposts. */
+export const expect = (sql: SqlClient.SqlClient, kind: "favourite" | "reblog", acts: ReadonlyArray<Act>): Sql<void> =>
+  Effect.asVoid(silenced(sql, kind, given(sql, acts)))
 
 /**
  * Leaves out likes that were taken back, those of deleted posts, and those across a block. A post for followers may be
@@ -63,7 +67,7 @@ export const write = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike
         SELECT account, post, nullif(w.emoji, s.emoji)
         FROM wanted w LEFT JOIN surplus s ON s.post_id = w.post AND s.emoji = w.emoji ORDER BY ord
         ON CONFLICT DO NOTHING RETURNING post_id
-      ), silenced AS (${silenced(sql, sql`wanted`)}
+      ), silenced AS (${silenced(sql, "favourite", sql`wanted`)}
       ), counted AS (
         INSERT INTO post_counts AS c (post_id, likes) SELECT post_id, count(*) FROM made GROUP BY 1 ORDER BY 1
         ON CONFLICT (post_id) DO UPDATE SET likes = c.likes + excluded.likes

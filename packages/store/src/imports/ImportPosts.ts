@@ -12,11 +12,13 @@ import * as CacheChanges from "../cache/CacheChanges.ts"
 import { float8s, int8s, type Sql, texts } from "../db/Statement.ts"
 import * as ErasedImports from "../erasure/ErasedImports.ts"
 import { isOpen, stored } from "../posts/AudienceSql.ts"
+import { attachMedia, lockMedia } from "../media/PublishMedia.ts"
 import * as HasReplies from "../posts/HasReplies.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { insertMentionsAndTags } from "../posts/PublishMentionsAndTags.ts"
 import { columnsOf } from "../posts/PublishRows.ts"
 import * as SearchRows from "../search/SearchRows.ts"
+import * as ImportPictures from "./ImportPictures.ts"
 import { freeIds, type ImportingApp, namesOfApp } from "./ImportWrites.ts"
 
 export interface EarlierPost {
@@ -30,6 +32,8 @@ export interface EarlierPost {
   readonly draft: PostDraft
   /** The line names no visibility, so a reply is no wider than its parent. */
   readonly inheritsVisibility?: boolean
+  /** `withPictures` stores them, and names them in the draft. */
+  readonly pictures?: ReadonlyArray<ImportPictures.Picture>
 }
 
 interface Parent {
@@ -113,7 +117,12 @@ const visibilityOf = ({ draft, inheritsVisibility }: EarlierPost, parent: Parent
 const continuedAnswer = (own: Found | undefined, visibility: number): AccountId | null | undefined =>
   own !== undefined && (own.visibility === visibility || own.visibility! <= stored.unlisted) ? own.replyToAuthor : null
 
-/** Counts every post, as publishing does. A trigger subtracts private ones. */
+/** Adds the rows of `accepted` to their authors' counters. As in publishing, a trigger subtracts private ones. */
+export const countPosts = `
+  UPDATE authors SET statuses = statuses + made.posts, last_status_at = greatest(last_status_at, to_timestamp(made.last / 1000))
+  FROM (SELECT author, count(*) AS posts, max(at) FILTER (WHERE ${isOpen()}) AS last FROM accepted GROUP BY author) made
+  WHERE account = made.author`
+
 const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>) => {
   const columns = columnsOf(rows)
   return sql`
@@ -126,12 +135,13 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>) => {
       WITH ORDINALITY AS i (id, author, key, text, spoiler, sensitive, visibility, language, app, parts, reply_to,
         reply_to_author, thread, at, ord)
       JOIN authors a ON a.account = i.author
-    ), ${insertMentionsAndTags(sql, rows)}, posted AS (
+    ), candidate AS (SELECT ord, author, 1 AS use FROM accepted), ${lockMedia(sql, rows)}, ${attachMedia(sql, rows)}
+    ${insertMentionsAndTags(sql, rows)}, posted AS (
       INSERT INTO posts (id, author, author_no, visibility, sensitive, reply_to, reply_to_author, text, spoiler, language,
-        mentions, conversation, app, parts, arrived)
+        mentions, conversation, media, app, parts, arrived)
       SELECT id, author, no, visibility, sensitive, reply_to, reply_to_author, text, spoiler, language, n.mentions,
-        thread, app, parts::jsonb, NULL
-      FROM accepted LEFT JOIN named_of n ON n.post_id = accepted.id
+        thread, m.media, app, parts::jsonb, NULL
+      FROM accepted LEFT JOIN named_of n ON n.post_id = accepted.id LEFT JOIN media_of m ON m.ord = accepted.ord
     ), keyed AS (
       INSERT INTO write_keys (account, key, post_id) SELECT author, key, id FROM accepted
     ), counted AS (
@@ -139,10 +149,7 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>) => {
       SELECT reply_to, count(*) FROM accepted WHERE reply_to IS NOT NULL GROUP BY 1 ORDER BY 1
       ON CONFLICT (post_id) DO UPDATE SET replies = n.replies + excluded.replies
     )
-    UPDATE authors SET statuses = statuses + made.posts, last_status_at = greatest(last_status_at, to_timestamp(made.last / 1000))
-    FROM (SELECT author, count(*) AS posts, max(at) FILTER (WHERE ${sql.literal(isOpen())}) AS last
-      FROM accepted GROUP BY author) made
-    WHERE account = made.author`
+    ${sql.literal(countPosts)}`
 }
 
 /** Adds those of the posts to the search index that it lacks. The indexer only looks at recent ids. */
@@ -159,6 +166,27 @@ const logParents = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>): Sql<unk
   for (const { id } of rows) parents.delete(id)
   return parents.size === 0 ? Effect.void : CacheChanges.log(sql, "post", [...parents])
 }
+
+/** Stores the pictures of the posts that the app does not have yet. It takes long, so call it before the transaction. */
+export const withPictures = Effect.fnUntraced(function*<E>(
+  sql: SqlClient.SqlClient,
+  app: ImportingApp,
+  uploads: ImportPictures.Uploads<E>,
+  posts: ReadonlyArray<EarlierPost>
+) {
+  const pictured = posts.filter(({ pictures }) => pictures !== undefined)
+  if (pictured.length === 0) return posts
+  const known = indexOf(yield* find(sql, app, pictured.map(({ externalId }) => externalId)))
+  const fresh = new Set(yield* ErasedImports.without(sql, pictured.filter((post) => known.get(post) === undefined)))
+  const attach = (post: EarlierPost) =>
+    Effect.map(
+      Effect.forEach(post.pictures!, (picture) => uploads.forPost(post.author, picture)),
+      (media): EarlierPost => ({ ...post, draft: { ...post.draft, media } })
+    )
+  return yield* Effect.forEach(posts, (post) => fresh.has(post) ? attach(post) : Effect.succeed(post), {
+    concurrency: ImportPictures.atOnce
+  })
+})
 
 export interface Written {
   /** Of all the posts, also those that an earlier import wrote. It may have ended before it indexed them. */

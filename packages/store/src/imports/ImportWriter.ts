@@ -12,7 +12,9 @@ import type { StoreError } from "../StoreError.ts"
 import { withoutWebhooks } from "../webhooks/Silence.ts"
 import * as ImportHiding from "./ImportHiding.ts"
 import * as ImportLikes from "./ImportLikes.ts"
+import * as ImportPictures from "./ImportPictures.ts"
 import * as ImportPosts from "./ImportPosts.ts"
+import * as ImportReposts from "./ImportReposts.ts"
 import * as ImportWrites from "./ImportWrites.ts"
 
 export interface Person extends Omit<ImportWrites.NewPerson, "account"> {
@@ -26,6 +28,7 @@ export type Write<A, E> = Effect.Effect<A, E | SqlError.SqlError | StoreError, S
 /** The functions return how many rows were new. */
 export interface Writer<E> {
   readonly people: (people: ReadonlyArray<Person>) => Write<number, E>
+  readonly profilePictures: (pictures: ReadonlyArray<ImportPictures.OfProfile>) => Write<number, E>
   readonly follows: (edges: ReadonlyArray<BulkImport.ImportEdge>) => Write<ImportWrites.Limited, E>
   readonly feedFollows: (follows: ReadonlyArray<ImportWrites.FeedFollow>) => Write<ImportWrites.Limited, E>
   /** The caller must index `ids`. */
@@ -35,6 +38,7 @@ export interface Writer<E> {
   /** Returns the posts with these ids of the app. */
   readonly find: (externalIds: ReadonlyArray<string>) => Write<ReadonlyArray<ImportPosts.Found>, E>
   readonly likes: (likes: ReadonlyArray<ImportLikes.EarlierLike>) => Write<ImportWrites.Limited, E>
+  readonly reposts: (reposts: ReadonlyArray<ImportReposts.EarlierRepost>) => Write<ImportWrites.Limited, E>
   readonly blocksAndMutes: (all: ReadonlyArray<ImportHiding.Hiding>) => Write<ImportWrites.Limited, E>
   /** Makes the timelines with posts of these authors load again. */
   readonly refresh: (authors: ReadonlyArray<AccountId>) => Write<void, E>
@@ -63,6 +67,7 @@ export interface Needs<E> {
     around: (create: Creation<E>) => Creation<E>
   ) => Write<unknown, E>
   readonly namesTaken: (usernames: ReadonlyArray<string>) => E
+  readonly uploads: ImportPictures.Uploads<E | StoreError>
 }
 
 /** Imported ids have past times. Returns the name of the other datacenter that had this machine number then. */
@@ -75,10 +80,10 @@ export const formerOwner = (sql: SqlClient.SqlClient, machine: number): Sql<stri
   )
 
 export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> => {
-  const { app, createAccounts, machine, namesTaken, shardOf } = needs
+  const { app, createAccounts, machine, namesTaken, shardOf, uploads } = needs
   // Servers begin at sequence 0, and other imports at other numbers, so few of the proposed ids are taken.
   const first = randomInt(1_024, 3_072)
-  const [propose, proposeAccount] = [PastIds.make(machine, first), PastIds.makeUnordered(machine, first)]
+  const [propose, proposeUnordered] = [PastIds.make(machine, first), PastIds.makeUnordered(machine, first)]
 
   /** Runs writes in a transaction, together with the progress that servers watch. */
   const commit = <A>(writes: Write<A, never>, countOf: (written: A) => number) => {
@@ -95,7 +100,7 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
       const known = yield* AppAccounts.make(sql).accountsOf(app.id, people.map(({ externalId }) => externalId))
       const fresh = people.filter(({ externalId }) => !known.has(externalId))
       if (fresh.length === 0) return 0
-      const ids = yield* ImportWrites.freeIds(sql, proposeAccount, fresh.map(({ at }) => at))
+      const ids = yield* ImportWrites.freeIds(sql, proposeUnordered, fresh.map(({ at }) => at))
       const accounts = fresh.map((person, i) => {
         const id = AccountId.make(ids[i]!)
         return { ...person, id, account: id, shard: shardOf(`${id}`) }
@@ -109,6 +114,13 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
       yield* createAccounts(accounts, (create) => withoutWebhooks(sql, Effect.tap(create, adopt)))
       return accounts.length
     }),
+    profilePictures: (pictures) =>
+      Effect.map(
+        Effect.filter(pictures, (one) => ImportPictures.showOnProfile(sql, uploads, one), {
+          concurrency: ImportPictures.atOnce
+        }),
+        ({ length }) => length
+      ),
     follows: (edges) =>
       commit(
         Effect.gen(function*() {
@@ -119,9 +131,14 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
         ({ count }) => count
       ),
     feedFollows: (follows) => commit(ImportWrites.followFeeds(sql, follows), ({ count }) => count),
-    posts: (posts) => commit(ImportPosts.write(sql, app, propose, posts), ({ count }) => count),
+    posts: (given) =>
+      Effect.flatMap(
+        ImportPosts.withPictures(sql, app, uploads, given),
+        (posts) => commit(ImportPosts.write(sql, app, propose, posts), ({ count }) => count)
+      ),
     find: (externalIds) => ImportPosts.find(sql, app, externalIds),
     likes: (likes) => commit(ImportLikes.write(sql, likes), ({ count }) => count),
+    reposts: (reposts) => commit(ImportReposts.write(sql, proposeUnordered, reposts), ({ count }) => count),
     blocksAndMutes: (all) => ImportHiding.write(sql, all),
     refresh: (authors) => commit(BulkImport.invalidateWindows(authors), () => authors.length)
   }

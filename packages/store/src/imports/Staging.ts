@@ -15,10 +15,10 @@ import { type ImportingApp, tooManyFeeds, tooManyFollows } from "./ImportWrites.
 import * as Scratch from "./Scratch.ts"
 
 /**
- * In the order in which they are written: each refers only to earlier kinds, and to itself. Blocks follow likes, because
- * a block refuses new likes, but leaves earlier ones.
+ * In the order in which they are written: each refers only to earlier kinds, and to itself. Blocks follow likes and
+ * reposts, because a block refuses new ones, but leaves earlier ones.
  */
-export const kinds = ["person", "follow", "feed_follow", "post", "like", "block", "mute"] as const
+export const kinds = ["person", "follow", "feed_follow", "post", "like", "repost", "block", "mute"] as const
 export type Kind = (typeof kinds)[number]
 
 /** A line of the file. All ids are the app's own. */
@@ -27,9 +27,9 @@ export interface Staged {
   readonly line: number
   /** Of a person or post. */
   readonly id: string | null
-  /** Who follows, has written, likes, blocks or mutes. */
+  /** Who follows, has written, likes, reposts, blocks or mutes. */
   readonly person: string | null
-  /** The key of a person's username, the other person, the tag of a feed, or the post that is replied to or liked. */
+  /** The key of a person's username, the other person, the tag of a feed, or the post that is replied to, liked or reposted. */
   readonly other: string | null
   /** The author of that post. Only with it is a post's id sure to be unique. */
   readonly otherPerson?: string | null
@@ -143,6 +143,7 @@ const checks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<Chec
     unknown("staged_post", "person", "author"),
     unknown("staged_feed_follow", "person", "follower"),
     unknown("staged_like", "person", "person"),
+    unknown("staged_repost", "person", "reposter"),
     unknown("staged_block", "person", "blocker"),
     unknown("staged_block", "other", "blocked"),
     unknown("staged_mute", "person", "muter"),
@@ -198,10 +199,10 @@ const postChecks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<
         ELSE ${notOne("in_reply_to", "; with --keep-orphans the reply becomes a post")} END AS reason
       FROM staged_post p WHERE other IS NOT NULL AND NOT EXISTS (SELECT FROM threads t WHERE t.line = p.line)`
     ],
-    [
-      "staged_like",
-      sql`SELECT line, 'post: ' || ${notOne("post", "")} AS reason FROM staged_like p WHERE ${meant(sql, app)} <> 1`
-    ]
+    ...["staged_like", "staged_repost"].map((table): Check => [
+      table,
+      sql`SELECT line, 'post: ' || ${notOne("post", "")} AS reason FROM ${sql(table)} p WHERE ${meant(sql, app)} <> 1`
+    ])
   ]
 }
 
@@ -246,9 +247,9 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
           INSERT INTO bad_lines SELECT * FROM unnest(${int4s(bad.map(({ line }) => line))},
             ${texts(bad.map(({ reason }) => storable(reason)))})`)
       }),
-    /** The ids of posts that are replied to or liked, and are not in the file. */
+    /** The ids of posts that are replied to, liked or reposted, and are not in the file. */
     missingPosts: batchesOf<{ readonly id: string }>(sql`
-      SELECT DISTINCT other AS id FROM (SELECT * FROM staged_post UNION ALL SELECT * FROM staged_like) p
+      SELECT DISTINCT other AS id FROM (TABLE staged_post UNION ALL TABLE staged_like UNION ALL TABLE staged_repost) p
       WHERE other IS NOT NULL AND NOT EXISTS (${sql.literal(meantInFile)})`),
     /** Records those that other cells have. Call it before `check`. */
     addPostsElsewhere: (posts: ReadonlyArray<Found>) =>
@@ -272,11 +273,15 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
     badLines: (limit: number | null) =>
       batchesOf<BadLine>(sql`SELECT * FROM bad_lines ORDER BY line LIMIT ${limit}::int`),
     people: batchesOf<Staged>(sql`SELECT * FROM staged_person ORDER BY at, line`),
+    /** Read it when the people are written. It may also have people without pictures. */
+    picturedPeople: batchesOf<Resolved>(sql`
+      WITH ${accounts} SELECT p.*, a.account, NULL AS "otherAccount" FROM staged_person p JOIN accounts_of_app a USING (id)
+      WHERE p.data ~ '"(avatar|header)":' ORDER BY line`),
     /** The ids of all people that good lines name. */
     everybody: batchesOf<{ readonly id: string }>(sql`
       SELECT id FROM staged_person UNION SELECT person FROM staged_post
       UNION SELECT person FROM staged_follow UNION SELECT other FROM staged_follow
-      UNION SELECT person FROM staged_feed_follow UNION SELECT person FROM staged_like
+      UNION SELECT person FROM staged_feed_follow UNION SELECT person FROM staged_like UNION SELECT person FROM staged_repost
       UNION SELECT person FROM staged_block UNION SELECT other FROM staged_block
       UNION SELECT person FROM staged_mute UNION SELECT other FROM staged_mute`),
     /** Oldest first. Read it when the people are written, as the next ones. */
@@ -295,17 +300,18 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
       LEFT JOIN accounts_of_app a ON a.id = p.person LEFT JOIN accounts_of_app b ON b.id = t.parent_person
       ORDER BY t.due, t.depth, line`),
     /** Oldest first. */
-    likes: batchesOf<Resolved>(sql`
+    acts: (kind: "like" | "repost") => batchesOf<Resolved>(sql`
       WITH ${accounts}, resolved AS (
-        SELECT p.*, coalesce(nullif(other_person, ''), (${
-          sql.literal(meantInFile)
-        })) AS "otherPerson" FROM staged_like p
+        SELECT p.*, coalesce(nullif(other_person, ''), (${sql.literal(meantInFile)})) AS "otherPerson" FROM ${
+          sql(`staged_${kind}`)
+        } p
       )
       SELECT p.*, a.account, b.account AS "otherAccount" FROM resolved p
       LEFT JOIN accounts_of_app a ON a.id = p.person LEFT JOIN accounts_of_app b ON b.id = p."otherPerson"
       ORDER BY at, line`),
     authors: batchesOf<{ readonly account: AccountId }>(
-      sql`WITH ${accounts} SELECT account FROM accounts_of_app WHERE id IN (SELECT person FROM staged_post)`
+      sql`WITH ${accounts} SELECT account FROM accounts_of_app 
+      WHERE id IN (SELECT person FROM staged_post UNION ALL SELECT person FROM staged_repost)`
     )
   }
 })

@@ -4,11 +4,11 @@
  */
 import { hasRow } from "../db/Lookups.ts"
 
-type Kind = "like" | "feed_follow" | "block" | "mute"
+type Kind = "like" | "repost" | "feed_follow" | "block" | "mute" | "picture"
 
 /**
  * A CTE for a statement that deletes such rows. `deleted` names a CTE with the column `account`, and `key` its column
- * for the post, the tag or the other account.
+ * for the post, the tag, the other account, or the kind of profile picture.
  */
 export const record = (kind: Kind, deleted: string, key: string): string => `recorded_undos AS (
   INSERT INTO app_undos (account, kind, key) SELECT d.account, '${kind}', d.${key}::text FROM ${deleted} d

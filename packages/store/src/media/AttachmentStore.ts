@@ -10,6 +10,7 @@ import { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
 import * as DeletionPause from "../clock/DeletionPause.ts"
 import { int8s, operation, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
+import * as Undos from "../imports/Undos.ts"
 import { withCopies } from "../moderation/reports/EvidenceSweep.ts"
 import { groupOf, isInPrivateGroup, isOpen } from "../posts/AudienceSql.ts"
 import {
@@ -217,8 +218,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       if (!found(changed)) return false
       if (picture === null) {
         yield* sql`
-          UPDATE media SET state = ${states.expired}, expires_at = now()
-          WHERE account = ${account} AND purpose = ${purposes[which]} AND state = ${states.stored}`
+          WITH removed AS (
+            UPDATE media SET state = ${states.expired}, expires_at = now()
+            WHERE account = ${account} AND purpose = ${purposes[which]} AND state = ${states.stored}
+            RETURNING account, ${which}::text AS which
+          ), ${sql.literal(Undos.record("picture", "removed", "which"))} SELECT`
         return true
       }
       const { id } = picture

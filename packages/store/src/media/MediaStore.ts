@@ -2,9 +2,10 @@
  * Port for storing the bytes of pictures and clips. An object is written once, under a key that we choose
  * (domain/media/Media.ts), and never changes.
  */
-import { Context, type Effect, type Stream } from "effect"
+import { Context, Effect, type Stream } from "effect"
 import type { Readable } from "node:stream"
-import type { StoreError } from "../StoreError.ts"
+import { buffer } from "node:stream/consumers"
+import { StoreError } from "../StoreError.ts"
 
 /** Bytes `start` to `end` (inclusive) of an object with `total` bytes. */
 export interface MediaObject {
@@ -44,3 +45,15 @@ export class MediaStore extends Context.Service<MediaStore, {
   /** All objects with a valid key, ordered by the folder in their key. */
   readonly list: Stream.Stream<ListedObject, StoreError>
 }>()("rookery/store/MediaStore") {}
+
+/** Reads a picture, or a range of it, into memory. Returns undefined if there is no such object. */
+export const readPart = (
+  objects: Pick<MediaStore["Service"], "get">,
+  key: string,
+  range?: ByteRange
+): Effect.Effect<{ readonly bytes: Uint8Array; readonly total: number } | undefined, StoreError> =>
+  Effect.flatMap(objects.get(key, range), (found) =>
+    found === undefined ? Effect.undefined : Effect.tryPromise({
+      try: async () => ({ bytes: await buffer(found.bytes), total: found.total }),
+      catch: (cause) => new StoreError({ operation: "MediaStore.readPart", cause })
+    }))

@@ -11,6 +11,7 @@ import { notRevoked } from "../cluster/WriteFence.ts"
 import { hasRow } from "../db/Lookups.ts"
 import { int8s, type Sql, storable, texts } from "../db/Statement.ts"
 import { mentionedMembers, unlessSilenced } from "../groups/GroupWrites.ts"
+import * as Undos from "../imports/Undos.ts"
 import { detachedMinutes, unusedHours } from "../media/AttachmentStore.ts"
 import { changeText, states } from "../media/MediaRows.ts"
 import { isFree } from "../media/PublishMedia.ts"
@@ -207,6 +208,12 @@ const deleteReposts = `unwrapped AS (
   WHERE r.account = changed.author AND r.post_id = changed.repost_of AND r.wrapper = changed.id
 )`
 
+const recordUndoneRepost = Undos.record(
+  "repost",
+  "(SELECT author AS account, repost_of FROM changed WHERE repost_of IS NOT NULL)",
+  "repost_of"
+)
+
 /**
  * Sets the tombstone and updates the counters: the author's posts, and the replies or reposts of the other post. A
  * concurrent repost waits for the lock on the post, so none can be created after this.
@@ -225,7 +232,7 @@ export const remove = (sql: SqlClient.SqlClient, id: PostId, audit?: AuditInfo, 
         RETURNING p.id, p.author, p.reply_to, p.repost_of, p.visibility
       ), unposted AS (
         UPDATE authors SET statuses = statuses - 1 FROM changed WHERE account = changed.author
-      ), ${sql.literal(deleteReposts)}, counted AS (
+      ), ${sql.literal(deleteReposts)}, ${sql.literal(recordUndoneRepost)}, counted AS (
         UPDATE post_counts n SET replies = n.replies - (changed.reply_to IS NOT NULL)::int,
           reposts = n.reposts - (changed.repost_of IS NOT NULL)::int
         FROM changed WHERE n.post_id = coalesce(changed.repost_of, changed.reply_to)

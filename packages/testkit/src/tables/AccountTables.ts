@@ -238,7 +238,8 @@ export const tables: Readonly<Record<string, Table>> = {
     technical: "account"
   },
   app_undos: {
-    purpose: "The likes, follows of feeds, blocks and mutes that an app's people took back, which no import restores.",
+    purpose:
+      "The likes, reposts, follows of feeds, blocks, mutes and profile pictures that an app's people took back, which no import restores.",
     bound: "forGood",
     erasure: { deletedBy: "account" },
     technical: "account kind key"

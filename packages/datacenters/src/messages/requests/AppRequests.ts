@@ -57,32 +57,63 @@ export const findPosts = batch("find", Schema.String, {
 
 const { language, mentions, parts, sensitive, spoiler, text, visibility } = PostDraft.fields
 
-export const posts = batch(
-  "posts",
-  Schema.Struct({
-    inheritsVisibility: Schema.optionalKey(Schema.Boolean),
-    externalId: Schema.String,
-    author: Account,
-    at: Schema.Number,
-    parent: Schema.optional(
-      Schema.Struct({
-        externalId: Schema.String,
-        author: Schema.NullOr(Account),
-        found: Schema.optional(Schema.Struct(found))
-      })
-    ),
-    draft: Schema.Struct({ text, spoiler, sensitive, visibility, language, mentions, parts })
-  }),
+const picture = { file: Schema.String, description: Schema.NullOr(Schema.String) }
+
+export const profilePictures = batch(
+  "profile-pictures",
+  Schema.Struct({ ...picture, account: Account, which: Schema.Literals(["avatar", "header"]) }),
   written
 )
 
+const EarlierPost = Schema.Struct({
+  pictures: Schema.optionalKey(Schema.Array(Schema.Struct(picture))),
+  inheritsVisibility: Schema.optionalKey(Schema.Boolean),
+  externalId: Schema.String,
+  author: Account,
+  at: Schema.Number,
+  parent: Schema.optional(
+    Schema.Struct({
+      externalId: Schema.String,
+      author: Schema.NullOr(Account),
+      found: Schema.optional(Schema.Struct(found))
+    })
+  ),
+  draft: Schema.Struct({ text, spoiler, sensitive, visibility, language, mentions, parts })
+})
+
+export const posts = batch("posts", EarlierPost, written)
+
+/** A front of 0.10 would take these for `posts`, and drop their pictures. */
+export const postsWithPictures = batch("pictured-posts", EarlierPost, written)
+
+const partOfFile = (name: string) =>
+  kind(
+    name,
+    { file: Schema.String, start: Schema.Int },
+    { part: Schema.NullOr(Schema.Struct({ bytes: Schema.Uint8ArrayFromBase64, total: Schema.Int })) }
+  )
+
+/** Asks the command that imports for a part of a picture in its folder. */
+export const importedFile = partOfFile("app-import-file")
+
+/** Asks a cell for a part of a picture in its media store. */
+export const exportedFile = partOfFile("app-export-file")
+
 export const refresh = batch("refresh", Account, {})
 
-const Like = Schema.Struct({ account: Account, post: Post, author: Account, emoji: Schema.NullOr(Schema.String) })
+const act = { account: Account, post: Post, author: Account }
+
+const Like = Schema.Struct({ ...act, emoji: Schema.NullOr(Schema.String) })
 
 /** Goes to the cell of the posts before `likes` goes to that of the people. */
 export const likers = batch("likers", Like, {})
 export const likes = batch("likes", Like, limited)
+
+const Repost = Schema.Struct({ ...act, at: Schema.Number, visibility })
+
+/** Goes to the cell of the posts before `reposts` goes to that of the people. */
+export const reposters = batch("reposters", Repost, {})
+export const reposts = batch("reposts", Repost, limited)
 
 const Mute = Schema.Struct({ notifications: Schema.Boolean, expiresAt: Schema.NullOr(Schema.Number) })
 

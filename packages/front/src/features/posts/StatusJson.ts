@@ -7,6 +7,7 @@ import * as PostText from "@rookery/domain/formatting/PostText"
 import type { Reading } from "@rookery/domain/formatting/Reading"
 import * as Groups from "@rookery/domain/groups/Groups"
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import * as PastIds from "@rookery/domain/ids/PastIds"
 import * as Links from "@rookery/domain/links/Links"
 import type { Poll } from "@rookery/domain/polls/Poll"
 import * as Audience from "@rookery/domain/posts/Audience"
@@ -177,7 +178,8 @@ const writeFacts = (id: string, post: Post): void => {
   JsonBytes.bytes(pieces.id)
   JsonBytes.ascii(id)
   JsonBytes.bytes(pieces.createdAt)
-  JsonBytes.instant(Parts.createdAt(post.id, post.parts))
+  // A repost has no parts, so an imported one has its time only in its id.
+  JsonBytes.instant(post.repostOf === null ? Parts.createdAt(post.id, post.parts) : PastIds.millisOf(post.id))
   JsonBytes.bytes(pieces.replyTo)
   writeId(post.replyTo)
   JsonBytes.bytes(pieces.replyToAuthor)

@@ -1,0 +1,58 @@
+/** Writes an app's earlier reposts with their counters. Like ImportPosts.ts, it stores nothing that tells anybody. */
+import * as PastIds from "@rookery/domain/ids/PastIds"
+import { type Visibility, visibilityNumber } from "@rookery/domain/posts/Post"
+import { Array, Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import { float8s, int2s, int8s } from "../db/Statement.ts"
+import { isFollowersOnly } from "../posts/AudienceSql.ts"
+import { mayRepost } from "../posts/PublishRows.ts"
+import type { Act } from "./ImportLikes.ts"
+import { countPosts } from "./ImportPosts.ts"
+import { freeIds, type Limited } from "./ImportWrites.ts"
+import { isUndone } from "./Undos.ts"
+
+export interface EarlierRepost extends Act {
+  /** In milliseconds since 1970. */
+  readonly at: number
+  readonly visibility: Visibility
+}
+
+/**
+ * Call it in a transaction. It leaves out reposts that exist or were taken back, and those of deleted posts. `tooMany`
+ * counts those that the API would refuse. A repost has its time only in its id, and is never older than its post.
+ */
+export const write = Effect.fnUntraced(function*(
+  sql: SqlClient.SqlClient,
+  propose: (millis: number) => bigint,
+  given: ReadonlyArray<EarlierRepost>
+) {
+  const reposts = Array.dedupeWith(given, (one, other) => one.account === other.account && one.post === other.post)
+  const accounts = int8s(reposts.map(({ account }) => account))
+  // Publishing takes the same locks in the same order: authors, then posts.
+  yield* sql`SELECT FROM authors WHERE account = ANY(${accounts}) ORDER BY account FOR UPDATE`
+  const times = reposts.map(({ at, post }) => Math.max(at, PastIds.millisOf(post)))
+  const ids = yield* freeIds(sql, propose, times)
+  const [written] = yield* sql<Limited>`
+    WITH candidate AS MATERIALIZED (
+      SELECT c.id, c.author, c.post, c.at, a.no, ${sql.literal(mayRepost)} AS is_allowed,
+        CASE WHEN ${sql.literal(isFollowersOnly("p"))} THEN p.visibility ELSE c.visibility END AS visibility
+      FROM unnest(${int8s(ids)}, ${accounts}, ${int8s(reposts.map(({ post }) => post))}, ${float8s(times)},
+        ${int2s(reposts.map(({ visibility }) => visibilityNumber(visibility)))}) AS c (id, author, post, at, visibility)
+      JOIN authors a ON a.account = c.author JOIN post_by_id(c.post) p ON p.deleted_at IS NULL AND p.repost_of IS NULL
+      WHERE NOT EXISTS (SELECT FROM reposts r WHERE r.account = c.author AND r.post_id = c.post OFFSET 0)
+        AND NOT ${sql.literal(isUndone("repost", "c.author", "c.post"))}
+    ), accepted AS MATERIALIZED (
+      SELECT * FROM (SELECT * FROM candidate WHERE is_allowed ORDER BY post OFFSET 0) allowed WHERE share_lock_post(post)
+    ), posted AS (
+      INSERT INTO posts (id, author, author_no, visibility, repost_of, arrived)
+      SELECT id, author, no, visibility, post, NULL FROM accepted
+    ), wrapping AS (
+      INSERT INTO reposts (account, post_id, wrapper) SELECT author, post, id FROM accepted
+    ), counted AS (
+      INSERT INTO post_counts AS n (post_id, reposts) SELECT post, count(*) FROM accepted GROUP BY 1 ORDER BY 1
+      ON CONFLICT (post_id) DO UPDATE SET reposts = n.reposts + excluded.reposts
+    ), bumped AS (${sql.literal(countPosts)})
+    SELECT (SELECT count(*) FROM accepted)::int AS count,
+      (SELECT count(*) FROM candidate WHERE NOT is_allowed)::int AS "tooMany"`
+  return written!
+})
