@@ -122,6 +122,22 @@ const requests = Effect.fnUntraced(function*(site: Site) {
   yield* all[0]!.run(Webhooks.change(String(hook.id), { events: "follow.created,status.created" }, ""))
   yield* everywhere("EXISTS (SELECT FROM webhooks WHERE 'status.created' = ANY (events))")
 
+  // Any front takes a moderator's request, for accounts and reports of any cell.
+  const moderator = {
+    token:
+      (yield* east!.ok("POST", `${app.path}/keys`, { ...site.owner, json: { kind: "server", scopes: "moderate" } }))
+        .secret
+  }
+  const { id: report } = yield* east!.ok("POST", "/api/v1/reports", { ...as("bob"), json: { account_id: ann.id } })
+  yield* until("the app has the report", west!.ok("GET", "/api/x/app/reports", moderator), (list) => list.length === 1)
+  assert.isTrue((yield* south!.ok("POST", `/api/x/app/reports/${report}/resolve`, moderator)).action_taken)
+  const suspension = `${Apps.accountsPath}/ann/suspension`
+  assert.isTrue((yield* south!.ok("POST", suspension, moderator)).suspended)
+  yield* everywhere("EXISTS (SELECT FROM sanctions WHERE app IS NOT NULL)")
+  assert.isFalse((yield* east!.ok("DELETE", suspension, moderator)).suspended)
+  yield* everywhere("NOT EXISTS (SELECT FROM restrictions)")
+  yield* everywhere("(SELECT count(*) FROM moderation_log WHERE app_name = 'recipes') = 3")
+
   // A deleted account stays deleted for signed tokens, and the server can create it again.
   yield* west!.ok("DELETE", `${Apps.accountsPath}/bob`, server)
   yield* until("the stream ends", Effect.sync(() => stream.socket.readyState), (state) => state === WebSocket.CLOSED)

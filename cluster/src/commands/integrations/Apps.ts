@@ -88,7 +88,9 @@ const terms = {
   ),
   scopes: Flag.String("scopes").pipe(
     Flag.withDefault(Apps.defaultScopes),
-    Flag.withDescription(`separated by spaces; default: "${Apps.defaultScopes}"`)
+    Flag.withDescription(
+      `separated by spaces; add "${Apps.moderateScope}" for suspensions and reports; default: "${Apps.defaultScopes}"`
+    )
   ),
   days: Flag.Int("days").pipe(Flag.optional, Flag.withDescription("days until it expires; default: never")),
   perMinute: Flag.Int("requests-per-minute").pipe(

@@ -6,6 +6,9 @@ export const keysPerAppMax = 20
 export const keyDaysMax = 3_650
 export const defaultScopes = "read write"
 
+/** Lets a server key suspend the app's accounts, and work on their reports. No other scope includes it. */
+export const moderateScope = "moderate"
+
 /** The rate limit of a server key for which the owner chooses none. */
 export const serverRequestsPerMinute = 6_000
 export const requestsPerMinuteMax = 10_000_000

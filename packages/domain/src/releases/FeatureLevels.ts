@@ -8,6 +8,8 @@
  * being made, and add that version to `releases` if it is the first. Delete a feature when `oldest` reaches its level.
  */
 export const features = {
+  /** Knows which sanctions and entries of the moderation log are an app's, and copies that between datacenters. */
+  appModeration: 7,
   /** Signs the URLs of pictures and clips that are not in an open post, so that unsigned ones can be refused. */
   signedPictures: 7,
   /** Members of a cluster prove its secret when they connect. */

@@ -132,6 +132,7 @@ import mediaOpenUntil from "./migrations/0160_media_open_until.ts"
 import sharing from "./migrations/0161_sharing.ts"
 import appUndos from "./migrations/0162_app_undos.ts"
 import continuedReplies from "./migrations/0169_continued_replies.ts"
+import appModeration from "./migrations/0174_app_moderation.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -266,5 +267,6 @@ export const migrations = {
   "0160_media_open_until": mediaOpenUntil,
   "0161_sharing": sharing,
   "0162_app_undos": appUndos,
-  "0169_continued_replies": continuedReplies
+  "0169_continued_replies": continuedReplies,
+  "0174_app_moderation": appModeration
 }

@@ -335,7 +335,7 @@ CREATE TABLE app_placements (
 ALTER TABLE app_placements ADD CONSTRAINT app_placements_pkey PRIMARY KEY (app);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_placements DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app');
 
--- The likes, follows of feeds, blocks and mutes that an app's people took back, which no import restores.
+-- The likes, reposts, follows of feeds, blocks, mutes and profile pictures that an app's people took back, which no import restores.
 CREATE TABLE app_undos (
   account bigint NOT NULL,
   kind text NOT NULL,
@@ -1472,7 +1472,8 @@ CREATE TABLE moderation_log (
   post_id bigint,
   report bigint,
   reason text NOT NULL,
-  subject text DEFAULT ''::text NOT NULL
+  subject text DEFAULT ''::text NOT NULL,
+  app_name text
 );
 ALTER TABLE moderation_log ADD CONSTRAINT moderation_log_pkey PRIMARY KEY (id);
 CREATE INDEX moderation_log_of_account ON moderation_log USING btree (account, id DESC);
@@ -2322,7 +2323,8 @@ CREATE TABLE sanctions (
   created_at timestamp with time zone DEFAULT now() NOT NULL,
   ends_at timestamp with time zone,
   lifted_at timestamp with time zone,
-  batch bigint
+  batch bigint,
+  app bigint
 );
 ALTER TABLE sanctions ADD CONSTRAINT sanctions_pkey PRIMARY KEY (id);
 CREATE INDEX sanctions_of_account ON sanctions USING btree (account, id);

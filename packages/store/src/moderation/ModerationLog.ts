@@ -5,10 +5,16 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { storable } from "../db/Statement.ts"
 
-/** Who acts, and why. `by` is null for an operator at the terminal. */
+/** Who acts, and why. `by` is null for an operator at the terminal, and for an app. */
 export interface AuditInfo {
   readonly by: AccountId | null
   readonly reason: string
+  readonly app?: AppAudit["app"]
+}
+
+/** An app acts by its server key. */
+export interface AppAudit extends AuditInfo {
+  readonly app: { readonly id: bigint; readonly name: string }
 }
 
 /** What an action concerns. `subject` is a short text for what is no account, post or report, such as a domain. */
@@ -21,11 +27,11 @@ export interface About {
 
 export const record = (
   sql: SqlClient.SqlClient,
-  { by, reason }: AuditInfo,
+  { app, by, reason }: AuditInfo,
   action: ModerationAction,
   { account, post, report, subject = "" }: About
 ): Effect.Effect<void, SqlError.SqlError> =>
   Effect.asVoid(sql`
-    INSERT INTO moderation_log (actor, action, account, post_id, report, subject, reason)
+    INSERT INTO moderation_log (actor, action, account, post_id, report, subject, reason, app_name)
     VALUES (${by}::bigint, ${action}, ${account ?? null}::bigint, ${post ?? null}::bigint, ${report ?? null}::bigint,
-      ${storable(subject)}, ${storable(reason)})`)
+      ${storable(subject)}, ${storable(reason)}, ${app?.name ?? null}::text)`)

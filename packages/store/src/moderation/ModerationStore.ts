@@ -12,12 +12,12 @@ import { operation, operations, type Sql, storable, type Stored, texts } from ".
 import { isPerson } from "../groups/GroupSql.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
-import type { AuditInfo } from "./ModerationLog.ts"
+import type { AppAudit, AuditInfo } from "./ModerationLog.ts"
 import * as ReportStore from "./reports/ReportStore.ts"
 import type { Report } from "./reports/ReportTypes.ts"
 import * as SanctionWrites from "./sanctions/SanctionWrites.ts"
 
-export type { AuditInfo, Report }
+export type { AppAudit, AuditInfo, Report }
 
 /** Account details that only moderators see. */
 export interface ModeratedAccount {
@@ -32,6 +32,8 @@ export interface LogEntry {
   readonly id: bigint
   readonly at: number
   readonly by: AccountId | null
+  /** The name of the app that has acted. */
+  readonly byApp: string | null
   readonly action: ModerationAction
   /** Null for an action that concerns no account. */
   readonly account: AccountId | null
@@ -86,7 +88,7 @@ const makeSuspension =
     )
 
 /** Releases up to 0.5 log a deletion as an operator's suspension, with one of these reasons. */
-const shownAction = `CASE WHEN l.action <> 'suspend' OR l.actor IS NOT NULL THEN l.action
+const shownAction = `CASE WHEN l.action <> 'suspend' OR l.actor IS NOT NULL OR l.app_name IS NOT NULL THEN l.action
   WHEN l.reason = 'deleted by an operator' THEN 'delete_account'
   WHEN l.reason = 'deleted by its owner' THEN 'delete_own_account'
   WHEN starts_with(l.reason, 'deleted by the app ') THEN 'delete_app_account'
@@ -132,7 +134,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     query: CursorQuery,
     reader: AccountId | undefined
   ) => sql<Omit<LogEntry, "at" | "post"> & { readonly at: Date; readonly post: PostId | null }>`
-    SELECT l.id, l.at, l.actor AS by, ${
+    SELECT l.id, l.at, l.actor AS by, l.app_name AS "byApp", ${
       sql.literal(shownAction)
     } AS action, l.account, l.subject, l.post_id AS post, l.report, l.reason
     FROM moderation_log l

@@ -140,7 +140,7 @@ export const tables: Readonly<Record<string, Table>> = {
     bound: "forGood",
     erasure: { keptAs: "the staff's log" },
     personal: [{ columns: "actor action account reason subject", move: "staysAsRecord", download: "staffOnly" }],
-    technical: "id at post_id report"
+    technical: "id at post_id report app_name"
   },
   sanctions: {
     purpose: "Warnings and sanctions. A move copies those in force.",
@@ -150,7 +150,7 @@ export const tables: Readonly<Record<string, Table>> = {
       { columns: "kind:action text posts rules created_at ends_at", move: "otherStep", download: "sanctions.json" },
       { columns: "actor report", move: "otherStep", download: "staffOnly" }
     ],
-    technical: "id account notify mail lifted_at batch"
+    technical: "id account notify mail lifted_at batch app"
   },
   appeals: {
     purpose: "Appeals against sanctions.",

@@ -53,6 +53,7 @@ export interface LogEntry {
   readonly accountId: string | null
   /** Null for a deleted account. */
   readonly byUsername?: string | null
+  readonly byApp?: string | null
   readonly accountUsername?: string | null
   readonly subject: string
   readonly reportId: string | null

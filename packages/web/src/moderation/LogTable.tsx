@@ -15,7 +15,8 @@ const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
   const texts = moderationOf(useWords())
   const sentences = useTexts("log", log)
   // Earlier releases did not record who deleted a group.
-  const nobody = entry.action === "delete_group" ? "" : texts.terminal
+  const unnamed = entry.action === "delete_group" ? "" : texts.terminal
+  const nobody = entry.byApp ? texts.app(entry.byApp) : unnamed
   const isDeletion = accountDeletions.some((action) => action === entry.action)
   const by = entry.byUsername ? `@${entry.byUsername}` : entry.by === null ? nobody : texts.deletedAccount
   const target = entry.accountUsername

@@ -43,7 +43,7 @@ export const webhooks = async ({ ann, bob, cat, olga, receiver, settle }: Cast) 
 
 export const apps = async ({ actor, members, olga, servers, settle }: Cast) => {
   const path = `x/admin/apps/${(await olga("POST x/admin/apps", { name: "Recipes" })).id}`
-  const key = await olga(`POST ${path}/keys`, { kind: "server" })
+  const key = await olga(`POST ${path}/keys`, { kind: "server", scopes: "read write moderate" })
   await olga("GET x/admin/apps")
   const [server, cook] = [actor("the app's server", 1), actor("the app's user", 2)]
   server.self.token = key.secret
@@ -65,6 +65,17 @@ export const apps = async ({ actor, members, olga, servers, settle }: Cast) => {
   await server(`GET x/app/accounts?id[]=${account.id}&id[]=${spread.account.id}`)
   await settle()
   await ownIds(server, cook)
+  const report = await cook("POST v1/reports", { account_id: account.id, comment: "Too salty" })
+  await settle()
+  await server("GET x/app/reports")
+  await server(`GET x/app/reports/${report.id}`)
+  await server(`POST x/app/reports/${report.id}/resolve`)
+  for (const id of [42, 43]) {
+    await server(`POST x/app/accounts/${id}/suspension`, { text: "Spam" })
+    await server(`GET x/app/accounts/${id}/suspension`)
+    await server(`DELETE x/app/accounts/${id}/suspension`)
+  }
+  await settle()
   for (const id of [42, 43]) await server(`GET x/app/accounts/${id}/archive`)
   for (const id of [42, 43]) await server(`DELETE x/app/accounts/${id}`)
   await settle()

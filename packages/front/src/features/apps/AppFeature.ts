@@ -2,24 +2,37 @@
 import { AppStore } from "@rookery/store/apps/AppStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import * as AppAccountRoutes from "./AppAccountRoutes.ts"
 import * as KeyRoutes from "./KeyRoutes.ts"
 import * as MessageRoutes from "./MessageRoutes.ts"
+import * as AppReportRoutes from "./moderation/AppReportRoutes.ts"
+import * as SuspensionRoutes from "./moderation/SuspensionRoutes.ts"
 
 export const make = (
   deps: Deps
-): Effect.Effect<Feature, never, AppStore | IdSource | ModerationStore> =>
+): Effect.Effect<Feature, never, AppStore | IdSource | ModerationStore | FeatureLevelStore | SanctionStore> =>
   Effect.gen(function*() {
-    const needs = { ...deps, apps: yield* AppStore, ids: yield* IdSource, moderation: yield* ModerationStore }
+    const needs = {
+      ...deps,
+      apps: yield* AppStore,
+      ids: yield* IdSource,
+      levels: yield* FeatureLevelStore,
+      sanctions: yield* SanctionStore,
+      moderation: yield* ModerationStore
+    }
     deps.notificationSubjects.provide("app.message", (ids) => MessageRoutes.byIds(needs, ids))
     return {
       routes: [
         ...KeyRoutes.routes(needs),
         ...AppAccountRoutes.routes(needs),
-        ...MessageRoutes.routes(needs)
+        ...MessageRoutes.routes(needs),
+        ...SuspensionRoutes.routes(needs),
+        ...AppReportRoutes.routes(needs)
       ]
     }
   })

@@ -114,7 +114,8 @@ const keyRoutes = (deps: Needs): ReadonlyArray<Route> => [
       input: [decodeKey, decodeReason],
       fields: {
         kind: "The app's server sends a `server` key itself. With a `signing` key, it signs tokens for its users",
-        scopes: `Separated by spaces. Default: \`${Apps.defaultScopes}\``,
+        scopes:
+          `Separated by spaces. Only a server key can have \`${Apps.moderateScope}\`. Default: \`${Apps.defaultScopes}\``,
         days: `After how many days it expires, at most ${Apps.keyDaysMax}. Default: never`,
         requests_per_minute:
           `For all its requests together. Default: ${Apps.serverRequestsPerMinute} for a server key, none for a signing key`

@@ -65,9 +65,12 @@ const mint = (kind: Apps.KeyKind, id: string): { readonly secret: string; readon
 /** Returns the key with its secret, which is not stored. */
 export const createKey = Effect.fnUntraced(function*(store: Store, app: App, terms: KeyTerms, audit: AuditInfo) {
   const { days, kind, requestsPerMinute } = terms
-  const scopes = Scopes.parse(terms.scopes ?? Apps.defaultScopes)
+  const scopes = Scopes.parse(terms.scopes ?? Apps.defaultScopes, Apps.moderateScope)
   if (!scopes?.length || !scopes.every(isGrantable)) {
     return yield* refuse(`Scopes must be like "read write:statuses". A key cannot have those of the staff`)
+  }
+  if (kind !== "server" && scopes.includes(Apps.moderateScope)) {
+    return yield* refuse(`Only a server key can have the scope "${Apps.moderateScope}"`)
   }
   if (!isWithin(days, Apps.keyDaysMax)) return yield* refuse(`A key can expire after 1 to ${Apps.keyDaysMax} days`)
   if (!isWithin(requestsPerMinute, Apps.requestsPerMinuteMax)) {

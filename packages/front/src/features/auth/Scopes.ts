@@ -33,11 +33,14 @@ const isScope = (scope: string): boolean => known.has(scope)
 /** Longer than a text with all scopes. */
 const textLengthMax = 2_000
 
-/** Parses a client's scopes, in order and without repeats. Undefined if one does not exist or the text is too long. */
-export const parse = (text: string): ReadonlyArray<string> | undefined => {
+/**
+ * Parses a client's scopes, in order and without repeats. Undefined if one does not exist or the text is too long. `extra`
+ * is allowed besides those of OAuth.
+ */
+export const parse = (text: string, extra?: string): ReadonlyArray<string> | undefined => {
   if (text.length > textLengthMax) return undefined
   const scopes = [...new Set(text.split(/[\s+]+/).filter((scope) => scope !== ""))]
-  return scopes.every(isScope) ? scopes : undefined
+  return scopes.every((scope) => isScope(scope) || scope === extra) ? scopes : undefined
 }
 
 /** Scopes that the old scope `follow` includes. */

@@ -100,11 +100,10 @@ export const decodeReason = Input.decoder(
   })
 )
 
-/** Returns who acts and for which reason. */
-export const actOf = (request: Request, me: Account) =>
+export const reasonIn = (request: Request): Effect.Effect<string, ApiError> =>
   Effect.flatMap(decodeReason(request.fields), ({ reason }) =>
     TextLength.fits(reason ?? "", Moderation.commentMax)
-      ? Effect.succeed<AuditInfo>({ by: me.id, reason: reason ?? "" })
+      ? Effect.succeed(reason ?? "")
       : Effect.fail(
         withCode(
           invalid(`Validation failed: Reason is too long (maximum is ${Moderation.commentMax} characters)`),
@@ -112,3 +111,7 @@ export const actOf = (request: Request, me: Account) =>
           Moderation.commentMax
         )
       ))
+
+/** Returns who acts and for which reason. */
+export const actOf = (request: Request, me: Account): Effect.Effect<AuditInfo, ApiError> =>
+  Effect.map(reasonIn(request), (reason) => ({ by: me.id, reason }))

@@ -3,6 +3,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Moderation from "@rookery/domain/moderation/Moderation"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
+import { byAccount } from "../../apps/AppAccountSql.ts"
 import { int8s, storable } from "../../db/Statement.ts"
 import type { AuditInfo } from "../ModerationLog.ts"
 import type { Report } from "./ReportTypes.ts"
@@ -28,6 +29,11 @@ const reportOf = (row: ReportRow): Report => ({
   resolvedAt: row.resolvedAt?.getTime() ?? null
 })
 
+/** Condition: the report `r` is by an account of the app about another one, and neither belongs to the staff. */
+export const isAmongAccountsOf = (sql: SqlClient.SqlClient, app: bigint): Statement.Fragment => sql`
+  EXISTS ${byAccount(sql, app, "r.reporter")} AND EXISTS ${byAccount(sql, app, "r.target")}
+  AND NOT EXISTS (SELECT FROM account_roles o WHERE o.account IN (r.reporter, r.target) AND o.role <> 'none')`
+
 /** `where` may name the report `r` and its assignment `s`. */
 export const reportsWhere = (
   sql: SqlClient.SqlClient,
@@ -44,7 +50,7 @@ export const setResolved = (
   sql: SqlClient.SqlClient,
   ids: ReadonlyArray<bigint>,
   resolved: boolean,
-  { by, reason }: AuditInfo
+  { app, by, reason }: AuditInfo
 ): Effect.Effect<number, SqlError.SqlError> =>
   Effect.map(
     sql<{ account: AccountId }>`
@@ -53,8 +59,10 @@ export const setResolved = (
           resolved_by = CASE WHEN ${resolved} THEN ${by}::bigint END
         WHERE id = ANY(${int8s(ids)}) AND (resolved_at IS NULL) = ${resolved} RETURNING id, target
       )
-      INSERT INTO moderation_log (actor, action, account, report, reason)
-      SELECT ${by}::bigint, ${resolved ? "resolve" : "reopen"}, target, id, ${storable(reason)} FROM changed
+      INSERT INTO moderation_log (actor, action, account, report, reason, app_name)
+      SELECT ${by}::bigint, ${resolved ? "resolve" : "reopen"}, target, id, ${storable(reason)}, ${
+        app?.name ?? null
+      }::text FROM changed
       RETURNING account`,
     (rows) => rows.length
   )

@@ -14,7 +14,7 @@ import type { CursorQuery } from "../../relations/FollowStore.ts"
 import type { AuditInfo } from "../ModerationLog.ts"
 import * as ModerationLog from "../ModerationLog.ts"
 import * as EvidenceRows from "./EvidenceRows.ts"
-import { reportsWhere, setResolved } from "./ReportRows.ts"
+import { isAmongAccountsOf, reportsWhere, setResolved } from "./ReportRows.ts"
 import type { Classification, Evidence, NewReport, Note, Report, ReportFilter } from "./ReportTypes.ts"
 
 export * from "./ReportTypes.ts"
@@ -47,14 +47,14 @@ export const make = (sql: SqlClient.SqlClient) => {
 
   /** Newest first. */
   const reports = (
-    { assignedTo, reader, reporter, resolved, target }: ReportFilter,
+    { app, assignedTo, reader, reporter, resolved, target }: ReportFilter,
     query: CursorQuery
   ): Stored<ReadonlyArray<Report>> => {
     const only = (condition: string, id: AccountId | undefined) =>
       id === undefined ? sql`` : sql`AND ${sql.literal(condition)} ${id}`
     const where = sql`r.resolved_at IS ${sql.literal(resolved ? "NOT NULL" : "NULL")} ${only("r.target =", target)}
       ${only("r.reporter =", reporter)} ${only("s.account =", assignedTo)} ${only("r.target <>", reader)}
-      AND ${pageBy(sql, "r.id", query)}`
+      AND ${app === undefined ? sql`true` : isAmongAccountsOf(sql, app)} AND ${pageBy(sql, "r.id", query)}`
     return operation("ReportStore.reports", Effect.map(reportsWhere(sql, where), (rows) => newestFirst(query, rows)))
   }
 
@@ -97,6 +97,12 @@ export const make = (sql: SqlClient.SqlClient) => {
     logGroupReadings: (reader: AccountId, read: ReadonlyArray<Report>): Stored<void> =>
       operation("ReportStore.logGroupReadings", GroupReports.logReports(sql, reader, read.map(({ id }) => id))),
     reportById: (id: bigint): Stored<Report | undefined> => operation("ReportStore.reportById", byId(id)),
+    /** Undefined too if the app may not read it. */
+    reportOfApp: (app: bigint, id: bigint): Stored<Report | undefined> =>
+      operation(
+        "ReportStore.reportOfApp",
+        Effect.map(reportsWhere(sql, sql`r.id = ${id} AND ${isAmongAccountsOf(sql, app)}`), ([found]) => found)
+      ),
     reportsByIds: (ids: ReadonlyArray<bigint>): Stored<ReadonlyArray<Report>> =>
       operation("ReportStore.reportsByIds", byIds(ids)),
     /** Counts the open reports that are not about the reader, up to 10,000. */

@@ -54,6 +54,8 @@ export interface ReportFilter {
   readonly assignedTo?: AccountId | undefined
   /** Leaves out the reports about this account. */
   readonly reader?: AccountId
+  /** Only the reports that this app may read. */
+  readonly app?: bigint
 }
 
 export interface Note {

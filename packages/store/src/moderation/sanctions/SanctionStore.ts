@@ -13,7 +13,7 @@ import * as ReactionReviews from "../../reactions/ReactionReviews.ts"
 import type { CursorQuery } from "../../relations/FollowStore.ts"
 import * as NewcomerReviews from "../../signUp/NewcomerReviews.ts"
 import * as BatchRows from "../batches/BatchRows.ts"
-import type { AuditInfo } from "../ModerationLog.ts"
+import type { AppAudit, AuditInfo } from "../ModerationLog.ts"
 import * as ModerationLog from "../ModerationLog.ts"
 import type { Grounds, NewSanction } from "./SanctionWrites.ts"
 import * as SanctionWrites from "./SanctionWrites.ts"
@@ -31,7 +31,7 @@ export interface Appeal {
 /** Times are milliseconds since 1970. */
 export interface Sanction extends Grounds {
   readonly id: bigint
-  /** Null for an operator at the terminal. */
+  /** Null for an operator at the terminal, and for an app. */
   readonly by: AccountId | null
   readonly createdAt: number
   readonly endsAt: number | null
@@ -73,6 +73,25 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     return (yield* select(sql`s.id = ${id}`))[0]!
   })
 
+  const suspensionByApp = (account: AccountId, app: bigint): Sql<Sanction | undefined> =>
+    Effect.map(
+      select(
+        sql`s.account = ${account} AND s.app = ${app} AND s.kind = 'suspend' AND ${
+          sql.literal(SanctionWrites.isActive)
+        }`
+      ),
+      ([found]) => found
+    )
+
+  const suspendForApp = Effect.fnUntraced(
+    function*(account: AccountId, terms: Pick<NewSanction, "seconds" | "text">, audit: AppAudit) {
+      yield* sql`SELECT FROM accounts WHERE id = ${account} FOR NO KEY UPDATE`
+      if ((yield* suspensionByApp(account, audit.app.id)) !== undefined) return
+      const grounds: Grounds = { account, kind: "suspend", text: terms.text, report: null, posts: [], rules: [] }
+      yield* SanctionWrites.impose(sql, { ...grounds, seconds: terms.seconds, mail: true }, audit)
+    }
+  )
+
   const erase = Effect.fnUntraced(function*(account: AccountId, audit: AuditInfo) {
     const made = yield* sql<{ username: string }>`
       INSERT INTO sanctions (account, kind, actor) SELECT ${account}, 'delete', ${audit.by}::bigint
@@ -110,6 +129,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       postRemovals: (limit: number) =>
         sql<PostRemoval>`SELECT post, actor AS by, reason FROM post_removals WHERE NOT is_remote(post) LIMIT ${limit}`,
       completePostRemoval: (post: PostId) => Effect.asVoid(sql`DELETE FROM post_removals WHERE post = ${post}`),
+      /** The one that is in force. */
+      suspensionByApp,
       /** In any order, without unknown ones. */
       byIds: (ids: ReadonlyArray<bigint>): Sql<ReadonlyArray<Sanction>> => select(sql`s.id = ANY(${int8s(ids)})`),
       /** Returns false if the sanction is no longer active, or has an appeal already. */
@@ -125,7 +146,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     newcomers: NewcomerReviews.make(sql),
     /** Also resolves the report. An account may have several sanctions of one kind; it is restricted until all end. */
     impose: (sanction: NewSanction, audit: AuditInfo): Stored<Sanction> => atomic("impose", impose(sanction, audit)),
-    /** Lifts all sanctions of this kind. Returns whether there was one. */
+    /** Does nothing while a suspension by this app is in force. */
+    suspendForApp: (...given: Parameters<typeof suspendForApp>): Stored<void> =>
+      atomic("suspendForApp", suspendForApp(...given)),
+    /** Lifts all sanctions of this kind, or for an app its own. Returns whether there was one. */
     lift: (account: AccountId, kind: Restriction, audit: AuditInfo): Stored<boolean> =>
       atomic("lift", SanctionWrites.lift(sql, account, kind, audit)),
     /** Suspends the account for good, and makes its datacenter delete it. */

@@ -38,9 +38,11 @@ export const impose = (sql: SqlClient.SqlClient, sanction: NewSanction, audit: M
   Effect.gen(function*() {
     const { account, kind, mail, posts, report, rules, seconds, text } = sanction
     const [made] = yield* sql<{ id: bigint; endsAt: Date | null }>`
-      INSERT INTO sanctions (account, kind, actor, text, report, posts, rules, notify, mail, ends_at)
+      INSERT INTO sanctions (account, kind, actor, text, report, posts, rules, notify, mail, ends_at, app)
       VALUES (${account}, ${kind}, ${audit.by}::bigint, ${storable(text)}, ${report}::bigint, ${int8s(posts)},
-        ${texts(rules)}, true, ${mail}, clock_timestamp() + ${seconds}::int * interval '1 second')
+        ${texts(rules)}, true, ${mail}, clock_timestamp() + ${seconds}::int * interval '1 second', ${
+          audit.app?.id ?? null
+        }::bigint)
       RETURNING id, ends_at AS "endsAt"`
     const { endsAt, id } = made!
     yield* ModerationLog.record(sql, audit, Sanctions.imposedAs[kind], {
@@ -65,7 +67,7 @@ const enable = (sql: SqlClient.SqlClient, account: AccountId) => sql`
     INSERT INTO outbox (owner, kind, payload, claimed_until)
     SELECT id, ${taskKinds.Account}, '{}', clock_timestamp() FROM changed WHERE disabled_at IS NULL RETURNING 1`
 
-/** Returns whether there was something to lift. */
+/** Returns whether there was something to lift. An app lifts only its own sanctions. */
 export const lift = (
   sql: SqlClient.SqlClient,
   account: AccountId,
@@ -73,21 +75,27 @@ export const lift = (
   audit: ModerationLog.AuditInfo
 ): Sql<boolean> =>
   Effect.gen(function*() {
+    const { app } = audit
     const lifted = yield* sql`
       UPDATE sanctions s SET lifted_at = now()
-      WHERE account = ${account} AND kind = ${kind} AND ${sql.literal(isActive)} RETURNING 1`
-    const isChanged = lifted.length > 0 || (kind === "suspend" && (yield* enable(sql, account)).length > 0)
+      WHERE account = ${account} AND kind = ${kind} AND ${sql.literal(isActive)}
+        AND ${app === undefined ? sql`true` : sql`s.app = ${app.id}`} RETURNING 1`
+    const isChanged = lifted.length > 0 ||
+      (kind === "suspend" && app === undefined && (yield* enable(sql, account)).length > 0)
     if (isChanged) yield* ModerationLog.record(sql, audit, Sanctions.liftedAs[kind], { account })
     return isChanged
   })
 
-/** Suspends for good, without a message. Returns false if the account is unknown, or suspended for good already. */
+/**
+ * Suspends for good, without a message. Returns false if the account is unknown, or suspended for good already. An app's
+ * suspension does not count, since the app may lift it.
+ */
 export const suspend = (sql: SqlClient.SqlClient, account: AccountId, audit: ModerationLog.AuditInfo): Sql<boolean> =>
   Effect.gen(function*() {
     const known = yield* sql`SELECT 1 FROM accounts WHERE id = ${account} FOR NO KEY UPDATE`
     const earlier = yield* sql`
       SELECT 1 FROM sanctions
-      WHERE account = ${account} AND kind IN ('suspend', 'delete') AND lifted_at IS NULL AND ends_at IS NULL`
+      WHERE account = ${account} AND kind IN ('suspend', 'delete') AND lifted_at IS NULL AND ends_at IS NULL AND app IS NULL`
     if (known.length === 0 || earlier.length > 0) return false
     const plain = { text: "", report: null, posts: [], rules: [], seconds: null, mail: true }
     yield* impose(sql, { ...plain, account, kind: "suspend" }, audit)

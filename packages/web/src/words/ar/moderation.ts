@@ -51,5 +51,6 @@ export const moderation: AreaTexts["moderation"] = {
   noPeople: "لم يُعثر على أحد",
   person: "عرض الحساب",
   noLog: "لم يحدث شيء بعد",
+  app: (name: string) => `التطبيق ${name}`,
   terminal: "مشغّل الخادم عبر الطرفية"
 }

@@ -37,5 +37,6 @@ export const moderation = {
   noPeople: "Niemand gefunden",
   person: "Konto ansehen",
   noLog: "Noch ist nichts passiert",
+  app: (name: string) => `Die App ${name}`,
   terminal: "Jemand am Terminal"
 }

@@ -36,5 +36,6 @@ export const moderation = {
   noPeople: "No accounts found",
   person: "View account",
   noLog: "No actions yet",
+  app: (name: string) => `The app ${name}`,
   terminal: "An operator (command line)"
 }

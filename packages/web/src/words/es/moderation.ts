@@ -36,5 +36,6 @@ export const moderation = {
   noPeople: "No se encontró a nadie",
   person: "Ver la cuenta",
   noLog: "Aún no ha pasado nada",
+  app: (name: string) => `La aplicación ${name}`,
   terminal: "Alguien desde la consola"
 }

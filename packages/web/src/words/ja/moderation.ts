@@ -37,5 +37,6 @@ export const moderation: AreaTexts["moderation"] = {
   noPeople: "見つかりませんでした",
   person: "アカウントを見る",
   noLog: "操作履歴はまだありません",
+  app: (name: string) => `アプリ「${name}」`,
   terminal: "ターミナルの運営者"
 }

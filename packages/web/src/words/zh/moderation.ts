@@ -37,5 +37,6 @@ export const moderation: AreaTexts["moderation"] = {
   noPeople: "没有找到账号",
   person: "查看账号",
   noLog: "还没有操作记录",
+  app: (name: string) => `应用“${name}”`,
   terminal: "运维人员（命令行）"
 }

@@ -73,6 +73,7 @@ const logEntity = (people: Effect.Success<ReturnType<typeof ReportJson.accountsO
   at: new Date(entry.at).toISOString(),
   by: entry.by === null ? null : String(entry.by),
   by_username: people.get(entry.by)?.username ?? null,
+  by_app: entry.byApp,
   action: entry.action,
   account_id: entry.account === null ? null : String(entry.account),
   account_username: people.get(entry.account)?.username ?? null,

@@ -27,6 +27,9 @@ export type Profile = ReturnType<typeof AccountJson.whole>
 
 export interface Status {
   readonly id: string
+  /** As the API shows it. */
+  readonly visibility: string
+  readonly group?: object
   readonly edited_at: string | null
   readonly quote?: object | null
   /** In a copy: the post that it quoted, unless that was revoked. */

@@ -49,7 +49,7 @@ const ReportedStatus = entity(
   })
 )
 
-const content = () => ({
+export const content = () => ({
   ...outline(),
   updated_at: Time,
   automatic: about(Flag, "Whether a keyword rule made it"),

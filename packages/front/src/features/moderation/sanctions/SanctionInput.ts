@@ -17,14 +17,26 @@ export interface Needs extends Pick<Deps, "hydration" | "settings"> {
   readonly moderation: ModerationStore["Service"]
 }
 
+export const terms = {
+  text: Input.maybe(Input.Text),
+  duration: Input.maybe(Schema.Union([Schema.Literal(""), Input.WholeNumber]))
+}
+
+export const termsOf = Effect.fnUntraced(function*({ duration, text }: Schema.Struct.Type<typeof terms>) {
+  const seconds = Number(duration ?? 0)
+  if (seconds < 0 || seconds > Sanctions.secondsMax) {
+    return yield* refuse(`Duration must be from 0 to ${Sanctions.secondsMax} seconds`)
+  }
+  return { text: yield* optionalText("Text", text ?? "", Sanctions.textMax), seconds: seconds === 0 ? null : seconds }
+})
+
 export const decode = Input.decoder(Schema.Struct({
   type: Input.maybe(Schema.Literals(Sanctions.kinds)),
-  text: Input.maybe(Input.Text),
+  ...terms,
   report_id: Input.MaybeId,
   resolve_reports: Input.maybe(Input.Flag),
   warning_preset_id: Input.MaybeId,
   send_email_notification: Input.maybe(Input.Flag),
-  duration: Input.maybe(Schema.Union([Schema.Literal(""), Input.WholeNumber])),
   status_ids: Schema.optionalKey(Input.listOf(Input.Id, reportedPostsMax)),
   rule_ids: Schema.optionalKey(Input.listOf(Input.Id, Sanctions.rulesMax))
 }))
@@ -54,10 +66,7 @@ export const read = (
   Effect.gen(function*() {
     const input = yield* decode(fields)
     if (Input.idOf(input.warning_preset_id) !== undefined) return yield* refuse("This server has no warning presets")
-    const seconds = Number(input.duration ?? 0)
-    if (seconds < 0 || seconds > Sanctions.secondsMax) {
-      return yield* refuse(`Duration must be from 0 to ${Sanctions.secondsMax} seconds`)
-    }
+    const { seconds, text } = yield* termsOf(input)
     const reportId = Input.idOf(input.report_id)
     const report = reportId === undefined
       ? undefined
@@ -67,11 +76,11 @@ export const read = (
     return {
       account,
       kind: input.type ?? "none",
-      text: yield* optionalText("Text", input.text ?? "", Sanctions.textMax),
+      text,
       report: reportId ?? null,
       posts: yield* postsOf(deps, account, Input.asList<bigint>(input.status_ids ?? reported), reported),
       rules: yield* rulesOf(deps, Input.asList<bigint>(input.rule_ids ?? report?.rules)),
-      seconds: seconds === 0 ? null : seconds,
+      seconds,
       mail: input.send_email_notification ?? true,
       resolvesAllReports: input.resolve_reports === true
     }

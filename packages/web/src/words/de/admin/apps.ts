@@ -19,7 +19,8 @@ export const apps = {
   signing: "Signaturschlüssel",
   signingHint: "Der Server der App signiert damit kurzlebige Tokens für die Browser ihrer Nutzer.",
   scopes: "Berechtigungen",
-  scopesHint: "Trenne sie mit Leerzeichen, etwa „read write:statuses“.",
+  scopesHint:
+    "Trenne sie mit Leerzeichen, etwa „read write:statuses“. Mit „moderate“ darf ein Serverschlüssel die Konten der App sperren und ihre Meldungen erledigen.",
   days: "Tage bis zum Ablauf (leer für nie)",
   limit: "Anfragen pro Minute",
   limitHint: (count: string) =>

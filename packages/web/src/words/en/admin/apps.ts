@@ -18,7 +18,8 @@ export const apps = {
   signing: "Signing key",
   signingHint: "The app’s server signs short-lived tokens with it, for its users’ browsers.",
   scopes: "Scopes",
-  scopesHint: "Separate them with spaces, such as “read write:statuses”.",
+  scopesHint:
+    "Separate them with spaces, such as “read write:statuses”. Add “moderate” to let a server key suspend the app’s users and resolve their reports.",
   days: "Days until it expires (empty for never)",
   limit: "Requests a minute",
   limitHint: (count: string) => `If empty: ${count} for a server key, and no limit of its own for a signing key.`,

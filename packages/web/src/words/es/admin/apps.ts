@@ -20,7 +20,8 @@ export const apps = {
   signingHint:
     "El servidor de la aplicación firma con ella tokens de corta duración para los navegadores de sus usuarios.",
   scopes: "Permisos",
-  scopesHint: "Sepáralos con espacios, por ejemplo «read write:statuses».",
+  scopesHint:
+    "Sepáralos con espacios, por ejemplo «read write:statuses». Añade «moderate» para que una clave de servidor pueda suspender a los usuarios de la aplicación y resolver sus denuncias.",
   days: "Días hasta que caduque (vacío para nunca)",
   limit: "Solicitudes por minuto",
   limitHint: (count: string) =>

@@ -19,7 +19,8 @@ export const apps = {
   signing: "署名キー",
   signingHint: "アプリのサーバーが、ユーザーのブラウザー用の短期トークンに署名します。",
   scopes: "スコープ",
-  scopesHint: "「read write:statuses」のようにスペースで区切ります。",
+  scopesHint:
+    "「read write:statuses」のようにスペースで区切ります。「moderate」を加えると、サーバーキーでアプリのユーザーを凍結し、その通報を解決できます。",
   days: "有効な日数（空欄なら無期限）",
   limit: "1分あたりのリクエスト数",
   limitHint: (count: string) => `空欄の場合、サーバーキーは${count}、署名キーは独自の上限なしです。`,

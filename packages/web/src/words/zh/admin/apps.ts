@@ -18,7 +18,8 @@ export const apps = {
   signing: "签名密钥",
   signingHint: "应用的服务器用它为用户的浏览器签发短期令牌。",
   scopes: "权限范围",
-  scopesHint: "用空格分隔，例如“read write:statuses”。",
+  scopesHint:
+    "用空格分隔，例如“read write:statuses”。加上“moderate”后，服务器密钥可以封禁该应用的用户并处理他们的举报。",
   days: "有效天数（留空表示永不过期）",
   limit: "每分钟请求数",
   limitHint: (count: string) => `留空时：服务器密钥为 ${count}，签名密钥没有单独的上限。`,
