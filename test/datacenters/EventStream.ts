@@ -53,12 +53,14 @@ export const read = async (frontsUrl: string, options: Options): Promise<number>
   return response.status
 }
 
-/** Opens a stream until the scope closes. Returns an effect that gives its events so far. */
+/** Opens a stream until the scope closes. Returns an effect that gives its events with content so far. */
 export const listen = Effect.fnUntraced(
   function*({ frontsUrl, token }: { readonly frontsUrl: string; readonly token: string }, path: string) {
     const events: Array<Received> = []
     const signal = yield* Effect.abortSignal
-    const take = (received: Received) => void (received.event && events.push(received))
+    const take = (received: Received) => {
+      if (received.event && received.event !== "notifications_changed") events.push(received)
+    }
     yield* Effect.callback<void>((resume) => {
       const onOpen = () => resume(Effect.void)
       const fail = (why: unknown) => resume(Effect.die(why))

@@ -11,6 +11,7 @@ const listen = Effect.fnUntraced(function*({ frontsUrl, token }, stream) {
   const received = []
   socket.addEventListener("message", ({ data }) => {
     const { event, payload } = JSON.parse(data)
+    if (event === "notifications_changed") return
     const body = event === "delete" ? { content: payload } : JSON.parse(payload)
     received.push(`${event} ${(body.status ?? body.last_status ?? body).content.replaceAll(/<[^<>]*>/g, "")}`)
   })

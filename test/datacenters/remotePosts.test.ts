@@ -80,6 +80,7 @@ const stream = (reader: People.Person, path: string) =>
       const events: Array<string> = []
       socket.on("message", (data) => {
         const { event, payload }: { event: string; payload: string } = JSON.parse(String(data))
+        if (event === "notifications_changed") return
         const id: string = event === "delete" ? payload : JSON.parse(payload).id
         events.push(`${event} ${id}`)
       })

@@ -35,10 +35,10 @@ export const of = (megabytes: number): Sizes => {
   return {
     postCacheBytes: percent(50),
     accountCacheBytes: percent(10),
-    // Relations and interactions take twice this size, followees once, and markers half of it.
+    // Relations and interactions take twice this size, followees once, markers half of it, and unread counts a quarter.
     viewerCacheBytes: percent(4),
     tokensCached: Math.floor(percent(10) / tokenBytes),
-    listFeedBytes: percent(6),
+    listFeedBytes: percent(5),
     authorPageBytes: percent(2)
   }
 }

@@ -80,6 +80,12 @@ export const MarkersSaved = Schema.Struct({
   )
 })
 
+/** The notifications of these accounts changed, and they are about to learn of it. */
+export const NotificationsChanged = Schema.Struct({
+  _tag: Schema.tag("NotificationsChanged"),
+  accountIds: Schema.Array(Schema.String)
+})
+
 export const Invalidation = Schema.Union([
   PostChanged,
   AuthorsPosted,
@@ -88,7 +94,8 @@ export const Invalidation = Schema.Union([
   RelationChanged,
   FiltersChanged,
   TokenRevoked,
-  MarkersSaved
+  MarkersSaved,
+  NotificationsChanged
 ])
 export type Invalidation = typeof Invalidation.Type
 

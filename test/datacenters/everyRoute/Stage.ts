@@ -234,7 +234,10 @@ export const make = (servers: Servers, { routeOf, wantsAgain }: Direction) => {
         let cursor: string | undefined
         const take = ({ data, event, id }: EventStream.Received) => {
           cursor = id ?? cursor
-          if (event) events.push({ type: event, payload: data.startsWith("{") ? JSON.parse(data) : data })
+          // The moment of this event follows the change log, not the story.
+          if (event && event !== "notifications_changed") {
+            events.push({ type: event, payload: data.startsWith("{") ? JSON.parse(data) : data })
+          }
         }
         const options = { token: self.token, path, cursor: undefined, signal: abort.signal, take }
         const status = EventStream.read(nextFront(), { ...options, onOpen: opened.resolve })

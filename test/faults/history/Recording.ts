@@ -81,7 +81,7 @@ export const client = (history: History, { fronts, name: person, token }: Person
 
 const receive = ({ events }: Connection, message: string): void => {
   const { event: name, payload } = JSON.parse(message)
-  if (name === "filters_changed") return
+  if (name === "filters_changed" || name === "notifications_changed") return
   if (name === "delete") return void events.push({ name, key: keyOfPost(payload), value: absent, at: now() })
   const body = JSON.parse(payload)
   const status = name === "notification" ? body.status : name === "conversation" ? body.last_status : body

@@ -229,3 +229,10 @@ export const toReport = (matches: ReadonlyArray<FilterMatch>): ReadonlyArray<Fil
 /** Whether a match removes the post from pages of this kind. */
 export const hides = ({ filter }: FilterMatch, context: FilterContext): boolean =>
   filter.action === "hide" && filter.contexts.includes(context)
+
+/** When the next of the filters expires after `now`, in milliseconds since 1970. Null if none will. */
+export const nextExpiry = ({ byPost, owners }: FilterMatcher, now: number): number | null => {
+  const filters = new Set([...owners.flat().map(([filter]) => filter), ...[...byPost.values()].flat()])
+  const times = [...filters].flatMap(({ expiresAt }) => expiresAt !== null && expiresAt > now ? [expiresAt] : [])
+  return times.length === 0 ? null : Math.min(...times)
+}

@@ -12,6 +12,8 @@ export const features = {
   appModeration: 7,
   /** Signs the URLs of pictures and clips that are not in an open post, so that unsigned ones can be refused. */
   signedPictures: 7,
+  /** Fronts announce changed notifications on the bus, so that other fronts can cache unread counts. */
+  announcedNotifications: 7,
   /** Members of a cluster prove its secret when they connect. */
   memberProof: 7,
   /** A process reports its topology under its name, so one that reports none can be told from its lease. */

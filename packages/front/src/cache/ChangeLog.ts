@@ -5,7 +5,7 @@
 import * as Jobs from "@rookery/observe/Jobs"
 import type { CacheChanges, InstanceStore, LogPosition } from "@rookery/store/instance/InstanceStore"
 import { Effect, type Scope } from "effect"
-import type { Listener } from "./Invalidations.ts"
+import type { Listener, NotificationChanges } from "./Invalidations.ts"
 import type { Renewal } from "./Renewal.ts"
 
 /** After so long without a read, the log can no longer show a change within 3 s. */
@@ -28,6 +28,14 @@ const apply = (
   token?.forEach((tokenHash) => to.TokenRevoked?.({ _tag: "TokenRevoked", tokenHash }))
 }
 
+const accountsIn = (keys: ReadonlyArray<string> = []): ReadonlyArray<string> => keys.flatMap((key) => key.split(" "))
+
+const notificationChanges = (keys: CacheChanges["keys"]): NotificationChanges => ({
+  notified: accountsIn(keys.notified),
+  changed: accountsIn(keys.notifications),
+  isEverybody: (keys.all ?? keys.allNotifications) !== undefined
+})
+
 /** While the log is read on time, a listener that it serves completely keeps its entries during an outage of the bus. */
 export const sparedInOutages = (renewal: Renewal) => (listener: Listener): Listener =>
   listener.isLogged !== true ? listener : {
@@ -49,7 +57,11 @@ export const follow = (
   const read = Effect.suspend(() => {
     const began = performance.now()
     return Effect.map(store.cacheChanges(position), (changes) => {
-      for (const listener of listeners) apply(listener, changes.keys)
+      const ofNotifications = notificationChanges(changes.keys)
+      for (const listener of listeners) {
+        apply(listener, changes.keys)
+        listener.onNotifications?.(ofNotifications)
+      }
       imports.isPending ||= changes.keys.imported !== undefined
       if (imports.isPending && began - imports.appliedAt >= importMillis) {
         for (const listener of listeners) listener.Imported?.({ _tag: "Imported" })

@@ -10,6 +10,15 @@ import { type Invalidation, invalidationSubject, parseInvalidation } from "@rook
 import { Effect, Result, type Scope, Stream } from "effect"
 import type { Hydration } from "../read/Hydration.ts"
 
+/** The accounts whose notifications have changed, according to the change log. */
+export interface NotificationChanges {
+  /** These have a new notification, which has a live event of its own. */
+  readonly notified: ReadonlyArray<string>
+  readonly changed: ReadonlyArray<string>
+  /** Whether the notifications of anybody else may have changed too. */
+  readonly isEverybody: boolean
+}
+
 /** What a feature does for each kind of message that concerns it. */
 export type Listener =
   & { readonly [Message in Invalidation as Message["_tag"]]?: (message: Message) => void }
@@ -25,6 +34,7 @@ export type Listener =
     readonly onUsernames?: (buckets: ReadonlyArray<string>) => void
     readonly onRenamed?: () => void
     readonly onMarkers?: (keys: ReadonlyArray<string>) => void
+    readonly onNotifications?: (changes: NotificationChanges) => void
   }
 
 type Listeners = ReadonlyArray<Listener>

@@ -36,6 +36,7 @@ import * as MembersOnlyFeature from "./membersOnly/MembersOnlyFeature.ts"
 import * as ModerationFeature from "./moderation/ModerationFeature.ts"
 import * as ReportFeature from "./moderation/reports/ReportFeature.ts"
 import * as SanctionFeature from "./moderation/sanctions/SanctionFeature.ts"
+import * as NotificationChanges from "./notifications/NotificationChanges.ts"
 import * as NotificationFeature from "./notifications/NotificationFeature.ts"
 import * as OpenApiFeature from "./openApi/OpenApiFeature.ts"
 import * as OperationsFeature from "./operations/OperationsFeature.ts"
@@ -95,7 +96,8 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
     const search = yield* SearchFeature.make(deps)
     const lists = yield* ListFeature.make(deps)
     const timelines = yield* TimelineFeature.make({ ...deps, ...search.shared })
-    const streaming = yield* StreamingFeature.make({ ...deps, ...lists.shared })
+    const notifications = yield* NotificationFeature.make(deps)
+    const streaming = yield* StreamingFeature.make({ ...deps, ...lists.shared, ...notifications.shared })
     const operations = yield* OperationsFeature.make({ ...deps, instance }, isDraining)
 
     const features: ReadonlyArray<Feature> = [
@@ -128,7 +130,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* LogInFeature.make({ ...deps, ...auth.shared }),
       yield* InsightFeature.make(deps, remoteCounts),
       yield* ModerationFeature.make(deps),
-      yield* NotificationFeature.make(deps),
+      notifications,
       PageFeature.make({ ...deps, ...server.shared, instance }, web),
       PhoneAppFeature.make(deps, hasWebApp),
       PollFeature.make(deps),
@@ -145,8 +147,9 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
     ]
 
     const { pages, routes } = OpenApiFeature.make(deps, yield* AppPostFeature.addTo(deps, features))
+    const announcing = routes.map(NotificationChanges.afterOwnWrites(notifications.shared.unreadCounts.announce))
     const all: AllFeatures = {
-      routes: MembersOnlyFeature.make(deps, instance, AppAccess.guard(routes.map(QuirkResponses.wrap))),
+      routes: MembersOnlyFeature.make(deps, instance, AppAccess.guard(announcing.map(QuirkResponses.wrap))),
       pages,
       listeners: features.flatMap((feature) => feature.listener ?? []),
       startStreams: streaming.startStreams,

@@ -12,8 +12,9 @@ const options = {
   settings: { exemptAddresses: ["127.0.0.1"] }
 }
 const crowdSize = ConnectionQueue.shedThreshold + 40
-/** Its statement reads the marker of notifications. */
-const unreadCount = "/api/v1/notifications/unread_count"
+const route = "/api/v1/notifications/unread_count"
+/** Its statement reads the marker of notifications. No front caches the count for one sender. */
+const unreadCount = `${route}?account_id=1`
 
 /** Locks a table, and returns what ends that. */
 const lock = Effect.fnUntraced(function*(table: string) {
@@ -68,7 +69,7 @@ describe("while one route's statement is slow", () => {
     withFront((client) =>
       Effect.gen(function*() {
         const [ann, app] = [yield* client.signUp("ann"), yield* client.register()]
-        const refusals = () => counterOf(`rookery_postgres_pool_refused_total{route="${unreadCount}"}`)
+        const refusals = () => counterOf(`rookery_postgres_pool_refused_total{route="${route}"}`)
         const before = refusals()
         const unlock = yield* lock("markers")
         const { counts, replies } = yield* crowd(client.call("GET", unreadCount, ann))

@@ -17,6 +17,7 @@ const withoutTrigger = {
   ],
   "the bus announces new posts, and the trigger on posts logs deletions": ["group_counts", "quote_counts"],
   "these only decide whether a post is checked for replies": ["early_replies", "gossip_datacenters", "table_fills"],
+  "the emoji of a like changes no count": ["remote_likes"],
   "tokens are loaded again each day": ["app_active_days"]
 }
 
@@ -31,6 +32,7 @@ it.live("each table that a renewed cache reads has a trigger for the change log,
     yield* sql`SELECT FROM log_cache_change('all', '')`
     yield* Effect.andThen(readLog(client), client.ok("GET", "/api/v1/timelines/home", ann))
     yield* client.ok("GET", "/api/v1/markers?timeline[]=home", ann)
+    yield* client.ok("GET", "/api/v2/notifications/unread_count", ann)
 
     const words = new Set<string>()
     const record = Effect.provideService(Statement.CurrentTransformer, (statement) => {

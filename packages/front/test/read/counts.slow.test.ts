@@ -2,6 +2,7 @@
 import { assert, it } from "@effect/vitest"
 import * as Groups from "@rookery/domain/groups/Groups"
 import * as Limits from "@rookery/domain/Limits"
+import { readLog } from "@rookery/testkit/caches/Caches"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, type Someone, withFront } from "../fixtures/FrontFixture.ts"
@@ -34,6 +35,7 @@ const setUp = Effect.fnUntraced(function*(client: Client) {
     }),
     /** The lengths of both lists, which their counts must equal. */
     unread: Effect.gen(function*() {
+      yield* readLog(client)
       const lists = [yield* get("v1/notifications"), (yield* get("v2/notifications")).notification_groups]
       const counts = [yield* get("v1/notifications/unread_count"), yield* get("v2/notifications/unread_count")]
       assert.deepStrictEqual(counts.map(({ count }) => count), lists.map(({ length }) => length))

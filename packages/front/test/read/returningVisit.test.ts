@@ -20,6 +20,7 @@ it.live("a returning reader loads only what is new, also beside a member who cha
       const settle = Effect.andThen(drain(sql, "outbox"), readLog(client))
       const home = ["GET", "v1/timelines/home"] as const
       const markers = ["GET", "v1/markers?timeline[]=home"] as const
+      const unread = ["GET", "v2/notifications/unread_count"] as const
       const cost = Effect.fnUntraced(function*(method, path, json?) {
         yield* settle
         sent.length = 0
@@ -38,6 +39,7 @@ it.live("a returning reader loads only what is new, also beside a member who cha
       yield* sql`SELECT FROM log_cache_change('all', '')`
       yield* cost(...home)
       yield* cost(...markers)
+      yield* cost(...unread)
 
       yield* client.ok("POST", "/api/x/groups", { token: eve.token, json: { username: "club", visibility: "public" } })
       for (const verb of ["follow", "mute", "block", "unblock"]) yield* act(eve, `accounts/${fay.id}/${verb}`)
@@ -46,19 +48,20 @@ it.live("a returning reader loads only what is new, also beside a member who cha
       yield* cost("POST", "v1/markers", { home: { last_read_id: second.id } })
       yield* settle
       skip(3 * 3_600_000)
-      const logged = yield* sql`SELECT count(*) FROM cache_changes`
+      const [{ last }] = yield* sql`SELECT max(id) AS last FROM cache_changes`
       const costs = {
         home: yield* cost(...home),
         homeWithNews: yield* Effect.andThen(client.post(bob, "three"), cost(...home)),
-        unread: yield* cost("GET", "v2/notifications/unread_count"),
+        unread: yield* cost(...unread),
         markers: yield* cost(...markers),
         thread: yield* cost("GET", `v1/statuses/${first.id}/context`),
         like: yield* cost("POST", `v1/statuses/${second.id}/favourite`),
         post: yield* cost("POST", "v1/statuses", { status: "back again" })
       }
       // Home loads only the name of her app, which all its users share for an hour.
-      assert.deepStrictEqual(costs, { home: 1, homeWithNews: 1, unread: 1, markers: 0, thread: 0, like: 1, post: 1 })
-      assert.deepStrictEqual(yield* sql`SELECT count(*) FROM cache_changes`, logged, "likes and posts log nothing")
+      assert.deepStrictEqual(costs, { home: 1, homeWithNews: 1, unread: 0, markers: 0, thread: 0, like: 1, post: 1 })
+      const logged = yield* sql`SELECT kind, key FROM cache_changes WHERE id > ${last}`
+      assert.deepStrictEqual(logged, [{ kind: "notified", key: bob.id }], "likes and posts log only whom they notify")
     }),
     { auditsCaches: true, entities, limits: { homeCheckMillis: 600_000 } }
   ).pipe(record)

@@ -13,6 +13,12 @@ export type Kind =
   | "post"
   /** "ACCOUNT TIMELINE VERSION" for a marker that was saved, and only the account after any other change of a marker. */
   | "marker"
+  /** Accounts, separated by spaces, that have a new notification. */
+  | "notified"
+  /** The same for any other change of what their notifications show, or of how far they have read them. */
+  | "notifications"
+  /** Without a key: the notifications of more people have changed than the log should name. */
+  | "allNotifications"
   /** The hash of a token that has no account. */
   | "token"
   /** The hash bucket of a username that has appeared or disappeared. */

@@ -55,7 +55,8 @@ BEGIN
     UNION ALL SELECT * FROM cache_changes WHERE xid = ANY(ARRAY(SELECT pg_snapshot_xip(seen)))
   ) c WHERE CASE c.kind
     WHEN 'pruned' THEN EXISTS (SELECT FROM unnest(c.key::xid8[]) x WHERE NOT pg_visible_in_snapshot(x, seen)) ELSE true END
-  UNION SELECT 'viewer', account::text FROM mutes WHERE expires_at > seen_at AND expires_at <= now();
+  UNION SELECT unnest('{viewer, notifications}'::text[]), account::text FROM mutes
+  WHERE expires_at > seen_at AND expires_at <= now();
 END $function$;
 
 -- Logs a changed row. The arguments are the kind of change, and the columns that hold its keys.
@@ -89,6 +90,7 @@ CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE OF account, tag ON
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE OF follower, followee, active, reblogs, languages ON follows FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'follower');
 CREATE TRIGGER cached_account AFTER INSERT OR DELETE ON groups FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON list_members FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'owner');
+CREATE TRIGGER cached_notifications AFTER INSERT OR UPDATE ON markers FOR EACH ROW WHEN (new.timeline = 1) EXECUTE FUNCTION cached_row_changed('notifications', 'account');
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
 CREATE TRIGGER cached_account AFTER DELETE OR UPDATE OF token_hash, app_id, account, scopes, revoked_at ON oauth_tokens FOR EACH ROW WHEN (old.revoked_at IS NULL) EXECUTE FUNCTION cached_row_changed('account', 'account');
 CREATE TRIGGER cached_all AFTER TRUNCATE ON oauth_tokens FOR EACH STATEMENT EXECUTE FUNCTION cached_row_changed('all');
@@ -156,3 +158,184 @@ BEGIN
   RETURN NULL;
 END $function$;
 CREATE TRIGGER cached_marker AFTER INSERT OR DELETE OR UPDATE ON markers FOR EACH ROW EXECUTE FUNCTION cached_marker_changed();
+
+-- Logs accounts, 50 in a row, so that a large audience does not flood the log.
+CREATE FUNCTION log_people(what text, people bigint[])
+ RETURNS void
+ LANGUAGE plpgsql
+ STRICT
+AS $function$
+BEGIN
+  FOR i IN 1..cardinality(people) BY 50 LOOP
+    PERFORM log_cache_change(what, array_to_string(people[i:i + 49], ' '));
+  END LOOP;
+END $function$;
+
+-- Logs those of the people who have any notification.
+CREATE FUNCTION log_notified_among(people bigint[])
+ RETURNS void
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+AS $function$
+BEGIN
+  PERFORM log_people('notifications', array_agg(DISTINCT person)) FROM unnest(people) person
+  WHERE EXISTS (SELECT FROM notifications WHERE account = person OFFSET 0);
+END $function$;
+
+-- The people whom a sender has notified of one post or subject, or of anything if it is null. Likes and reposts count as
+-- being about nothing. With 5,000 notifications or more, or while an upgrade builds the index, it logs "allNotifications".
+CREATE FUNCTION notified_by(sender bigint, about bigint)
+ RETURNS bigint[]
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+ SET jit TO 'off'
+AS $function$
+DECLARE
+  rows_max CONSTANT int := 5000;
+  people bigint[];
+BEGIN
+  IF NOT EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass('notifications_of_sender') AND indisvalid) THEN
+    PERFORM log_cache_change('allNotifications', '');
+    RETURN NULL;
+  END IF;
+  people := ARRAY(
+    SELECT account FROM notifications WHERE from_account + 0 = sender AND (filtered OR NOT dismissed)
+      AND object * (kind > 1)::int BETWEEN coalesce(about, -9223372036854775807) AND coalesce(about, 9223372036854775807)
+    LIMIT rows_max);
+  IF cardinality(people) = rows_max THEN PERFORM log_cache_change('allNotifications', ''); END IF;
+  RETURN ARRAY(SELECT DISTINCT unnest(people));
+END $function$;
+
+-- Logs the owners of the notifications that a statement has written. Only a new, unfiltered one has a live event.
+CREATE FUNCTION cached_notifications_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF TG_OP = 'INSERT' THEN
+    PERFORM log_people(CASE WHEN filtered THEN 'notifications' ELSE 'notified' END, array_agg(DISTINCT account))
+    FROM added WHERE NOT dismissed GROUP BY filtered;
+  ELSIF TG_OP = 'DELETE' THEN
+    PERFORM log_people('notifications', array_agg(DISTINCT account)) FROM removed WHERE filtered OR NOT dismissed;
+  ELSIF EXISTS (TABLE added) THEN
+    PERFORM log_people('notifications', array_agg(DISTINCT account)) FROM (TABLE added UNION ALL TABLE removed) n
+    WHERE filtered OR NOT dismissed;
+  END IF;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER cached_added AFTER INSERT ON notifications REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION cached_notifications_changed();
+CREATE TRIGGER cached_changed AFTER UPDATE ON notifications REFERENCING OLD TABLE AS removed NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION cached_notifications_changed();
+CREATE TRIGGER cached_removed AFTER DELETE ON notifications REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION cached_notifications_changed();
+
+-- Logs the people whose notifications a row hides or shows. The arguments are the columns that name them.
+CREATE FUNCTION cached_hearer_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM log_notified_among(array_agg((to_jsonb(coalesce(NEW, OLD)) ->> name)::bigint)) FROM unnest(TG_ARGV) name;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER DELETE ON app_messages FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account', 'target');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON group_roles FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON login_methods FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW WHEN (old.timeline = 1) EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_hearer_changed('account');
+
+-- Logs a follower who gains or loses access to posts of which they were notified: a group's, or followers-only ones.
+-- Only the newest 500 notifications of each kind are searched. Fronts drop the count after any follow.
+CREATE FUNCTION cached_notified_follow()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+AS $function$
+BEGIN
+  IF NEW.active = coalesce(OLD.active, false) OR is_remote(NEW.follower) THEN RETURN NULL; END IF;
+  IF EXISTS (SELECT FROM groups WHERE account = NEW.followee) OR EXISTS (
+    SELECT FROM unnest('{5, 6, 7, 11}'::smallint[]) k, LATERAL (
+      SELECT from_account FROM notifications WHERE account = NEW.follower AND kind = k ORDER BY object DESC LIMIT 500) n
+    WHERE n.from_account = NEW.followee
+  ) THEN
+    PERFORM log_notified_among(ARRAY[NEW.follower]);
+  END IF;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER cached_notifications AFTER INSERT OR UPDATE OF active ON follows FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION cached_notified_follow();
+
+-- Logs those who were notified of a changed post. A new text matters only to people with filters.
+CREATE FUNCTION cached_notified_post()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+AS $function$
+DECLARE
+  people bigint[] := notified_by(OLD.author, OLD.id);
+BEGIN
+  IF TG_OP = 'UPDATE' AND NEW.deleted_at IS NULL AND (NEW.author, NEW.visibility, NEW.mentions, NEW.conversation)
+      IS NOT DISTINCT FROM (OLD.author, OLD.visibility, OLD.mentions, OLD.conversation) THEN
+    people := ARRAY(SELECT p FROM unnest(people) p WHERE EXISTS (SELECT FROM filters WHERE account = p OFFSET 0));
+  ELSIF EXISTS (
+    SELECT FROM unnest('{0, 1, 12}'::smallint[]) k, LATERAL (
+      SELECT FROM notifications WHERE account = OLD.author AND kind = k AND object = OLD.id ORDER BY from_account LIMIT 1) n
+  ) THEN
+    people := people || OLD.author;
+  END IF;
+  PERFORM log_people('notifications', people);
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL AND old.repost_of IS NULL) EXECUTE FUNCTION cached_notified_post();
+
+-- Logs those whom an account has notified, when it arrives, is suspended, returns or is deleted. The argument is the column
+-- of its id. Reports about a deleted account leave the staff's notifications, and a group takes its members' posts along.
+CREATE FUNCTION cached_sender_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  changed bigint := to_jsonb(coalesce(NEW, OLD)) ->> TG_ARGV[0];
+BEGIN
+  PERFORM log_people('notifications', notified_by(changed, NULL));
+  IF TG_OP = 'DELETE' THEN PERFORM log_notified_among(ARRAY(SELECT account FROM account_roles)); END IF;
+  IF EXISTS (SELECT FROM group_events WHERE group_id = changed)
+      OR TG_OP <> 'INSERT' AND EXISTS (SELECT FROM groups WHERE account = changed) THEN
+    PERFORM log_cache_change('allNotifications', '');
+  END IF;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER cached_sender AFTER UPDATE OF disabled_at, gone, username ON accounts FOR EACH ROW WHEN ((old.disabled_at IS NULL) <> (new.disabled_at IS NULL) OR old.gone <> new.gone OR (old.username = ''::text) <> (new.username = ''::text)) EXECUTE FUNCTION cached_sender_changed('id');
+CREATE TRIGGER cached_sender_deleted AFTER DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_sender_changed('id');
+CREATE TRIGGER cached_sender AFTER UPDATE OF disabled ON authors FOR EACH ROW WHEN (old.disabled <> new.disabled) EXECUTE FUNCTION cached_sender_changed('account');
+CREATE TRIGGER cached_sender_arrived AFTER INSERT ON authors FOR EACH ROW WHEN (is_remote(new.account)) EXECUTE FUNCTION cached_sender_changed('account');
+
+-- Logs the people whose notifications depend on a group's event, a report, a quote, or the staff's second factor.
+CREATE FUNCTION cached_subject_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  CASE TG_TABLE_NAME
+  WHEN 'group_events' THEN
+    PERFORM log_people('notifications', notified_by(OLD.sender, -OLD.id));
+  WHEN 'reports' THEN
+    PERFORM log_people('notifications', notified_by(sender, -OLD.id)) FROM unnest(ARRAY[OLD.reporter, OLD.target]) sender;
+  WHEN 'group_reports' THEN
+    PERFORM log_people('notifications', notified_by(reporter, -id)) FROM reports WHERE id = OLD.report;
+  WHEN 'quotes' THEN
+    PERFORM log_notified_among(array_agg(p.author)) FROM unnest(ARRAY[OLD.post_id, OLD.quoted]) post, post_by_id(post) p;
+  WHEN 'server_options' THEN
+    PERFORM log_notified_among(array_agg(account)) FROM account_roles
+    WHERE coalesce(NEW.name, OLD.name) = 'staff_second_factor';
+  END CASE;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF withdrawn ON group_events FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF resolved ON group_reports FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();
+CREATE TRIGGER cached_notifications AFTER UPDATE OF revoked ON quotes FOR EACH ROW WHEN (old.revoked <> new.revoked) EXECUTE FUNCTION cached_subject_changed();
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF resolved_at ON reports FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON server_options FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();

@@ -131,6 +131,7 @@ import whoGetsIn from "./migrations/0159_who_gets_in.ts"
 import mediaOpenUntil from "./migrations/0160_media_open_until.ts"
 import sharing from "./migrations/0161_sharing.ts"
 import appUndos from "./migrations/0162_app_undos.ts"
+import cachedNotifications from "./migrations/0164_cached_notifications.ts"
 import continuedReplies from "./migrations/0169_continued_replies.ts"
 import appModeration from "./migrations/0174_app_moderation.ts"
 
@@ -267,6 +268,7 @@ export const migrations = {
   "0160_media_open_until": mediaOpenUntil,
   "0161_sharing": sharing,
   "0162_app_undos": appUndos,
+  "0164_cached_notifications": cachedNotifications,
   "0169_continued_replies": continuedReplies,
   "0174_app_moderation": appModeration
 }

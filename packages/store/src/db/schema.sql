@@ -108,6 +108,7 @@ CREATE TABLE account_roles (
 ALTER TABLE account_roles ADD CONSTRAINT account_roles_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON account_roles DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER cached_account AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
 CREATE TRIGGER owner_appointed AFTER INSERT OR UPDATE ON account_roles FOR EACH ROW WHEN (new.role = 'owner'::text AND NOT is_remote(new.account)) EXECUTE FUNCTION owner_appointed();
 CREATE TRIGGER role_changed AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION role_changed();
 
@@ -168,6 +169,8 @@ CREATE TRIGGER attribution_changed AFTER UPDATE OF attribution_domains ON accoun
 CREATE TRIGGER attribution_removed AFTER DELETE ON accounts FOR EACH ROW WHEN (old.attribution_domains <> '{}'::text[] AND NOT old.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'id');
 CREATE TRIGGER cached_renamed AFTER UPDATE OF username ON accounts FOR EACH ROW WHEN (old.username <> new.username AND NOT new.remote) EXECUTE FUNCTION cached_row_changed('renamed');
+CREATE TRIGGER cached_sender AFTER UPDATE OF disabled_at, gone, username ON accounts FOR EACH ROW WHEN ((old.disabled_at IS NULL) <> (new.disabled_at IS NULL) OR old.gone <> new.gone OR (old.username = ''::text) <> (new.username = ''::text)) EXECUTE FUNCTION cached_sender_changed('id');
+CREATE TRIGGER cached_sender_deleted AFTER DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_sender_changed('id');
 CREATE TRIGGER cached_username AFTER UPDATE OF username_key, disabled_at ON accounts FOR EACH ROW WHEN (old.username_key <> new.username_key OR old.disabled_at IS DISTINCT FROM new.disabled_at) EXECUTE FUNCTION cached_username_changed();
 CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_username_changed();
 CREATE TRIGGER group_deleted AFTER DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION group_ended();
@@ -326,6 +329,7 @@ ALTER TABLE app_messages ADD CONSTRAINT app_messages_account_key_key UNIQUE (acc
 ALTER TABLE app_messages ADD CONSTRAINT app_messages_pkey PRIMARY KEY (id);
 CREATE INDEX app_messages_age ON app_messages USING btree (created_at);
 CREATE INDEX app_messages_of_account ON app_messages USING btree (account, id);
+CREATE TRIGGER cached_notifications AFTER DELETE ON app_messages FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
 
 -- Whether an app spreads its accounts over cells.
 CREATE TABLE app_placements (
@@ -399,6 +403,8 @@ CREATE INDEX authors_disabled ON authors USING btree (account) WHERE disabled;
 CREATE INDEX authors_unpushed ON authors USING btree (account) WHERE mode <> 0;
 CREATE TRIGGER backfill_author AFTER UPDATE OF followers ON authors FOR EACH ROW WHEN (old.followers = 0 AND new.followers > 0) EXECUTE FUNCTION backfill_author();
 CREATE TRIGGER cached_counters AFTER UPDATE OF followers, followers_elsewhere ON authors FOR EACH ROW WHEN (NOT is_remote(new.account)) EXECUTE FUNCTION cached_row_changed('counters', 'account');
+CREATE TRIGGER cached_sender AFTER UPDATE OF disabled ON authors FOR EACH ROW WHEN (old.disabled <> new.disabled) EXECUTE FUNCTION cached_sender_changed('account');
+CREATE TRIGGER cached_sender_arrived AFTER INSERT ON authors FOR EACH ROW WHEN (is_remote(new.account)) EXECUTE FUNCTION cached_sender_changed('account');
 CREATE TRIGGER review_reactions AFTER UPDATE OF disabled ON authors FOR EACH ROW WHEN (old.disabled <> new.disabled) EXECUTE FUNCTION review_reactions('account');
 
 -- New follows of remote authors and hashtags, whose recent posts must be fetched.
@@ -463,6 +469,7 @@ ALTER TABLE blocks ADD CONSTRAINT blocks_pkey PRIMARY KEY (account, target);
 ALTER TABLE blocks ADD CONSTRAINT blocks_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
 CREATE INDEX blocks_list ON blocks USING btree (account, id DESC) INCLUDE (target, target_no);
 CREATE INDEX blocks_of_target ON blocks USING btree (target, account) INCLUDE (account_no);
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account', 'target');
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account', 'target');
 CREATE TRIGGER group_blocked AFTER INSERT ON blocks FOR EACH ROW EXECUTE FUNCTION group_blocked();
 CREATE TRIGGER review_reactions AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION review_reactions('target');
@@ -540,6 +547,7 @@ CREATE TABLE conversation_mutes (
 );
 ALTER TABLE conversation_mutes ADD CONSTRAINT conversation_mutes_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE conversation_mutes ADD CONSTRAINT conversation_mutes_pkey PRIMARY KEY (account, thread);
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
 
 -- The messages of each conversation.
@@ -732,6 +740,7 @@ CREATE TABLE filters (
 );
 ALTER TABLE filters ADD CONSTRAINT filters_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE filters ADD CONSTRAINT filters_pkey PRIMARY KEY (account);
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
 
 -- Requests to follow a locked account or to join a group.
@@ -789,6 +798,7 @@ CREATE INDEX follows_of_follower ON follows USING btree (follower, id DESC) INCL
 CREATE INDEX follows_subscribed ON follows USING btree (followee, follower_no) INCLUDE (follower) WHERE active AND notify;
 CREATE INDEX follows_with_languages ON follows USING btree (follower) INCLUDE (followee_no, languages) WHERE active AND languages IS NOT NULL;
 CREATE INDEX follows_without_reblogs ON follows USING btree (follower) INCLUDE (followee_no) WHERE active AND NOT reblogs;
+CREATE TRIGGER cached_notifications AFTER INSERT OR UPDATE OF active ON follows FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION cached_notified_follow();
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE OF follower, followee, active, reblogs, languages ON follows FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'follower');
 CREATE TRIGGER group_left AFTER UPDATE OF active ON follows FOR EACH ROW WHEN (old.active AND NOT new.active) EXECUTE FUNCTION group_left();
 CREATE TRIGGER private_members_added AFTER INSERT ON follows REFERENCING NEW TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
@@ -991,6 +1001,7 @@ ALTER TABLE group_events ADD CONSTRAINT group_events_pkey PRIMARY KEY (id);
 CREATE INDEX group_events_age ON group_events USING btree (created_at);
 CREATE INDEX group_events_of_person ON group_events USING btree (group_id, account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_events DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF withdrawn ON group_events FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();
 CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW WHEN (NOT new.withdrawn AND new.kind >= 13 AND new.kind <= 17 AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_group_event();
 
 -- Open invitations into groups.
@@ -1044,6 +1055,7 @@ CREATE TABLE group_reports (
 ALTER TABLE group_reports ADD CONSTRAINT group_reports_pkey PRIMARY KEY (group_id, report);
 CREATE INDEX group_reports_of_report ON group_reports USING btree (report);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_reports DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'report');
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF resolved ON group_reports FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();
 CREATE TRIGGER notify_of_decision AFTER UPDATE OF resolved ON group_reports FOR EACH ROW WHEN (new.resolved AND NOT old.resolved) EXECUTE FUNCTION notify_of_decision('report');
 
 -- The owners and moderators of groups. A stand-in has the former role to which they return.
@@ -1056,6 +1068,7 @@ CREATE TABLE group_roles (
 ALTER TABLE group_roles ADD CONSTRAINT group_roles_pkey PRIMARY KEY (group_id, account);
 CREATE INDEX group_roles_of_account ON group_roles USING btree (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_roles DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON group_roles FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
 
 -- The settings of a group. A group is an account, with members in follows and bans in blocks.
 CREATE TABLE groups (
@@ -1328,6 +1341,7 @@ ALTER TABLE login_methods ADD CONSTRAINT login_methods_account_kind_secret_key U
 ALTER TABLE login_methods ADD CONSTRAINT login_methods_handle_key UNIQUE (handle);
 ALTER TABLE login_methods ADD CONSTRAINT login_methods_pkey PRIMARY KEY (id);
 CREATE UNIQUE INDEX login_methods_single ON login_methods USING btree (account, kind) WHERE kind = ANY (ARRAY['totp'::text, 'sso'::text]);
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON login_methods FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
 
 -- The server's logo and icons.
 CREATE TABLE logo_files (
@@ -1425,6 +1439,8 @@ CREATE TABLE markers (
 ALTER TABLE markers ADD CONSTRAINT markers_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE markers ADD CONSTRAINT markers_pkey PRIMARY KEY (account, timeline);
 CREATE TRIGGER cached_marker AFTER INSERT OR DELETE OR UPDATE ON markers FOR EACH ROW EXECUTE FUNCTION cached_marker_changed();
+CREATE TRIGGER cached_notifications AFTER INSERT OR UPDATE ON markers FOR EACH ROW WHEN (new.timeline = 1) EXECUTE FUNCTION cached_row_changed('notifications', 'account');
+CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW WHEN (old.timeline = 1) EXECUTE FUNCTION cached_hearer_changed('account');
 
 -- Uploads. A row exists before the first object and after the last, so that clean-up survives a crash.
 CREATE TABLE media (
@@ -1497,6 +1513,7 @@ ALTER TABLE mutes ADD CONSTRAINT mutes_target_fkey FOREIGN KEY (target) REFERENC
 CREATE INDEX mutes_expiring ON mutes USING btree (expires_at) WHERE expires_at IS NOT NULL;
 CREATE INDEX mutes_list ON mutes USING btree (account, id DESC);
 CREATE INDEX mutes_of_target ON mutes USING btree (target);
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
 CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
 
 -- Recent mentions of strangers by new accounts, and whether each was held.
@@ -1583,7 +1600,11 @@ CREATE INDEX notifications_age ON notifications USING btree (created_at);
 CREATE INDEX notifications_arrived ON notifications USING btree (account, arrived);
 CREATE INDEX notifications_filtered ON notifications USING btree (account, from_account) WHERE filtered;
 CREATE INDEX notifications_of_group ON notifications USING btree (account, group_key, dismissed, filtered, (id + 0)) WHERE group_key IS NOT NULL AND (withdrawn OR NOT dismissed);
+CREATE INDEX notifications_of_sender ON notifications USING btree ((from_account + 0), (object * (kind > 1)::integer)) WHERE filtered OR NOT dismissed;
 CREATE INDEX notifications_single ON notifications USING btree (account, kind, (merged IS NULL), filtered, (id + 0)) WHERE group_key IS NULL AND NOT dismissed;
+CREATE TRIGGER cached_added AFTER INSERT ON notifications REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION cached_notifications_changed();
+CREATE TRIGGER cached_changed AFTER UPDATE ON notifications REFERENCING OLD TABLE AS removed NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION cached_notifications_changed();
+CREATE TRIGGER cached_removed AFTER DELETE ON notifications REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION cached_notifications_changed();
 CREATE TRIGGER keep_merged_notification BEFORE UPDATE OF withdrawn ON notifications FOR EACH ROW WHEN (new.withdrawn AND NOT old.withdrawn AND old.merged IS NOT NULL) EXECUTE FUNCTION keep_merged_notification();
 CREATE TRIGGER merge_notification BEFORE INSERT ON notifications FOR EACH ROW WHEN (new.kind = ANY (ARRAY[4, 5, 6, 11, 12])) EXECUTE FUNCTION merge_notification();
 
@@ -1947,6 +1968,7 @@ CREATE INDEX posts_public ON posts USING btree (id DESC) WHERE deleted_at IS NUL
 CREATE INDEX posts_public_with_media ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author) AND media IS NOT NULL;
 CREATE INDEX posts_replies ON posts USING btree (reply_to, id) WHERE reply_to IS NOT NULL;
 CREATE INDEX posts_with_media_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND media IS NOT NULL;
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL AND old.repost_of IS NULL) EXECUTE FUNCTION cached_notified_post();
 CREATE TRIGGER cached_post AFTER DELETE OR UPDATE ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL) EXECUTE FUNCTION cached_post_changed();
 CREATE TRIGGER card_changed AFTER UPDATE OF parts, deleted_at ON posts FOR EACH ROW WHEN ((old.parts -> 'card'::text) IS DISTINCT FROM (new.parts -> 'card'::text) OR (old.parts -> 'card'::text) IS NOT NULL AND old.deleted_at IS DISTINCT FROM new.deleted_at) EXECUTE FUNCTION card_changed();
 CREATE TRIGGER early_reply_posted AFTER INSERT OR UPDATE OF reply_to ON posts FOR EACH ROW WHEN (new.id < new.reply_to) EXECUTE FUNCTION early_reply_posted();
@@ -2069,6 +2091,7 @@ ALTER TABLE quotes ADD CONSTRAINT quotes_pkey PRIMARY KEY (post_id);
 CREATE INDEX quotes_quoted ON quotes USING btree (quoted, post_id) WHERE NOT revoked;
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR UPDATE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.revoked OR current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('quotes'::text, new.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
 CREATE CONSTRAINT TRIGGER replicated_deletion AFTER DELETE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (is_copied_by_table('quotes'::text, old.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
+CREATE TRIGGER cached_notifications AFTER UPDATE OF revoked ON quotes FOR EACH ROW WHEN (old.revoked <> new.revoked) EXECUTE FUNCTION cached_subject_changed();
 CREATE TRIGGER cached_post AFTER DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION cached_row_changed('post', 'post_id', 'quoted');
 CREATE TRIGGER quote_arrived_revoked AFTER INSERT ON quotes FOR EACH ROW WHEN (new.revoked) EXECUTE FUNCTION quote_changed();
 CREATE TRIGGER quote_changed AFTER DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed();
@@ -2233,6 +2256,7 @@ CREATE INDEX reports_open ON reports USING btree (id DESC) WHERE resolved_at IS 
 CREATE INDEX reports_resolution ON reports USING btree (resolved_at);
 CREATE INDEX reports_resolved ON reports USING btree (id DESC) WHERE resolved_at IS NOT NULL;
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON reports DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF resolved_at ON reports FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();
 CREATE TRIGGER notify_of_decision AFTER UPDATE OF resolved_at ON reports FOR EACH ROW WHEN (old.resolved_at IS NULL AND new.resolved_at IS NOT NULL) EXECUTE FUNCTION notify_of_decision('id');
 CREATE TRIGGER notify_of_report AFTER INSERT ON reports FOR EACH ROW WHEN (new.resolved_at IS NULL) EXECUTE FUNCTION notify_of_report();
 CREATE TRIGGER webhook_report_created AFTER INSERT ON reports FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_report('report.created', 'id');
@@ -2358,6 +2382,7 @@ ALTER TABLE scheduled_posts ADD CONSTRAINT scheduled_posts_pkey PRIMARY KEY (id)
 CREATE INDEX scheduled_posts_due ON scheduled_posts USING btree (attempt_at) WHERE attempt_at IS NOT NULL;
 CREATE INDEX scheduled_posts_of_account ON scheduled_posts USING btree (account, id);
 CREATE INDEX scheduled_posts_refused ON scheduled_posts USING btree (scheduled_at) WHERE attempt_at IS NULL;
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_hearer_changed('account');
 
 -- The progress of converting accents in the search index after an upgrade.
 CREATE TABLE search_letters (
@@ -2402,6 +2427,7 @@ CREATE TABLE server_options (
 );
 ALTER TABLE server_options ADD CONSTRAINT server_options_pkey PRIMARY KEY (name);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON server_options DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('name');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON server_options FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();
 
 -- The server's own keys.
 CREATE TABLE server_secrets (

@@ -45,7 +45,8 @@ layer(Database.layer, { excludeTestServices: true })("the change log", (it) => {
         sql`INSERT INTO mutes (account, target, account_no, target_no, notifications, expires_at)
           VALUES (${ann.id}, ${bob.id}, ${ann.no}, ${bob.no}, true, now() + interval '100 ms')`
       ))
-      assert.deepStrictEqual(yield* eventually(read, (keys) => "viewer" in keys), { viewer: [String(ann.id)] })
+      const named = { viewer: [String(ann.id)], notifications: [String(ann.id)] }
+      assert.deepStrictEqual(yield* eventually(read, (keys) => "viewer" in keys), named)
       assert.deepStrictEqual(yield* read, {})
     }))
 

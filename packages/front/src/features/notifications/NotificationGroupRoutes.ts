@@ -32,9 +32,11 @@ import * as Notifications from "./Notifications.ts"
 import * as NotificationSchemas from "./NotificationSchemas.ts"
 import * as NotificationSubjects from "./NotificationSubjects.ts"
 import * as OwnKinds from "./OwnKinds.ts"
+import type { UnreadCounts } from "./UnreadCounts.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "settings">, Notifications.NotificationDeps {
   readonly notifications: NotificationStore["Service"]
+  readonly unreadCounts: UnreadCounts
 }
 
 const accountsMax = 80
@@ -207,12 +209,8 @@ const unread = (deps: Needs) =>
   personal("GET", "/api/v2/notifications/unread_count", "read:notifications", (request, me) =>
     Effect.gen(function*() {
       const input = withDefaults(request, yield* decodePage(request.fields))
-      const count = yield* Notifications.unread(
-        deps,
-        me,
-        (query) => deps.notifications.heads(me.id, filterOf(input), query, groupedOf(input.grouped_types)),
-        countLimit(input)
-      )
+      const query = { filter: filterOf(input), grouped: groupedOf(input.grouped_types), limit: countLimit(input) }
+      const count = yield* deps.unreadCounts.of(me, query)
       return Answer.json({ count })
     }))
 

@@ -16,9 +16,11 @@ import type * as Headline from "./Headline.ts"
 import * as Notifications from "./Notifications.ts"
 import * as NotificationSchemas from "./NotificationSchemas.ts"
 import * as OwnKinds from "./OwnKinds.ts"
+import type { UnreadCounts } from "./UnreadCounts.ts"
 
 interface Needs extends Pick<Deps, "hydration" | "notificationSubjects" | "reader" | "settings"> {
   readonly notifications: NotificationStore["Service"]
+  readonly unreadCounts: UnreadCounts
 }
 
 const pageDefault = 40
@@ -133,12 +135,7 @@ const unread = (deps: Needs) =>
   personal("GET", "/api/v1/notifications/unread_count", "read:notifications", (request, me) =>
     Effect.gen(function*() {
       const input = withDefaults(request, yield* decodePage(request.fields))
-      const count = yield* Notifications.unread(
-        deps,
-        me,
-        (query) => deps.notifications.page(me.id, filterOf(input), query),
-        countLimit(input)
-      )
+      const count = yield* deps.unreadCounts.of(me, { filter: filterOf(input), grouped: [], limit: countLimit(input) })
       return Answer.json({ count })
     }))
 

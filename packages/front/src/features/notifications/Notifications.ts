@@ -6,8 +6,7 @@ import type { FilterContext } from "@rookery/domain/filters/Filters"
 import type {
   NotificationFilter,
   NotificationRow,
-  NotificationStore,
-  PageQuery
+  NotificationStore
 } from "@rookery/store/notifications/NotificationStore"
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -18,7 +17,6 @@ import * as JsonBytes from "../../read/json/JsonBytes.ts"
 import type { Reader } from "../../read/Reader.ts"
 import type { RenderedAccount } from "../../read/RenderedAccounts.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as Counts from "../Counts.ts"
 import * as NotificationSubjects from "./NotificationSubjects.ts"
 
 export interface NotificationDeps {
@@ -90,7 +88,7 @@ export const allowed = Effect.fnUntraced(function*(
 })
 
 /** Like `allowed`, also without those whose report, warning or group is missing. */
-const listed = Effect.fnUntraced(function*(
+export const listed = Effect.fnUntraced(function*(
   deps: NotificationDeps,
   viewer: Account,
   rows: ReadonlyArray<NotificationRow>,
@@ -117,23 +115,6 @@ export const show = (
     const posts = yield* presented(deps, viewer, [...new Set(found.flatMap(({ post }) => post ?? []))])
     return found.map(({ post, ...rest }) => ({ ...rest, item: post, status: post && posts.get(post.rendered.id) }))
   })
-
-/** Counts what a list shows above the viewer's marker, up to `limit`. `read` gives one row for each entry. */
-export const unread = (
-  deps: NotificationDeps,
-  viewer: Account,
-  read: (query: PageQuery) => Effect.Effect<ReadonlyArray<NotificationRow>, StoreError>,
-  limit: number
-): Effect.Effect<number, StoreError> =>
-  Counts.ofList(
-    {
-      read: (query) => read({ ...query, unreadOnly: true }),
-      cursorOf: (row) => row.id,
-      show: (rows) => listed(deps, viewer, rows)
-    },
-    viewer,
-    { after: undefined, limit }
-  )
 
 /** The `Notification` entity. */
 export const json = ({ fields, from, row, status }: VisibleNotification): string => {

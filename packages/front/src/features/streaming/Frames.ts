@@ -17,13 +17,14 @@ export type EventName =
   | "notification"
   | "conversation"
   | "filters_changed"
+  | "notifications_changed"
   | "announcement"
   | "announcement.reaction"
   | "announcement.delete"
 
 export interface Frame {
   readonly event: EventName
-  /** JSON in one line, or only an id. Undefined for `filters_changed`. */
+  /** JSON in one line, or only an id. Undefined for `filters_changed` and `notifications_changed`. */
   readonly payload: string | undefined
   readonly encoded: Map<string, Buffer>
 }
@@ -39,6 +40,9 @@ export const deleted = (id: bigint): Frame => make("delete", String(id))
 
 /** Says that the person's filters changed, so that the client reads them again. It has no content. */
 export const filtersChanged: Frame = make("filters_changed", undefined)
+
+/** Says that the person's notifications changed in another way than by a new one. It has no content. */
+export const notificationsChanged: Frame = make("notifications_changed", undefined)
 
 const variants = new WeakMap<Frame, Map<Quirks, Frame>>()
 
@@ -88,11 +92,14 @@ export const message = (frame: Frame, stream: string): Buffer => {
 }
 
 /**
- * Returns the frame as a server-sent event. Browsers ignore events without data, so Mastodon sends `undefined`, and so
- * do we.
+ * Browsers ignore server-sent events without data, so Mastodon sends `undefined`. Some clients parse the data as JSON
+ * before they look at the event's name, so an event that they do not know must have valid JSON.
  */
+const dataOf = ({ event, payload }: Frame): string => payload ?? (event === "filters_changed" ? "undefined" : "{}")
+
+/** Returns the frame as a server-sent event. */
 export const serverSent = (frame: Frame): Buffer =>
-  once(frame, "", () => Buffer.from(`event: ${frame.event}\ndata: ${frame.payload}\n\n`))
+  once(frame, "", () => Buffer.from(`event: ${frame.event}\ndata: ${dataOf(frame)}\n\n`))
 
 export const heartbeat = ":thump\n"
 

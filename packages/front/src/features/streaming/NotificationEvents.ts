@@ -6,6 +6,7 @@ import { Effect } from "effect"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
 import * as Notifications from "../notifications/Notifications.ts"
 import * as OwnKinds from "../notifications/OwnKinds.ts"
+import type { UnreadCounts } from "../notifications/UnreadCounts.ts"
 import { versionsOf } from "./channels/VersionGuard.ts"
 import * as Client from "./Client.ts"
 import * as EventRetries from "./EventRetries.ts"
@@ -17,6 +18,7 @@ export interface Needs extends Notifications.NotificationDeps {
   readonly notificationLoader: NotificationLoader.NotificationLoader
   readonly people: People.People
   readonly retries: EventRetries.EventRetries
+  readonly unreadCounts: Pick<UnreadCounts, "announce">
   readonly bufferMax: number
 }
 
@@ -30,7 +32,7 @@ const peopleAtOnce = 256
 const streams = ["user", "user:notification"]
 
 /** A connection gets a notification once, on the first of its matching streams. */
-const streamOf = (client: Client.Client): string | undefined =>
+export const streamOf = (client: Client.Client): string | undefined =>
   client.mayReadNotifications ? streams.find((stream) => Subscriptions.listens(client, stream)) : undefined
 
 const wants = (client: Client.Client, kind: NotificationKind): boolean =>
@@ -61,6 +63,7 @@ const sendLate = Effect.fnUntraced(function*(
     const [item] = yield* deps.hydration.posts([post])
     if (item === undefined) return EventRetries.ofMissing(deps.hydration, post)
   }
+  yield* deps.unreadCounts.announce([delivery.account])
   const [notification] = yield* Notifications.show(deps, delivery.person.account, [row])
   if (notification === undefined) return post === undefined ? "done" : EventRetries.ofMissing(deps.hydration, post)
   const versions = versionsOf(notification.item)
@@ -77,7 +80,13 @@ const keep = (deps: Needs, delivery: Delivery): void =>
 
 /** Removes from `unsent` the notifications that need no retry. */
 const sendAll = Effect.fnUntraced(function*(deps: Needs, unsent: Map<bigint, Delivery>) {
-  const rows = yield* NotificationLoader.loadAll(deps.notificationLoader, [...unsent.values()])
+  if (unsent.size === 0) return
+  const pairs = [...unsent.values()]
+  // Whoever has got a notification must get a count that has it, at any front.
+  const [rows] = yield* Effect.all([
+    NotificationLoader.loadAll(deps.notificationLoader, pairs),
+    deps.unreadCounts.announce([...new Set(pairs.map(({ account }) => account))])
+  ], { concurrency: 2 })
   const stored = new Set(rows.map(({ id }) => id))
   for (const id of unsent.keys()) if (!stored.has(id)) unsent.delete(id)
   // The notification must show the counters after the like, repost or edit. The invalidation of the cached post may

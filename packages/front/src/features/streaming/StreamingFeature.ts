@@ -14,6 +14,7 @@ import type { Deps } from "../../Deps.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
 import type { Feature } from "../Feature.ts"
 import type * as ListFeature from "../lists/ListFeature.ts"
+import type * as NotificationFeature from "../notifications/NotificationFeature.ts"
 import * as Presence from "./Presence.ts"
 import * as PresenceRoutes from "./PresenceRoutes.ts"
 import * as StreamChanges from "./StreamChanges.ts"
@@ -39,7 +40,7 @@ type Stores =
   | TimelineStore
 
 export const make = (
-  deps: Deps & ListFeature.Shared
+  deps: Deps & ListFeature.Shared & NotificationFeature.Shared
 ): Effect.Effect<Feature & { readonly startStreams: StartStreams }, never, Scope.Scope | Stores> =>
   Effect.gen(function*() {
     const needs = {

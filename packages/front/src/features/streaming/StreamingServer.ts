@@ -11,6 +11,7 @@ import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore
 import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Exit, type Scope } from "effect"
 import type { IncomingMessage, Server, ServerResponse } from "node:http"
+import type { NotificationChanges } from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Failures from "../../http/Failures.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
@@ -22,6 +23,7 @@ import type { ListCache } from "../lists/ListCache.ts"
 import * as ListStreams from "../lists/ListStreams.ts"
 import * as MentionEdits from "../notifications/MentionEdits.ts"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
+import type { UnreadCounts } from "../notifications/UnreadCounts.ts"
 import * as ReactionStreams from "../posts/reactions/ReactionStreams.ts"
 import * as QuoteStates from "../quotes/QuoteStates.ts"
 import * as ReplyStates from "../replies/ReplyStates.ts"
@@ -38,6 +40,7 @@ import type * as StreamRequest from "./StreamRequest.ts"
 import type * as Streams from "./Streams.ts"
 import * as Subscriptions from "./Subscriptions.ts"
 import * as AllStreams from "./sweeps/AllStreams.ts"
+import * as ChangedNotifications from "./sweeps/ChangedNotifications.ts"
 import * as TokenRecheck from "./TokenRecheck.ts"
 import * as WebSockets from "./WebSockets.ts"
 
@@ -68,6 +71,7 @@ interface Needs extends
   readonly polls: PollStore["Service"]
   readonly posts: PostStore["Service"]
   readonly streamEvents: StreamEventStore["Service"]
+  readonly unreadCounts: UnreadCounts
 }
 
 export interface StreamingServer {
@@ -79,6 +83,7 @@ export interface StreamingServer {
   readonly check: TokenRecheck.StreamCheck
   /** Tells the streams of an account that its filters changed. */
   readonly sendFiltersChanged: (account: bigint) => void
+  readonly sendNotificationsChanged: (changes: NotificationChanges) => void
   /** Sends an event to the `user` streams of everybody at this front. Wait for it, so that events keep their order. */
   readonly broadcast: (frame: Frame) => Effect.Effect<void>
   readonly lists: ListStreams.ListStreams
@@ -100,6 +105,7 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
       skeleton: deps.skeleton,
       notificationSubjects: deps.notificationSubjects,
       notificationLoader: yield* NotificationLoader.make(deps.notifications),
+      unreadCounts: deps.unreadCounts,
       isRepostedAgain: HomeEvents.makeRepostedAgain(),
       viewerStates,
       bufferMax: limits.socketBufferMax
@@ -231,6 +237,7 @@ export const make = (
       streamEvents,
       notifications,
       notificationSubjects: deps.notificationSubjects,
+      unreadCounts: deps.unreadCounts,
       posts,
       hydration,
       viewerStates,
@@ -250,6 +257,11 @@ export const make = (
       lists: clients.lists,
       reactions,
       broadcast: (frame) => AllStreams.send(clients.open, frame, socketBufferMax),
+      sendNotificationsChanged: yield* ChangedNotifications.start({
+        ...deps,
+        people: clients.people,
+        bufferMax: socketBufferMax
+      }),
       sendFiltersChanged: (account) =>
         Dispatch.sendFiltersChanged({ people: clients.people, bufferMax: socketBufferMax }, account)
     }

@@ -2,6 +2,7 @@
 import { assert, it } from "@effect/vitest"
 import { kinds, ownKinds } from "@rookery/domain/notifications/Notification"
 import { sweep } from "@rookery/store/db/Sweep"
+import { readLog } from "@rookery/testkit/caches/Caches"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
@@ -18,7 +19,7 @@ const toolsFor = (client: Client) => {
   const list = (who: Someone) => api(who, "GET", `v1/notifications?${supported}`)
   /** Oldest first. The count and the grouped list must agree. */
   const told = Effect.fnUntraced(function*(who: Someone) {
-    const all = yield* list(who)
+    const all = yield* Effect.tap(list(who), readLog(client))
     const { notification_groups: groups } = yield* api(who, "GET", `v2/notifications?${supported}`)
     assert.deepStrictEqual(
       [

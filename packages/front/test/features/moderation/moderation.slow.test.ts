@@ -2,6 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { readLog } from "@rookery/testkit/caches/Caches"
 import { Effect } from "effect"
 import { problems } from "../../fixtures/Contract.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
@@ -232,6 +233,7 @@ const tracesOf = (client: Client, ann: Someone, bob: Someone, post: string) =>
     const get = (path: string) => client.ok("GET", path, { token: ann.token })
     const names = (path: string) =>
       Effect.map(get(path), (list) => list.map((one: { username: string }) => one.username))
+    yield* readLog(client)
     const groups = yield* get("/api/v2/notifications")
     return {
       notifications: (yield* get("/api/v1/notifications")).map((one: { type: string }) => one.type),

@@ -1,5 +1,6 @@
 /** One post gives a person one notification: in the list, the count, the stream and on their device. */
 import { assert, it } from "@effect/vitest"
+import { readLog } from "@rookery/testkit/caches/Caches"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, withFront } from "../../fixtures/FrontFixture.ts"
@@ -27,6 +28,7 @@ const setUp = (client: Client) =>
       told: Effect.gen(function*() {
         const pushes = (yield* service.drained).length
         const list = yield* asAnn("GET", "v1/notifications")
+        yield* readLog(client)
         assert.strictEqual((yield* asAnn("GET", "v1/notifications/unread_count")).count, list.length)
         return `${list.map(({ type }) => type).join(" ")}, ${pushes}`
       }),
@@ -36,6 +38,7 @@ const setUp = (client: Client) =>
         const types = (yield* asAnn("GET", `v1/notifications?${query}`)).map(({ type }) => type)
         const groups = (yield* asAnn("GET", `v2/notifications?${query}`)).notification_groups
         assert.deepStrictEqual(groups.map(({ type }) => type), types, query)
+        yield* readLog(client)
         for (const version of ["v1", "v2"]) {
           const { count } = yield* asAnn("GET", `${version}/notifications/unread_count?${query}`)
           assert.strictEqual(count, types.length, query)

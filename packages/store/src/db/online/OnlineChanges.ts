@@ -60,6 +60,13 @@ const all: ReadonlyArray<Change> = [
     name: "conversations_unread",
     table: "conversations",
     shape: "USING btree (account, last_post DESC) WHERE (unread AND (last_post IS NOT NULL))"
+  }),
+  // For `notified_by`. The likes and reposts of one sender share a key, which Postgres stores once. Because of `+ 0`, no
+  // other statement is planned with this index.
+  IndexBuild.of({
+    name: "notifications_of_sender",
+    table: "notifications",
+    shape: "USING btree (((from_account + 0)), ((object * ((kind > 1))::integer))) WHERE (filtered OR (NOT dismissed))"
   })
 ]
 

@@ -11,6 +11,7 @@ import type { ViewerStates } from "../../../read/ViewerStates.ts"
 import type { Account } from "../../auth/Identity.ts"
 import * as Notifications from "../../notifications/Notifications.ts"
 import * as OwnKinds from "../../notifications/OwnKinds.ts"
+import type { UnreadCounts } from "../../notifications/UnreadCounts.ts"
 import * as HomeEvents from "../../timelines/HomeEvents.ts"
 import { versionsOf } from "../channels/VersionGuard.ts"
 import type * as Cursor from "../Cursor.ts"
@@ -21,6 +22,7 @@ export interface Needs extends HomeEvents.HomeEventDeps {
   readonly notificationSubjects: Notifications.NotificationDeps["notificationSubjects"]
   readonly posts: PostStore["Service"]
   readonly hydration: Hydration
+  readonly unreadCounts: Pick<UnreadCounts, "announce">
   readonly viewerStates: ViewerStates
 }
 
@@ -93,6 +95,7 @@ const notifications = (
   Effect.gen(function*() {
     const wanted = events.filter(({ kind }) => kind === streamEventKinds.notification)
     if (wanted.length === 0) return nothing
+    yield* deps.unreadCounts.announce([viewer.id])
     const rows = yield* deps.notifications.byIds(wanted.map(({ id }) => ({ account: viewer.id, id })))
     const shown = yield* Notifications.show(deps, viewer, rows.filter(({ kind }) => OwnKinds.isWanted(kind, ownKinds)))
     const byId = new Map(shown.map((notification) => [notification.row.id, notification]))

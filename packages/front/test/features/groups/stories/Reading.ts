@@ -3,6 +3,7 @@
  * the visitor reads here.
  */
 import { assert } from "@effect/vitest"
+import { readLog } from "@rookery/testkit/caches/Caches"
 import * as Oracle from "@rookery/testkit/Oracle"
 import * as Groups from "@rookery/testkit/oracle/Groups"
 import * as Threads from "@rookery/testkit/oracle/Threads"
@@ -141,10 +142,16 @@ const files = Effect.fnUntraced(function*({ get, leak, model, posts }: Reader) {
   }
 })
 
+/** A count may lag until the front reads the change log. Other checks must pass without that, so it is read rarely. */
+const unreadCount = ({ get, story: { client } }: Reader, version: string, expected: number) => {
+  const read = get("counts", `/api/${version}/notifications/unread_count?limit=80`)
+  return Effect.filterOrElse(read, ({ body }) => body.count === expected, () => Effect.andThen(readLog(client), read))
+}
+
 const notifications = Effect.fnUntraced(function*(reader: Reader) {
   const { get, me, model } = reader
   const { body, label } = yield* get("notifications", "/api/v1/notifications?limit=80")
-  const unread = yield* get("counts", "/api/v1/notifications/unread_count?limit=80")
+  const unread = yield* unreadCount(reader, "v1", body.length)
   same(unread.body.count, body.length, unread.label)
   const isWanted = (post: Post) => Groups.isShown(model, me, post) && !Oracle.isFiltered(model, me, post)
   const fromOthers = body.filter(({ account, status }) => status && status.account.id === account.id)
@@ -153,9 +160,9 @@ const notifications = Effect.fnUntraced(function*(reader: Reader) {
   same(senders, reader.listed(senders), `the senders in ${label}`)
 })
 
-const groupedNotifications = Effect.fnUntraced(function*({ get }: Reader) {
-  const { body } = yield* get("grouped notifications", "/api/v2/notifications?limit=80")
-  const unread = yield* get("counts", "/api/v2/notifications/unread_count?limit=80")
+const groupedNotifications = Effect.fnUntraced(function*(reader: Reader) {
+  const { body } = yield* reader.get("grouped notifications", "/api/v2/notifications?limit=80")
+  const unread = yield* unreadCount(reader, "v2", body.notification_groups.length)
   same(unread.body.count, body.notification_groups.length, unread.label)
   for (const { group_key, notifications_count, sample_account_ids } of body.notification_groups) {
     same(notifications_count, sample_account_ids.length, `${group_key} beside ${unread.label}`)
