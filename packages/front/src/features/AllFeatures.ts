@@ -1,5 +1,6 @@
 /** The list of the front's features. */
 import type { State } from "@rookery/observe/Dependencies"
+import { AppStore } from "@rookery/store/apps/AppStore"
 import { Effect } from "effect"
 import type { Listener } from "../cache/Invalidations.ts"
 import type { Deps } from "../Deps.ts"
@@ -8,6 +9,7 @@ import * as AccountFeature from "./accounts/AccountFeature.ts"
 import * as ActivityFeature from "./activities/ActivityFeature.ts"
 import * as AppAccess from "./apps/AppAccess.ts"
 import * as AppFeature from "./apps/AppFeature.ts"
+import * as ExternalIds from "./apps/ExternalIds.ts"
 import * as AppPostFeature from "./apps/posts/AppPostFeature.ts"
 import * as AuthFeature from "./auth/AuthFeature.ts"
 import * as ClusterFeature from "./cluster/ClusterFeature.ts"
@@ -148,8 +150,9 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
 
     const { pages, routes } = OpenApiFeature.make(deps, yield* AppPostFeature.addTo(deps, features))
     const announcing = routes.map(NotificationChanges.afterOwnWrites(notifications.shared.unreadCounts.announce))
+    const withIds = announcing.map(ExternalIds.wrap({ ...deps, apps: yield* AppStore }))
     const all: AllFeatures = {
-      routes: MembersOnlyFeature.make(deps, instance, AppAccess.guard(announcing.map(QuirkResponses.wrap))),
+      routes: MembersOnlyFeature.make(deps, instance, AppAccess.guard(withIds.map(QuirkResponses.wrap))),
       pages,
       listeners: features.flatMap((feature) => feature.listener ?? []),
       startStreams: streaming.startStreams,

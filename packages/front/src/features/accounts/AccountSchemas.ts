@@ -46,7 +46,10 @@ const pictures = ["avatar", "avatar_static", "header", "header_static"]
 
 /** For an account that an app has created. */
 export const appIds = () => ({
-  external_id: about(optional(Text), "Only in private webhooks: the app's own id for the account"),
+  external_id: about(
+    optional(Text),
+    "The app's own id for the account. Only in private webhooks, and for a server key with `X-Rookery-External-Ids`"
+  ),
   app_id: about(optional(Id), "Only in private webhooks: the app that has created the account")
 })
 

@@ -10,7 +10,8 @@ export const schemes = {
     scheme: "bearer",
     description:
       "The server key of an app. To act for one of its accounts, add a colon and the app's id of the account. " +
-      "A WebSocket protocol needs a tilde in place of the colon, and the id percent-encoded."
+      "A WebSocket protocol needs a tilde in place of the colon, and the id percent-encoded. " +
+      "With the header `X-Rookery-External-Ids: true`, the app's accounts have its ids in `external_id`."
   },
   signedToken: {
     type: "http",

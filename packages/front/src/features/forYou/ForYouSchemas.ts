@@ -24,7 +24,13 @@ const source = () => ({
   hashtag: optional(Text),
   action: about(optional(orNull(oneOf(["like", "repost", "reply"]))), "What `account` did"),
   account: optional(
-    object({ id: Id, username: Text, display_name: Text, emojis: optional(list(CommunitySchemas.CustomEmoji)) })
+    object({
+      id: Id,
+      username: Text,
+      display_name: Text,
+      external_id: optional(Text),
+      emojis: optional(list(CommunitySchemas.CustomEmoji))
+    })
   )
 })
 

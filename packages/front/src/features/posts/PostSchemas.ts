@@ -100,7 +100,10 @@ export const Status: Entity = entity("Status", "A post or a repost, as the calle
   in_reply_to_id: orNull(Id),
   in_reply_to_account_id: orNull(Id),
   in_reply_to_external_id: about(optional(Text), "Only in webhooks: the `external_id` of the post replied to"),
-  in_reply_to_account_external_id: about(optional(Text), "Only in private webhooks: the app's own id for its author"),
+  in_reply_to_account_external_id: about(
+    optional(Text),
+    "The `external_id` of its author, wherever accounts have that"
+  ),
   reblog: about(orNull(Status), "The reposted post"),
   mentions: list(object({ id: Id, username: Text, acct: Text, url: Url, ...AccountSchemas.appIds() })),
   tags: list(object({ name: Text, url: Url })),

@@ -10,6 +10,7 @@ import { person as personAccess } from "../../http/Route.ts"
 import * as SecurityHeaders from "../../http/SecurityHeaders.ts"
 import * as RequestId from "../../http/telemetry/RequestId.ts"
 import * as Writer from "../../http/Writer.ts"
+import * as ExternalIds from "../apps/ExternalIds.ts"
 import type { Identity } from "../auth/Identity.ts"
 import * as OwnKinds from "../notifications/OwnKinds.ts"
 import * as ClientMessages from "./ClientMessages.ts"
@@ -39,7 +40,7 @@ const headers = [
   "no"
 ]
 
-export interface EventStreamDeps {
+export interface EventStreamDeps extends ExternalIds.Needs {
   readonly clients: Streams.Streams
   readonly authorize: StreamRequest.AuthorizeStream
   readonly forwarder: Pick<RequestForwarder, "locate" | "tryForwardStream">
@@ -127,7 +128,8 @@ const resumableStream = (deps: EventStreamDeps, request: IncomingMessage, respon
       identity.account!,
       response,
       StreamRequest.permissionsOf(identity).mayReadNotifications,
-      OwnKinds.ofStream(identity, fields)
+      OwnKinds.ofStream(identity, fields),
+      yield* ExternalIds.ifAsked(deps, request.headers, identity.key)
     )
     yield* reading.check(from)
     yield* asConnected(deps, identity, (person) =>

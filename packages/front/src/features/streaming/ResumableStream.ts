@@ -9,6 +9,7 @@ import type { StreamEventPage, StreamEventStore, Unreadable } from "@rookery/sto
 import { Effect, Latch } from "effect"
 import type { ServerResponse } from "node:http"
 import { ApiError, badRequest } from "../../http/Errors.ts"
+import type { AddIds } from "../apps/ExternalIds.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as Cursor from "./Cursor.ts"
 import * as Frames from "./Frames.ts"
@@ -94,6 +95,14 @@ const buildStep = (
   return { text: text + idLine(cursor), cursor, isHeld: false }
 }
 
+const withIds = Effect.fnUntraced(function*(shown: PageFrames.Shown, addIds: AddIds) {
+  const frames = new Map(shown.frames)
+  for (const [key, { event, payload }] of shown.frames) {
+    if (event !== "delete") frames.set(key, Frames.make(event, yield* addIds(payload!)))
+  }
+  return { ...shown, frames }
+})
+
 export interface ResumableStream {
   /** Says that new events may exist. */
   readonly wake: () => void
@@ -115,7 +124,8 @@ export const make = (
   viewer: Account,
   response: ServerResponse,
   withNotifications: boolean,
-  ownKinds?: ReadonlyArray<OwnKind>
+  ownKinds?: ReadonlyArray<OwnKind>,
+  addIds?: AddIds
 ): ResumableStream => {
   const newEvents = Latch.makeUnsafe(false)
   const backoff = Backoff.make(idleMillis)
@@ -157,12 +167,8 @@ export const make = (
         if (typeof page === "string") return
         const due = performance.now() - retriedAt >= pendingRetryMillis ? cursor.pending : []
         if (due.length > 0) retriedAt = performance.now()
-        const step = buildStep(
-          cursor,
-          due,
-          page,
-          yield* PageFrames.show(deps, viewer, [...due, ...page.events], withNotifications, ownKinds)
-        )
+        const shown = yield* PageFrames.show(deps, viewer, [...due, ...page.events], withNotifications, ownKinds)
+        const step = buildStep(cursor, due, page, addIds === undefined ? shown : yield* withIds(shown, addIds))
         // Without events, send the new position only now and then. It keeps the cursor of a quiet stream from growing
         // too old.
         const hasChanged = page.events.length > 0 || step.cursor.pending.length !== cursor.pending.length

@@ -1,4 +1,5 @@
 /** Streams over WebSocket and server-sent events, and presence. */
+import { AppStore } from "@rookery/store/apps/AppStore"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { ConversationStore } from "@rookery/store/conversations/ConversationStore"
 import { InstanceStore } from "@rookery/store/instance/InstanceStore"
@@ -29,6 +30,7 @@ export type StartStreams = (
 ) => Effect.Effect<StreamingServer.StreamingServer & { readonly listener: Listener }, never, Scope.Scope>
 
 type Stores =
+  | AppStore
   | ConversationStore
   | InstanceStore
   | NotificationPolicyStore
@@ -45,6 +47,7 @@ export const make = (
   Effect.gen(function*() {
     const needs = {
       ...deps,
+      apps: yield* AppStore,
       conversations: yield* ConversationStore,
       homePage: (yield* TimelineStore).homePage,
       isDoctorKey: (yield* InstanceStore).isDoctorKey,

@@ -61,6 +61,7 @@ interface Needs extends
     | "tokens"
   >
 {
+  readonly apps: EventStreams.EventStreamDeps["apps"]
   readonly conversations: ConversationStore["Service"]
   readonly homePage: TimelineStore["Service"]["homePage"]
   readonly isDoctorKey: WebSockets.WebSocketDeps["isDoctorKey"]
@@ -249,6 +250,7 @@ export const make = (
         clients,
         authorize,
         forwarder,
+        apps: deps.apps,
         resume,
         run
       }),
