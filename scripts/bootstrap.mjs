@@ -16,6 +16,7 @@ const PROGRAMS = {
   start: "cluster/src/singleProcess.ts",
   dev: "scripts/src/dev.ts",
   build: "cluster/src/build.ts",
+  "build:client": "scripts/src/buildClient.ts",
   prepare: "scripts/src/buildPackage.ts",
   check: "scripts/src/check.ts",
   hunt: "scripts/src/hunt.ts",

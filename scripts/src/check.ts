@@ -2,11 +2,13 @@
 import * as NodeRuntime from "@effect/platform-node/NodeRuntime"
 import { Effect } from "effect"
 import { fileURLToPath } from "node:url"
+import { writeClientTypes } from "./package/ClientTypes.ts"
 import { runChecks } from "./testing/Checks.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
 
 const main = Effect.gen(function*() {
+  yield* Effect.promise(() => writeClientTypes(root))
   const failed = (yield* runChecks(root)).filter(({ isGood }) => !isGood)
   if (failed.length === 0) return
   for (const { name, output } of failed) console.error(`\n✗ ${name}\n${output}`)

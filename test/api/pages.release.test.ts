@@ -43,8 +43,8 @@ const steps = {
   })
 }
 
-/** It installs from the package, so test/package follows it. */
-const example = "example.md"
+/** They install from the package, so test/package follows them. */
+const installing = ["client.md", "example.md"]
 
 const makeReader = Effect.gen(function*() {
   const [DATA_DIR, folder, receiverPort] = [yield* Program.folder, yield* Program.folder, yield* findFreePort]
@@ -84,7 +84,7 @@ it.live("the pages of the API work as they are written", () =>
 
     const failures = []
     for (const name of new Set([...Object.keys(steps), ...readdirSync(join(Manual.checkout, "docs/api"))])) {
-      if (name === example) continue
+      if (installing.includes(name)) continue
       yield* Effect.catchCause(
         follow(name),
         (cause) => Effect.succeed(failures.push(`${name}: ${Cause.pretty(cause)}`))

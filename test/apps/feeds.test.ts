@@ -1,5 +1,6 @@
 /** Tests an app's feeds with their authors in one cell and their readers in another. */
 import { assert, inject, it } from "@effect/vitest"
+import { createAppClient } from "@rookery/client/Server"
 import { SearchStore } from "@rookery/store/search/SearchStore"
 import { Effect, References } from "effect"
 import * as Deployment from "../datacenters/inProcess/Deployment.ts"
@@ -54,6 +55,9 @@ it.live("a feed spans cells, by replication, backfill and repair", () =>
     const follow = far!.call("POST", "/api/x/feeds/Soup/follow", bob)
     yield* until("bob follows", follow, ({ status }) => status === 200)
     yield* shows(home, first)
+    // The request is forwarded to bob's cell, which has only a copy of ann's id.
+    const reader = createAppClient({ url: fronts[0]![0]!, serverKey: app.server.secret }).as("bob")
+    assert.strictEqual((yield* Effect.promise(() => reader.get(home)))[0].account.external_id, "ann")
     const { events } = yield* far!.listen(yield* app.sign("bob"))
     const second = yield* post("live")
     yield* shows(home, second, first)

@@ -29,9 +29,11 @@ const tryIt = async (browser: Browser, site: string): Promise<void> => {
   }
   // A page loads its timeline when its stream is open, so all later posts come through the stream.
   for (const page of [bob, ann]) await page.getByText("Ann · May 4, 2021 · 40 minutes").waitFor()
+  await ann.getByLabel("Photo").setInputFiles(join(Manual.checkout, "packages/web/public/icon-192.png"))
   await share("Fish <b>&</b> chips")
   const dish = bob.locator("article", { hasText: "Fish <b>&</b> chips" })
   await dish.getByText("25 minutes").waitFor()
+  await dish.locator("img").evaluate((picture) => picture.decode())
   await dish.getByRole("button", { name: "Like · 0" }).click()
   await dish.getByRole("button", { name: "Liked · 1" }).waitFor()
 
@@ -61,7 +63,7 @@ export const followTheGuide = Effect.fnUntraced(function*(folder: string) {
   const own = join(folder, "node_modules/rookery")
   const example = join(own, "examples/recipes")
   const lines = readdirSync(example).flatMap((file) => readFileSync(join(example, file), "utf8").trimEnd().split("\n"))
-  assert.isBelow(lines.length, 250)
+  assert.isBelow(lines.length, 220)
 
   const [PORT, sitePort] = [`${yield* findFreePort}`, `${yield* findFreePort}`]
   const guide = Manual.open(join(own, "docs/api/example.md"), {
@@ -74,7 +76,7 @@ export const followTheGuide = Effect.fnUntraced(function*(folder: string) {
   yield* server.says(/is running at/, PATIENCE_MS)
   const second = yield* Terminal.open(env, { cwd: folder })
   yield* second.type(guide.take("2. Tell it about the site"))
-  const site = yield* second.start(guide.take("3. Generate the client, and start the site"))
+  const site = yield* second.start(guide.take("3. Install the client, and start the site"))
   yield* site.says(/Recipes is at/, PATIENCE_MS)
   guide.assertAllTaken()
 

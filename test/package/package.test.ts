@@ -33,7 +33,7 @@ describe("the tarball", () => {
   const own = join(folder, "node_modules/rookery")
 
   it("has built code and notices, and no sources, tests or development tools", async () => {
-    assert.deepStrictEqual(filesIn(own).filter((file) => /\.tsx? |(^|\/)test\/|\.env /.test(file)), [])
+    assert.deepStrictEqual(filesIn(own).filter((file) => /(?<!\.d)\.tsx? |(^|\/)test\/|\.env /.test(file)), [])
     assert.deepStrictEqual(
       readdirSync(join(folder, "node_modules")).filter((name) => /vite|rolldown|typescript|lint/.test(name)),
       []

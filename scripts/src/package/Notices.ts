@@ -51,6 +51,14 @@ const noticeOf = (folder: string): string => {
   return `${name} ${version}${license === undefined ? "" : ` (${license})`}\n\n${body}`
 }
 
+const textOf = (head: string, modules: ReadonlyArray<string>, libraries: Set<string>): string => {
+  for (const library of modules.map(libraryOf)) if (library !== undefined) libraries.add(library)
+  return `${[head, ...new Set(Array.from(libraries, noticeOf).sort())].join(`\n\n${"=".repeat(100)}\n`)}\n`
+}
+
+export const noticesOfClient = (modules: ReadonlyArray<string>): string =>
+  textOf("@rookery/client contains code of the libraries below. Each keeps its own licence.", modules, new Set())
+
 /**
  * Returns the text of the notices for the bundled `modules` and for the web app in the folder `web`. For the app it
  * takes all dependencies, since fonts and icons reach it through style sheets and as assets, which no list of modules
@@ -59,6 +67,5 @@ const noticeOf = (folder: string): string => {
 export const noticesOf = (modules: ReadonlyArray<string>, web: string): string => {
   const libraries = new Set<string>()
   addDependencies(web, libraries)
-  for (const library of modules.map(libraryOf)) if (library !== undefined) libraries.add(library)
-  return `${[HEAD, ...new Set(Array.from(libraries, noticeOf).sort())].join(`\n\n${"=".repeat(100)}\n`)}\n`
+  return textOf(HEAD, modules, libraries)
 }

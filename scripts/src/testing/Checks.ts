@@ -47,6 +47,11 @@ const CHECKS: ReadonlyArray<Check> = [
     script: "node_modules/typescript/bin/tsc",
     args: [...TSC_OPTIONS, "-p", "packages/web/tsconfig.source.json"]
   },
+  {
+    name: "type check of the client",
+    script: "node_modules/typescript/bin/tsc",
+    args: [...TSC_OPTIONS, "-p", "packages/client/tsconfig.json"]
+  },
   { name: "format", script: "node_modules/dprint/bin.cjs", args: ["check"] },
   { name: "imports", script: "scripts/src/checkImports.ts", args: [] },
   {

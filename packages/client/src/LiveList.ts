@@ -1,0 +1,101 @@
+/** The posts of a live timeline: reads its pages, and applies its events. Call one method at a time. */
+import type { EventSourceMessage } from "eventsource-parser"
+import type { Status } from "./Api.ts"
+import * as PostList from "./PostList.ts"
+import * as Transport from "./Transport.ts"
+
+export interface Sizes {
+  readonly pageSize: number
+  readonly postsMax: number
+}
+
+/** The most posts that the server puts on a page. */
+const limitMax = 40
+
+/** The most requests of one read. Filters can make pages short or empty. */
+const requestsMax = 50
+
+/** Deleted posts that are remembered. A page from another server process may have one for a moment longer. */
+const deletedMax = 1_000
+
+/**
+ * A post can be older than the stream's first cursor, and yet reach the timeline after the first page was read. The
+ * server promises to deliver it within 5 s, or 30 s after a crash. So the list is read again after these times.
+ */
+const recheckMillis = [5_000, 35_000]
+
+/** The time until a list is read again, if a datacenter was unavailable while it was read. */
+const partialRecheckMillis = 30_000
+
+export const make = (send: Transport.Send, feed: string | undefined, { pageSize, postsMax }: Sizes) => {
+  const route = feed === undefined ? "/api/v1/timelines/home" : "/api/x/feeds/{name}/statuses"
+  const deleted = new Set<string>()
+  let list = PostList.empty
+  /** The times at which the list must be read again. */
+  let rechecks: Array<number> = []
+
+  const isAlive = ({ id, reblog }: Status): boolean => !deleted.has(id) && !deleted.has(reblog?.id ?? id)
+
+  /** Reads posts below `below`, until it has `count` of them, or has reached `downTo`. */
+  const read = async (below: bigint | undefined, count: number, downTo: bigint, signal: AbortSignal) => {
+    const posts: Array<Status> = []
+    let floor = below
+    for (let requests = 1;; requests++) {
+      const query = { limit: Math.min(count - posts.length, limitMax), max_id: floor?.toString() }
+      const received = await send("get", route, { path: { name: feed }, query, signal })
+      signal.throwIfAborted()
+      posts.push(...(received.data as Array<Status>).filter(isAlive))
+      floor = BigInt(new URLSearchParams(Transport.nextQueryOf(received)).get("max_id") ?? 0)
+      if (received.headers.has("x-rookery-partial") && rechecks.length === 0) {
+        rechecks.push(Date.now() + partialRecheckMillis)
+      }
+      if (floor <= downTo || posts.length >= count || requests === requestsMax) return { posts, floor }
+    }
+  }
+
+  const hasMore = (): boolean => list.floor > 0n && list.posts.length < postsMax
+
+  const remove = (id: string): void => {
+    deleted.add(id)
+    if (deleted.size > deletedMax) deleted.delete(deleted.values().next().value!)
+    list = PostList.remove(list, id)
+  }
+
+  const replace = (post: Status): void => void (list = PostList.replace(list, post))
+
+  return {
+    posts: (): ReadonlyArray<Status> => list.posts,
+    hasMore,
+    remove,
+    replace,
+    /** Replaces the list with the timeline as it is now. The reader keeps as many posts as they have scrolled through. */
+    load: async (signal: AbortSignal): Promise<void> => {
+      list = await read(undefined, Math.min(Math.max(pageSize, list.posts.length), postsMax), 0n, signal)
+      rechecks = recheckMillis.map((millis) => Date.now() + millis)
+    },
+    loadMore: async (signal: AbortSignal): Promise<void> => {
+      if (!hasMore()) return
+      const { floor, posts } = await read(list.floor, Math.min(pageSize, postsMax - list.posts.length), 0n, signal)
+      list = PostList.add({ posts: list.posts, floor }, posts, postsMax)
+    },
+    /** Only adds posts: the stream may have brought some that the timeline does not have yet. */
+    recheckIfDue: async (signal: AbortSignal): Promise<void> => {
+      const [due = Infinity, ...later] = rechecks
+      if (Date.now() < due) return
+      rechecks = later
+      try {
+        const { posts } = await read(undefined, postsMax, list.floor, signal)
+        list = PostList.add(list, posts, postsMax)
+      } catch (error) {
+        rechecks.unshift(due)
+        throw error
+      }
+    },
+    /** Ignores events of other names. */
+    apply: ({ data, event }: EventSourceMessage): void => {
+      if (event === "update") list = PostList.add(list, [JSON.parse(data) as Status].filter(isAlive), postsMax)
+      else if (event === "status.update") replace(JSON.parse(data))
+      else if (event === "delete") remove(data)
+    }
+  }
+}
