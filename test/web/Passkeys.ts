@@ -31,6 +31,8 @@ export const addPasskey = async (page: Page, ownPassword = password): Promise<Ar
   await dialog.getByLabel("Your password").fill(ownPassword)
   await dialog.getByRole("button", { name: "Continue" }).click()
   await dialog.getByText("Keep these recovery codes").waitFor()
+  // A stray click must not lose the codes.
+  await page.mouse.click(2, 2)
   const codes = await dialog.getByRole("listitem").allTextContents()
   await dialog.getByRole("button", { name: "Done" }).click()
   await page.getByRole("button", { name: "Remove: My phone" }).waitFor()

@@ -129,7 +129,7 @@ export const tables: ReadonlyMap<string, Table> = new Map(Object.entries<Table>(
     "private_mentions",
     "limited_accounts"
   ]),
-  announcement_dismissals: plain("announcement_dismissals", "announcement", ["announcement"]),
+  announcement_dismissals: plain("announcement_dismissals", "announcement", ["announcement", "text_hash"]),
   acknowledgements: plain("acknowledgements", "marking", ["marking", "created_at"]),
   for_you_controls: plain("for_you_controls", "1", ["strangers", "languages"]),
   for_you_less: plain("for_you_less", "id", ["post_id", "author", "tags"]),

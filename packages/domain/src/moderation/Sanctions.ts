@@ -7,6 +7,10 @@ import type { ModerationAction } from "./Moderation.ts"
 export const kinds = ["none", "sensitive", "silence", "disable", "suspend"] as const
 export type SanctionKind = (typeof kinds)[number]
 
+/** With the record of a post that the staff has deleted. It restricts nothing, and can be appealed like a warning. */
+export const recordedKinds = [...kinds, "delete_statuses"] as const
+export type RecordedKind = (typeof recordedKinds)[number]
+
 /** The sanctions that change what an account can do, or who sees it. */
 export type Restriction = Exclude<SanctionKind, "none">
 

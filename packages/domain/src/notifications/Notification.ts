@@ -10,7 +10,16 @@ export const groupKinds = [
 ] as const
 
 /** Kinds that Mastodon lacks. Some of its apps fail on a kind that they do not know, so clients must ask for these. */
-export const ownKinds = [...groupKinds, "report.decision", "app.message", "scheduled_status.failure"] as const
+export const ownKinds = [
+  ...groupKinds,
+  "report.decision",
+  "app.message",
+  "scheduled_status.failure",
+  "admin.appeal",
+  "appeal.rejection",
+  "sanction.lift",
+  "role.change"
+] as const
 export type OwnKind = (typeof ownKinds)[number]
 
 export const isOwn = (kind: string): kind is OwnKind => (ownKinds as ReadonlyArray<string>).includes(kind)

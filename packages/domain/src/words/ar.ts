@@ -32,15 +32,17 @@ export const readers = {
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
-    none: { title: "تحذير", effect: "يعمل الحساب كالمعتاد." },
-    sensitive: { title: "وُسمت الوسائط بأنها حساسة", effect: "تُخفى صور الحساب ومقاطعه خلف تحذير." },
+    none: { title: "تحذير", effect: "يعمل الحساب كالمعتاد.", lifted: "سُحب التحذير" },
+    sensitive: { title: "وُسمت الوسائط بأنها حساسة", effect: "تُخفى صور الحساب ومقاطعه خلف تحذير.", lifted: "لم تعد الوسائط موسومة بأنها حساسة" },
     silence: {
       title: "الحساب مقيَّد",
-      effect: "لا يرى منشورات الحساب في الخطوط الزمنية والمحادثات والبحث إلا متابعوه. وتحتاج متابعاته الجديدة إلى موافقة."
+      effect: "لا يرى منشورات الحساب في الخطوط الزمنية والمحادثات والبحث إلا متابعوه. وتحتاج متابعاته الجديدة إلى موافقة.", lifted: "رُفع التقييد"
     },
-    disable: { title: "الحساب مجمَّد", effect: "لا يمكن استخدام الحساب. ويبقى ملفه ومنشوراته ظاهرة." },
-    suspend: { title: "الحساب معلَّق", effect: "لا يمكن استخدام الحساب، وملفه ومنشوراته مخفية." }
+    disable: { title: "الحساب مجمَّد", effect: "لا يمكن استخدام الحساب. ويبقى ملفه ومنشوراته ظاهرة.", lifted: "أُلغي تجميد الحساب" },
+    suspend: { title: "الحساب معلَّق", effect: "لا يمكن استخدام الحساب، وملفه ومنشوراته مخفية.", lifted: "رُفع التعليق" },
+    delete_statuses: { title: "حُذف منشور", effect: "حذف المشرفون أحد منشورات الحساب.", lifted: "حُذف منشورك عن طريق الخطأ" }
   },
+  roles: { none: "لم تعد عضوًا في فريق الإدارة", moderator: "أصبحت مشرفًا", admin: "أصبحت مديرًا", owner: "أصبحت مالكًا لهذا الخادم" },
   appeals: { pending: "الطعن في انتظار القرار", approved: "قُبل الطعن", rejected: "رُفض الطعن" },
   title: "حالة الحساب",
   none: "لا توجد تحذيرات أو عقوبات",
@@ -285,6 +287,10 @@ export const ar: Texts = {
     logOut: "تسجيل الخروج",
     logInFirst: "سجّل الدخول بتطبيقك في هذا المتصفح، ثم افتح هذه الصفحة من جديد.",
     mailIntro: (name) => `اتخذ المشرفون قرارًا بشأن حسابك @${name}.`,
+    mailIntroOfGroup: (name) => `اتخذ المشرفون قرارًا بشأن مجموعتك @${name}.`,
+    othersApply: "ما زالت عقوبات أخرى سارية.",
+    postStaysDeleted: "لا يمكن استعادة المنشور، لكن يمكنك نشره من جديد.",
+    appealWaits: (name) => `طعن @${name} في قرار. ما دام هذا الطعن ينتظر، لن تصلك رسالة عن طعون أخرى لمدة يوم.`,
     mailLink: "التفاصيل والطعن:"
   },
 
@@ -300,6 +306,7 @@ export const ar: Texts = {
     status: (name) => `منشور جديد من ${name}`,
     poll: "انتهى استطلاع",
     "admin.report": "بلاغ جديد",
+    "admin.appeal": "طعن جديد",
     "admin.sign_up": (name) => `تسجيل جديد: ${name}`,
     moderation_warning: "رسالة من المشرفين",
     quote: (name) => `اقتباس لمنشورك من ${name}`,

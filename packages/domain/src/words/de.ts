@@ -31,25 +31,27 @@ export const readers = {
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
-    none: { title: "Verwarnung", effect: "Das Konto funktioniert wie bisher." },
+    none: { title: "Verwarnung", effect: "Das Konto funktioniert wie bisher.", lifted: "Verwarnung zurückgenommen" },
     sensitive: {
       title: "Medien als heikel markiert",
-      effect: "Bilder und Videos des Kontos stehen hinter einer Warnung."
+      effect: "Bilder und Videos des Kontos stehen hinter einer Warnung.", lifted: "Medien nicht mehr als heikel markiert"
     },
     silence: {
       title: "Konto eingeschränkt",
       effect:
-        "Nur Follower sehen die Beiträge des Kontos in Timelines, Threads und der Suche. Neues Folgen muss bestätigt werden."
+        "Nur Follower sehen die Beiträge des Kontos in Timelines, Threads und der Suche. Neues Folgen muss bestätigt werden.", lifted: "Einschränkung aufgehoben"
     },
     disable: {
       title: "Konto eingefroren",
-      effect: "Das Konto kann nicht benutzt werden. Profil und Beiträge bleiben sichtbar."
+      effect: "Das Konto kann nicht benutzt werden. Profil und Beiträge bleiben sichtbar.", lifted: "Konto nicht mehr eingefroren"
     },
     suspend: {
       title: "Konto gesperrt",
-      effect: "Das Konto kann nicht benutzt werden, Profil und Beiträge sind verborgen."
-    }
+      effect: "Das Konto kann nicht benutzt werden, Profil und Beiträge sind verborgen.", lifted: "Sperre aufgehoben"
+    },
+    delete_statuses: { title: "Beitrag gelöscht", effect: "Die Moderation hat einen Beitrag des Kontos gelöscht.", lifted: "Dein Beitrag wurde zu Unrecht gelöscht" }
   },
+  roles: { none: "Du gehörst nicht mehr zum Team", moderator: "Du bist jetzt Moderator", admin: "Du bist jetzt Admin", owner: "Du bist jetzt Inhaber dieses Servers" },
   appeals: {
     pending: "Der Einspruch wartet auf eine Entscheidung",
     approved: "Dem Einspruch wurde stattgegeben",
@@ -311,6 +313,10 @@ export const de: Texts = {
     logOut: "Abmelden",
     logInFirst: "Melde dich in diesem Browser mit deiner App an und öffne dann diese Seite noch einmal.",
     mailIntro: (name) => `Die Moderation hat eine Entscheidung über dein Konto @${name} getroffen.`,
+    mailIntroOfGroup: (name) => `Die Moderation hat eine Entscheidung über deine Gruppe @${name} getroffen.`,
+    othersApply: "Andere Sanktionen gelten weiter.",
+    postStaysDeleted: "Der Beitrag lässt sich nicht wiederherstellen, aber du kannst ihn erneut veröffentlichen.",
+    appealWaits: (name) => `@${name} hat Einspruch gegen eine Entscheidung eingelegt. Solange er wartet, kommt einen Tag lang keine E-Mail zu weiteren Einsprüchen.`,
     mailLink: "Einzelheiten und Einspruch:"
   },
 
@@ -326,6 +332,7 @@ export const de: Texts = {
     status: (name) => `${name} hat etwas gepostet`,
     poll: "Eine Umfrage ist beendet",
     "admin.report": "Neue Meldung",
+    "admin.appeal": "Neuer Einspruch",
     "admin.sign_up": (name) => `${name} hat sich registriert`,
     moderation_warning: "Eine Nachricht der Moderation",
     quote: (name) => `${name} hat deinen Beitrag zitiert`,

@@ -49,18 +49,20 @@ export const readers = {
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions = {
   kinds: {
-    none: { title: "Warning", effect: "The account works as before." },
+    none: { title: "Warning", effect: "The account works as before.", lifted: "Warning withdrawn" },
     sensitive: {
       title: "Media marked as sensitive",
-      effect: "Pictures and videos of the account are hidden behind a warning."
+      effect: "Pictures and videos of the account are hidden behind a warning.", lifted: "Media no longer marked as sensitive"
     },
     silence: {
       title: "Account limited",
-      effect: "Only followers see the account’s posts in timelines, threads and search. New follows need approval."
+      effect: "Only followers see the account’s posts in timelines, threads and search. New follows need approval.", lifted: "Limit lifted"
     },
-    disable: { title: "Account frozen", effect: "The account can’t be used. Its profile and posts stay visible." },
-    suspend: { title: "Account suspended", effect: "The account can’t be used, and its profile and posts are hidden." }
+    disable: { title: "Account frozen", effect: "The account can’t be used. Its profile and posts stay visible.", lifted: "Account unfrozen" },
+    suspend: { title: "Account suspended", effect: "The account can’t be used, and its profile and posts are hidden.", lifted: "Suspension lifted" },
+    delete_statuses: { title: "Post deleted", effect: "The moderators have deleted a post of the account.", lifted: "Your post was deleted by mistake" }
   },
+  roles: { none: "You are no longer on the staff", moderator: "You are now a moderator", admin: "You are now an admin", owner: "You are now an owner of this server" },
   appeals: {
     pending: "The appeal is waiting for a decision",
     approved: "The appeal was approved",
@@ -324,6 +326,10 @@ export const en = {
     logOut: "Log out",
     logInFirst: "Log in with your app in this browser, then open this page again.",
     mailIntro: (name: string) => `The moderators have made a decision about your account @${name}.`,
+    mailIntroOfGroup: (name: string) => `The moderators have made a decision about your group @${name}.`,
+    othersApply: "Other sanctions still apply.",
+    postStaysDeleted: "The post can’t be restored, but you can post it again.",
+    appealWaits: (name: string) => `@${name} has appealed against a decision. Appeals that arrive in the next day while this one waits cause no further email.`,
     mailLink: "Details and appeals:"
   },
 
@@ -340,6 +346,7 @@ export const en = {
     status: (name: string) => `${name} posted`,
     poll: "A poll has ended",
     "admin.report": "New report",
+    "admin.appeal": "New appeal",
     "admin.sign_up": (name: string) => `${name} signed up`,
     moderation_warning: "A message from the moderators",
     quote: (name: string) => `${name} quoted your post`,

@@ -31,25 +31,27 @@ export const readers = {
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
-    none: { title: "Advertencia", effect: "La cuenta funciona como antes." },
+    none: { title: "Advertencia", effect: "La cuenta funciona como antes.", lifted: "Advertencia retirada" },
     sensitive: {
       title: "Archivos marcados como sensibles",
-      effect: "Las imágenes y los vídeos de la cuenta se ocultan tras un aviso."
+      effect: "Las imágenes y los vídeos de la cuenta se ocultan tras un aviso.", lifted: "Los archivos ya no se marcan como sensibles"
     },
     silence: {
       title: "Cuenta limitada",
       effect:
-        "Solo sus seguidores ven las publicaciones de la cuenta en cronologías, hilos y búsquedas. Para seguir a alguien necesita aprobación."
+        "Solo sus seguidores ven las publicaciones de la cuenta en cronologías, hilos y búsquedas. Para seguir a alguien necesita aprobación.", lifted: "Limitación levantada"
     },
     disable: {
       title: "Cuenta congelada",
-      effect: "La cuenta no se puede usar. Su perfil y sus publicaciones siguen visibles."
+      effect: "La cuenta no se puede usar. Su perfil y sus publicaciones siguen visibles.", lifted: "Cuenta descongelada"
     },
     suspend: {
       title: "Cuenta suspendida",
-      effect: "La cuenta no se puede usar, y su perfil y sus publicaciones están ocultos."
-    }
+      effect: "La cuenta no se puede usar, y su perfil y sus publicaciones están ocultos.", lifted: "Suspensión levantada"
+    },
+    delete_statuses: { title: "Publicación eliminada", effect: "El equipo de moderación ha eliminado una publicación de la cuenta.", lifted: "Tu publicación se eliminó por error" }
   },
+  roles: { none: "Ya no formas parte del equipo", moderator: "Ahora eres moderador", admin: "Ahora eres administrador", owner: "Ahora eres propietario de este servidor" },
   appeals: {
     pending: "La apelación espera una decisión",
     approved: "La apelación fue aceptada",
@@ -309,6 +311,10 @@ export const es: Texts = {
     logOut: "Cerrar sesión",
     logInFirst: "Inicia sesión con tu aplicación en este navegador y vuelve a abrir esta página.",
     mailIntro: (name) => `El equipo de moderación ha tomado una decisión sobre tu cuenta @${name}.`,
+    mailIntroOfGroup: (name) => `El equipo de moderación ha tomado una decisión sobre tu grupo @${name}.`,
+    othersApply: "Siguen vigentes otras sanciones.",
+    postStaysDeleted: "La publicación no se puede restaurar, pero puedes volver a publicarla.",
+    appealWaits: (name) => `@${name} ha apelado una decisión. Mientras esta apelación espere, no recibirás correos sobre otras durante un día.`,
     mailLink: "Detalles y apelaciones:"
   },
 
@@ -324,6 +330,7 @@ export const es: Texts = {
     status: (name) => `${name} publicó algo`,
     poll: "Una encuesta ha terminado",
     "admin.report": "Nueva denuncia",
+    "admin.appeal": "Nueva apelación",
     "admin.sign_up": (name) => `${name} se registró`,
     moderation_warning: "Un aviso de moderación",
     quote: (name) => `${name} citó tu publicación`,

@@ -31,15 +31,17 @@ export const readers = {
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
-    none: { title: "警告", effect: "アカウントはこれまでどおり使えます。" },
-    sensitive: { title: "メディアを閲覧注意に設定", effect: "このアカウントの画像と動画は警告の後ろに隠されます。" },
+    none: { title: "警告", effect: "アカウントはこれまでどおり使えます。", lifted: "警告が取り消されました" },
+    sensitive: { title: "メディアを閲覧注意に設定", effect: "このアカウントの画像と動画は警告の後ろに隠されます。", lifted: "メディアの閲覧注意が解除されました" },
     silence: {
       title: "アカウントの制限",
-      effect: "タイムライン、スレッド、検索では、フォロワーにだけ投稿が表示されます。新しいフォローには承認が必要です。"
+      effect: "タイムライン、スレッド、検索では、フォロワーにだけ投稿が表示されます。新しいフォローには承認が必要です。", lifted: "制限が解除されました"
     },
-    disable: { title: "ログインの停止", effect: "アカウントは使えません。プロフィールと投稿は表示されたままです。" },
-    suspend: { title: "アカウントの凍結", effect: "アカウントは使えず、プロフィールと投稿は非表示になります。" }
+    disable: { title: "ログインの停止", effect: "アカウントは使えません。プロフィールと投稿は表示されたままです。", lifted: "ログインの停止が解除されました" },
+    suspend: { title: "アカウントの凍結", effect: "アカウントは使えず、プロフィールと投稿は非表示になります。", lifted: "凍結が解除されました" },
+    delete_statuses: { title: "投稿の削除", effect: "モデレーターがこのアカウントの投稿を削除しました。", lifted: "あなたの投稿の削除は誤りでした" }
   },
+  roles: { none: "運営チームのメンバーではなくなりました", moderator: "モデレーターになりました", admin: "管理者になりました", owner: "このサーバーのオーナーになりました" },
   appeals: {
     pending: "異議申し立ては審査中です",
     approved: "異議申し立てが認められました",
@@ -295,6 +297,10 @@ export const ja: Texts = {
     logOut: "ログアウト",
     logInFirst: "このブラウザーでアプリからログインして、もう一度このページを開いてください。",
     mailIntro: (name) => `モデレーターがあなたのアカウント @${name} について決定を行いました。`,
+    mailIntroOfGroup: (name) => `モデレーターがあなたのグループ @${name} について決定を行いました。`,
+    othersApply: "ほかの処分は引き続き有効です。",
+    postStaysDeleted: "投稿は復元できませんが、もう一度投稿できます。",
+    appealWaits: (name) => `@${name} さんが異議を申し立てました。この申し立てが審査中の場合、ほかの申し立てについてのメールは1日間送られません。`,
     mailLink: "詳細と異議申し立て:"
   },
 
@@ -310,6 +316,7 @@ export const ja: Texts = {
     status: (name) => `${name}さんが投稿しました`,
     poll: "アンケートが終了しました",
     "admin.report": "新しい通報",
+    "admin.appeal": "新しい異議申し立て",
     "admin.sign_up": (name) => `${name}さんが登録しました`,
     moderation_warning: "モデレーターからのお知らせ",
     quote: (name) => `${name}さんがあなたの投稿を引用しました`,

@@ -31,15 +31,17 @@ export const readers = {
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
-    none: { title: "警告", effect: "账号可以照常使用。" },
-    sensitive: { title: "媒体被标记为敏感内容", effect: "该账号的图片和视频会隐藏在警告之后。" },
+    none: { title: "警告", effect: "账号可以照常使用。", lifted: "警告已撤销" },
+    sensitive: { title: "媒体被标记为敏感内容", effect: "该账号的图片和视频会隐藏在警告之后。", lifted: "媒体不再被标记为敏感内容" },
     silence: {
       title: "账号受限",
-      effect: "只有粉丝能在时间线、对话和搜索中看到该账号的帖子。新的关注需要对方批准。"
+      effect: "只有粉丝能在时间线、对话和搜索中看到该账号的帖子。新的关注需要对方批准。", lifted: "限制已解除"
     },
-    disable: { title: "账号被冻结", effect: "账号无法使用，个人资料和帖子仍然可见。" },
-    suspend: { title: "账号被封禁", effect: "账号无法使用，个人资料和帖子已隐藏。" }
+    disable: { title: "账号被冻结", effect: "账号无法使用，个人资料和帖子仍然可见。", lifted: "账号已解冻" },
+    suspend: { title: "账号被封禁", effect: "账号无法使用，个人资料和帖子已隐藏。", lifted: "封禁已解除" },
+    delete_statuses: { title: "帖子被删除", effect: "版主删除了该账号的一条帖子。", lifted: "你的帖子是被误删的" }
   },
+  roles: { none: "你已不再是管理团队的成员", moderator: "你现在是版主", admin: "你现在是管理员", owner: "你现在是本站站长" },
   appeals: { pending: "申诉正在等待处理", approved: "申诉已通过", rejected: "申诉已被驳回" },
   title: "账号状态",
   none: "没有警告或处罚",
@@ -281,6 +283,10 @@ export const zh: Texts = {
     logOut: "退出登录",
     logInFirst: "请在此浏览器中通过你的应用登录，然后重新打开本页。",
     mailIntro: (name) => `版主对你的账号 @${name} 作出了一项决定。`,
+    mailIntroOfGroup: (name) => `版主对你的群组 @${name} 作出了一项决定。`,
+    othersApply: "其他处罚仍然有效。",
+    postStaysDeleted: "帖子无法恢复，但你可以重新发布。",
+    appealWaits: (name) => `@${name} 对一项决定提出了申诉。在它等待处理期间，一天内不会再为其他申诉发送邮件。`,
     mailLink: "详情与申诉："
   },
 
@@ -296,6 +302,7 @@ export const zh: Texts = {
     status: (name) => `${name} 发布了新帖子`,
     poll: "投票已结束",
     "admin.report": "新的举报",
+    "admin.appeal": "新申诉",
     "admin.sign_up": (name) => `${name} 注册了`,
     moderation_warning: "来自版主的通知",
     quote: (name) => `${name} 引用了你的帖子`,

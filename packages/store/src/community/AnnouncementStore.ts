@@ -74,16 +74,19 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       reactions: sql<Reaction>`
         SELECT announcement, min(name) AS name, count(DISTINCT account)::int AS count FROM announcement_reactions
         GROUP BY announcement, ${bareName} ORDER BY min(created_at), 2`,
+      /** A dismissal counts for the text that was dismissed. One by a process of 0.10 has no hash, and counts for all. */
       actionsOf: (account: AccountId) => sql<ViewerAction>`
         SELECT announcement, name FROM announcement_reactions WHERE account = ${account}
-        UNION ALL SELECT announcement, NULL FROM announcement_dismissals WHERE account = ${account}`,
+        UNION ALL SELECT announcement, NULL FROM announcement_dismissals JOIN announcements a ON a.id = announcement
+        WHERE account = ${account} AND coalesce(text_hash = md5(a.text), true)`,
       // It also forgets the person's dismissals of deleted announcements, which another datacenter may have deleted.
       dismiss: (account: AccountId, id: bigint) =>
         Effect.asVoid(sql`
         WITH outdated AS (
           DELETE FROM announcement_dismissals WHERE account = ${account} AND announcement NOT IN (SELECT id FROM announcements)
         )
-        INSERT INTO announcement_dismissals VALUES (${account}, ${id}) ON CONFLICT DO NOTHING`),
+        INSERT INTO announcement_dismissals SELECT ${account}::bigint, id, md5(text) FROM announcements WHERE id = ${id}
+        ON CONFLICT (account, announcement) DO UPDATE SET text_hash = excluded.text_hash`),
       /** `Full`: the announcement has `reactionsMax` other reactions. */
       react: (account: AccountId, id: bigint, name: string): Sql<"Done" | "Full" | "NotFound"> =>
         sql.withTransaction(react(account, id, name)),

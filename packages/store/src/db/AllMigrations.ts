@@ -132,6 +132,8 @@ import mediaOpenUntil from "./migrations/0160_media_open_until.ts"
 import sharing from "./migrations/0161_sharing.ts"
 import appUndos from "./migrations/0162_app_undos.ts"
 import cachedNotifications from "./migrations/0164_cached_notifications.ts"
+import peopleConcerned from "./migrations/0167_people_concerned.ts"
+import rejectionsAndDismissals from "./migrations/0168_rejections_and_dismissals.ts"
 import continuedReplies from "./migrations/0169_continued_replies.ts"
 import appModeration from "./migrations/0174_app_moderation.ts"
 
@@ -269,6 +271,8 @@ export const migrations = {
   "0161_sharing": sharing,
   "0162_app_undos": appUndos,
   "0164_cached_notifications": cachedNotifications,
+  "0167_people_concerned": peopleConcerned,
+  "0168_rejections_and_dismissals": rejectionsAndDismissals,
   "0169_continued_replies": continuedReplies,
   "0174_app_moderation": appModeration
 }

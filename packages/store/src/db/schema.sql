@@ -242,7 +242,8 @@ ALTER TABLE address_claims ADD CONSTRAINT address_claims_pkey PRIMARY KEY (key, 
 -- The announcements that a person has read.
 CREATE TABLE announcement_dismissals (
   account bigint NOT NULL,
-  announcement bigint NOT NULL
+  announcement bigint NOT NULL,
+  text_hash text
 );
 ALTER TABLE announcement_dismissals ADD CONSTRAINT announcement_dismissals_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE announcement_dismissals ADD CONSTRAINT announcement_dismissals_pkey PRIMARY KEY (account, announcement);
@@ -359,7 +360,8 @@ CREATE TABLE appeals (
 ALTER TABLE appeals ADD CONSTRAINT appeals_pkey PRIMARY KEY (sanction);
 CREATE INDEX appeals_by_state ON appeals USING btree (state, sanction);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON appeals DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('sanction');
-CREATE TRIGGER appeal_decided AFTER UPDATE ON appeals FOR EACH ROW WHEN (old.state <> new.state AND new.state <> 'pending'::text) EXECUTE FUNCTION appeal_decided();
+CREATE TRIGGER appeal_arrived AFTER INSERT ON appeals FOR EACH ROW EXECUTE FUNCTION appeal_arrived('sanction');
+CREATE TRIGGER appeal_rejected AFTER UPDATE ON appeals FOR EACH ROW WHEN (old.state <> new.state AND new.state = 'rejected'::text) EXECUTE FUNCTION appeal_rejected();
 
 -- Apps with their own accounts.
 CREATE TABLE apps (
@@ -1494,7 +1496,8 @@ CREATE TABLE moderation_log (
 ALTER TABLE moderation_log ADD CONSTRAINT moderation_log_pkey PRIMARY KEY (id);
 CREATE INDEX moderation_log_of_account ON moderation_log USING btree (account, id DESC);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON moderation_log DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE TRIGGER group_post_removed AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'delete_post'::text AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION group_post_removed();
+CREATE TRIGGER post_moderated AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'delete_post'::text AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION post_moderated();
+CREATE TRIGGER role_logged AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'change_role'::text AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval)) EXECUTE FUNCTION role_logged();
 
 -- The accounts that a person has muted.
 CREATE TABLE mutes (
@@ -2117,6 +2120,17 @@ ALTER TABLE readers ADD CONSTRAINT readers_account_fkey FOREIGN KEY (account) RE
 ALTER TABLE readers ADD CONSTRAINT readers_pkey PRIMARY KEY (account);
 CREATE TRIGGER cached_counters AFTER UPDATE OF following, private_groups ON readers FOR EACH ROW EXECUTE FUNCTION cached_row_changed('counters', 'account');
 
+-- Who a batch has rejected. The rows are deleted with the batch.
+CREATE TABLE rejected_applicants (
+  batch bigint NOT NULL,
+  account bigint NOT NULL,
+  username text NOT NULL,
+  email text,
+  reason text NOT NULL
+);
+ALTER TABLE rejected_applicants ADD CONSTRAINT rejected_applicants_pkey PRIMARY KEY (batch, account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON rejected_applicants DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('batch', 'account');
+
 -- The versions of blocks between datacenters.
 CREATE TABLE remote_blocks (
   account bigint NOT NULL,
@@ -2353,8 +2367,10 @@ CREATE TABLE sanctions (
 ALTER TABLE sanctions ADD CONSTRAINT sanctions_pkey PRIMARY KEY (id);
 CREATE INDEX sanctions_of_account ON sanctions USING btree (account, id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sanctions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER appeal_arrived AFTER INSERT ON sanctions FOR EACH ROW WHEN (current_setting('rookery.applying'::text, true) = 'sanctions'::text) EXECUTE FUNCTION appeal_arrived('id');
 CREATE TRIGGER sanction_changed AFTER INSERT OR DELETE OR UPDATE ON sanctions FOR EACH ROW EXECUTE FUNCTION sanction_changed();
 CREATE TRIGGER sanction_imposed AFTER INSERT ON sanctions FOR EACH ROW WHEN (new.notify AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION sanction_imposed();
+CREATE TRIGGER sanction_lifted AFTER UPDATE ON sanctions FOR EACH ROW WHEN (old.lifted_at IS NULL AND new.lifted_at > (now() - '7 days'::interval)) EXECUTE FUNCTION sanction_lifted();
 
 -- The scheduled backups that this server has begun.
 CREATE TABLE scheduled_backups (

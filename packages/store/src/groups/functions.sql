@@ -383,19 +383,6 @@ END $function$;
 CREATE CONSTRAINT TRIGGER group_request_ended AFTER DELETE ON follow_requests DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION group_request_changed();
 CREATE TRIGGER group_requested AFTER INSERT ON follow_requests FOR EACH ROW EXECUTE FUNCTION group_request_changed();
 
--- Records that a moderator has deleted somebody's post in a group, in the post's datacenter.
-CREATE FUNCTION group_post_removed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  IF is_remote(NEW.post_id) OR current_setting('rookery.applying', true) = 'moderation_log' THEN RETURN NULL; END IF;
-  PERFORM record_group_event(place, 17, NEW.account, place)
-  FROM (SELECT (parts ->> 'group')::bigint FROM posts WHERE id = NEW.post_id) p (place) WHERE place IS NOT NULL;
-  RETURN NULL;
-END $function$;
-CREATE TRIGGER group_post_removed AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'delete_post'::text AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION group_post_removed();
-
 -- Tells the sweep of a deleted group.
 CREATE FUNCTION group_ended()
  RETURNS trigger

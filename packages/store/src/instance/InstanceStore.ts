@@ -153,7 +153,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   ) {
     const isOwn = isFound(yield* sql`SELECT 1 FROM accounts WHERE id = ${owner} AND NOT remote`)
     if (!isOwn || !(yield* isSetupLink(keyHash))) return false
-    yield* RoleWrites.setRole(sql, owner, "owner", { by: null, reason: "" })
+    yield* RoleWrites.setRole(sql, owner, "owner", { by: owner, reason: "" })
     yield* saveSettings(change)
     if (mode !== undefined) yield* saveOptions({ sign_up: mode })
     // The form sends `open` also if the owner has not looked at that question.

@@ -24,7 +24,7 @@ export interface NewMail {
 export interface DueMail extends NewMail {
   /** Only in mails about sign-ups, which have kinds of their own (signUp/Addresses.ts). */
   readonly recipient?: string | null
-  /** The id of a sanction, only in mails about one. */
+  /** The id of what the mail is about, such as a sanction. */
   readonly about?: bigint | null
   readonly id: bigint
   /** Milliseconds since 1970. */

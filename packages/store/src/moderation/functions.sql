@@ -41,3 +41,40 @@ CREATE FUNCTION staff_except(people bigint[])
  STABLE
 AS $function$
      SELECT ARRAY(SELECT id FROM accounts WHERE (admin OR role IS NOT NULL) AND disabled_at IS NULL AND id <> ALL (people)) $function$;
+
+-- Tells the author of a deleted post, in the post's datacenter: as an event of the group if one of its moderators has
+-- acted, and otherwise as a sanction, which can be appealed.
+CREATE FUNCTION post_moderated()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   DECLARE
+     place bigint;
+   BEGIN
+     IF is_remote(NEW.post_id) OR current_setting('rookery.applying', true) = 'moderation_log' THEN RETURN NULL; END IF;
+     SELECT (parts ->> 'group')::bigint INTO place FROM posts WHERE id = NEW.post_id;
+     IF place IS NOT NULL AND NEW.actor IS NOT NULL AND (NOT EXISTS (SELECT FROM account_roles WHERE account = NEW.actor)
+         OR EXISTS (SELECT FROM group_roles WHERE group_id = place AND account = NEW.actor)) THEN
+       PERFORM record_group_event(place, 17, NEW.account, place);
+     ELSE
+       INSERT INTO sanctions (account, kind, actor, posts, notify, mail)
+       SELECT id, 'delete_statuses', NEW.actor, ARRAY[NEW.post_id], true, disabled_at IS NULL AND NOT EXISTS (
+         SELECT FROM sanctions WHERE account = NEW.account AND kind = 'delete_statuses' AND mail
+           AND created_at > now() - interval '1 hour')
+       FROM accounts WHERE id = NEW.account;
+     END IF;
+     RETURN NULL;
+   END $function$;
+CREATE TRIGGER post_moderated AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'delete_post'::text AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION post_moderated();
+
+-- Tells a person of their new role.
+CREATE FUNCTION role_logged()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     PERFORM notify_about(ARRAY[NEW.account], 24, NEW.id, NEW.account, NULL);
+     PERFORM mail_about(ARRAY[NEW.account], 'role-changed', NEW.id);
+     RETURN NULL;
+   END $function$;
+CREATE TRIGGER role_logged AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'change_role'::text AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval)) EXECUTE FUNCTION role_logged();

@@ -110,14 +110,19 @@ const hearsSender = (has: OwnerHas): string => `(NOT is_remote(n.account)
     hasRow("mutes", `account = n.account AND target = n.from_account AND ${isActiveMute}`)
   }))`
 
+const alwaysShown = (["app.message", "appeal.rejection", "sanction.lift", "role.change"] as const)
+  .map(Notification.numberOf).join(", ")
+
 /**
  * The sender of `n` is neither blocked nor muted, and its post still exists. People are also notified of the end of
  * their own polls. Blocks and mutes do not apply to notifications for or from the staff (`0061_reports`). Those
- * about groups and decided reports have their own rules (`0107_group_events`). Nothing hides the message of an app.
+ * about groups and decided reports have their own rules (`0107_group_events`). An appeal has the rules of a sign-up.
  * The failure of a scheduled post shows until the post is deleted or gets a new time.
  */
 const allowedWith = (has: OwnerHas, objectCondition = hasObject(has)): string => `CASE
-  WHEN n.kind = ${Notification.numberOf("app.message")} THEN true
+  WHEN n.kind IN (${alwaysShown}) THEN true
+  WHEN n.kind = ${Notification.numberOf("admin.appeal")}
+    THEN shows_staff_notification(n.account, ${Notification.numberOf("admin.sign_up")}::smallint, 0, n.from_account)
   WHEN n.kind = ${Notification.numberOf("scheduled_status.failure")}
     THEN ${hasRow("scheduled_posts", "id = -n.object AND attempt_at IS NULL")}
   WHEN n.kind >= ${

@@ -186,6 +186,13 @@ export const tables: Readonly<Record<string, Table>> = {
     bound: "expiry",
     technical: "batch revision action processed changed"
   },
+  rejected_applicants: {
+    purpose: "Who a batch has rejected. The rows are deleted with the batch.",
+    bound: "expiry",
+    erasure: { keptAs: "an applicant whom a batch has rejected" },
+    personal: [{ columns: "username email reason", move: "staysAsRecord", download: "staffOnly" }],
+    technical: "batch account"
+  },
   post_removals: {
     purpose: "The queue of posts that moderators have deleted, for the datacenters that own the posts.",
     bound: "queue",
@@ -237,7 +244,7 @@ export const tables: Readonly<Record<string, Table>> = {
     bound: "content",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "announcement:announcement_id", move: "copied", download: "read_announcements.json" }],
-    technical: "account"
+    technical: "account text_hash"
   },
   activity_weeks: { purpose: "The number of posts in each week.", bound: "calendar", technical: "week posts" },
   activity_progress: { purpose: "How far activity_weeks is counted.", bound: "fixed", technical: "counted_to" },

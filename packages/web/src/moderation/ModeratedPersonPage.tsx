@@ -8,6 +8,7 @@ import { PersonRow } from "../accounts/PersonRow.tsx"
 import { Frame } from "../admin/Frame.tsx"
 import { Split } from "../admin/Panel.tsx"
 import { logQuery, type ModeratedAccount, moderatedAccountQuery, reportsQuery, useAdmin } from "../api/Admin.ts"
+import { roleOf } from "../auth/Roles.ts"
 import type { PageProps } from "../navigation/Page.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Empty } from "../parts/States.tsx"
@@ -88,7 +89,7 @@ const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => 
         <AccountSanctions id={id} />
         <History id={id} />
       </Split>
-      <PostsOfAccount id={id} />
+      <PostsOfAccount id={id} role={roleOf(found.role)} />
     </>
   )
 }

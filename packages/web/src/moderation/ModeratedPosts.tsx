@@ -1,4 +1,5 @@
 /** Public posts as the staff reads them, whatever blocks or sanctions hide elsewhere. */
+import * as Roles from "@rookery/domain/accounts/Roles"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { Paged } from "../admin/Table.tsx"
@@ -8,6 +9,7 @@ import { Avatar } from "../parts/Avatar.tsx"
 import { Byline, Content } from "../posts/PostView.tsx"
 import { useWords } from "../words/Words.ts"
 import { ActionButton } from "./Actions.tsx"
+import { useOwnRole } from "./sanctions/useOwnRole.ts"
 import { moderationOf } from "./Texts.ts"
 
 export const DeletePost = ({ id }: { readonly id: string }): ReactNode => {
@@ -28,8 +30,9 @@ export const ModeratedPost = (
   </article>
 )
 
-export const PostsOfAccount = ({ id }: { readonly id: string }): ReactNode => {
+export const PostsOfAccount = ({ id, role }: { readonly id: string; readonly role: Roles.Role }): ReactNode => {
   const words = useWords()
+  const mayDelete = Roles.mayActOn(useOwnRole(), role)
   const query = useInfiniteQuery({ ...listQuery<Post>(useAdmin(), `accounts/${id}/posts`, {}), staleTime: 0 })
   return (
     <Paged query={query} empty={null}>
@@ -38,9 +41,9 @@ export const PostsOfAccount = ({ id }: { readonly id: string }): ReactNode => {
           <h2 className="section-title">{words.posts}</h2>
           {posts.map((post) => (
             <ModeratedPost key={post.id} post={post}>
-              <p className="form-actions moderated-actions">
+              {mayDelete && (<p className="form-actions moderated-actions">
                 <DeletePost id={post.id} />
-              </p>
+              </p>)}
             </ModeratedPost>
           ))}
         </section>

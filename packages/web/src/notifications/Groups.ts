@@ -1,4 +1,6 @@
 /** Groups of notifications: those of the same kind about the same post, or from the same hours, are one entry. */
+import type { Role } from "@rookery/domain/accounts/Roles"
+import type { RecordedKind } from "@rookery/domain/moderation/Sanctions"
 import { kinds, type NotificationKind } from "@rookery/domain/notifications/Notification"
 import type { InfiniteData } from "@tanstack/react-query"
 import type { mastodon } from "masto"
@@ -19,7 +21,7 @@ export type Kind =
   | "quoted_update"
 
 /** Notifications for or from the staff. */
-export const staffKinds = ["admin.report", "admin.sign_up", "moderation_warning", "report.decision"] as const
+export const staffKinds = ["admin.report", "admin.sign_up", "admin.appeal", "moderation_warning", "report.decision", "appeal.rejection", "sanction.lift", "role.change"] as const
 
 export interface AppMessage {
   readonly appName: string
@@ -36,6 +38,8 @@ export interface Group<K = NotificationKind> {
   /** The post that it is about. */
   readonly postId: string | undefined
   readonly report?: mastodon.v1.Report
+  readonly moderationWarning?: { readonly action: RecordedKind; readonly text: string; readonly targetAccount: Account }
+  readonly roleChange?: { readonly role: Role }
   /** The group of people that it is about. */
   readonly place?: Account
   readonly appMessage?: AppMessage
@@ -60,8 +64,8 @@ export const groupsOf = (
   return notificationGroups.flatMap((group) => {
     const kind = kinds.find((one) => one === group.type)
     if (kind === undefined) return []
-    const { appMessage, emoji, emojiUrl, group: place, important, report } = group as
-      Pick<Group, "appMessage" | "emoji" | "emojiUrl" | "important" | "report"> &
+    const { appMessage, emoji, emojiUrl, group: place, important, moderationWarning, report, roleChange } = group as
+      Pick<Group, "appMessage" | "emoji" | "emojiUrl" | "important" | "moderationWarning" | "report" | "roleChange"> &
       {
         readonly group?: Account
       }
@@ -77,6 +81,8 @@ export const groupsOf = (
       postId,
       ...(isChatLine && { isChatLine }),
       ...(report && { report }),
+      ...(moderationWarning && { moderationWarning }),
+      ...(roleChange && { roleChange }),
       ...(place && { place }),
       ...(emoji && { emoji }),
       ...(emojiUrl && { emojiUrl }),

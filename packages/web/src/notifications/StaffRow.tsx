@@ -1,4 +1,4 @@
-/** A notification for or from the staff: a report or its decision, new members, or a warning. */
+/** A notification for or from the staff: a report or its decision, new members, a sanction, an appeal or a role. */
 import type { ReactNode } from "react"
 import { Icon } from "../parts/Icon.tsx"
 import { Sentence } from "../parts/Sentence.tsx"
@@ -6,6 +6,7 @@ import { Time } from "../parts/Time.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useTexts } from "../words/Areas.ts"
 import { reports } from "../words/en/reports.ts"
+import { sanctions } from "../words/en/sanctions.ts"
 import type { Group } from "./Groups.ts"
 
 interface StaffRowProps {
@@ -15,10 +16,40 @@ interface StaffRowProps {
   readonly children: ReactNode
 }
 
-const Text = ({ group: { count, kind, report }, who }: Omit<StaffRowProps, "children">): ReactNode => {
+/** About a role, or a sanction of the reader or their group. A group has no page of sanctions, so the message is here. */
+const Decision = ({ group: { kind, moderationWarning, roleChange } }: Pick<StaffRowProps, "group">): ReactNode => {
+  const texts = useTexts("sanctions", sanctions)
+  const { warned } = useTexts("reports", reports)
+  if (roleChange?.role === "none") return texts.roles.none
+  if (roleChange) return <a href="/admin">{texts.roles[roleChange.role]}</a>
+  const { action, targetAccount, text } = moderationWarning!
+  const { lifted, title } = texts.kinds[action]
+  if (targetAccount.group) {
+    return (
+      <>
+        <bdi className="name">{nameOf(targetAccount)}</bdi> · {kind === "sanction.lift" ? lifted : title}
+        {kind !== "sanction.lift" && text !== "" && <>{" · "}<bdi>{text}</bdi></>}
+      </>
+    )
+  }
+  const outcome = kind === "sanction.lift" ? lifted : texts.appeals.rejected
+  return <a href="/settings/sanctions">{kind === "moderation_warning" ? warned : outcome}</a>
+}
+
+const Text = ({ group, who }: Omit<StaffRowProps, "children">): ReactNode => {
   const texts = useTexts("reports", reports)
+  const { count, kind, moderationWarning, report } = group
+  if (kind === "admin.appeal") {
+    return (
+      <a href="/admin/appeals">
+        <Sentence text={texts.appealed}>
+          <bdi className="name">@{moderationWarning!.targetAccount.acct}</bdi>
+        </Sentence>
+      </a>
+    )
+  }
   if (kind === "admin.sign_up") return <Sentence text={(names) => texts.signedUp(names, count)}>{who}</Sentence>
-  if (report === undefined) return <a href="/settings/sanctions">{texts.warned}</a>
+  if (report === undefined) return <Decision group={group} />
   const name = <bdi className="name">{nameOf(report.targetAccount)}</bdi>
   if (kind === "report.decision") return <Sentence text={texts.decided}>{name}</Sentence>
   return (

@@ -29,7 +29,7 @@ const topics: ReadonlyArray<readonly [keyof typeof push.topics, ReadonlyArray<No
   ["polls", ["poll"]],
   ["edits", ["update", "quoted_update"]],
   ["groups", [...groupKinds, "report.decision"]],
-  ["staff", ["admin.report", "admin.sign_up"]]
+  ["staff", ["admin.report", "admin.sign_up", "admin.appeal"]]
 ]
 
 const senders = ["all", "followed", "follower"] as const

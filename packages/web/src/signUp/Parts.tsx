@@ -96,7 +96,7 @@ interface EntryProps {
   readonly text?: string | undefined
   /** An address to copy. */
   readonly link?: string | undefined
-  readonly children: ReactNode
+  readonly children?: ReactNode
 }
 
 export const Entry = ({ children, facts, link, text, title }: EntryProps): ReactNode => (

@@ -5,6 +5,7 @@ import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { ProblemStore } from "@rookery/store/health/ProblemStore"
 import { MailStore } from "@rookery/store/mail/MailStore"
 import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
+import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
 import * as PendingWork from "@rookery/store/PendingWork"
 import { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { Effect, type Scope } from "effect"
@@ -21,7 +22,7 @@ export interface Shared {
   readonly mailSender: MailSender.MailSender
 }
 
-type Stores = MailStore | OAuthStore | ProblemStore | RateLimits | SanctionStore | SignUpStore
+type Stores = MailStore | OAuthStore | ProblemStore | RateLimits | SanctionStore | SignUpStore | StaffStore
 
 export const make = (
   deps: Deps,
@@ -39,6 +40,7 @@ export const make = (
         problems,
         signUps: yield* SignUpStore,
         sanctions: yield* SanctionStore,
+        staff: yield* StaffStore,
         oauth: yield* OAuthStore
       },
       () => deps.settings.mail

@@ -3,11 +3,12 @@ import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
 import * as Problems from "@rookery/domain/health/Problems"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { plainName } from "@rookery/domain/signUp/PersonalInvitations"
-import { type AccessChange, english, type MailKind, wordsIn } from "@rookery/domain/words/Words"
+import { type AccessChange, english, type MailKind, type Words, wordsIn } from "@rookery/domain/words/Words"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { ProblemStore } from "@rookery/store/health/ProblemStore"
 import type { DueMail } from "@rookery/store/mail/MailStore"
 import type { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
+import type { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
 import type { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
@@ -27,6 +28,7 @@ export interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> 
   readonly oauth: OAuthStore["Service"]
   readonly problems: Pick<ProblemStore["Service"], "ofMail">
   readonly sanctions: Pick<SanctionStore["Service"], "byIds">
+  readonly staff: Pick<StaffStore["Service"], "rolesGivenBy">
   readonly signUps: {
     readonly addresses: Pick<SignUpStore["Service"]["addresses"], "createLinkKey">
     readonly applications: Pick<SignUpStore["Service"]["applications"], "mailStaff">
@@ -78,15 +80,37 @@ const confirmationLink = ({ settings, signUps }: Needs, { login, recipient }: Du
     return isWanted ? `${settings.publicUrl}${confirmPath}?key=${secret}` : undefined
   })
 
-/** Suspended people get this mail too. */
-const aboutSanction: Writer = ({ accounts, sanctions, settings }, { about, language, login }) =>
+type Write = (deps: Needs, about: bigint, words: Words) => Effect.Effect<SanctionTexts.Letter | undefined, StoreError>
+
+/** A mail about a decision of the staff, to the account that `login` names. Suspended people get it too. */
+const ofStaff = (write: Write): Writer => (deps, { about, language, login }) =>
   Effect.gen(function*() {
-    const [sanction] = typeof about !== "bigint" ? [] : yield* sanctions.byIds([about])
-    const found = yield* accounts.credentials(login)
-    if (sanction === undefined || found?.id !== sanction.account || found.email === null) return undefined
-    const { body, subject } = SanctionTexts.mailOf(sanction, wordsIn(language), found.username, settings)
-    return { to: found.email, subject, text: `${body}\n`, server: settings.title }
+    const to = (yield* deps.accounts.credentials(login))?.email
+    const letter = yield* write(deps, about ?? 0n, wordsIn(language))
+    if (!to || letter === undefined) return undefined
+    const server = deps.settings.title
+    const text = `${SanctionTexts.joined(letter.paragraphs, "\n\n")}\n`
+    return { to, server, subject: `${letter.title} · ${server}`, text }
   })
+
+const aboutSanction = (write: SanctionTexts.Write): Writer =>
+  ofStaff(Effect.fnUntraced(function*({ accounts, sanctions, settings }, id, words) {
+    const [sanction] = yield* sanctions.byIds([id])
+    const [target] = sanction === undefined ? [] : yield* accounts.byIds([sanction.account])
+    return sanction && target && write(sanction, target, words, settings.publicUrl)
+  }))
+
+const aboutAppeal = aboutSanction((_, { username }, { accountStatus, push }, publicUrl) => ({
+  title: push["admin.appeal"],
+  paragraphs: [accountStatus.appealWaits(username), `${publicUrl}/admin/appeals`]
+}))
+
+const aboutRole = ofStaff(Effect.fnUntraced(function*({ settings, staff }, id, { sanctions: { roles } }) {
+  const [given] = yield* staff.rolesGivenBy([id])
+  if (given === undefined) return undefined
+  const title = roles[given.role]
+  return { title, paragraphs: [title, settings.publicUrl + (given.role === "none" ? "" : "/admin")] }
+}))
 
 const aboutAccess: Writer = ({ settings }, { kind, language, login, recipient }) => {
   const { accessChanges, accessMail: { body, subject } } = wordsIn(language)
@@ -134,7 +158,9 @@ const personalInvitation: Writer = ({ accounts, settings, signUps: { invitations
 
 const withResetLink = toAccount(({ oauth, settings }, account) => ResetLink.make(oauth, settings, account))
 
-const writers: Readonly<Record<MailKind | "invitation" | "problems" | "sanction" | "applied", Writer>> = {
+type StaffKind = "appeal-waits" | "post-deleted" | "role-changed" | "sanction" | "sanction-lifted"
+
+const writers: Readonly<Record<MailKind | StaffKind | "invitation" | "problems" | "applied", Writer>> = {
   recovery: withResetLink,
   "staff-recovery": withResetLink,
   invitation: personalInvitation,
@@ -148,7 +174,11 @@ const writers: Readonly<Record<MailKind | "invitation" | "problems" | "sanction"
   "sign-up-surge": toRecipient(({ settings }) => `${settings.publicUrl}/admin`),
   "webhook-off": toRecipient(({ settings }, { about }) => `${settings.publicUrl}/admin/webhooks?hook=${about}`),
   problems: aboutProblems,
-  sanction: aboutSanction,
+  sanction: aboutSanction(SanctionTexts.ofImposed),
+  "post-deleted": aboutSanction(SanctionTexts.ofImposed),
+  "sanction-lifted": aboutSanction(SanctionTexts.ofLifted),
+  "appeal-waits": aboutAppeal,
+  "role-changed": aboutRole,
   // Not a mail itself: it stands for one `applications-wait` to each member of the staff.
   applied: ({ signUps }) => Effect.as(signUps.applications.mailStaff, undefined)
 }

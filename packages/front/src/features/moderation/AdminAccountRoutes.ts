@@ -138,7 +138,7 @@ const withText = (deps: Needs, post: Post) =>
 
 const removePost = (deps: Needs) =>
   moderating(deps, "DELETE", "posts/:id", "admin:write", {
-    summary: "Delete a post, with its reposts, unless its author has a higher role",
+    summary: "Delete a post, with its reposts, unless its author has a higher role. The author is told, and can appeal",
     input: decodeReason,
     answer: PostSchemas.DeletedStatus
   }, (request, me, role) =>

@@ -50,7 +50,7 @@ export const ModeratedAccount = entity("ModeratedAccount", "An account, for mode
 
 export const AccountWarning = entity("AccountWarning", "A sanction, as a notification has it", () => ({
   id: Id,
-  action: oneOf(Sanctions.kinds),
+  action: oneOf(Sanctions.recordedKinds),
   text: Text,
   status_ids: list(Id),
   target_account: AccountSchemas.Account,

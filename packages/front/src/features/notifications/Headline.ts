@@ -1,4 +1,6 @@
 /** A notification as one sentence and the page that it leads to: for push, mail, and apps that do not know its kind. */
+import type { Role } from "@rookery/domain/accounts/Roles"
+import type { RecordedKind } from "@rookery/domain/moderation/Sanctions"
 import type { NotificationKind } from "@rookery/domain/notifications/Notification"
 import * as Reactions from "@rookery/domain/reactions/Reactions"
 import type { Words } from "@rookery/domain/words/Words"
@@ -14,6 +16,8 @@ export interface About {
     | { readonly id: string; readonly account: PlainText.Person; readonly group?: { readonly acct: string } }
     | null
   readonly report?: { readonly id: string }
+  readonly moderation_warning?: { readonly action: RecordedKind; readonly target_account: { readonly group?: boolean } }
+  readonly role_change?: { readonly role: Role }
   readonly group?: PlainText.Person
   readonly app_message?: { readonly app_name: string; readonly text: string; readonly url: string | null }
 }
@@ -24,7 +28,11 @@ const isDirectionMark = (character: string): boolean =>
 
 /** The sentence, with the place for the sender's name left open. */
 export const titleOf =
-  (words: Words, { emoji, group, important, type }: Omit<About, "account">) => (name: string): string => {
+  (words: Words, about: Omit<About, "account">) => (name: string): string => {
+    const { emoji, group, important, moderation_warning: sanction, role_change: change, type } = about
+    if (type === "role.change") return words.sanctions.roles[change!.role]
+    if (type === "sanction.lift") return words.sanctions.kinds[sanction!.action].lifted
+    if (type === "appeal.rejection") return words.sanctions.appeals.rejected
     if (emoji !== undefined) return words.push.reaction(name, Reactions.textOf(emoji))
     if (important === true) return words.push.important(name)
     const title = words.push[type]
@@ -36,13 +44,15 @@ export const textOf = (words: Words, about: About): string =>
   titleOf(words, about)(about.app_message?.app_name ?? PlainText.nameOf(about.account))
 
 /** The path in the web app. An important post is acknowledged on its group's page. */
-export const pathOf = ({ account, group, important, report, status, type }: About): string => {
+export const pathOf = (about: About): string => {
+  const { account, group, important, moderation_warning: sanction, report, status, type } = about
   if (important === true && status?.group) return `/groups/@${status.group.acct}`
   if (status) return `/@${status.account.acct}/${status.id}`
   if (group) return `/groups/@${group.acct}${type === "group.request" ? "/manage?show=requests" : ""}`
   if (report && type === "admin.report") return `/moderation/reports/${report.id}`
   if (type === "follow_request") return "/follow-requests"
-  if (type === "moderation_warning") return "/settings/sanctions"
+  if (type === "admin.appeal") return "/admin/appeals"
+  if (sanction && sanction.target_account.group !== true) return "/settings/sanctions"
   if (type === "scheduled_status.failure") return "/drafts"
   return type === "follow" ? `/@${account.acct}` : "/notifications"
 }

@@ -1,4 +1,5 @@
 /** Describes notifications, their groups, and the policy that filters them. */
+import * as Roles from "@rookery/domain/accounts/Roles"
 import { kinds, policyActions } from "@rookery/domain/notifications/Notification"
 import {
   about,
@@ -38,7 +39,11 @@ const shared = () => ({
   group_key: Text,
   ...CommunitySchemas.emojiOfLike(),
   report: optional(ReportSchemas.Report),
-  moderation_warning: optional(ModerationSchemas.AccountWarning),
+  moderation_warning: about(
+    optional(ModerationSchemas.AccountWarning),
+    "Also for the types `admin.appeal`, `appeal.rejection` and `sanction.lift`"
+  ),
+  role_change: about(optional(object({ role: oneOf(Roles.all) })), "For the type `role.change`"),
   group: about(optional(AccountSchemas.Account), "For the types that begin with `group.`"),
   important: about(optional(Flag), "True if the post of a `status`, `mention` or `quote` is important in its group"),
   app_message: about(optional(AppMessage), "For the type `app.message`, whose account is the caller's own"),

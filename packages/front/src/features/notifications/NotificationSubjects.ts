@@ -16,7 +16,11 @@ const keys = {
   "group.post_removal": "group",
   "report.decision": "report",
   "app.message": "app_message",
-  "scheduled_status.failure": "scheduled_status"
+  "scheduled_status.failure": "scheduled_status",
+  "admin.appeal": "moderation_warning",
+  "appeal.rejection": "moderation_warning",
+  "sanction.lift": "moderation_warning",
+  "role.change": "role_change"
 } as const
 
 type Kind = keyof typeof keys

@@ -166,14 +166,23 @@ export const groupsOf = (
 ): Effect.Effect<ReadonlyArray<InvitedGroup>, StoreError> =>
   joining && invitation?.groups.length ? joining.store.invitations.groupsOf(invitation.id) : Effect.succeed([])
 
-/** Compares a valid e-mail address with the blocks. `address` is the client's, for the history of a domain's block. */
+const isInvitedByStaff = (invitation: Invitation | undefined, email: string): boolean =>
+  invitation !== undefined && invitation.makerRole !== "none" &&
+  EmailSpellings.isSame(email, invitation.invitee?.email ?? null)
+
+/**
+ * Compares a valid e-mail address with the blocks. `address` is the client's, for the history of a domain's block.
+ * The staff's personal invitation passes the block of a domain, but not that of the address itself.
+ */
 export const judgeEmail = (
   { store: { emailBlocks } }: Joining,
   email: string,
-  address: string
+  address: string,
+  invitation?: Invitation
 ): Effect.Effect<"Admitted" | "Blocked" | "NeedsApproval", StoreError> =>
   Effect.gen(function*() {
     if ((yield* emailBlocks.ofHash(EmailForms.canonicalHashOf(email))).length > 0) return "Blocked"
+    if (isInvitedByStaff(invitation, email)) return "Admitted"
     const block = yield* emailBlocks.ofDomains(EmailForms.domainsOf(email))
     if (block === undefined) return "Admitted"
     if (block.allowsWithApproval) return "NeedsApproval"

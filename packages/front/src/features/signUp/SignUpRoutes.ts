@@ -156,7 +156,7 @@ const check = (deps: Needs, isReserved: IsReserved, request: Request, input: Sig
     const details = problems(input, isReserved, PasswordRules.wordsOf(deps.settings))
     const verdict = deps.joining === undefined || email === "" || details["email"] !== undefined
       ? "Admitted"
-      : yield* Joining.judgeEmail(deps.joining, email, request.address())
+      : yield* Joining.judgeEmail(deps.joining, email, request.address(), terms.invitation)
     if (verdict === "Blocked") details["email"] = [emailDetails.blocked]
     yield* addTaken(deps, details, username, email)
     if (Object.keys(details).length > 0) {

@@ -157,6 +157,9 @@ export const make = (client: Client) =>
     }
     const unfinished = SqlClient.SqlClient.use((sql) => sql.unsafe(`SELECT WHERE ${PendingWork.accountBatches.sql}`))
     yield* eventually(unfinished, (rows) => rows.length === 0)
+    const [rejection] = yield* client.ok("GET", "/api/x/admin/batches", { token: mona.token })
+    yield* SqlClient.SqlClient.use((sql) => sql`
+      INSERT INTO rejected_applicants SELECT ${BigInt(rejection.id)}, n, 'spam' || n, NULL, '' FROM generate_series(101, 105) n`)
     for (let hour = 0; hour < 5; hour++) {
       yield* act(mona, "statuses", { status: "a walk", scheduled_at: `2040-01-01T0${hour}:00:00Z` })
     }
@@ -202,6 +205,7 @@ export const make = (client: Client) =>
       "GET /api/x/admin/accounts/:id/sanctions": monas(`/api/x/admin/accounts/${sam.id}/sanctions`),
       "GET /api/x/admin/accounts/search": monas("/api/x/admin/accounts/search"),
       "GET /api/x/admin/batches": monas("/api/x/admin/batches"),
+      "GET /api/x/admin/batches/:id/rejected": monas(`/api/x/admin/batches/${rejection.id}/rejected`),
       "GET /api/x/admin/appeals": monas("/api/x/admin/appeals"),
       "GET /api/x/statuses/:id/reacted_by": monas(
         `/api/x/statuses/${post}/reacted_by?emoji=${encodeURIComponent("🎉")}`

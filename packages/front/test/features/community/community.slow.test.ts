@@ -201,6 +201,12 @@ it.live("announcements start and end, take reactions, and reach the streams of a
         [read, ...reactions.slice(0, 2)],
         [true, { name: "❤️", count: 1, me: false }, { name: "🍎", count: 2, me: true }]
       )
+      const isReadAfter = (change) =>
+        Effect.map(Effect.andThen(owner.ok("PATCH", `announcements/${id}`, change), listOf(ann)), ([one]) => one.read)
+      assert.isTrue(yield* isReadAfter({ ends_at: `${inDays(9)}T00:00Z` }))
+      assert.isFalse(yield* isReadAfter({ text: "It is on Friday now" }))
+      yield* first.ok("POST", `/api/v1/announcements/${id}/dismiss`, { token: ann.token })
+      assert.isTrue((yield* listOf(ann))[0].read)
       yield* (yield* AccountStore).remove(AccountId.make(BigInt(bob.id)))
       yield* eventually(listOf(ann), ([one]) => one.reactions.length === 1)
 

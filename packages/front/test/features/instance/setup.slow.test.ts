@@ -98,6 +98,8 @@ describe("a set-up link", () => {
         assert.deepStrictEqual(yield* described(client), server)
         assert.strictEqual((yield* submit(client, key, newAccount("eve"))).status, 410)
         assert.deepStrictEqual(yield* accounts, [{ username: "admin", admin: true, role: "owner" }])
+        const log = yield* (yield* SqlClient.SqlClient)`SELECT action FROM moderation_log WHERE actor = account`
+        assert.deepStrictEqual(log, [{ action: "change_role" }])
         assert.lengthOf(yield* Effect.flatMap(SqlClient.SqlClient, (sql) => sql`SELECT WHERE spam_protection()`), 1)
         assert.isUndefined(yield* nextLink)
         assert.deepStrictEqual(yield* described((yield* startFront("b")).client), server)

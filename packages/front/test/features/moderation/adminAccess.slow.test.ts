@@ -89,6 +89,7 @@ owner     admin:write                        DELETE x/apps/:id/keys/:key
 moderator admin:read:accounts                GET    x/batches
 moderator admin:write:accounts               POST   x/batches
 moderator admin:read:accounts                GET    x/batches/:id
+moderator admin:read:accounts                GET    x/batches/:id/rejected
 admin     admin:write:accounts               POST   x/batches/:id/delete
 moderator admin:write:accounts               POST   x/batches/:id/undo
 owner     admin:read                         GET    x/checklist

@@ -1,10 +1,12 @@
 /** Finding accounts, and suspending them as a batch. */
 import { assert, it } from "@effect/vitest"
+import { sweep } from "@rookery/store/db/Sweep"
 import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { drain } from "../../fixtures/Background.ts"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
+import { makeApply, makeOwner } from "../../fixtures/SignUps.ts"
 import * as Staff from "../../fixtures/Staff.ts"
 
 const admin = "/api/x/admin"
@@ -139,5 +141,44 @@ it.live("a sanction resolves all reports about its account only on request", () 
       assert.lengthOf(yield* mona.get(`${admin}/reports`), 3)
       yield* mona.act(bob, "action", { type: "suspend", resolve_reports: true })
       assert.deepStrictEqual(idsOf(yield* mona.get(`${admin}/reports`)), [other.id])
+    })
+  ))
+
+it.live("selects new accounts however they got in, and keeps who was rejected for as long as the batch", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const { batches } = yield* SanctionStore
+      const owner = yield* makeOwner(client, sql)
+      const get = (path) => Effect.map(owner.as("GET", `${admin}/${path}`), ({ body }) => body)
+      const run = Effect.fnUntraced(function*(action, people) {
+        const { body } = yield* owner.as("POST", `${admin}/batches`, { action, account_ids: idsOf(people) })
+        yield* Effect.repeat(batches.processSlice(2), { until: (changed) => changed === undefined })
+        return body
+      })
+      const [invited, vouched, made] = yield* Effect.forEach(["invited", "vouched", "made"], client.signUp)
+      yield* sql`UPDATE sign_ups SET invited_by = ${BigInt(owner.id)} WHERE username = 'invited'`
+      yield* sql`UPDATE sign_ups SET vouched = true WHERE username = 'vouched'`
+      yield* sql`DELETE FROM sign_ups WHERE username = 'made'`
+      yield* owner.options({ sign_up: "approval" })
+      const apply = yield* makeApply(client)
+      for (const name of ["approved", "spam", "ida"]) yield* apply(name, { reason: `I am ${name}` })
+      const [ida, spam, approved] = yield* get("accounts/search?status=pending")
+      yield* run("approve", [approved])
+      assert.deepStrictEqual(yield* get("accounts/selection"), {
+        account_ids: idsOf([approved, made, vouched, invited]),
+        spared_ids: [],
+        more: false
+      })
+
+      const { id } = yield* run("reject", [ida, spam, approved])
+      yield* drain(sql, "account_removals")
+      assert.deepStrictEqual(
+        yield* get(`batches/${id}/rejected`),
+        [ida, spam].map(({ email, id, username }) => ({ id, username, email, reason: `I am ${username}` }))
+      )
+      yield* sql`UPDATE account_batches SET created_at = now() - interval '91 days'`
+      yield* sweep({ notificationDays: 30 })
+      assert.isEmpty(yield* sql`SELECT FROM rejected_applicants`)
     })
   ))

@@ -34,7 +34,6 @@ it.live("a list is judged row by row, invites nobody twice, and its mailed links
       const own = yield* Groups.make(client, owner, "chess", { display_name: "Chess, advanced" })
       const foreign = yield* Groups.make(client, tom, "class5b", { display_name: "Class 5b" })
       yield* Groups.make(client, tom, "other", { display_name: "Chess" })
-      yield* owner.as("POST", "/api/v1/admin/email_domain_blocks", { domain: "spam.example" })
       yield* owner.as("POST", "/api/v1/admin/canonical_email_blocks", { email: at("mallory") })
       yield* proveAddresses(sql, "tom")
       const [{ email: toms }] = yield* sql`SELECT email FROM accounts WHERE username = 'tom'`
@@ -44,7 +43,6 @@ it.live("a list is judged row by row, invites nobody twice, and its mailed links
         ["duplicate", at("ada"), "Ada again", ""],
         ["invalid_email", "x,cem@rookery.example", "", ""],
         ["member", toms, "", ""],
-        ["blocked_email", "a@mx.spam.example", "", ""],
         ["blocked_email", at("mal.lory+1"), "", ""],
         ["invalid_name", at("dan"), "J\uFFFDrgen", ""],
         ["invalid_name", at("don"), "\x1B[32mDon", ""],
@@ -97,6 +95,28 @@ it.live("a list is judged row by row, invites nobody twice, and its mailed links
       yield* sql`UPDATE invitations SET expires_at = now() - interval '31 days'`
       yield* sweep({ notificationDays: 30 })
       assert.lengthOf(yield* sql`SELECT 1 FROM personal_invitations UNION SELECT 1 FROM invitation_groups`, 0)
+    })
+  ))
+
+it.live("a personal invitation passes the block of a mail domain, for the invited address only", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const owner = yield* makeOwner(client, sql)
+      yield* owner.as("POST", "/api/v1/admin/email_domain_blocks", { domain: "spam.example" })
+      const people = ["ida", "ivo", "ina"].map((name) => ({ email: `${name}@mx.spam.example` }))
+      const { body } = yield* owner.as("POST", path, { people })
+      assert.deepStrictEqual(body.people.map(({ problem }) => problem), [null, null, null])
+      const [ida, ivo, ina] = body.people.map(({ invitation }) => codeIn(invitation.url))
+      const apply = yield* makeApply(client)
+      const statusOf = (name, invite_code) =>
+        Effect.map(apply(name, { email: `${name}@mx.spam.example`, invite_code }), ({ status }) => status)
+      assert.deepStrictEqual([yield* statusOf("eve", ida), yield* statusOf("ida", "")], [422, 422])
+      assert.strictEqual(yield* statusOf("ida", ida), 200)
+      yield* owner.as("POST", "/api/v1/admin/canonical_email_blocks", people[1])
+      assert.strictEqual(yield* statusOf("ivo", ivo), 422)
+      yield* sql`DELETE FROM account_roles`
+      assert.strictEqual(yield* statusOf("ina", ina), 422)
     })
   ))
 

@@ -3,6 +3,7 @@ import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
 import type { Role } from "@rookery/domain/accounts/Roles"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as PastIds from "@rookery/domain/ids/PastIds"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Invisible from "@rookery/domain/text/Invisible"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
@@ -119,6 +120,17 @@ const conditionsOf = (sql: SqlClient.SqlClient, filter: Filter): ReadonlyArray<S
   ...given(filter.batch, (id) => sql`a.id = ANY(ARRAY(SELECT unnest(accounts) FROM account_batches WHERE id = ${id}))`)
 ]
 
+const establishedAge = "now() - interval '72 hours'"
+
+/**
+ * Only age and roles count, unlike in `is_newcomer`: a wave can also come through an invitation, or be approved by
+ * mistake. An applicant does not become established by waiting.
+ */
+const isEstablished = `NOT ${hasRow("sign_ups", "account = who AND NOT approved")}
+  AND (to_timestamp(((who >> 22) + ${Snowflake.epochMillis}) / 1000.0) <= ${establishedAge}
+    OR ${hasRow("sign_ups", `account = who AND created_at <= ${establishedAge}`)}
+    OR ${hasRow("account_roles", "account = who")})`
+
 export const make = (sql: SqlClient.SqlClient) => operations("AccountSearch", {
   /** Newest first. */
   find: (filter: Filter, query: CursorQuery): Sql<ReadonlyArray<AccountId>> =>
@@ -128,11 +140,11 @@ export const make = (sql: SqlClient.SqlClient) => operations("AccountSearch", {
         WHERE ${sql.and(conditionsOf(sql, filter))} AND ${pageBy(sql, "a.id", query)}`,
       (rows) => newestFirst(query, rows.map(({ id }) => id))
     ),
-  /** Newest first. An applicant does not become established by waiting. */
+  /** Newest first. */
   standings: (ids: ReadonlyArray<AccountId>): Sql<ReadonlyArray<Standing>> => sql<Standing>`
     SELECT who AS id, coalesce((SELECT role FROM account_roles WHERE account = who), 'none') AS role,
       ${sql.literal(isPerson("who"))} AS "isPerson",
-      NOT (is_newcomer(who) OR ${sql.literal(hasRow("sign_ups", "account = who AND NOT approved"))}) AS "isEstablished",
+      ${sql.literal(isEstablished)} AS "isEstablished",
       ${sql.literal(hasRow("group_roles", "account = who AND role = 'owner'"))} AS "ownsGroup",
       (SELECT count(*)::int FROM reports WHERE target = who AND resolved_at IS NULL) AS "openReports"
     FROM unnest(${int8s(ids)}) who ORDER BY who DESC`,

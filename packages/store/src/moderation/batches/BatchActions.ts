@@ -66,6 +66,17 @@ const decide = (isApproved: boolean): Action => (sql, { accounts }) => sql<Chang
   WHERE account = ANY(${int8s(accounts)}) AND pending AND NOT (approved AND ${isApproved}) ORDER BY account FOR UPDATE
   ON CONFLICT DO NOTHING RETURNING account`
 
+/** The accounts are deleted, so the batch keeps what the staff needs to notice a mistake and to invite the person. */
+const reject: Action = Effect.fnUntraced(function*(sql, slice) {
+  const rejected = yield* decide(false)(sql, slice)
+  yield* sql`
+    INSERT INTO rejected_applicants (batch, account, username, email, reason)
+    SELECT ${slice.batch}::bigint, u.account, coalesce(nullif(u.username, ''), a.username), coalesce(u.email, a.email),
+      coalesce(u.reason, '')
+    FROM sign_ups u JOIN accounts a ON a.id = u.account WHERE u.account = ANY(${int8s(idsOf(rejected))})`
+  return rejected
+})
+
 /** An approved account is no newcomer. A trigger queues the release of its held posts in each datacenter. */
 const vouch: Action = (sql, { accounts }) => sql<Changed>`
   INSERT INTO sign_up_decisions (account, approved, mail) SELECT account, true, false FROM sign_ups u
@@ -80,7 +91,7 @@ const actions: Readonly<Record<Batches.Action, Action>> = {
   undo,
   delete: remove,
   approve: decide(true),
-  reject: decide(false),
+  reject,
   vouch
 }
 

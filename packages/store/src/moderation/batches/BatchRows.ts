@@ -25,6 +25,14 @@ export interface Batch {
   readonly changed: number
 }
 
+export interface RejectedApplicant {
+  readonly id: AccountId
+  readonly username: string
+  readonly email: string | null
+  /** Why the person wanted to join. */
+  readonly reason: string
+}
+
 type Progress = Pick<Batch, "changed" | "processed"> & { readonly revision: bigint }
 
 interface Decider extends ModerationLog.AuditInfo {
@@ -81,6 +89,14 @@ export const make = (sql: SqlClient.SqlClient) => {
     byId,
     page: (query: CursorQuery): Sql<ReadonlyArray<Batch>> =>
       Effect.map(select(pageBy(sql, "b.id", query)), (rows) => newestFirst(query, rows)),
+    /** Newest first. */
+    rejected: (batch: bigint, query: CursorQuery): Sql<ReadonlyArray<RejectedApplicant>> =>
+      Effect.map(
+        sql<RejectedApplicant>`
+          SELECT account AS id, username, email, reason FROM rejected_applicants
+          WHERE batch = ${batch} AND ${pageBy(sql, "account", query)}`,
+        (rows) => newestFirst(query, rows)
+      ),
     /** `accounts` must have no duplicates. */
     create: (action: Batches.FirstAction, accounts: ReadonlyArray<bigint>, decider: Decider): Sql<Batch> =>
       sql.withTransaction(Effect.flatMap(
@@ -120,6 +136,8 @@ export const sweep = (sql: SqlClient.SqlClient, rows: number): Sql<number> =>
             AND b.created_at < now() - ${Batches.retentionDays}::int * interval '1 day'
           LIMIT ${rows} FOR UPDATE OF b SKIP LOCKED
         )) RETURNING id
+      ), rejected AS (
+        DELETE FROM rejected_applicants WHERE batch = ANY(ARRAY(TABLE old))
       )
       DELETE FROM account_batch_progress WHERE batch IN (TABLE old) RETURNING 1`,
     (deleted) => deleted.length

@@ -3,6 +3,7 @@ import type { Role } from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
+import { int8s, type Sql } from "../../db/Statement.ts"
 import * as ModerationLog from "../ModerationLog.ts"
 import type { AuditInfo } from "../ModerationStore.ts"
 
@@ -31,3 +32,11 @@ export const setRole = (
       INSERT INTO account_roles VALUES (${account}, ${role}) ON CONFLICT (account) DO UPDATE SET role = excluded.role`
     yield* ModerationLog.record(sql, audit, "change_role", { account, subject: `${before} → ${role}` })
   })
+
+/** The roles that these entries of the log have given. */
+export const givenBy = (
+  sql: SqlClient.SqlClient,
+  entries: ReadonlyArray<bigint>
+): Sql<ReadonlyArray<{ readonly id: bigint; readonly role: Role }>> => sql`
+  SELECT id, split_part(subject, ' → ', 2) AS role FROM moderation_log
+  WHERE id = ANY(${int8s(entries)}) AND action = 'change_role'`

@@ -29,8 +29,9 @@ export interface Appeal {
 }
 
 /** Times are milliseconds since 1970. */
-export interface Sanction extends Grounds {
+export interface Sanction extends Omit<Grounds, "kind"> {
   readonly id: bigint
+  readonly kind: Sanctions.RecordedKind
   /** Null for an operator at the terminal, and for an app. */
   readonly by: AccountId | null
   readonly createdAt: number
@@ -47,11 +48,17 @@ export interface PostRemoval {
   readonly reason: string
 }
 
+/**
+ * Lifting a sanction approves its appeal. That is derived, since one datacenter may lift the sanction while another
+ * takes the appeal.
+ */
+const appealState = "CASE WHEN p.state = 'pending' AND s.lifted_at IS NOT NULL THEN 'approved' ELSE p.state END"
+
 const columns = `
   s.id, s.account, s.kind, s.actor AS by, s.text, s.report, s.posts, s.rules, millis_of(s.created_at)::float8 AS "createdAt",
   millis_of(s.ends_at)::float8 AS "endsAt", millis_of(s.lifted_at)::float8 AS "liftedAt", ${SanctionWrites.isActive} AS "isActive",
   CASE WHEN p.sanction IS NOT NULL
-    THEN json_build_object('text', p.text, 'state', p.state, 'createdAt', millis_of(p.created_at)) END AS appeal`
+    THEN json_build_object('text', p.text, 'state', ${appealState}, 'createdAt', millis_of(p.created_at)) END AS appeal`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const atomic = <A>(name: string, steps: Effect.Effect<A, SqlError.SqlError>) =>
@@ -60,7 +67,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   /** Leaves out requests for deletion, and kinds of a later version. */
   const select = (condition: Statement.Fragment) => sql<Sanction>`
     SELECT ${sql.literal(columns)} FROM sanctions s LEFT JOIN appeals p ON p.sanction = s.id
-    WHERE s.kind = ANY(${texts(Sanctions.kinds)}) AND ${condition}`
+    WHERE s.kind = ANY(${texts(Sanctions.recordedKinds)}) AND ${condition}`
 
   const page = (name: string, condition: Statement.Fragment, query: CursorQuery) =>
     operation(
@@ -105,7 +112,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const decide = Effect.fnUntraced(function*(id: bigint, isApproved: boolean, audit: AuditInfo) {
     const [decided] = yield* sql<{ account: AccountId }>`
       UPDATE appeals p SET state = ${isApproved ? "approved" : "rejected"}, decided_by = ${audit.by}::bigint
-      FROM sanctions s WHERE p.sanction = ${id} AND p.state = 'pending' AND s.id = p.sanction RETURNING s.account`
+      FROM sanctions s WHERE p.sanction = ${id} AND s.id = p.sanction AND ${sql.literal(appealState)} = 'pending'
+      RETURNING s.account`
     if (decided === undefined) return false
     if (isApproved) yield* sql`UPDATE sanctions SET lifted_at = now() WHERE id = ${id} AND lifted_at IS NULL`
     yield* ModerationLog.record(sql, audit, isApproved ? "approve_appeal" : "reject_appeal", decided)
@@ -159,7 +167,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       page("ofAccount", sql`s.account = ${account}`, query),
     /** The sanctions whose appeal has this state, newest first. */
     appealed: (state: AppealState, query: CursorQuery): Stored<ReadonlyArray<Sanction>> =>
-      page("appealed", sql`p.state = ${state}`, query),
+      page("appealed", sql`p.state IN ('pending', ${state}) AND ${sql.literal(appealState)} = ${state}`, query),
     /** An approval lifts the sanction. Returns false if no appeal is pending. */
     decide: (id: bigint, isApproved: boolean, audit: AuditInfo): Stored<boolean> =>
       atomic("decide", decide(id, isApproved, audit))

@@ -122,6 +122,7 @@ const makeOperations = (sql: SqlClient.SqlClient) => operations("StaffStore", {
         WHERE ${sql.and(conditionsOf(sql, filter))} AND ${pageBy(sql, "a.id", query)}`,
       (rows) => newestFirst(query, rows.map(({ id }) => id))
     ),
+  rolesGivenBy: (logEntries: ReadonlyArray<bigint>) => RoleWrites.givenBy(sql, logEntries),
   /** For an operator at the terminal, who may also dismiss the last owner. A new owner ends all set-up links. */
   setRole: (account: AccountId, role: Role) =>
     sql.withTransaction(

@@ -50,44 +50,21 @@ AS $function$
    END $function$;
 CREATE TRIGGER sanction_changed AFTER INSERT OR DELETE OR UPDATE ON sanctions FOR EACH ROW EXECUTE FUNCTION sanction_changed();
 
--- Tells the person of a new sanction.
+-- Tells the people concerned of a new sanction.
 CREATE FUNCTION sanction_imposed()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
+   DECLARE
+     people bigint[] := people_behind(NEW.account);
    BEGIN
-     PERFORM notify_of_warning(NEW.account, NEW.id);
-     IF NEW.mail THEN PERFORM mail_sanction(NEW.id); END IF;
+     PERFORM notify_about(people, 10, NEW.id, NEW.account, NULL);
+     IF NEW.mail THEN
+       PERFORM mail_about(people, CASE NEW.kind WHEN 'delete_statuses' THEN 'post-deleted' ELSE 'sanction' END, NEW.id);
+     END IF;
      RETURN NULL;
    END $function$;
 CREATE TRIGGER sanction_imposed AFTER INSERT ON sanctions FOR EACH ROW WHEN (new.notify AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION sanction_imposed();
-
--- Notifies a person of their sanction.
-CREATE FUNCTION notify_of_warning(account bigint, warning bigint)
- RETURNS void
- LANGUAGE sql
-AS $function$SELECT notify_about(ARRAY[account], 10, warning, account, NULL)$function$;
-
--- Queues the mail about a sanction, in the datacenter that owns the account.
-CREATE FUNCTION mail_sanction(sanction bigint)
- RETURNS void
- LANGUAGE sql
-AS $function$
-   INSERT INTO mails (kind, login, language, about)
-   SELECT 'sanction', a.username, coalesce(u.locale, a.default_language, 'en'), s.id
-   FROM sanctions s JOIN accounts a ON a.id = s.account LEFT JOIN sign_ups u ON u.account = a.id
-   WHERE s.id = sanction AND NOT a.remote AND a.email IS NOT NULL $function$;
-
--- Tells the person of the decision.
-CREATE FUNCTION appeal_decided()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-   BEGIN
-     PERFORM mail_sanction(NEW.sanction);
-     RETURN NULL;
-   END $function$;
-CREATE TRIGGER appeal_decided AFTER UPDATE ON appeals FOR EACH ROW WHEN (old.state <> new.state AND new.state <> 'pending'::text) EXECUTE FUNCTION appeal_decided();
 
 -- Lifts the suspensions of an account that was enabled directly, as earlier releases do.
 CREATE FUNCTION account_enabled()
@@ -113,3 +90,86 @@ AS $function$
      RETURN NULL;
    END $function$;
 CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION account_record_erased();
+
+-- Who is told of a sanction: the person, or the owners of a group.
+CREATE FUNCTION people_behind(who bigint)
+ RETURNS bigint[]
+ LANGUAGE sql
+ STABLE
+AS $function$
+   SELECT CASE WHEN EXISTS (SELECT FROM groups WHERE account = who)
+     THEN ARRAY(SELECT account FROM group_roles WHERE group_id = who AND role = 'owner') ELSE ARRAY[who] END $function$;
+
+-- Queues a mail for those of the people whose accounts this datacenter owns.
+CREATE FUNCTION mail_about(people bigint[], what text, subject bigint)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+   INSERT INTO mails (kind, login, language, about)
+   SELECT what, a.username, coalesce(u.locale, a.default_language, 'en'), subject
+   FROM accounts a LEFT JOIN sign_ups u ON u.account = a.id
+   WHERE a.id = ANY (people) AND NOT a.remote AND a.email IS NOT NULL $function$;
+
+-- Tells of a lifted sanction, once for all of a kind that end together. Somebody who was locked out cannot read a
+-- notification, and gets a mail, except when a batch is undone: its mails could fill the queue.
+CREATE FUNCTION sanction_lifted()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   DECLARE
+     people bigint[] := people_behind(NEW.account);
+     together bigint[] := ARRAY(
+       SELECT id FROM sanctions WHERE account = NEW.account AND kind = NEW.kind AND lifted_at = NEW.lifted_at);
+   BEGIN
+     IF NEW.id < ANY (together) THEN RETURN NULL; END IF;
+     PERFORM notify_about(people, 23, NEW.id, NEW.account, NULL);
+     IF NEW.mail OR EXISTS (SELECT FROM appeals WHERE sanction = ANY (together)) OR NEW.kind IN ('disable', 'suspend')
+         AND NOT EXISTS (SELECT FROM account_batches WHERE id = NEW.batch AND action = 'undo') THEN
+       PERFORM mail_about(people, 'sanction-lifted', NEW.id);
+     END IF;
+     RETURN NULL;
+   END $function$;
+CREATE TRIGGER sanction_lifted AFTER UPDATE ON sanctions FOR EACH ROW WHEN (old.lifted_at IS NULL AND new.lifted_at > (now() - '7 days'::interval)) EXECUTE FUNCTION sanction_lifted();
+
+-- Tells the staff who may decide an appeal (Roles.mayLift). From another datacenter, the sanction may arrive after its
+-- appeal. Argument: the column with the sanction's id.
+CREATE FUNCTION appeal_arrived()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   DECLARE
+     ranks CONSTANT text[] := '{moderator,admin,owner}';
+     appealed bigint := to_jsonb(NEW) ->> TG_ARGV[0];
+     sender bigint;
+     people bigint[];
+   BEGIN
+     SELECT s.account INTO sender FROM appeals p JOIN sanctions s ON s.id = p.sanction
+     WHERE p.sanction = appealed AND p.state = 'pending' AND s.lifted_at IS NULL AND p.created_at > now() - interval '7 days';
+     IF NOT FOUND THEN RETURN NULL; END IF;
+     people := ARRAY(
+       SELECT r.account FROM account_roles r LEFT JOIN account_roles own ON own.account = sender
+       WHERE r.account = ANY (staff_except(ARRAY[sender]))
+         AND (own.role IS NULL OR array_position(ranks, r.role) >= greatest(array_position(ranks, own.role), 2)));
+     PERFORM notify_about(people, 21, appealed, sender, NULL);
+     IF NOT EXISTS (
+       SELECT FROM appeals p JOIN sanctions s ON s.id = p.sanction
+       WHERE p.state = 'pending' AND s.lifted_at IS NULL AND p.sanction <> appealed AND p.created_at > now() - interval '1 day'
+     ) THEN
+       PERFORM mail_about(people, 'appeal-waits', appealed);
+     END IF;
+     RETURN NULL;
+   END $function$;
+CREATE TRIGGER appeal_arrived AFTER INSERT ON appeals FOR EACH ROW EXECUTE FUNCTION appeal_arrived('sanction');
+CREATE TRIGGER appeal_arrived AFTER INSERT ON sanctions FOR EACH ROW WHEN (current_setting('rookery.applying'::text, true) = 'sanctions'::text) EXECUTE FUNCTION appeal_arrived('id');
+
+-- Tells the person. An approval is told by the lifting of its sanction.
+CREATE FUNCTION appeal_rejected()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     PERFORM notify_about(ARRAY[account], 22, id, account, NULL), mail_about(ARRAY[account], 'sanction', id)
+     FROM sanctions WHERE id = NEW.sanction;
+     RETURN NULL;
+   END $function$;
+CREATE TRIGGER appeal_rejected AFTER UPDATE ON appeals FOR EACH ROW WHEN (old.state <> new.state AND new.state = 'rejected'::text) EXECUTE FUNCTION appeal_rejected();

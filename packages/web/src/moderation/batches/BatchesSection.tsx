@@ -7,6 +7,7 @@ import { Paged } from "../../admin/Table.tsx"
 import { useAdmin } from "../../api/Admin.ts"
 import { itemsOf } from "../../api/Pages.ts"
 import { isAdmin } from "../../auth/Roles.ts"
+import { openDialog } from "../../parts/Dialogs.tsx"
 import { Empty } from "../../parts/States.tsx"
 import { useOwnAccount } from "../../settings/useOwnAccount.ts"
 import { HoldNotice } from "../../signUp/Hold.tsx"
@@ -18,6 +19,7 @@ import { useLocale, useWords } from "../../words/Words.ts"
 import { ActionButton } from "../Actions.tsx"
 import { moderationOf } from "../Texts.ts"
 import { type Batch, batchesQuery } from "./Queries.ts"
+import { Rejected } from "./Rejected.tsx"
 
 const pollMillis = 1_000
 
@@ -51,6 +53,15 @@ const Row = ({ batch }: { readonly batch: Batch }): ReactNode => {
       {!isFinished && <progress className="batch-progress" aria-label={texts.progress} value={processed} max={size} />}
       {action !== "reject" && action !== "delete" && (
         <a className="button" href={`/admin/people?batch_id=${id}`}>{texts.show}</a>
+      )}
+      {action === "reject" && (
+        <button
+          type="button"
+          className="button"
+          onClick={() => openDialog(texts.results.reject(changed), () => <Rejected batch={id} />)}
+        >
+          {texts.show}
+        </button>
       )}
       {button("undo")}
       {mayDelete && button("delete")}

@@ -48,6 +48,16 @@ export const foundQuery = (call: CallAdmin, filter: Filter) => listQuery<FoundAc
 
 export const batchesQuery = (call: CallAdmin) => listQuery<Batch>(call, "batches", {})
 
+export interface RejectedApplicant {
+  readonly id: string
+  readonly username: string
+  readonly email: string | null
+  readonly reason: string
+}
+
+export const rejectedQuery = (call: CallAdmin, batch: string) =>
+  listQuery<RejectedApplicant>(call, `batches/${batch}/rejected`, {})
+
 /** Leaves out accounts that are newer than the first row, which the moderator cannot have seen. */
 export const readMatches = async (call: CallAdmin, filter: Filter, first: FoundAccount): Promise<Matches> => {
   const { data, headers } = await call("GET", "accounts/selection", { ...filter, maxId: String(BigInt(first.id) + 1n) })

@@ -1,5 +1,5 @@
 /** The API of roles, sanctions and appeals. */
-import type { AppealState, SanctionKind } from "@rookery/domain/moderation/Sanctions"
+import type { AppealState, RecordedKind, SanctionKind } from "@rookery/domain/moderation/Sanctions"
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { type CallAdmin, listQuery } from "../../api/Admin.ts"
@@ -16,7 +16,7 @@ interface CitedPost {
 
 export interface Sanction {
   readonly id: string
-  readonly action: SanctionKind
+  readonly action: RecordedKind
   readonly text: string
   readonly rules: ReadonlyArray<string>
   readonly posts: ReadonlyArray<CitedPost>

@@ -21,8 +21,8 @@ export const SanctionCard = ({ children, header, sanction }: SanctionCardProps):
   const { action, active, appeal, createdAt, endsAt, liftedAt, posts, reportId, rules, text } = sanction
   const timeOf = (time: string): string => Times.full(Date.parse(time), code)
   const term = endsAt === null ? texts.forGood : texts.until(timeOf(endsAt))
-  // A warning restricts nothing, so "no end date" would only alarm.
-  const hasTerm = action !== "none" || !active || endsAt !== null
+  // A warning or a deleted post restricts nothing, so "no end date" would only alarm.
+  const hasTerm = (action !== "none" && action !== "delete_statuses") || !active || endsAt !== null
   return (
     <article className="sanction">
       {header}

@@ -33,7 +33,7 @@ export const moderation: AreaTexts["moderation"] = {
   limited: "قيّده المشرفون",
   suspended: "معلَّق",
   deletePost: "حذف المنشور",
-  deletePostHint: "سيُحذف المنشور وإعادات نشره. لا يمكن التراجع عن ذلك.",
+  deletePostHint: "سيُحذف المنشور وإعادات نشره. لا يمكن التراجع عن ذلك. سيُبلَّغ صاحب المنشور، ويمكنه الطعن.",
   reason: "السبب، للسجل",
   openReports: counted("ar", {
     zero: "لا بلاغات مفتوحة",

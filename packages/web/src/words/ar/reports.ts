@@ -4,6 +4,7 @@ import { isolated } from "../Grammar.ts"
 export const reports = {
   newReport: (name: string) => `بلاغ جديد عن ${name}`,
   signedUp: (who: string) => `تسجيل جديد: ${who}`,
+  appealed: (name: string) => `طعن ${name} في قرار`,
   warned: "لديك رسالة من المشرفين بشأن حسابك",
   decided: (name: string) => `بتّ أحد المشرفين في بلاغك عن ${name}`,
   readByStaff: "يقرأ مشرفو الخادم تعليقك ويرون اسمك. ولا يرى الشخص المُبلَغ عنه أيًّا منهما.",

@@ -26,7 +26,7 @@ export const moderation = {
   suspended: "Gesperrt",
   deletePost: "Beitrag löschen",
   deletePostHint:
-    "Der Beitrag wird gelöscht, auch überall, wo er geteilt wurde. Das lässt sich nicht rückgängig machen.",
+    "Der Beitrag wird gelöscht, auch überall, wo er geteilt wurde. Das lässt sich nicht rückgängig machen. Die Person wird benachrichtigt und kann Einspruch einlegen.",
   reason: "Grund, für das Protokoll",
   openReports: counted("de", { one: "# offene Meldung", other: "# offene Meldungen" }),
   about: "Konto",

@@ -2,6 +2,7 @@
 export const reports = {
   newReport: (name: string) => `Neue Meldung zu ${name}`,
   signedUp: (who: string, count: number) => `${who} ${count === 1 ? "hat" : "haben"} sich registriert`,
+  appealed: (name: string) => `${name} hat Einspruch gegen eine Entscheidung eingelegt`,
   warned: "Die Moderation hat dir zu deinem Konto geschrieben",
   decided: (name: string) => `Die Moderation hat über deine Meldung zu ${name} entschieden`,
   readByStaff:

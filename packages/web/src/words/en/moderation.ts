@@ -25,7 +25,7 @@ export const moderation = {
   limited: "Limited by the moderators",
   suspended: "Suspended",
   deletePost: "Delete post",
-  deletePostHint: "The post and its reposts will be deleted. This can’t be undone.",
+  deletePostHint: "The post and its reposts will be deleted. This can’t be undone. The author is told, and can appeal.",
   reason: "Reason (saved in the log)",
   openReports: counted("en", { one: "# open report", other: "# open reports" }),
   about: "Account",

@@ -2,6 +2,7 @@
 export const reports = {
   newReport: (name: string) => `New report about ${name}`,
   signedUp: (who: string, _count: number) => `${who} signed up`,
+  appealed: (name: string) => `${name} has appealed against a decision`,
   warned: "You have a message from the moderators about your account",
   decided: (name: string) => `A moderator has decided on your report about ${name}`,
   readByStaff: "The server’s moderators read your comment and see your name. The person you report sees neither.",

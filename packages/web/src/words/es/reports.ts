@@ -2,6 +2,7 @@
 export const reports = {
   newReport: (name: string) => `Nueva denuncia sobre ${name}`,
   signedUp: (who: string, count: number) => `${who} se ${count === 1 ? "registró" : "registraron"}`,
+  appealed: (name: string) => `${name} ha apelado una decisión`,
   warned: "Tienes un aviso de moderación sobre tu cuenta",
   decided: (name: string) => `Un moderador resolvió tu denuncia sobre ${name}`,
   readByStaff:

@@ -2,6 +2,7 @@
 export const reports = {
   newReport: (name: string) => `${name}さんについての新しい通報`,
   signedUp: (who: string) => `${who}が登録しました`,
+  appealed: (name: string) => `${name}さんが異議を申し立てました`,
   warned: "アカウントについてモデレーターからお知らせがあります",
   decided: (name: string) => `${name}さんについての通報への対応が完了しました`,
   readByStaff: "コメントとあなたの名前はサーバーのモデレーターに届きます。通報された人にはどちらも表示されません。",

@@ -26,7 +26,7 @@ export const moderation: AreaTexts["moderation"] = {
   limited: "已被版主限制",
   suspended: "已封禁",
   deletePost: "删除帖子",
-  deletePostHint: "这条帖子及其转发都会被删除，且无法恢复。",
+  deletePostHint: "这条帖子及其转发都会被删除，且无法恢复。作者会收到通知，并可以申诉。",
   reason: "原因（记入日志）",
   openReports: counted("zh", { other: "# 条待处理的举报" }),
   about: "账号",

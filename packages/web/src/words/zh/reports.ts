@@ -2,6 +2,7 @@
 export const reports = {
   newReport: (name: string) => `关于 ${name} 的新举报`,
   signedUp: (who: string) => `${who} 注册了`,
+  appealed: (name: string) => `${name} 对一项决定提出了申诉`,
   warned: "版主就你的账号发来了通知",
   decided: (name: string) => `版主已处理你对 ${name} 的举报`,
   readByStaff: "服务器的版主会看到你的留言和名字。被举报的人都看不到。",

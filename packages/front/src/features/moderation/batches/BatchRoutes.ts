@@ -14,7 +14,7 @@ import type { Route } from "../../../http/Route.ts"
 import { found, idIn } from "../../RouteSteps.ts"
 import * as Lists from "../../signUp/Lists.ts"
 import { actOf, decodeReason, forRole, moderating } from "../AdminAccess.ts"
-import { AccountBatch } from "./BatchSchemas.ts"
+import { AccountBatch, RejectedApplicant } from "./BatchSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly sanctions: SanctionStore["Service"]
@@ -92,6 +92,21 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   }, (request) =>
     Effect.gen(function*() {
       return Answer.json(entityOf(yield* found(yield* deps.sanctions.batches.byId(yield* idIn(request, 0)))))
+    })),
+  moderating(deps, "GET", "batches/:id/rejected", "admin:read:accounts", {
+    summary: "The applicants whom a batch has rejected, newest first",
+    input: Lists.decodePaging,
+    answer: Output.paged(RejectedApplicant)
+  }, (request) =>
+    Effect.gen(function*() {
+      const { batches } = deps.sanctions
+      const { id } = yield* found(yield* batches.byId(yield* idIn(request, 0)))
+      return yield* Lists.pageAnswer(
+        deps,
+        request,
+        (query) => batches.rejected(id, query),
+        (one) => ({ ...one, id: String(one.id) })
+      )
     })),
   setAction(deps, "moderator", "undo", "Lift the suspensions of a batch, and reopen the reports that it resolved"),
   setAction(deps, "admin", "delete", "Delete for ever the accounts that a batch still keeps suspended")

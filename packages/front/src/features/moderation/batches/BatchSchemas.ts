@@ -6,7 +6,7 @@ import * as ModerationSchemas from "../ModerationSchemas.ts"
 export const FoundAccount = entity("FoundAccount", "An account in the staff's search", () => ({
   ...ModerationSchemas.AdminAccount.fields(),
   open_reports: Count,
-  established: about(Flag, "Neither a newcomer nor an applicant"),
+  established: about(Flag, "Older than three days, or on the staff. False for an applicant"),
   owns_group: Flag,
   may_act: about(Flag, "Whether it is a person of a lower role than yours"),
   post: about(
@@ -31,4 +31,11 @@ export const AccountBatch = entity("AccountBatch", "One decision about many acco
   by_username: orNull(Text),
   processed: about(Count, "The action is finished when this equals `size`"),
   changed: about(Count, "The accounts that the action has not skipped")
+}))
+
+export const RejectedApplicant = entity("RejectedApplicant", "Somebody whom a batch has rejected", () => ({
+  id: about(Id, "Of the deleted account"),
+  username: Text,
+  email: orNull(Text),
+  reason: about(Text, "Why the person wanted to join")
 }))

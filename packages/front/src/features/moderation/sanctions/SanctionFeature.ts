@@ -28,11 +28,17 @@ export const make = (
       rateLimits: yield* RateLimits,
       staff: yield* StaffStore
     }
-    deps.notificationSubjects.provide("moderation_warning", (ids) =>
-      sanctions.byIds(ids).pipe(
-        Effect.flatMap((found) => SanctionJson.list(deps, found, SanctionJson.warning)),
-        Effect.map((warnings) => new Map(warnings.map((warning) => [BigInt(warning.id), warning])))
-      ))
+    for (const kind of ["moderation_warning", "admin.appeal", "appeal.rejection", "sanction.lift"] as const) {
+      deps.notificationSubjects.provide(kind, (ids) =>
+        sanctions.byIds(ids).pipe(
+          Effect.flatMap((found) => SanctionJson.list(deps, found, SanctionJson.warning)),
+          Effect.map((warnings) => new Map(warnings.map((warning) => [BigInt(warning.id), warning])))
+        ))
+    }
+    deps.notificationSubjects.provide(
+      "role.change",
+      (ids) => Effect.map(needs.staff.rolesGivenBy(ids), (found) => new Map(found.map(({ id, role }) => [id, { role }])))
+    )
     return {
       routes: [
         ...AccountListRoutes.routes(needs),

@@ -44,15 +44,10 @@ export interface List {
   readonly invitesMembers: boolean
 }
 
+/** A personal invitation passes the block of a domain, so only those of single addresses count. */
 const blockedAmong = Effect.fnUntraced(function*({ joining: { store } }: Needs, emails: ReadonlyArray<string>) {
   const hashes = new Set(yield* store.personal.blockedHashes(emails.map(EmailForms.canonicalHashOf)))
-  const byHost = Map.groupBy(emails, (email) => EmailForms.domainsOf(email)[0])
-  const blocked = new Set(emails.filter((email) => hashes.has(EmailForms.canonicalHashOf(email))))
-  for (const ofHost of byHost.values()) {
-    const block = yield* store.emailBlocks.ofDomains(EmailForms.domainsOf(ofHost[0]!))
-    if (block?.allowsWithApproval === false) { for (const email of ofHost) blocked.add(email) }
-  }
-  return blocked
+  return new Set(emails.filter((email) => hashes.has(EmailForms.canonicalHashOf(email))))
 })
 
 type GroupVerdict = Pick<Checked, "group" | "groups" | "problem">

@@ -46,6 +46,7 @@ it.live("the staff acts only downwards, finds accounts, and works with masto", (
       assert.deepStrictEqual(yield* Effect.all(refused), refused.map(() => 403))
       assert.strictEqual(yield* olga.appoint(olga, "admin"), 422, "the last owner")
       assert.strictEqual(yield* status("DELETE", `x/admin/posts/${post.id}`, olga), 200)
+      assert.lengthOf(yield* sql`DELETE FROM sanctions WHERE kind = 'delete_statuses' RETURNING 1`, 1)
 
       const found = (query: string) =>
         Effect.map(mona.get(`/api/${query}`), (list) => list.map((one: { username: string }) => one.username).join())
@@ -137,6 +138,9 @@ it.live("roles, sanctions, appeals and deletions reach the datacenter of the acc
       const [{ id }] = yield* west.client.ok("GET", "/api/x/sanctions", bob)
       yield* west.client.ok("POST", `/api/x/sanctions/${id}/appeal`, { token: bob.token, json: { text: "No" } })
       yield* eventually(olga.get("/api/x/admin/appeals"), (list) => list.length === 1)
+      const isTold = ({ client }: Datacenter, who: typeof bob, type: string) =>
+        eventually(client.ok("GET", `/api/v1/notifications?types[]=${type}`, who), (list) => list.length === 1)
+      yield* Effect.all([isTold(east, olga, "admin.appeal"), isTold(west, mona, "admin.appeal"), isTold(west, mona, "role.change")])
       yield* east.client.ok("POST", `/api/x/admin/appeals/${id}/approve`, olga)
       yield* eventually(statusOf("/api/v1/timelines/home", bob), (status) => status === 200)
       assert.strictEqual(
@@ -144,10 +148,16 @@ it.live("roles, sanctions, appeals and deletions reach the datacenter of the acc
         "Spam"
       )
 
+      yield* isTold(west, bob, "sanction.lift")
+
       // This fixture copies no posts, so the request to delete one is written as the route does it.
       const post = yield* west.client.post(bob, "spam again")
       yield* east.sql`INSERT INTO post_removals VALUES (${BigInt(post.id)}, ${BigInt(olga.id)}, 'spam')`
       yield* eventually(statusOf(`/api/v1/statuses/${post.id}`, bob), (status) => status === 404)
+      yield* eventually(
+        olga.get(`/api/x/admin/accounts/${bob.id}/sanctions`),
+        (all) => all.map(({ action }) => action).join() === "delete_statuses,suspend"
+      )
 
       yield* olga.act(bob, "action", { type: "suspend" })
       yield* east.client.ok("DELETE", `/api/v1/admin/accounts/${bob.id}`, olga)
