@@ -10,7 +10,10 @@ const site = useSite()
 const idOf = (name: string): string => site().seeded.people.get(name)!.id
 
 it("a deleted post is appealed, and a moderator is not offered the owner's posts", async () => {
-  await runSql(site(), (sql) => sql`INSERT INTO account_roles VALUES (${idOf("ada")}, 'owner'), (${idOf("lena")}, 'moderator')`)
+  await runSql(
+    site(),
+    (sql) => sql`INSERT INTO account_roles VALUES (${idOf("ada")}, 'owner'), (${idOf("lena")}, 'moderator')`
+  )
   await callAs(site(), "omar", "POST", "statuses", { status: "Rude words" })
   await callAs(site(), "ada", "POST", "statuses", { status: "The owner speaks" })
   const lena = await visitAs(site(), "lena", `/admin/people/${idOf("omar")}`)

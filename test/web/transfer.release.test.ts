@@ -43,9 +43,9 @@ const signUp = async (url: string, username: string) => {
 }
 
 const imported = {
-  "following_accounts.csv": /^Follow \d+ p/,
-  "blocked_accounts.csv": "Block 1 person",
-  "muted_accounts.csv": "Mute 1 person",
+  "following_accounts.csv": /^Follow \d+ account/,
+  "blocked_accounts.csv": "Block 1 account",
+  "muted_accounts.csv": "Mute 1 account",
   "lists.csv": /^Add \d+ \w+ to lists/,
   "bookmarks.csv": /^Bookmark \d+ post/,
   "likes.csv": /^Like \d+ post/,

@@ -44,5 +44,7 @@ export const batches = async ({ moderator, runJobs, star }: Cast) => {
   await moderator("POST x/admin/batches", { action: "vouch", account_ids: [star.id] })
   await runJobs("account-batches")
   await runJobs("newcomer-reviews")
-  await moderator.reads(...below("x/admin/", "batches", `batches/${id}`, `batches/${id}/rejected`, `accounts/search?batch_id=${id}`))
+  await moderator.reads(
+    ...below("x/admin/", "batches", `batches/${id}`, `batches/${id}/rejected`, `accounts/search?batch_id=${id}`)
+  )
 }

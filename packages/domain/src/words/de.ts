@@ -34,24 +34,37 @@ export const sanctions: Texts["sanctions"] = {
     none: { title: "Verwarnung", effect: "Das Konto funktioniert wie bisher.", lifted: "Verwarnung zurückgenommen" },
     sensitive: {
       title: "Medien als heikel markiert",
-      effect: "Bilder und Videos des Kontos stehen hinter einer Warnung.", lifted: "Medien nicht mehr als heikel markiert"
+      effect: "Bilder und Videos des Kontos stehen hinter einer Warnung.",
+      lifted: "Medien nicht mehr als heikel markiert"
     },
     silence: {
       title: "Konto eingeschränkt",
       effect:
-        "Nur Follower sehen die Beiträge des Kontos in Timelines, Threads und der Suche. Neues Folgen muss bestätigt werden.", lifted: "Einschränkung aufgehoben"
+        "Nur Follower sehen die Beiträge des Kontos in Timelines, Threads und der Suche. Neues Folgen muss bestätigt werden.",
+      lifted: "Einschränkung aufgehoben"
     },
     disable: {
       title: "Konto eingefroren",
-      effect: "Das Konto kann nicht benutzt werden. Profil und Beiträge bleiben sichtbar.", lifted: "Konto nicht mehr eingefroren"
+      effect: "Das Konto kann nicht benutzt werden. Profil und Beiträge bleiben sichtbar.",
+      lifted: "Konto nicht mehr eingefroren"
     },
     suspend: {
       title: "Konto gesperrt",
-      effect: "Das Konto kann nicht benutzt werden, Profil und Beiträge sind verborgen.", lifted: "Sperre aufgehoben"
+      effect: "Das Konto kann nicht benutzt werden, Profil und Beiträge sind verborgen.",
+      lifted: "Sperre aufgehoben"
     },
-    delete_statuses: { title: "Beitrag gelöscht", effect: "Die Moderation hat einen Beitrag des Kontos gelöscht.", lifted: "Dein Beitrag wurde zu Unrecht gelöscht" }
+    delete_statuses: {
+      title: "Beitrag gelöscht",
+      effect: "Die Moderation hat einen Beitrag des Kontos gelöscht.",
+      lifted: "Dein Beitrag wurde zu Unrecht gelöscht"
+    }
   },
-  roles: { none: "Du gehörst nicht mehr zum Team", moderator: "Du bist jetzt Moderator", admin: "Du bist jetzt Admin", owner: "Du bist jetzt Inhaber dieses Servers" },
+  roles: {
+    none: "Du gehörst nicht mehr zum Team",
+    moderator: "Du bist jetzt Moderator",
+    admin: "Du bist jetzt Admin",
+    owner: "Du bist jetzt Inhaber dieses Servers"
+  },
   appeals: {
     pending: "Der Einspruch wartet auf eine Entscheidung",
     approved: "Dem Einspruch wurde stattgegeben",
@@ -316,7 +329,8 @@ export const de: Texts = {
     mailIntroOfGroup: (name) => `Die Moderation hat eine Entscheidung über deine Gruppe @${name} getroffen.`,
     othersApply: "Andere Sanktionen gelten weiter.",
     postStaysDeleted: "Der Beitrag lässt sich nicht wiederherstellen, aber du kannst ihn erneut veröffentlichen.",
-    appealWaits: (name) => `@${name} hat Einspruch gegen eine Entscheidung eingelegt. Solange er wartet, kommt einen Tag lang keine E-Mail zu weiteren Einsprüchen.`,
+    appealWaits: (name) =>
+      `@${name} hat Einspruch gegen eine Entscheidung eingelegt. Solange er wartet, kommt einen Tag lang keine E-Mail zu weiteren Einsprüchen.`,
     mailLink: "Einzelheiten und Einspruch:"
   },
 

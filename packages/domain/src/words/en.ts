@@ -52,17 +52,36 @@ export const sanctions = {
     none: { title: "Warning", effect: "The account works as before.", lifted: "Warning withdrawn" },
     sensitive: {
       title: "Media marked as sensitive",
-      effect: "Pictures and videos of the account are hidden behind a warning.", lifted: "Media no longer marked as sensitive"
+      effect: "Pictures and videos of the account are hidden behind a warning.",
+      lifted: "Media no longer marked as sensitive"
     },
     silence: {
       title: "Account limited",
-      effect: "Only followers see the account’s posts in timelines, threads and search. New follows need approval.", lifted: "Limit lifted"
+      effect: "Only followers see the account’s posts in timelines, threads and search. New follows need approval.",
+      lifted: "Limit lifted"
     },
-    disable: { title: "Account frozen", effect: "The account can’t be used. Its profile and posts stay visible.", lifted: "Account unfrozen" },
-    suspend: { title: "Account suspended", effect: "The account can’t be used, and its profile and posts are hidden.", lifted: "Suspension lifted" },
-    delete_statuses: { title: "Post deleted", effect: "The moderators have deleted a post of the account.", lifted: "Your post was deleted by mistake" }
+    disable: {
+      title: "Account frozen",
+      effect: "The account can’t be used. Its profile and posts stay visible.",
+      lifted: "Account unfrozen"
+    },
+    suspend: {
+      title: "Account suspended",
+      effect: "The account can’t be used, and its profile and posts are hidden.",
+      lifted: "Suspension lifted"
+    },
+    delete_statuses: {
+      title: "Post deleted",
+      effect: "The moderators have deleted a post of the account.",
+      lifted: "Your post was deleted by mistake"
+    }
   },
-  roles: { none: "You are no longer on the staff", moderator: "You are now a moderator", admin: "You are now an admin", owner: "You are now an owner of this server" },
+  roles: {
+    none: "You are no longer on the staff",
+    moderator: "You are now a moderator",
+    admin: "You are now an admin",
+    owner: "You are now an owner of this server"
+  },
   appeals: {
     pending: "The appeal is waiting for a decision",
     approved: "The appeal was approved",
@@ -329,7 +348,8 @@ export const en = {
     mailIntroOfGroup: (name: string) => `The moderators have made a decision about your group @${name}.`,
     othersApply: "Other sanctions still apply.",
     postStaysDeleted: "The post can’t be restored, but you can post it again.",
-    appealWaits: (name: string) => `@${name} has appealed against a decision. Appeals that arrive in the next day while this one waits cause no further email.`,
+    appealWaits: (name: string) =>
+      `@${name} has appealed against a decision. Appeals that arrive in the next day while this one waits cause no further email.`,
     mailLink: "Details and appeals:"
   },
 

@@ -34,24 +34,37 @@ export const sanctions: Texts["sanctions"] = {
     none: { title: "Advertencia", effect: "La cuenta funciona como antes.", lifted: "Advertencia retirada" },
     sensitive: {
       title: "Archivos marcados como sensibles",
-      effect: "Las imágenes y los vídeos de la cuenta se ocultan tras un aviso.", lifted: "Los archivos ya no se marcan como sensibles"
+      effect: "Las imágenes y los vídeos de la cuenta se ocultan tras un aviso.",
+      lifted: "Los archivos ya no se marcan como sensibles"
     },
     silence: {
       title: "Cuenta limitada",
       effect:
-        "Solo sus seguidores ven las publicaciones de la cuenta en cronologías, hilos y búsquedas. Para seguir a alguien necesita aprobación.", lifted: "Limitación levantada"
+        "Solo sus seguidores ven las publicaciones de la cuenta en cronologías, hilos y búsquedas. Para seguir a alguien necesita aprobación.",
+      lifted: "Limitación levantada"
     },
     disable: {
       title: "Cuenta congelada",
-      effect: "La cuenta no se puede usar. Su perfil y sus publicaciones siguen visibles.", lifted: "Cuenta descongelada"
+      effect: "La cuenta no se puede usar. Su perfil y sus publicaciones siguen visibles.",
+      lifted: "Cuenta descongelada"
     },
     suspend: {
       title: "Cuenta suspendida",
-      effect: "La cuenta no se puede usar, y su perfil y sus publicaciones están ocultos.", lifted: "Suspensión levantada"
+      effect: "La cuenta no se puede usar, y su perfil y sus publicaciones están ocultos.",
+      lifted: "Suspensión levantada"
     },
-    delete_statuses: { title: "Publicación eliminada", effect: "El equipo de moderación ha eliminado una publicación de la cuenta.", lifted: "Tu publicación se eliminó por error" }
+    delete_statuses: {
+      title: "Publicación eliminada",
+      effect: "El equipo de moderación ha eliminado una publicación de la cuenta.",
+      lifted: "Tu publicación se eliminó por error"
+    }
   },
-  roles: { none: "Ya no formas parte del equipo", moderator: "Ahora eres moderador", admin: "Ahora eres administrador", owner: "Ahora eres propietario de este servidor" },
+  roles: {
+    none: "Ya no formas parte del equipo",
+    moderator: "Ahora eres moderador",
+    admin: "Ahora eres administrador",
+    owner: "Ahora eres propietario de este servidor"
+  },
   appeals: {
     pending: "La apelación espera una decisión",
     approved: "La apelación fue aceptada",
@@ -314,7 +327,8 @@ export const es: Texts = {
     mailIntroOfGroup: (name) => `El equipo de moderación ha tomado una decisión sobre tu grupo @${name}.`,
     othersApply: "Siguen vigentes otras sanciones.",
     postStaysDeleted: "La publicación no se puede restaurar, pero puedes volver a publicarla.",
-    appealWaits: (name) => `@${name} ha apelado una decisión. Mientras esta apelación espere, no recibirás correos sobre otras durante un día.`,
+    appealWaits: (name) =>
+      `@${name} ha apelado una decisión. Mientras esta apelación espere, no recibirás correos sobre otras durante un día.`,
     mailLink: "Detalles y apelaciones:"
   },
 

@@ -32,16 +32,26 @@ export const readers = {
 export const sanctions: Texts["sanctions"] = {
   kinds: {
     none: { title: "警告", effect: "账号可以照常使用。", lifted: "警告已撤销" },
-    sensitive: { title: "媒体被标记为敏感内容", effect: "该账号的图片和视频会隐藏在警告之后。", lifted: "媒体不再被标记为敏感内容" },
+    sensitive: {
+      title: "媒体被标记为敏感内容",
+      effect: "该账号的图片和视频会隐藏在警告之后。",
+      lifted: "媒体不再被标记为敏感内容"
+    },
     silence: {
       title: "账号受限",
-      effect: "只有粉丝能在时间线、对话和搜索中看到该账号的帖子。新的关注需要对方批准。", lifted: "限制已解除"
+      effect: "只有粉丝能在时间线、对话和搜索中看到该账号的帖子。新的关注需要对方批准。",
+      lifted: "限制已解除"
     },
     disable: { title: "账号被冻结", effect: "账号无法使用，个人资料和帖子仍然可见。", lifted: "账号已解冻" },
     suspend: { title: "账号被封禁", effect: "账号无法使用，个人资料和帖子已隐藏。", lifted: "封禁已解除" },
     delete_statuses: { title: "帖子被删除", effect: "版主删除了该账号的一条帖子。", lifted: "你的帖子是被误删的" }
   },
-  roles: { none: "你已不再是管理团队的成员", moderator: "你现在是版主", admin: "你现在是管理员", owner: "你现在是本站站长" },
+  roles: {
+    none: "你已不再是管理团队的成员",
+    moderator: "你现在是版主",
+    admin: "你现在是管理员",
+    owner: "你现在是本站站长"
+  },
   appeals: { pending: "申诉正在等待处理", approved: "申诉已通过", rejected: "申诉已被驳回" },
   title: "账号状态",
   none: "没有警告或处罚",

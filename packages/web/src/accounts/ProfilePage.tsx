@@ -160,11 +160,12 @@ type Show = "posts" | "replies" | "media"
 
 const isShow = (text: string | null): text is Show => text === "replies" || text === "media"
 
+/** A tab can also be empty because the posts are hidden from the reader, or belong to another tab. */
 const NoPosts = ({ account }: { readonly account: Account }): ReactNode => {
   const words = useWords()
   const me = useMe()
   return (
-    <Empty title={words.noPosts(nameOf(account))}>
+    <Empty title={account.statusesCount === 0 ? words.noPosts(nameOf(account)) : words.noPostsToShow}>
       <NextStep to={me?.id === account.id ? "write" : "explore"} />
     </Empty>
   )

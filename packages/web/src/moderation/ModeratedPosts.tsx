@@ -41,9 +41,11 @@ export const PostsOfAccount = ({ id, role }: { readonly id: string; readonly rol
           <h2 className="section-title">{words.posts}</h2>
           {posts.map((post) => (
             <ModeratedPost key={post.id} post={post}>
-              {mayDelete && (<p className="form-actions moderated-actions">
-                <DeletePost id={post.id} />
-              </p>)}
+              {mayDelete && (
+                <p className="form-actions moderated-actions">
+                  <DeletePost id={post.id} />
+                </p>
+              )}
             </ModeratedPost>
           ))}
         </section>

@@ -21,7 +21,16 @@ export type Kind =
   | "quoted_update"
 
 /** Notifications for or from the staff. */
-export const staffKinds = ["admin.report", "admin.sign_up", "admin.appeal", "moderation_warning", "report.decision", "appeal.rejection", "sanction.lift", "role.change"] as const
+export const staffKinds = [
+  "admin.report",
+  "admin.sign_up",
+  "admin.appeal",
+  "moderation_warning",
+  "report.decision",
+  "appeal.rejection",
+  "sanction.lift",
+  "role.change"
+] as const
 
 export interface AppMessage {
   readonly appName: string

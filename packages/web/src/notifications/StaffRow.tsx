@@ -28,7 +28,12 @@ const Decision = ({ group: { kind, moderationWarning, roleChange } }: Pick<Staff
     return (
       <>
         <bdi className="name">{nameOf(targetAccount)}</bdi> · {kind === "sanction.lift" ? lifted : title}
-        {kind !== "sanction.lift" && text !== "" && <>{" · "}<bdi>{text}</bdi></>}
+        {kind !== "sanction.lift" && text !== "" && (
+          <>
+            {" · "}
+            <bdi>{text}</bdi>
+          </>
+        )}
       </>
     )
   }

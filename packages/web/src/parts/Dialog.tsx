@@ -16,11 +16,20 @@ interface DialogProps {
   readonly onClose: () => void
 }
 
+/** A secret, such as recovery codes, is shown only once. A stray click beside the dialog must not lose it. */
+const hasNoSecret = (): boolean => document.querySelector(".dialog .secret") === null
+
 export default function Dialog({ children, onClose, title }: DialogProps): ReactNode {
   const words = useWords()
   useLayoutEffect(watchKeyboard, [])
   return (
-    <ModalOverlay isOpen isDismissable onOpenChange={(isOpen) => !isOpen && onClose()} className="dialog-shade">
+    <ModalOverlay
+      isOpen
+      isDismissable
+      shouldCloseOnInteractOutside={hasNoSecret}
+      onOpenChange={(isOpen) => !isOpen && onClose()}
+      className="dialog-shade"
+    >
       <Modal className="dialog">
         <AriaDialog className="dialog-content">
           <header className="dialog-header">

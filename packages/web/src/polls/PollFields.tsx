@@ -13,6 +13,7 @@ interface PollFieldsProps {
   readonly limits: Limits
   /** Whether people may have voted already. */
   readonly isPublished: boolean
+  readonly hasQuestion: boolean
   readonly onChange: (poll: DraftPoll) => void
 }
 
@@ -29,13 +30,14 @@ const durations: ReadonlyArray<readonly [count: number, unit: keyof typeof units
   [30, "day"]
 ]
 
-export const PollFields = ({ isPublished, limits, onChange, poll }: PollFieldsProps): ReactNode => {
+export const PollFields = ({ hasQuestion, isPublished, limits, onChange, poll }: PollFieldsProps): ReactNode => {
   const { code, words: { refusals, write: words } } = useLocale()
   const { endsAt, hidesTotals, isMultiple, options, seconds } = poll
   const setOption = (i: number, text: string): void => onChange({ ...poll, options: options.with(i, text) })
   return (
     <fieldset className="draft-poll">
       <legend className="hidden">{words.addPoll}</legend>
+      {!hasQuestion && <p className="field-hint">{words.pollQuestion}</p>}
       {options.map((option, i) => (
         <div key={i} className="draft-option">
           <input

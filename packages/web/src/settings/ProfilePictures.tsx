@@ -20,6 +20,21 @@ export type PictureFields = Partial<Record<Which, File> & Record<`${Which}_crop`
 
 const CropEditor = lazy(() => import("./CropEditor.tsx"))
 
+/** Opens the crop editor. `onSave` gets the fields of the request, and a picture to show while it is sent. */
+export const openCropEditor = (
+  title: string,
+  which: Which,
+  file: File,
+  onSave: (fields: PictureFields, preview: string | undefined) => void
+): void =>
+  openDialog(title, (close) => {
+    const save = (crop: Crop | undefined): void => {
+      close()
+      onSave({ [which]: file, ...crop && { [`${which}_crop`]: crop.part } }, crop?.preview)
+    }
+    return <CropEditor file={file} which={which} onSave={save} onCancel={close} />
+  })
+
 const isSet = (address: string): boolean => !address.endsWith("/missing.svg") && !address.includes("/avatars/default/")
 
 interface AccountPicturesProps {
@@ -34,18 +49,11 @@ const OnePicture = ({ which, ...props }: AccountPicturesProps & { readonly which
   const texts = preferencesOf(words).profile
   const label = which === "avatar" ? texts.picture : texts.header
   const [sent, setSent] = useState<{ readonly preview: string | undefined }>()
-  const send = (file: File, crop: Crop | undefined): void => {
-    setSent({ preview: crop?.preview })
-    props.save({ [which]: file, ...crop && { [`${which}_crop`]: crop.part } })
-      .catch((error: unknown) => say(explainFailure(error, words))).finally(() => setSent(undefined))
-  }
   const edit = ([file]: ReadonlyArray<File>): void =>
-    openDialog(
-      label,
-      (close) => (
-        <CropEditor file={file!} which={which} onSave={(crop) => (close(), send(file!, crop))} onCancel={close} />
-      )
-    )
+    openCropEditor(label, which, file!, (fields, preview) => {
+      setSent({ preview })
+      props.save(fields).catch((error: unknown) => say(explainFailure(error, words))).finally(() => setSent(undefined))
+    })
   const remove = (): void => void props.remove(which).catch((error: unknown) => say(explainFailure(error, words)))
   const hasPicture = isSet(account[which])
   return (

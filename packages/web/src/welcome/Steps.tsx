@@ -3,6 +3,7 @@ import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from "r
 import { PictureField } from "../media/PictureDrop.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
+import { openCropEditor } from "../settings/ProfilePictures.tsx"
 import { preferencesOf } from "../settings/Texts.ts"
 import { type OwnAccount, type OwnChange, useSaveOwn } from "../settings/useOwnAccount.ts"
 import { useWords } from "../words/Words.ts"
@@ -85,7 +86,7 @@ export const PictureStep = ({ onBack, onNext, own }: StepProps): ReactNode => {
         label={texts.picture}
         preview={<Avatar account={own} size={80} />}
         isBusy={isSaving}
-        onFiles={([avatar]) => save({ avatar: avatar! })}
+        onFiles={([file]) => openCropEditor(texts.picture, "avatar", file!, (fields) => save(fields))}
       />
       {problem}
       <p className="form-actions">

@@ -283,6 +283,7 @@ export const ar: Required<Words> = {
   media: "الصور",
   pinned: "منشورات مثبّتة",
   noPosts: (name) => `لا توجد منشورات من ${isolated(name)} بعد`,
+  noPostsToShow: "لا توجد منشورات لعرضها",
   lockedHint: "المتابعة تتطلب الموافقة",
 
   // Timelines
@@ -426,6 +427,7 @@ export const ar: Required<Words> = {
     addPoll: "إضافة استطلاع",
     removePoll: "إزالة الاستطلاع",
     option: (position) => `الخيار ${number(position)}`,
+    pollQuestion: "اكتب سؤالك في نص المنشور.",
     addOption: "إضافة خيار",
     removeOption: (position) => `إزالة الخيار ${number(position)}`,
     runs: "المدة",

@@ -188,6 +188,7 @@ export const de: Required<Words> = {
   media: "Bilder",
   pinned: "Angeheftet",
   noPosts: (name: string) => `${name} hat noch nichts gepostet`,
+  noPostsToShow: "Keine Beiträge zum Anzeigen",
   lockedHint: "Bestätigt Follower selbst",
 
   // Timelines
@@ -315,6 +316,7 @@ export const de: Required<Words> = {
     addPoll: "Umfrage hinzufügen",
     removePoll: "Umfrage entfernen",
     option: (number: number) => `Option ${number}`,
+    pollQuestion: "Schreib deine Frage als Text des Beitrags.",
     addOption: "Option hinzufügen",
     removeOption: (number: number) => `Option ${number} entfernen`,
     runs: "Dauer",

@@ -175,6 +175,7 @@ export const en = {
   media: "Pictures",
   pinned: "Pinned",
   noPosts: (name: string) => `${name} hasn’t posted yet`,
+  noPostsToShow: "No posts to show",
   lockedHint: "Reviews follow requests",
 
   // Timelines
@@ -299,6 +300,7 @@ export const en = {
     addPoll: "Add a poll",
     removePoll: "Remove poll",
     option: (number: number) => `Option ${number}`,
+    pollQuestion: "Write your question as the text of the post.",
     addOption: "Add option",
     removeOption: (number: number) => `Remove option ${number}`,
     runs: "Duration",

@@ -188,6 +188,7 @@ export const es: Required<Words> = {
   media: "Imágenes",
   pinned: "Fijado",
   noPosts: (name: string) => `${name} aún no ha publicado nada`,
+  noPostsToShow: "No hay publicaciones que mostrar",
   lockedHint: "Aprueba a sus seguidores",
 
   // Timelines
@@ -313,6 +314,7 @@ export const es: Required<Words> = {
     addPoll: "Añadir una encuesta",
     removePoll: "Quitar la encuesta",
     option: (number: number) => `Opción ${number}`,
+    pollQuestion: "Escribe tu pregunta como texto de la publicación.",
     addOption: "Añadir opción",
     removeOption: (number: number) => `Quitar la opción ${number}`,
     runs: "Duración",

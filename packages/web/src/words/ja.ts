@@ -181,6 +181,7 @@ export const ja: Required<Words> = {
   media: "画像",
   pinned: "固定された投稿",
   noPosts: (name) => `${name}はまだ投稿していません`,
+  noPostsToShow: "表示できる投稿はありません",
   lockedHint: "フォローは承認制です",
 
   // Timelines
@@ -305,6 +306,7 @@ export const ja: Required<Words> = {
     addPoll: "アンケートを追加",
     removePoll: "アンケートを削除",
     option: (number) => `選択肢${number}`,
+    pollQuestion: "質問を投稿の本文に書いてください。",
     addOption: "選択肢を追加",
     removeOption: (number) => `選択肢${number}を削除`,
     runs: "期間",

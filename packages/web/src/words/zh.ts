@@ -176,6 +176,7 @@ export const zh: Required<Words> = {
   media: "图片",
   pinned: "置顶",
   noPosts: (name) => `${name} 还没有发过帖子`,
+  noPostsToShow: "没有可显示的帖子",
   lockedHint: "关注需要批准",
 
   // Timelines
@@ -299,6 +300,7 @@ export const zh: Required<Words> = {
     addPoll: "发起投票",
     removePoll: "移除投票",
     option: (number) => `选项 ${number}`,
+    pollQuestion: "请把问题写在帖子正文中。",
     addOption: "添加选项",
     removeOption: (number) => `移除选项 ${number}`,
     runs: "持续时间",

@@ -72,6 +72,7 @@ export const PartFields = (props: PartFieldsProps): ReactNode => {
         {poll !== undefined && (
           <PollFields
             poll={poll}
+            hasQuestion={`${text}${warning ?? ""}`.trim() !== ""}
             limits={limits}
             isPublished={isPublished}
             onChange={(next) => onChange({ poll: next })}

@@ -27,18 +27,17 @@ const isDirectionMark = (character: string): boolean =>
   (character >= "\u202a" && character <= "\u202e") || (character >= "\u2066" && character <= "\u2069")
 
 /** The sentence, with the place for the sender's name left open. */
-export const titleOf =
-  (words: Words, about: Omit<About, "account">) => (name: string): string => {
-    const { emoji, group, important, moderation_warning: sanction, role_change: change, type } = about
-    if (type === "role.change") return words.sanctions.roles[change!.role]
-    if (type === "sanction.lift") return words.sanctions.kinds[sanction!.action].lifted
-    if (type === "appeal.rejection") return words.sanctions.appeals.rejected
-    if (emoji !== undefined) return words.push.reaction(name, Reactions.textOf(emoji))
-    if (important === true) return words.push.important(name)
-    const title = words.push[type]
-    const groupName = Array.from(group ? PlainText.nameOf(group) : "").filter((one) => !isDirectionMark(one)).join("")
-    return typeof title === "string" ? title : title(name, groupName)
-  }
+export const titleOf = (words: Words, about: Omit<About, "account">) => (name: string): string => {
+  const { emoji, group, important, moderation_warning: sanction, role_change: change, type } = about
+  if (type === "role.change") return words.sanctions.roles[change!.role]
+  if (type === "sanction.lift") return words.sanctions.kinds[sanction!.action].lifted
+  if (type === "appeal.rejection") return words.sanctions.appeals.rejected
+  if (emoji !== undefined) return words.push.reaction(name, Reactions.textOf(emoji))
+  if (important === true) return words.push.important(name)
+  const title = words.push[type]
+  const groupName = Array.from(group ? PlainText.nameOf(group) : "").filter((one) => !isDirectionMark(one)).join("")
+  return typeof title === "string" ? title : title(name, groupName)
+}
 
 export const textOf = (words: Words, about: About): string =>
   titleOf(words, about)(about.app_message?.app_name ?? PlainText.nameOf(about.account))

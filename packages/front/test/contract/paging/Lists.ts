@@ -159,7 +159,10 @@ export const make = (client: Client) =>
     yield* eventually(unfinished, (rows) => rows.length === 0)
     const [rejection] = yield* client.ok("GET", "/api/x/admin/batches", { token: mona.token })
     yield* SqlClient.SqlClient.use((sql) => sql`
-      INSERT INTO rejected_applicants SELECT ${BigInt(rejection.id)}, n, 'spam' || n, NULL, '' FROM generate_series(101, 105) n`)
+      INSERT INTO rejected_applicants SELECT ${
+        BigInt(rejection.id)
+      }, n, 'spam' || n, NULL, '' FROM generate_series(101, 105) n`
+    )
     for (let hour = 0; hour < 5; hour++) {
       yield* act(mona, "statuses", { status: "a walk", scheduled_at: `2040-01-01T0${hour}:00:00Z` })
     }

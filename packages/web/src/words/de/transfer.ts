@@ -22,10 +22,10 @@ export const transfer = {
   },
   question: "Was möchtest du tun?",
   actions: {
-    follow: counted("de", { one: "# Person folgen", other: "# Personen folgen" }),
-    block: counted("de", { one: "# Person blockieren", other: "# Personen blockieren" }),
-    mute: counted("de", { one: "# Person stummschalten", other: "# Personen stummschalten" }),
-    list: counted("de", { one: "# Person in Listen aufnehmen", other: "# Personen in Listen aufnehmen" }),
+    follow: counted("de", { one: "# Konto folgen", other: "# Konten folgen" }),
+    block: counted("de", { one: "# Konto blockieren", other: "# Konten blockieren" }),
+    mute: counted("de", { one: "# Konto stummschalten", other: "# Konten stummschalten" }),
+    list: counted("de", { one: "# Konto in Listen aufnehmen", other: "# Konten in Listen aufnehmen" }),
     bookmark: counted("de", { other: "# Lesezeichen setzen" }),
     like: counted("de", {
       one: "# Beitrag mit „Gefällt mir“ markieren",

@@ -20,11 +20,12 @@ export const transfer = {
     filters: "These are filters."
   },
   question: "What would you like to do?",
+  /** "Accounts", since a file does not say which of its names are groups. */
   actions: {
-    follow: counted("en", { one: "Follow # person", other: "Follow # people" }),
-    block: counted("en", { one: "Block # person", other: "Block # people" }),
-    mute: counted("en", { one: "Mute # person", other: "Mute # people" }),
-    list: counted("en", { one: "Add # person to lists", other: "Add # people to lists" }),
+    follow: counted("en", { one: "Follow # account", other: "Follow # accounts" }),
+    block: counted("en", { one: "Block # account", other: "Block # accounts" }),
+    mute: counted("en", { one: "Mute # account", other: "Mute # accounts" }),
+    list: counted("en", { one: "Add # account to lists", other: "Add # accounts to lists" }),
     bookmark: counted("en", { one: "Bookmark # post", other: "Bookmark # posts" }),
     like: counted("en", { one: "Like # post", other: "Like # posts" }),
     hashtag: counted("en", { one: "Follow # hashtag", other: "Follow # hashtags" }),

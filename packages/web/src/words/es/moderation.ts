@@ -25,7 +25,8 @@ export const moderation = {
   limited: "Limitada por la moderación",
   suspended: "Suspendida",
   deletePost: "Eliminar publicación",
-  deletePostHint: "Se eliminará la publicación, también donde se haya republicado. No se puede deshacer. Se avisará a su autor, que podrá apelar.",
+  deletePostHint:
+    "Se eliminará la publicación, también donde se haya republicado. No se puede deshacer. Se avisará a su autor, que podrá apelar.",
   reason: "Motivo, para el registro",
   openReports: counted("es", { one: "# denuncia abierta", other: "# denuncias abiertas" }),
   about: "Cuenta",

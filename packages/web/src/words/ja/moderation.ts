@@ -26,7 +26,8 @@ export const moderation: AreaTexts["moderation"] = {
   limited: "モデレーターにより制限中",
   suspended: "凍結中",
   deletePost: "投稿を削除",
-  deletePostHint: "投稿とそのリポストを削除します。元に戻せません。投稿者には通知され、異議を申し立てることができます。",
+  deletePostHint:
+    "投稿とそのリポストを削除します。元に戻せません。投稿者には通知され、異議を申し立てることができます。",
   reason: "理由（操作履歴に残ります）",
   openReports: counted("ja", { other: "未解決の通報#件" }),
   about: "アカウント",

@@ -37,7 +37,8 @@ export const make = (
     }
     deps.notificationSubjects.provide(
       "role.change",
-      (ids) => Effect.map(needs.staff.rolesGivenBy(ids), (found) => new Map(found.map(({ id, role }) => [id, { role }])))
+      (ids) =>
+        Effect.map(needs.staff.rolesGivenBy(ids), (found) => new Map(found.map(({ id, role }) => [id, { role }])))
     )
     return {
       routes: [

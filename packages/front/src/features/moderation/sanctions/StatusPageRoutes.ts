@@ -77,7 +77,9 @@ const section = (
   const { effect, title } = texts.kinds[sanction.kind]
   const { createdAt, isActive, rules, text } = sanction
   return html`<section><h2>${title}</h2>
-<p class="hint">${SanctionTexts.joined([SanctionTexts.timeOf(createdAt, words), SanctionTexts.termOf(sanction, words)], " · ")}</p>
+<p class="hint">${
+  SanctionTexts.joined([SanctionTexts.timeOf(createdAt, words), SanctionTexts.termOf(sanction, words)], " · ")
+}</p>
 ${isActive ? html`<p>${effect}</p>` : html``}${text === "" ? html`` : html`<div class="note">${paragraphs(text)}</div>`}
 ${
   rules.length === 0

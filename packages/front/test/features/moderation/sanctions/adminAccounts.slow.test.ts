@@ -140,7 +140,11 @@ it.live("roles, sanctions, appeals and deletions reach the datacenter of the acc
       yield* eventually(olga.get("/api/x/admin/appeals"), (list) => list.length === 1)
       const isTold = ({ client }: Datacenter, who: typeof bob, type: string) =>
         eventually(client.ok("GET", `/api/v1/notifications?types[]=${type}`, who), (list) => list.length === 1)
-      yield* Effect.all([isTold(east, olga, "admin.appeal"), isTold(west, mona, "admin.appeal"), isTold(west, mona, "role.change")])
+      yield* Effect.all([
+        isTold(east, olga, "admin.appeal"),
+        isTold(west, mona, "admin.appeal"),
+        isTold(west, mona, "role.change")
+      ])
       yield* east.client.ok("POST", `/api/x/admin/appeals/${id}/approve`, olga)
       yield* eventually(statusOf("/api/v1/timelines/home", bob), (status) => status === 200)
       assert.strictEqual(

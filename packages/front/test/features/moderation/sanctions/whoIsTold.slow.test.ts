@@ -100,8 +100,10 @@ const story = Effect.fnUntraced(function*(client, mails) {
   assert.match(mails[0].text, /appeal was approved.*works as before/s)
   assert.notMatch(mails[0].text, /suspended|Spam/)
 
-  yield* tells(Effect.all([suspend, suspend, mona.act(bob, "action", { type: "silence", send_email_notification: false })]),
-    ...Array(3).fill("bob moderation_warning"))
+  yield* tells(
+    Effect.all([suspend, suspend, mona.act(bob, "action", { type: "silence", send_email_notification: false })]),
+    ...Array(3).fill("bob moderation_warning")
+  )
   const [, appealed] = yield* bob.get("/api/x/sanctions")
   yield* call(bob, "POST", `x/sanctions/${appealed.id}/appeal`, { text: "Please" })
   yield* drain(sql, "mails")
