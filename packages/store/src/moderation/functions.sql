@@ -67,7 +67,7 @@ AS $function$
    END $function$;
 CREATE TRIGGER post_moderated AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'delete_post'::text AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION post_moderated();
 
--- Tells a person of their new role.
+-- Tells a person of their new role, unless a restore only repeats the change.
 CREATE FUNCTION role_logged()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -77,4 +77,4 @@ AS $function$
      PERFORM mail_about(ARRAY[NEW.account], 'role-changed', NEW.id);
      RETURN NULL;
    END $function$;
-CREATE TRIGGER role_logged AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'change_role'::text AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval)) EXECUTE FUNCTION role_logged();
+CREATE TRIGGER role_logged AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'change_role'::text AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval) AND (new.actor IS NOT NULL OR new.reason <> 'kept by a restore'::text)) EXECUTE FUNCTION role_logged();

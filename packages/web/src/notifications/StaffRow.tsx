@@ -45,11 +45,10 @@ const Text = ({ group, who }: Omit<StaffRowProps, "children">): ReactNode => {
   const texts = useTexts("reports", reports)
   const { count, kind, moderationWarning, report } = group
   if (kind === "admin.appeal") {
+    const sender = <bdi className="name">@{moderationWarning!.targetAccount.acct}</bdi>
     return (
       <a href="/admin/appeals">
-        <Sentence text={texts.appealed}>
-          <bdi className="name">@{moderationWarning!.targetAccount.acct}</bdi>
-        </Sentence>
+        <Sentence text={texts.appealed}>{sender}</Sentence>
       </a>
     )
   }

@@ -117,7 +117,8 @@ const log = [
      RETURN NULL;
    END $$`,
   `CREATE TRIGGER role_logged AFTER INSERT ON moderation_log FOR EACH ROW
-   WHEN (NEW.action = 'change_role' AND NEW.actor IS DISTINCT FROM NEW.account AND NEW.at > now() - interval '7 days')
+   WHEN (NEW.action = 'change_role' AND NEW.actor IS DISTINCT FROM NEW.account AND NEW.at > now() - interval '7 days'
+     AND (NEW.actor IS NOT NULL OR NEW.reason <> 'kept by a restore'))
    EXECUTE FUNCTION role_logged()`
 ]
 
