@@ -18,7 +18,8 @@ export const ownKinds = [
   "admin.appeal",
   "appeal.rejection",
   "sanction.lift",
-  "role.change"
+  "role.change",
+  "owned_group.deletion"
 ] as const
 export type OwnKind = (typeof ownKinds)[number]
 

@@ -62,6 +62,7 @@ export const sanctions: Texts["sanctions"] = {
     admin: "أصبحت مديرًا",
     owner: "أصبحت مالكًا لهذا الخادم"
   },
+  groupDeleted: (name: string) => `حُذفت مجموعتك ${name}`,
   appeals: { pending: "الطعن في انتظار القرار", approved: "قُبل الطعن", rejected: "رُفض الطعن" },
   title: "حالة الحساب",
   none: "لا توجد تحذيرات أو عقوبات",

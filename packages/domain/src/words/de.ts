@@ -65,6 +65,7 @@ export const sanctions: Texts["sanctions"] = {
     admin: "Du bist jetzt Admin",
     owner: "Du bist jetzt Inhaber dieses Servers"
   },
+  groupDeleted: (name: string) => `Deine Gruppe ${name} wurde gelöscht`,
   appeals: {
     pending: "Der Einspruch wartet auf eine Entscheidung",
     approved: "Dem Einspruch wurde stattgegeben",

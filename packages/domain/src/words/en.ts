@@ -82,6 +82,7 @@ export const sanctions = {
     admin: "You are now an admin",
     owner: "You are now an owner of this server"
   },
+  groupDeleted: (name: string) => `Your group ${name} was deleted`,
   appeals: {
     pending: "The appeal is waiting for a decision",
     approved: "The appeal was approved",

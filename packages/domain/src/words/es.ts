@@ -65,6 +65,7 @@ export const sanctions: Texts["sanctions"] = {
     admin: "Ahora eres administrador",
     owner: "Ahora eres propietario de este servidor"
   },
+  groupDeleted: (name: string) => `Se ha eliminado tu grupo ${name}`,
   appeals: {
     pending: "La apelación espera una decisión",
     approved: "La apelación fue aceptada",

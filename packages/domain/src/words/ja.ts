@@ -65,6 +65,7 @@ export const sanctions: Texts["sanctions"] = {
     admin: "管理者になりました",
     owner: "このサーバーのオーナーになりました"
   },
+  groupDeleted: (name: string) => `あなたのグループ ${name} は削除されました`,
   appeals: {
     pending: "異議申し立ては審査中です",
     approved: "異議申し立てが認められました",

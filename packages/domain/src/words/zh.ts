@@ -52,6 +52,7 @@ export const sanctions: Texts["sanctions"] = {
     admin: "你现在是管理员",
     owner: "你现在是本站站长"
   },
+  groupDeleted: (name: string) => `你的群组 ${name} 已被删除`,
   appeals: { pending: "申诉正在等待处理", approved: "申诉已通过", rejected: "申诉已被驳回" },
   title: "账号状态",
   none: "没有警告或处罚",

@@ -67,14 +67,25 @@ AS $function$
    END $function$;
 CREATE TRIGGER post_moderated AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'delete_post'::text AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION post_moderated();
 
--- Tells a person of their new role, unless a restore only repeats the change.
-CREATE FUNCTION role_logged()
+-- Tells a person of their new role, or the owners of a group of its deletion, unless a restore only repeats the change.
+CREATE FUNCTION tell_of_log_entry()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
+   DECLARE
+     person bigint;
    BEGIN
-     PERFORM notify_about(ARRAY[NEW.account], 24, NEW.id, NEW.account, NULL);
-     PERFORM mail_about(ARRAY[NEW.account], 'role-changed', NEW.id);
+     IF NEW.action = 'change_role' THEN
+       PERFORM notify_about(ARRAY[NEW.account], 24, NEW.id, NEW.account, NULL);
+       PERFORM mail_about(ARRAY[NEW.account], 'role-changed', NEW.id);
+       RETURN NULL;
+     END IF;
+     FOR person IN SELECT account FROM group_roles
+       WHERE group_id = NEW.account AND role = 'owner' AND account IS DISTINCT FROM NEW.actor
+     LOOP
+       PERFORM notify_about(ARRAY[person], 25, NEW.id, person, NULL);
+       PERFORM mail_about(ARRAY[person], 'group-deleted', NEW.id);
+     END LOOP;
      RETURN NULL;
    END $function$;
-CREATE TRIGGER role_logged AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'change_role'::text AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval) AND (new.actor IS NOT NULL OR new.reason <> 'kept by a restore'::text)) EXECUTE FUNCTION role_logged();
+CREATE TRIGGER tell_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW WHEN ((new.action = ANY (ARRAY['change_role'::text, 'delete_account'::text, 'delete_group'::text])) AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval) AND (new.actor IS NOT NULL OR new.reason <> 'kept by a restore'::text)) EXECUTE FUNCTION tell_of_log_entry();

@@ -110,8 +110,9 @@ const hearsSender = (has: OwnerHas): string => `(NOT is_remote(n.account)
     hasRow("mutes", `account = n.account AND target = n.from_account AND ${isActiveMute}`)
   }))`
 
-const alwaysShown = (["app.message", "appeal.rejection", "sanction.lift", "role.change"] as const)
-  .map(Notification.numberOf).join(", ")
+const alwaysShown =
+  (["app.message", "appeal.rejection", "sanction.lift", "role.change", "owned_group.deletion"] as const)
+    .map(Notification.numberOf).join(", ")
 
 /**
  * The sender of `n` is neither blocked nor muted, and its post still exists. People are also notified of the end of

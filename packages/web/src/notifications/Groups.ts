@@ -29,7 +29,8 @@ export const staffKinds = [
   "report.decision",
   "appeal.rejection",
   "sanction.lift",
-  "role.change"
+  "role.change",
+  "owned_group.deletion"
 ] as const
 
 export interface AppMessage {
@@ -48,6 +49,7 @@ export interface Group<K = NotificationKind> {
   readonly postId: string | undefined
   readonly report?: mastodon.v1.Report
   readonly moderationWarning?: { readonly action: RecordedKind; readonly text: string; readonly targetAccount: Account }
+  readonly deletedGroup?: { readonly username: string }
   readonly roleChange?: { readonly role: Role }
   /** The group of people that it is about. */
   readonly place?: Account
@@ -73,8 +75,28 @@ export const groupsOf = (
   return notificationGroups.flatMap((group) => {
     const kind = kinds.find((one) => one === group.type)
     if (kind === undefined) return []
-    const { appMessage, emoji, emojiUrl, group: place, important, moderationWarning, report, roleChange } = group as
-      Pick<Group, "appMessage" | "emoji" | "emojiUrl" | "important" | "moderationWarning" | "report" | "roleChange"> &
+    const {
+      appMessage,
+      deletedGroup,
+      emoji,
+      emojiUrl,
+      group: place,
+      important,
+      moderationWarning,
+      report,
+      roleChange
+    } = group as
+      Pick<
+        Group,
+        | "appMessage"
+        | "deletedGroup"
+        | "emoji"
+        | "emojiUrl"
+        | "important"
+        | "moderationWarning"
+        | "report"
+        | "roleChange"
+      > &
       {
         readonly group?: Account
       }
@@ -91,6 +113,7 @@ export const groupsOf = (
       ...(isChatLine && { isChatLine }),
       ...(report && { report }),
       ...(moderationWarning && { moderationWarning }),
+      ...(deletedGroup && { deletedGroup }),
       ...(roleChange && { roleChange }),
       ...(place && { place }),
       ...(emoji && { emoji }),

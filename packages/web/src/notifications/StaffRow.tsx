@@ -16,10 +16,19 @@ interface StaffRowProps {
   readonly children: ReactNode
 }
 
-/** About a role, or a sanction of the reader or their group. A group has no page of sanctions, so the message is here. */
-const Decision = ({ group: { kind, moderationWarning, roleChange } }: Pick<StaffRowProps, "group">): ReactNode => {
+/** About a role, a deleted group, or a sanction of the reader or their group. A group has no page of sanctions, so the message is here. */
+const Decision = (
+  { group: { deletedGroup, kind, moderationWarning, roleChange } }: Pick<StaffRowProps, "group">
+): ReactNode => {
   const texts = useTexts("sanctions", sanctions)
   const { warned } = useTexts("reports", reports)
+  if (deletedGroup) {
+    return (
+      <Sentence text={texts.groupDeleted}>
+        <bdi className="name">@{deletedGroup.username}</bdi>
+      </Sentence>
+    )
+  }
   if (roleChange?.role === "none") return texts.roles.none
   if (roleChange) return <a href="/admin">{texts.roles[roleChange.role]}</a>
   const { action, targetAccount, text } = moderationWarning!

@@ -102,6 +102,10 @@ export const sanctions = async ({ actor, ann, join, max, members, mona, olga, st
   await mona(`POST x/admin/appeals/${warning.id}/reject`)
   await ned("GET v1/notifications?types[]=appeal.rejection&types[]=sanction.lift")
 
+  const group = await ned("POST x/groups", { username: "shouters", visibility: "public" })
+  await olga(`DELETE x/groups/${group.id}`)
+  await ned("GET v1/notifications?types[]=owned_group.deletion")
+
   await mona(`POST ${own}/suspend`, { reason: "Still loud" })
   await ned("GET v1/timelines/home", undefined, refused)
   await staff("GET x/admin/accounts?suspended=true")

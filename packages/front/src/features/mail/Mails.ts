@@ -28,7 +28,7 @@ export interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> 
   readonly oauth: OAuthStore["Service"]
   readonly problems: Pick<ProblemStore["Service"], "ofMail">
   readonly sanctions: Pick<SanctionStore["Service"], "byIds">
-  readonly staff: Pick<StaffStore["Service"], "rolesGivenBy">
+  readonly staff: Pick<StaffStore["Service"], "deletedBy" | "rolesGivenBy">
   readonly signUps: {
     readonly addresses: Pick<SignUpStore["Service"]["addresses"], "createLinkKey">
     readonly applications: Pick<SignUpStore["Service"]["applications"], "mailStaff">
@@ -112,6 +112,13 @@ const aboutRole = ofStaff(Effect.fnUntraced(function*({ settings, staff }, id, {
   return { title, paragraphs: [title, settings.publicUrl + (given.role === "none" ? "" : "/admin")] }
 }))
 
+const aboutDeletedGroup = ofStaff(Effect.fnUntraced(function*({ settings, staff }, id, { sanctions }) {
+  const [group] = yield* staff.deletedBy([id])
+  if (group === undefined) return undefined
+  const title = sanctions.groupDeleted(`@${group.username}`)
+  return { title, paragraphs: [title, contactOf(settings)] }
+}))
+
 const aboutAccess: Writer = ({ settings }, { kind, language, login, recipient }) => {
   const { accessChanges, accessMail: { body, subject } } = wordsIn(language)
   const facts = { server: settings.title, username: login, link: settings.publicUrl + forgotPath }
@@ -158,7 +165,7 @@ const personalInvitation: Writer = ({ accounts, settings, signUps: { invitations
 
 const withResetLink = toAccount(({ oauth, settings }, account) => ResetLink.make(oauth, settings, account))
 
-type StaffKind = "appeal-waits" | "post-deleted" | "role-changed" | "sanction" | "sanction-lifted"
+type StaffKind = "appeal-waits" | "group-deleted" | "post-deleted" | "role-changed" | "sanction" | "sanction-lifted"
 
 const writers: Readonly<Record<MailKind | StaffKind | "invitation" | "problems" | "applied", Writer>> = {
   recovery: withResetLink,
@@ -179,6 +186,7 @@ const writers: Readonly<Record<MailKind | StaffKind | "invitation" | "problems" 
   "sanction-lifted": aboutSanction(SanctionTexts.ofLifted),
   "appeal-waits": aboutAppeal,
   "role-changed": aboutRole,
+  "group-deleted": aboutDeletedGroup,
   // Not a mail itself: it stands for one `applications-wait` to each member of the staff.
   applied: ({ signUps }) => Effect.as(signUps.applications.mailStaff, undefined)
 }

@@ -43,6 +43,7 @@ const shared = () => ({
     optional(ModerationSchemas.AccountWarning),
     "Also for the types `admin.appeal`, `appeal.rejection` and `sanction.lift`"
   ),
+  deleted_group: about(optional(object({ username: Text })), "For the type `owned_group.deletion`"),
   role_change: about(optional(object({ role: oneOf(Roles.all) })), "For the type `role.change`"),
   group: about(optional(AccountSchemas.Account), "For the types that begin with `group.`"),
   important: about(optional(Flag), "True if the post of a `status`, `mention` or `quote` is important in its group"),

@@ -20,7 +20,8 @@ const keys = {
   "admin.appeal": "moderation_warning",
   "appeal.rejection": "moderation_warning",
   "sanction.lift": "moderation_warning",
-  "role.change": "role_change"
+  "role.change": "role_change",
+  "owned_group.deletion": "deleted_group"
 } as const
 
 type Kind = keyof typeof keys

@@ -1,7 +1,7 @@
 /**
- * Tells people of deleted posts, lifted sanctions, appeals and roles. Kinds 21 to 24 are `admin.appeal`,
- * `appeal.rejection`, `sanction.lift` and `role.change`. The causes are rows of replicated tables, so each datacenter
- * tells its own people. Rows that return after a week, as after a restore, tell nobody.
+ * Tells people of deleted posts, lifted sanctions, appeals, roles and deleted groups. Kinds 21 to 25 are `admin.appeal`,
+ * `appeal.rejection`, `sanction.lift`, `role.change` and `owned_group.deletion`. The causes are rows of replicated tables,
+ * so each datacenter tells its own people. Rows that return after a week, as after a restore, tell nobody.
  *
  * Processes of 0.10 hide these notifications and the sanction `delete_statuses`. They leave the new kinds of mails
  * in the queue, but would drop a mail of the kind `sanction` that they cannot write.
@@ -110,16 +110,27 @@ const log = [
    END $$`,
   `CREATE TRIGGER post_moderated AFTER INSERT ON moderation_log FOR EACH ROW
    WHEN (NEW.action = 'delete_post' AND NEW.actor IS DISTINCT FROM NEW.account) EXECUTE FUNCTION post_moderated()`,
-  `CREATE FUNCTION role_logged() RETURNS trigger LANGUAGE plpgsql AS $$
+  `CREATE FUNCTION tell_of_log_entry() RETURNS trigger LANGUAGE plpgsql AS $$
+   DECLARE
+     person bigint;
    BEGIN
-     PERFORM notify_about(ARRAY[NEW.account], 24, NEW.id, NEW.account, NULL);
-     PERFORM mail_about(ARRAY[NEW.account], 'role-changed', NEW.id);
+     IF NEW.action = 'change_role' THEN
+       PERFORM notify_about(ARRAY[NEW.account], 24, NEW.id, NEW.account, NULL);
+       PERFORM mail_about(ARRAY[NEW.account], 'role-changed', NEW.id);
+       RETURN NULL;
+     END IF;
+     FOR person IN SELECT account FROM group_roles
+       WHERE group_id = NEW.account AND role = 'owner' AND account IS DISTINCT FROM NEW.actor
+     LOOP
+       PERFORM notify_about(ARRAY[person], 25, NEW.id, person, NULL);
+       PERFORM mail_about(ARRAY[person], 'group-deleted', NEW.id);
+     END LOOP;
      RETURN NULL;
    END $$`,
-  `CREATE TRIGGER role_logged AFTER INSERT ON moderation_log FOR EACH ROW
-   WHEN (NEW.action = 'change_role' AND NEW.actor IS DISTINCT FROM NEW.account AND NEW.at > now() - interval '7 days'
-     AND (NEW.actor IS NOT NULL OR NEW.reason <> 'kept by a restore'))
-   EXECUTE FUNCTION role_logged()`
+  `CREATE TRIGGER tell_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW
+   WHEN (NEW.action IN ('change_role', 'delete_account', 'delete_group') AND NEW.actor IS DISTINCT FROM NEW.account
+     AND NEW.at > now() - interval '7 days' AND (NEW.actor IS NOT NULL OR NEW.reason <> 'kept by a restore'))
+   EXECUTE FUNCTION tell_of_log_entry()`
 ]
 
 export default Effect.flatMap(

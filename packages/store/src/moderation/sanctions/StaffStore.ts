@@ -122,6 +122,10 @@ const makeOperations = (sql: SqlClient.SqlClient) => operations("StaffStore", {
         WHERE ${sql.and(conditionsOf(sql, filter))} AND ${pageBy(sql, "a.id", query)}`,
       (rows) => newestFirst(query, rows.map(({ id }) => id))
     ),
+  /** The usernames of the accounts or groups whose deletion these entries of the log record. */
+  deletedBy: (logEntries: ReadonlyArray<bigint>) => sql<{ id: bigint; username: string }>`
+    SELECT id, subject AS username FROM moderation_log
+    WHERE id = ANY(${int8s(logEntries)}) AND action IN ('delete_account', 'delete_group')`,
   rolesGivenBy: (logEntries: ReadonlyArray<bigint>) => RoleWrites.givenBy(sql, logEntries),
   /** For an operator at the terminal, who may also dismiss the last owner. A new owner ends all set-up links. */
   setRole: (account: AccountId, role: Role) =>

@@ -40,6 +40,11 @@ export const make = (
       (ids) =>
         Effect.map(needs.staff.rolesGivenBy(ids), (found) => new Map(found.map(({ id, role }) => [id, { role }])))
     )
+    deps.notificationSubjects.provide(
+      "owned_group.deletion",
+      (ids) =>
+        Effect.map(needs.staff.deletedBy(ids), (found) => new Map(found.map(({ id, username }) => [id, { username }])))
+    )
     return {
       routes: [
         ...AccountListRoutes.routes(needs),
