@@ -10,6 +10,8 @@
 export const features = {
   /** Knows which sanctions and entries of the moderation log are an app's, and copies that between datacenters. */
   appModeration: 7,
+  /** Writes hashtags and search words with one letter for its variants, so that stored ones can be converted. */
+  letterVariants: 7,
   /** Signs the URLs of pictures and clips that are not in an open post, so that unsigned ones can be refused. */
   signedPictures: 7,
   /** Fronts announce changed notifications on the bus, so that other fronts can cache unread counts. */

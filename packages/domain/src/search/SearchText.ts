@@ -83,11 +83,13 @@ const addPairs = (words: Array<Word>, text: string, start: number): number => {
   return start + all.length
 }
 
-const addWord = (words: Array<Word>, marked: string, place: number): number => {
+const addWord = (words: Array<Word>, written: string, place: number): number => {
+  const marked = Letters.merged(written)
   const word = Letters.searchForm(marked).slice(0, lengthMax)
   if (word === "") return place
   const cut = marked.slice(0, lengthMax)
-  words.push(word === cut ? { word, place, isTail: false } : { word, place, isTail: false, marked: cut })
+  const found = word === cut ? { word, place, isTail: false } : { word, place, isTail: false, marked: cut }
+  words.push(marked === written ? found : { ...found, earlier: written.slice(0, lengthMax) })
   return place + 1
 }
 

@@ -1,7 +1,7 @@
 /**
  * Gives one form to spellings that people treat as the same, such as "Łódź" and "lodz".
- * docs/community/text-and-search.md has the rules. The database has them in the functions `search_form` and `tag_key`
- * (db/migrations/0054_scripts.ts). A test compares them.
+ * docs/community/text-and-search.md has the rules. The database has them in the functions `search_form` and `tag_key`,
+ * the second without `merged`. A test compares them.
  */
 
 /** Letters that Unicode does not split into a letter and an accent, and the letters that people type instead. */
@@ -63,6 +63,35 @@ const marks = /\p{M}+/gu
 
 const decomposed = (text: string): string => text.replaceAll(marks, (run) => run.slice(0, marksMax)).normalize("NFKD")
 
+/** Letters that keyboards of different languages give for each other, and the one that stands for them. */
+const variants: Readonly<Record<string, string>> = {
+  // The Persian kaf
+  "\u06a9": "\u0643",
+  // The Persian yeh, and alef maksura
+  "\u06cc": "\u064a",
+  "\u0649": "\u064a",
+  // Teh marbuta, Urdu's heh and teh marbuta, and the final heh of Persian and Kurdish
+  "\u0629": "\u0647",
+  "\u06c1": "\u0647",
+  "\u06c3": "\u0647",
+  "\u06d5": "\u0647",
+  // Alef wasla
+  "\u0671": "\u0627",
+  // The comma below the Romanian ș and ț, for which older keyboards have a cedilla
+  "\u0326": "\u0327",
+  // Arabic and Persian digits
+  ...Object.fromEntries(
+    [0x6_60, 0x6_f0].flatMap((zero) => Array.from({ length: 10 }, (_, n) => [String.fromCharCode(zero + n), String(n)]))
+  )
+}
+
+/** Finds the variants, and the letters that contain one. Postgres can use its source too. */
+export const variant = /[\u0326\u0219\u021b\u0629\u0649\u0660-\u0669\u0671\u06a9\u06c0-\u06c3\u06cc\u06d5\u06f0-\u06f9]/
+
+/** Replaces the variants of letters in a text that has one of the forms below. */
+export const merged = (text: string): string =>
+  variant.test(text) ? Array.from(text.normalize("NFD"), (one) => variants[one] ?? one).join("").normalize("NFC") : text
+
 const ascii = /^[\0-\x7f]*$/
 
 /** Such texts need only lower case. They are the most common ones, and posts are rendered often. */
@@ -81,12 +110,14 @@ const form = (fold: (text: string) => string) => (text: string): string =>
  * Returns a text without any marks on Latin letters, as people type it who lack the keys: "Malmö, Łódź" is "malmo,
  * lodz".
  */
-export const searchForm = form((text) => replace(text.replaceAll(accents, ""), replaced))
+export const searchForm = form((text) => merged(replace(text.replaceAll(accents, ""), replaced)))
 
 /** Like `searchForm`, but keeps own letters: "malmö, lodz". */
-export const letterForm = form((text) => replace(keepOwnLetters(text).replaceAll(accents, ""), replacedExceptOwn))
+export const letterForm = form((text) =>
+  merged(replace(keepOwnLetters(text).replaceAll(accents, ""), replacedExceptOwn))
+)
 
-/** Like `searchForm`, but keeps all marks on Latin letters: "malmö, łódź". */
+/** Like `searchForm`, but keeps all marks on Latin letters: "malmö, łódź". It is not `merged` yet. */
 export const markedForm = form((text) => replace(text.replaceAll(accentsExceptLatin, ""), caseVariants))
 
 /**
@@ -124,7 +155,7 @@ const withProperSigns = (tag: string): string =>
 export const tagKey = (tag: string): string => {
   if (isAscii(tag)) return tag.toLowerCase()
   const letters = keepOwnLetters(withProperSigns(tag).normalize("NFKD").toLowerCase())
-  return replace(letters, replacedExceptOwn).replaceAll(accentsOfTags, "$1").normalize("NFKC")
+  return merged(replace(letters, replacedExceptOwn).replaceAll(accentsOfTags, "$1").normalize("NFKC"))
 }
 
 /** Returns the key that a hashtag had before migration 0054, when own letters lost their marks too. */

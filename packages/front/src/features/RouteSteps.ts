@@ -144,6 +144,20 @@ interface TagNeeds extends Pick<Deps, "blocksAndMutes"> {
   readonly searchAndTrends: SearchAndTrends
 }
 
+const arabic = /\p{Script=Arabic}/u
+
+/** Returns the names to show for hashtags. Keys in Arabic script look misspelled, since they merge variants of letters. */
+export const shownTagNames = (
+  { searchAndTrends }: Pick<TagNeeds, "searchAndTrends">,
+  keys: ReadonlyArray<string>
+): Effect.Effect<(key: string) => string, StoreError> => {
+  const wanted = keys.filter((key) => arabic.test(key))
+  return Effect.map(wanted.length === 0 ? Effect.succeed([]) : searchAndTrends.spellings(wanted), (known) => {
+    const spellings = new Map(known.map(({ spelling, tag }) => [tag, spelling]))
+    return (key) => spellings.get(key) ?? key
+  })
+}
+
 /** Returns `Tag` entities, which say whether the viewer follows and features the hashtag. */
 export const tagList = (
   deps: TagNeeds,
@@ -151,14 +165,15 @@ export const tagList = (
   viewer: Account | undefined
 ): Effect.Effect<ReadonlyArray<Tag>, StoreError> =>
   Effect.gen(function*() {
-    const list = yield* deps.searchAndTrends.tagEntities(names)
+    const nameOf = yield* shownTagNames(deps, names)
+    const list = (yield* deps.searchAndTrends.tagEntities(names)).map((tag) => ({ ...tag, name: nameOf(tag.id) }))
     if (viewer === undefined || list.length === 0) return list
     const { tags: followed } = yield* deps.blocksAndMutes.of(viewer, () => [])
     const featured = new Set((yield* deps.featuredTags.list(viewer.id)).map(({ tag }) => tag))
     return list.map((tag) => ({
       ...tag,
-      following: followed?.has(tag.name) === true,
-      featuring: featured.has(tag.name)
+      following: followed?.has(tag.id) === true,
+      featuring: featured.has(tag.id)
     }))
   })
 

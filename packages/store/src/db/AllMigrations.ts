@@ -135,6 +135,7 @@ import cachedNotifications from "./migrations/0164_cached_notifications.ts"
 import peopleConcerned from "./migrations/0167_people_concerned.ts"
 import rejectionsAndDismissals from "./migrations/0168_rejections_and_dismissals.ts"
 import continuedReplies from "./migrations/0169_continued_replies.ts"
+import letterVariants from "./migrations/0170_letter_variants.ts"
 import appModeration from "./migrations/0174_app_moderation.ts"
 
 export const migrations = {
@@ -274,5 +275,6 @@ export const migrations = {
   "0167_people_concerned": peopleConcerned,
   "0168_rejections_and_dismissals": rejectionsAndDismissals,
   "0169_continued_replies": continuedReplies,
+  "0170_letter_variants": letterVariants,
   "0174_app_moderation": appModeration
 }

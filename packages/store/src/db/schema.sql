@@ -2436,6 +2436,13 @@ CREATE TABLE search_unstemmed (
 ALTER TABLE search_unstemmed ADD CONSTRAINT search_unstemmed_pkey PRIMARY KEY (single);
 ALTER TABLE search_unstemmed ADD CONSTRAINT search_unstemmed_single_check CHECK (single);
 
+-- The progress of merging variants of letters in hashtags and the search index after an upgrade.
+CREATE TABLE search_variants (
+  step smallint NOT NULL,
+  below bigint NOT NULL
+);
+ALTER TABLE search_variants ADD CONSTRAINT search_variants_pkey PRIMARY KEY (step);
+
 -- Options that the owner changes at run time.
 CREATE TABLE server_options (
   name text NOT NULL,

@@ -1,6 +1,6 @@
 /**
- * Indexes again what an earlier version indexed (db/migrations/0054_scripts.ts): names first, then posts from the
- * newest to the oldest, then their stems, then words between invisible characters. Each step commits together with its
+ * Indexes again what an earlier version indexed (db/migrations/0054_scripts.ts): names first, then variants of letters, then
+ * posts from the newest to the oldest, then their stems, then words between invisible characters. Each step commits together with its
  * progress, so any runner can continue after a crash.
  */
 import * as PostText from "@rookery/domain/formatting/PostText"
@@ -13,7 +13,8 @@ import { textLocations } from "../archive/Reader.ts"
 import { int2s, int8s, texts } from "../db/Statement.ts"
 import { followSplitTag } from "./SearchRetag.ts"
 import { replace, rowsOf, searched } from "./SearchRows.ts"
-import { isCurrent, textsOf, vectorOfTerms } from "./SearchWords.ts"
+import { hasVariants, mergeVariants } from "./SearchVariants.ts"
+import { isCurrent, languageIn, textsOf, vectorOfTerms } from "./SearchWords.ts"
 import * as Stemmers from "./Stemmers.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
@@ -30,7 +31,7 @@ interface Range {
 
 /** Condition: `reindexStep` has work. */
 export const hasBacklog = `(EXISTS (SELECT FROM search_reindex) OR EXISTS (SELECT FROM search_unstemmed)
-  OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL) OR EXISTS (SELECT FROM search_unseparated))`
+  OR EXISTS (SELECT FROM split_tags WHERE done_to IS NOT NULL) OR EXISTS (SELECT FROM search_unseparated) OR ${hasVariants})`
 
 /**
  * Computes the stored column `name_words` again. This is not replicated, since other datacenters do the same. Returns
@@ -90,12 +91,6 @@ const addTags = (sql: SqlClient.SqlClient, { above, below }: Range) =>
     return part
   })
 
-/** Terms are sorted, so the language without a region comes first. */
-const languageIn = (terms: ReadonlyArray<string>): string => {
-  const sign = IndexTerms.language("")
-  return terms.find((term) => term.startsWith(sign) && term !== IndexTerms.link)?.slice(sign.length) ?? ""
-}
-
 /** Stems the words of the rows themselves, so archived and remote posts need no text. Returns false if none was left. */
 const addStems = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   const [range] = yield* sql<Omit<Range, "subject">>`SELECT above, below FROM search_unstemmed`
@@ -141,6 +136,7 @@ export const reindexStep = (sql: SqlClient.SqlClient): Sql<boolean> =>
     if (locked.length === 0) return false
     if (yield* followSplitTag(sql)) return true
     const [range] = yield* sql<Range>`SELECT subject, above, below FROM search_reindex ORDER BY subject LIMIT 1`
+    if (range?.subject !== "accounts" && (yield* mergeVariants(sql))) return true
     if (range === undefined) return (yield* addStems(sql)) || (yield* addSeparatedWords(sql))
     const checked: ReadonlyArray<{ readonly id: bigint }> = range.subject === "accounts"
       ? yield* reindexNames(sql, range)

@@ -74,6 +74,10 @@ const usesOf = (posts: ReadonlyArray<TaggedPost>): ReadonlyMap<string, Use> => {
  */
 const isRespelled = "(t.posts = 0 OR t.spelled_in IS NULL OR excluded.spelled_in <= t.spelled_in)"
 
+const addToCount = `ON CONFLICT (tag) DO UPDATE SET posts = t.posts + excluded.posts,
+  spelling = CASE WHEN ${isRespelled} THEN excluded.spelling ELSE t.spelling END,
+  spelled_in = CASE WHEN ${isRespelled} THEN excluded.spelled_in ELSE t.spelled_in END`
+
 /** Adds posts to `tags`. */
 export const countTags = (sql: SqlClient.SqlClient, posts: ReadonlyArray<TaggedPost>): Sql<void> => {
   const uses = usesOf(posts)
@@ -82,9 +86,31 @@ export const countTags = (sql: SqlClient.SqlClient, posts: ReadonlyArray<TaggedP
     INSERT INTO tags AS t (tag, posts, spelling, spelled_in)
     SELECT * FROM unnest(${texts([...uses.keys()])}, ${int8s(all.map((use) => use.posts))},
       ${texts(all.map((use) => use.spelling))}, ${int8s(all.map((use) => use.spelledIn))}) ORDER BY 1
-    ON CONFLICT (tag) DO UPDATE SET posts = t.posts + excluded.posts,
-      spelling = CASE WHEN ${sql.literal(isRespelled)} THEN excluded.spelling ELSE t.spelling END,
-      spelled_in = CASE WHEN ${sql.literal(isRespelled)} THEN excluded.spelled_in ELSE t.spelled_in END`)
+    ${sql.literal(addToCount)}`)
+}
+
+/** Counts posts under the new keys of their hashtags, which take over the oldest spelling. `posts` has the former keys of each. */
+export const moveCounts = (
+  sql: SqlClient.SqlClient,
+  posts: ReadonlyArray<ReadonlyArray<string>>,
+  keyOf: (former: string) => string
+): Sql<void> => {
+  const changes = posts.flatMap((tags) => {
+    const counted = new Set(tags)
+    return tags.filter((former) => keyOf(former) !== former).flatMap((former) => {
+      const tag = keyOf(former)
+      const gain = counted.has(tag) ? 0n : 1n
+      counted.add(tag)
+      return [{ tag: former, former, change: -1n }, { tag, former, change: gain }]
+    })
+  })
+  return changes.length === 0 ? Effect.void : Effect.asVoid(sql`
+    INSERT INTO tags AS t (tag, posts, spelling, spelled_in)
+    SELECT c.tag, sum(c.change), (array_agg(o.spelling ORDER BY o.spelled_in))[1], min(o.spelled_in)
+    FROM unnest(${texts(changes.map(({ tag }) => tag))}, ${texts(changes.map(({ former }) => former))},
+      ${int8s(changes.map(({ change }) => change))}) AS c (tag, former, change)
+    LEFT JOIN tags o ON o.tag = c.former GROUP BY 1 ORDER BY 1
+    ${sql.literal(addToCount)}`)
 }
 
 /** Limits of one search: tags of suspended accounts that it skips, and uses that it checks at each end of a tag. */

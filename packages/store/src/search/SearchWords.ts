@@ -50,6 +50,12 @@ const quoted = (word: string): string => `'${storable(word).replaceAll("\\", "\\
 /** Returns the language, and also the language without its region. */
 const languagesOf = (code: string | null): ReadonlyArray<string> => code === null ? [] : [code, code.split("-", 1)[0]!]
 
+/** Terms are sorted, so the language without a region comes first. */
+export const languageIn = (terms: ReadonlyArray<string>): string => {
+  const sign = IndexTerms.language("")
+  return terms.find((term) => term.startsWith(sign) && term !== IndexTerms.link)?.slice(sign.length) ?? ""
+}
+
 const kindTermsOf = (media: ReadonlyArray<Pick<Media, "clip" | "file">>): ReadonlyArray<string> => {
   const kinds = media.flatMap(({ clip, file }) =>
     clip ? [clip.type === "audio" ? IndexTerms.audio : IndexTerms.video] : file ? [IndexTerms.file] : []

@@ -112,6 +112,11 @@ export const tables: Readonly<Record<string, Table>> = {
     bound: "fixed",
     technical: "below single"
   },
+  search_variants: {
+    purpose: "The progress of merging variants of letters in hashtags and the search index after an upgrade.",
+    bound: "fixed",
+    technical: "step below"
+  },
   search_unstemmed: {
     purpose: "The range of posts whose index entries still lack word stems.",
     bound: "fixed",

@@ -15,7 +15,7 @@ import { documented, optional, personal, type Request, type Route, route } from 
 import { profileUrl } from "../accounts/AccountJson.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { Account } from "../auth/Identity.ts"
-import { activeAccount, anyAccount, ownAccount, tagList, tagNamed } from "../RouteSteps.ts"
+import { activeAccount, anyAccount, ownAccount, shownTagNames, tagList, tagNamed } from "../RouteSteps.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 import { spelledTagList } from "../search/SearchTags.ts"
 import * as HashtagSchemas from "./HashtagSchemas.ts"
@@ -32,20 +32,23 @@ const suggestionsMax = 10
 const decodeName = Input.decoder(Schema.Struct({ name: Schema.optionalKey(Input.shortText(TextTokens.nameOfTagMax)) }))
 
 /** Makes the `FeaturedTag` entities of an account. */
-const entities = ({ settings }: Needs, username: string, tags: ReadonlyArray<FeaturedTag>) =>
-  tags.map(({ id, lastPostAt, posts, tag }) => ({
-    id: String(id),
-    name: tag,
-    url: `${profileUrl(settings.publicUrl, username)}/tagged/${encodeURIComponent(tag)}`,
-    statuses_count: String(posts),
-    last_status_at: lastPostAt === null ? null : new Date(lastPostAt).toISOString().slice(0, 10)
-  }))
+const entities = (deps: Needs, username: string, tags: ReadonlyArray<FeaturedTag>) =>
+  Effect.map(
+    shownTagNames(deps, tags.map(({ tag }) => tag)),
+    (nameOf) => tags.map(({ id, lastPostAt, posts, tag }) => ({
+      id: String(id),
+      name: nameOf(tag),
+      url: `${profileUrl(deps.settings.publicUrl, username)}/tagged/${encodeURIComponent(tag)}`,
+      statuses_count: String(posts),
+      last_status_at: lastPostAt === null ? null : new Date(lastPostAt).toISOString().slice(0, 10)
+    }))
+  )
 
 const own = (deps: Needs) =>
   personal("GET", "/api/v1/featured_tags", "read:accounts", (_, me) =>
     Effect.gen(function*() {
       const { username } = yield* ownAccount(deps, me)
-      return Answer.json(entities(deps, username, yield* deps.featuredTags.list(me.id)))
+      return Answer.json(yield* entities(deps, username, yield* deps.featuredTags.list(me.id)))
     }))
 
 const ofAccount = (deps: Needs) =>
@@ -53,7 +56,7 @@ const ofAccount = (deps: Needs) =>
     Effect.gen(function*() {
       const owner = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
       const tags = owner.disabledAt === null ? yield* FeaturedProfiles.tagsOf(deps, owner.id) : []
-      return Answer.json(entities(deps, owner.username, tags))
+      return Answer.json(yield* entities(deps, owner.username, tags))
     }))
 
 const feature = (deps: Needs, me: Account, tag: string) =>
@@ -80,7 +83,7 @@ const add = (deps: Needs) =>
       )
       const featured = yield* feature(deps, me, tag)
       const { username } = yield* activeAccount(deps, me.id)
-      return Answer.json(entities(deps, username, [featured])[0])
+      return Answer.json((yield* entities(deps, username, [featured]))[0])
     }))
 
 const remove = (deps: Needs) =>

@@ -44,7 +44,7 @@ export const spelledTagList = (
   Effect.gen(function*() {
     const known = [...recent, ...(yield* deps.searchAndTrends.spellings(names))]
     const spellings = new Map(known.map(({ spelling, tag }) => [tag, spelling]))
-    return (yield* tagList(deps, names, viewer)).map((tag) => ({ ...tag, name: spellings.get(tag.name) ?? tag.name }))
+    return (yield* tagList(deps, names, viewer)).map((tag) => ({ ...tag, name: spellings.get(tag.id) ?? tag.name }))
   })
 
 /** Returns one page: an exact match first, then the most used hashtags, then new ones. */
