@@ -188,6 +188,11 @@ const product = {
     }),
     "true once the server has an owner"
   ),
+  backendOnly: boolean("BACKEND_ONLY", {
+    fallback: false,
+    doc:
+      "Whether the server is only an app's back end: nothing can be read without a token, nobody signs up, and only the staff logs in"
+  }),
   webApp: boolean("WEB_APP", {
     fallback: true,
     doc: "Whether browsers get the web app. Otherwise they see a page that recommends a client"

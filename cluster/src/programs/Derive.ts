@@ -221,6 +221,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   heartbeatMillis: configuration.shardLockRefreshMillis,
   ...instanceSettings(configuration),
   registrationsOpen: configuration.registrationsOpen ?? true,
+  isBackendOnly: configuration.backendOnly,
   admitsBeforeOwner: configuration.registrationsOpen === true,
   reservedUsernames: configuration.reservedUsernames,
   passwordGrant: configuration.passwordGrant ?? false,

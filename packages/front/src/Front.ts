@@ -49,6 +49,7 @@ import * as OtherInstances from "./features/instance/OtherInstances.ts"
 import * as SetupLink from "./features/instance/SetupLink.ts"
 import * as CardStates from "./features/links/CardStates.ts"
 import * as SignedUrlExpiry from "./features/media/SignedUrlExpiry.ts"
+import * as BackendOnly from "./features/membersOnly/BackendOnly.ts"
 import * as RemoteMembers from "./features/moderation/RemoteMembers.ts"
 import * as NotificationSubjects from "./features/notifications/NotificationSubjects.ts"
 import * as Refusals from "./features/pages/Refusals.ts"
@@ -121,11 +122,15 @@ const makeDeps = (
     const callers = Callers.tokensOf(oauth, hydration, context, interactions)
     const markUsedLater = yield* TokenUses.make(oauth.markUsed)
     const tokens = yield* Tokens.make(
-      { ...oauth, markUsedLater },
+      {
+        ...oauth,
+        markUsedLater,
+        tokens: BackendOnly.withoutEarlierLogins({ accounts, oauth, settings }, oauth.tokens)
+      },
       limits.tokensCached,
       limits.tokenMillis,
       isLimited,
-      callers
+      BackendOnly.withoutEarlierLogins({ accounts, oauth, settings }, callers)
     )
     const parts = {
       settings,

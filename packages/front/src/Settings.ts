@@ -63,6 +63,10 @@ export interface FrontSettings extends Addresses {
   /** Returns what names the logo in URLs, or undefined if there is none. */
   readonly logoKey?: () => string | undefined
   readonly registrationsOpen: boolean
+  /** `BACKEND_ONLY`. It fixes the options `members_only` and `sign_up`, and lets only the staff log in. */
+  readonly isBackendOnly?: boolean
+  /** Whether only private webhooks get events. The owner's `members_only` has this effect, but `isBackendOnly` has not. */
+  readonly withholdsFromHooks?: () => boolean
   /** Whether people may sign up before the server has had an owner. */
   readonly admitsBeforeOwner?: boolean
   /** Whether sign-up waits for the first owner. It asks the database, since a command may just have appointed one. */

@@ -105,6 +105,7 @@ export const de: Texts = {
     reload: "Lade dann diese Seite neu, um das Formular noch einmal zu senden.",
     tooLarge: "Das Formular war zu groß. Geh zurück und kürze deine Eingaben.",
     damaged: "Das Formular ist nicht vollständig angekommen. Geh zurück und sende es noch einmal.",
+    staffOnly: "Auf diesem Server kann sich nur das Team anmelden.",
     noAccess: "Dein Netz hat keinen Zugang zu diesem Server. Nimm ein anderes, oder frag die Leute, die ihn betreiben."
   },
   unreachable: {

@@ -125,6 +125,7 @@ export const en = {
     reload: "Reload this page then to send the form again.",
     tooLarge: "The form was too large. Go back, and shorten what you entered.",
     damaged: "The form didn’t arrive completely. Go back, and send it again.",
+    staffOnly: "Only the staff can log in to this server.",
     noAccess: "Your network has no access to this server. Use another one, or ask the people who run it."
   },
   unreachable: {

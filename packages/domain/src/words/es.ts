@@ -105,6 +105,7 @@ export const es: Texts = {
     reload: "Recarga entonces esta página para enviar el formulario de nuevo.",
     tooLarge: "El formulario era demasiado grande. Vuelve atrás y acorta lo que has escrito.",
     damaged: "El formulario no ha llegado completo. Vuelve atrás y envíalo de nuevo.",
+    staffOnly: "Solo el equipo puede iniciar sesión en este servidor.",
     noAccess: "Tu red no tiene acceso a este servidor. Usa otra, o pregunta a quienes lo administran."
   },
   unreachable: {

@@ -87,6 +87,7 @@ export const zh: Texts = {
     reload: "届时刷新此页面即可重新提交表单。",
     tooLarge: "表单内容过大。请返回并缩短所填内容。",
     damaged: "表单未完整送达。请返回并重新提交。",
+    staffOnly: "只有管理团队可以登录此服务器。",
     noAccess: "你所在的网络无法访问此服务器。请换用其他网络，或联系管理者。"
   },
   unreachable: {

@@ -41,6 +41,7 @@ const judge = (access: Access, identity: Identity | undefined): ApiError | undef
     return loginDisabled
   }
   if (access.kind === "person" && identity.account === undefined) {
+    if (identity.key !== undefined && access.forServerKey !== undefined) return judge(access.forServerKey, identity)
     return invalid("This method requires an authenticated user")
   }
   // A program's own token may see everything that anyone may see.

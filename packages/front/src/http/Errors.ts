@@ -111,6 +111,8 @@ export const noAccess = withCode(
   "network_blocked"
 )
 
+export const staffOnly = withCode(forbidden("Only the staff can log in to this server"), "role_required")
+
 /** Mastodon's words, which apps compare. */
 export const loginDisabled = withCode(forbidden("Your login is currently disabled"), "account_locked")
 

@@ -148,6 +148,8 @@ export interface ServerSettings extends Readonly<Record<ServerSetting, string>>,
   readonly fixedBy: Readonly<Record<ServerSetting, string | null>>
   /** Whether the environment forbids the modes of sign-up that admit strangers. */
   readonly signUpLimited: boolean
+  /** Whether the environment sets who may read and who may join. */
+  readonly backendOnly: boolean
   readonly sendsMail: boolean
   /** Whether the environment sets the length of posts. */
   readonly postCharactersFixed: boolean

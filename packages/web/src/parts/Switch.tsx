@@ -4,13 +4,14 @@ import type { ReactNode } from "react"
 interface SwitchProps {
   readonly label: string
   readonly hint?: string
+  readonly isDisabled?: boolean
   readonly isOn: boolean
   readonly onChange: (isOn: boolean) => void
 }
 
-export const Switch = ({ hint, isOn, label, onChange }: SwitchProps): ReactNode => (
+export const Switch = ({ hint, isDisabled, isOn, label, onChange }: SwitchProps): ReactNode => (
   <label className="switch">
     <span>{label}{hint !== undefined && <span className="field-hint">{hint}</span>}</span>
-    <input type="checkbox" checked={isOn} onChange={(event) => onChange(event.target.checked)} />
+    <input type="checkbox" checked={isOn} disabled={isDisabled} onChange={(event) => onChange(event.target.checked)} />
   </label>
 )

@@ -2,16 +2,19 @@
 import * as SignUp from "@rookery/domain/signUp/SignUp"
 import type { ReactNode } from "react"
 import { Panel } from "../admin/Panel.tsx"
+import { serverOf } from "../instance/ServerTexts.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Switch } from "../parts/Switch.tsx"
 import { useOptions } from "../settings/useOptions.ts"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
+import { useWords } from "../words/Words.ts"
 import { useSignUpTexts } from "./Texts.ts"
 
 export default function ModeSection(): ReactNode {
   const { panels } = useTexts("admin", admin)
   const { mode: texts } = useSignUpTexts()
+  const server = serverOf(useWords())
   const { query, save } = useOptions()
   return (
     <Loaded query={query}>
@@ -26,7 +29,7 @@ export default function ModeSection(): ReactNode {
                     type="radio"
                     name="mode"
                     checked={settings.signUp === mode}
-                    disabled={settings.signUpLimited && SignUp.admitsStrangers(mode)}
+                    disabled={settings.backendOnly || (settings.signUpLimited && SignUp.admitsStrangers(mode))}
                     onChange={() => void save({ sign_up: mode })}
                   />
                   <span>
@@ -36,7 +39,9 @@ export default function ModeSection(): ReactNode {
                 </label>
               ))}
             </fieldset>
-            {settings.signUpLimited && <p className="quiet">{texts.limited}</p>}
+            {(settings.backendOnly || settings.signUpLimited) && (
+              <p className="quiet">{settings.backendOnly ? server.fixed("BACKEND_ONLY") : texts.limited}</p>
+            )}
             <Switch
               label={texts.protect}
               hint={texts.protectHint}

@@ -20,6 +20,7 @@ import * as OtherWays from "../logIn/OtherWays.ts"
 import { logIn } from "../logIn/passwords/LogIn.ts"
 import type { LoginThrottle } from "../logIn/passwords/LoginThrottle.ts"
 import * as Steps from "../logIn/Steps.ts"
+import * as BackendOnly from "../membersOnly/BackendOnly.ts"
 import { wantsPage } from "../pages/Html.ts"
 import { explain, withWait } from "../pages/Refusals.ts"
 import { activeAccount } from "../RouteSteps.ts"
@@ -141,6 +142,7 @@ const enter = (
 const allow = (deps: Needs, words: Words, authRequest: AuthRequest, account: AccountId): Answering =>
   Effect.gen(function*() {
     const { app, challenge, redirectUri, scopes, state } = authRequest
+    yield* BackendOnly.checkLogIn(deps, account)
     const code = Secrets.mint(deps.settings.secretPrefix)
     yield* deps.oauth.createCode({
       codeHash: Secrets.digest(code),

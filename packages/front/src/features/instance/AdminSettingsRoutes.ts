@@ -12,6 +12,7 @@ import type { Route } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
 import { megabyte } from "../files/AcceptedFiles.ts"
 import type { Detail } from "../logIn/passwords/NewPassword.ts"
+import * as BackendOnly from "../membersOnly/BackendOnly.ts"
 import { forRole } from "../moderation/AdminAccess.ts"
 import { modeOf } from "../signUp/Joining.ts"
 import type { Instance } from "./Instance.ts"
@@ -42,6 +43,7 @@ const shown = ({ instance, settings }: Needs) =>
       ...optionsOf(settings),
       sign_up: modeOf(settings),
       sign_up_limited: instance.isSignUpLimited === true,
+      backend_only: settings.isBackendOnly === true,
       post_characters_max: settings.postCharactersMax,
       post_characters_fixed: settings.isPostLengthFixed === true,
       file_megabytes_max: megabytesMax(settings),
@@ -104,6 +106,8 @@ const update = (deps: Needs) =>
         ...isLengthFixed ? [["post_characters_max", [fixed("POST_TEXT_MAX")]] as const] : [],
         ...fileSizeProblems(deps, options.change.file_megabytes),
         ...isTooOpen ? [["sign_up", [fixed("REGISTRATIONS_OPEN")]] as const] : [],
+        ...Object.keys(deps.settings.isBackendOnly === true ? BackendOnly.options : {})
+          .filter((name) => name in options.change).map((name) => [name, [fixed("BACKEND_ONLY")]] as const),
         ...[...problems, ...overridden].map(({ detail, name }) => [fieldNames[name], [detail]] as const),
         ...options.problems.map(({ detail, name }) => [name, [detail]] as const)
       ]

@@ -15,6 +15,7 @@ import { isDeepStrictEqual } from "node:util"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import * as OwnersServer from "../mail/OwnersServer.ts"
+import * as BackendOnly from "../membersOnly/BackendOnly.ts"
 import * as MediaLinks from "../membersOnly/MediaLinks.ts"
 import * as PostLength from "../posts/formatting/PostLength.ts"
 import * as ServerKeys from "../push/ServerKeys.ts"
@@ -62,7 +63,11 @@ export const start = (
     const listeners: Array<() => void> = []
     const stored = yield* tables.watch(
       ["server_options"],
-      Effect.map(store.options, (rows) => ({ options: Options.ofStored(rows), hasStarted: SignUp.hasStarted(rows) })),
+      Effect.map(store.options, (rows) => {
+        const chosen = Options.ofStored(rows)
+        const options = configured.isBackendOnly === true ? { ...chosen, ...BackendOnly.options } : chosen
+        return { chosen, options, hasStarted: SignUp.hasStarted(rows) }
+      }),
       (now, before) => {
         if (now.options.members_only !== before.options.members_only) {
           listeners.forEach((listener) => listener())
@@ -83,6 +88,7 @@ export const start = (
     const settings: FrontSettings = {
       ...configured,
       options,
+      withholdsFromHooks: () => stored.current().chosen.members_only,
       mediaQuery: (key) => options().members_only ? mediaLinks.queryFor(key) : undefined,
       mediaLinks,
       fileLinks: mediaLinks,

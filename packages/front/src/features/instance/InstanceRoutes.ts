@@ -33,8 +33,12 @@ const header =
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const { activity, holdsAllSignUps, instance, settings, totals } = deps
+  // These routes read no token.
+  const publicTotals = settings.isBackendOnly === true
+    ? Effect.succeed({ accounts: 0, posts: 0, activeMonth: 0 })
+    : totals
   const withTotals = (pattern: string, render: (totals: InstanceJson.Totals) => unknown) =>
-    route("GET", pattern, open, () => Effect.map(totals, (now) => Answer.json(render(now))))
+    route("GET", pattern, open, () => Effect.map(publicTotals, (now) => Answer.json(render(now))))
   const nodeinfo = (now: InstanceJson.Totals | undefined) =>
     Answer.text(
       JSON.stringify(now ? InstanceJson.nodeinfo(settings, now) : InstanceJson.nodeinfoWithoutCounts(settings)),

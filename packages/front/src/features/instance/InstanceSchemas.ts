@@ -150,6 +150,7 @@ export const ServerSettings = entity("ServerSettings", "What the owner can chang
   ...each(texts, Text),
   ...options((shape) => shape),
   sign_up_limited: about(Flag, "Whether `REGISTRATIONS_OPEN` allows only `invitation` and `closed`"),
+  backend_only: about(Flag, "Whether `BACKEND_ONLY` sets `members_only` and `sign_up`"),
   post_characters_fixed: about(Flag, "Whether `POST_TEXT_MAX` sets the length of posts"),
   file_megabytes_max: about(Count, "The highest `file_megabytes` that `MEDIA_MAX_BYTES` allows"),
   sends_mail: about(Flag, "Whether there is a mail server"),

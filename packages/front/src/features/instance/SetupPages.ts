@@ -154,7 +154,7 @@ ${AuthorizePages.problemLine(refusal.problem)}
 ${accountFields(words, values, problems)}${refusal.needsCode === true ? codeField(words, true) : undefined}
 <h2>${texts.server}</h2>
 ${setting("title")}${setting("description")}${setting("contactEmail")}
-${modeField(words, values)}${readersField(words, values)}
+${settings.isBackendOnly === true ? undefined : [modeField(words, values), readersField(words, values)]}
 <button class="first">${texts.finish}</button></form>`,
     refusal,
     suggestReaders

@@ -74,9 +74,15 @@ const formOf = ({ instance, settings }: Needs, request: Request): SetupPages.For
   }
 }
 
-/** Whoever has the link runs the server, so the mode of sign-up, blocks and reserved names do not apply. */
+/** Whoever has the link runs the server, so `BACKEND_ONLY` and reserved names do not apply. */
+const forOwner = (deps: Needs): Needs => ({
+  ...deps,
+  settings: { ...deps.settings, isBackendOnly: false, reservedUsernames: [] }
+})
+
+/** Nor do the mode of sign-up and blocks. */
 const createOwner = (deps: Needs, request: Request, { email, username }: SetupPages.Form) =>
-  makeSignUp({ ...deps, joining: undefined, settings: { ...deps.settings, reservedUsernames: [] } })(request, {
+  makeSignUp({ ...forOwner(deps), joining: undefined })(request, {
     username,
     email,
     password: readForm(request.fields).password,
@@ -93,7 +99,7 @@ const findOwner = (deps: Needs, request: Request, words: Words, name: string, de
     const password = readForm(request.fields).password
     const attempt = { way: "page", address: request.address(), name, password, device, isGone: request.isGone } as const
     const otp = readForm(request.fields).otp
-    const owner = yield* logIn(deps, { ...attempt, otp })
+    const owner = yield* logIn(forOwner(deps), { ...attempt, otp })
     if (owner !== undefined && !(yield* deps.oauth.isLockedOut(owner))) return owner
     return yield* Effect.fail(invalid(words.wrongPassword))
   })
@@ -149,7 +155,7 @@ const submit = (deps: Needs, hasWebApp: boolean) => (request: Request): Effect.E
     const { readers, sign_up: chosen } = readForm(request.fields)
     if (chosen !== "" && chosen !== form.mode) return again({ status: 422, problem: words.setup.chooseMode })
     if (readers !== "" && readers !== form.readers) return again({ status: 422, problem: words.setup.chooseReaders })
-    const change = {
+    const change = settings.isBackendOnly === true ? input.change : {
       ...input.change,
       ...chosen !== "" && { sign_up: form.mode },
       ...readers !== "" && { members_only: form.readers === "members" }

@@ -12,6 +12,7 @@ import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
 import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import { goTo } from "../auth/AuthorizeRoutes.ts"
+import * as BackendOnly from "../membersOnly/BackendOnly.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import type { Joining } from "../signUp/Joining.ts"
 import * as StatusLink from "../signUp/StatusLink.ts"
@@ -91,6 +92,7 @@ export const logIn = (
 ): Answering =>
   Effect.gen(function*() {
     if (!(yield* Steps.end(deps, step))) return StepPages.expired(deps.settings, words)
+    yield* BackendOnly.checkLogIn(deps, account)
     const found = yield* deps.accounts.credentials((yield* anyAccount(deps, account)).username)
     if (found?.waitsFor) {
       const page = yield* StatusLink.make(deps, account)

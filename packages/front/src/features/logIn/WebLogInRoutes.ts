@@ -31,6 +31,7 @@ import { goTo, headersOf, problemOf } from "../auth/AuthorizeRoutes.ts"
 import * as AuthSchemas from "../auth/AuthSchemas.ts"
 import { giveToken } from "../auth/TokenRoutes.ts"
 import * as InvitedGroups from "../groups/InvitedGroups.ts"
+import * as BackendOnly from "../membersOnly/BackendOnly.ts"
 import { leadsToGroup } from "../signUp/invitations/InvitationLink.ts"
 import type { Joining } from "../signUp/Joining.ts"
 import * as SignUpPageRoutes from "../signUp/SignUpPageRoutes.ts"
@@ -180,6 +181,7 @@ const exchange = (deps: Needs) =>
         const { account } = browser
         const app = yield* deps.oauth.appByClientId(webAppClientId)
         if (account === undefined || app === undefined) return yield* Effect.fail(unauthorized("Log in first"))
+        yield* BackendOnly.checkLogIn(deps, account)
         yield* Proofs.ofAccount(request, account)
         // A new member's first page may be their group.
         if (deps.joining) yield* InvitedGroups.joined(deps.joining.store.invitations, account)
@@ -211,7 +213,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     answer: AuthSchemas.Token,
     errors: {
       401: "Nobody is logged in",
-      403: "Another site sent the request",
+      403: "Another site sent the request, or only the staff can log in",
       423: "The account is suspended or frozen"
     }
   }),

@@ -90,11 +90,12 @@ const files: ReadonlySet<string> = new Set([MediaJson.path, "/emoji/:name"])
  * The fields of `access` are read for each request, so a change of the option needs no new router. A getter of the route
  * itself would be lost when a wrapper copies the route.
  */
-const forMembers = (route: Route, isOn: () => boolean): Route => {
+const forMembers = (route: Route, isOn: () => boolean, admitsKeys: boolean): Route => {
   const usual = route.access.kind === "open" ? undefined : route.access
   const kindWhileOn = route.pattern === partlyForVisitors ? "optional" : "person"
   const access = {
     scope: usual?.scope,
+    forServerKey: admitsKeys ? route.access : undefined,
     get kind() {
       return isOn() ? kindWhileOn : route.access.kind
     },
@@ -121,9 +122,17 @@ const forSignedLinks = (route: Route, isOn: () => boolean, links: MediaLinks): R
   }
 })
 
-/** Pages of the web app need no guard: they read these routes without a token. */
-export const guard = (routes: ReadonlyArray<Route>, isOn: () => boolean, links: MediaLinks): ReadonlyArray<Route> =>
+/**
+ * Pages of the web app need no guard: they read these routes without a token. With `admitsKeys`, an app's server key reads
+ * what it would on an open server.
+ */
+export const guard = (
+  routes: ReadonlyArray<Route>,
+  isOn: () => boolean,
+  links: MediaLinks,
+  admitsKeys: boolean
+): ReadonlyArray<Route> =>
   routes.map((route) => {
     if (route.access.kind === "person" || isForVisitors(route)) return route
-    return files.has(route.pattern) ? forSignedLinks(route, isOn, links) : forMembers(route, isOn)
+    return files.has(route.pattern) ? forSignedLinks(route, isOn, links) : forMembers(route, isOn, admitsKeys)
   })

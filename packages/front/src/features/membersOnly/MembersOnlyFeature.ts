@@ -8,5 +8,10 @@ import * as MembersOnly from "./MembersOnly.ts"
 export const make = (deps: Deps, instance: Instance, routes: ReadonlyArray<Route>): ReadonlyArray<Route> => {
   // Rendered posts and accounts contain the URLs of media, which are signed only in this mode.
   instance.onMembersOnlyChange(deps.hydration.clear)
-  return MembersOnly.guard(routes, () => optionsOf(deps.settings).members_only, instance.mediaLinks)
+  return MembersOnly.guard(
+    routes,
+    () => optionsOf(deps.settings).members_only,
+    instance.mediaLinks,
+    deps.settings.isBackendOnly === true
+  )
 }

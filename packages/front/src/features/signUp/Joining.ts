@@ -128,6 +128,7 @@ export const termsFor = (
   { address, inviteCode = "", isVouchedFor = false }: Visitor
 ): Effect.Effect<Terms, ApiError | StoreError> =>
   Effect.gen(function*() {
+    if (settings.isBackendOnly === true) return yield* Effect.fail(refusals.Closed)
     if (!isVouchedFor && settings.isBeforeOwner !== undefined && (yield* settings.isBeforeOwner)) {
       return yield* Effect.fail(refusals.NoOwner)
     }

@@ -99,7 +99,8 @@ const inputOf = (request: Request) => {
 const refuse = Effect.fnUntraced(function*(deps: Needs, request: Request, error: ApiError) {
   const words = wordsFor(request)
   const code = inputOf(request).inviteCode
-  const needsAccount = error.code === "sign_up_closed" || error === Joining.refusals.NeedsInvitation
+  const needsAccount = deps.settings.isBackendOnly !== true &&
+    (error.code === "sign_up_closed" || error === Joining.refusals.NeedsInvitation)
   const invitation = needsAccount && deps.joining ? yield* deps.joining.store.invitations.byCode(code) : undefined
   const groups = invitation?.state === "valid" ? yield* Joining.groupsOf(deps, invitation) : []
   return groups.length > 0

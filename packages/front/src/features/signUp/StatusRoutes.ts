@@ -79,7 +79,7 @@ const ask = (deps: Needs): Step => (opened) =>
 const confirm = (deps: Needs): Step => (opened) =>
   Effect.gen(function*() {
     const { key, request, state, view } = opened
-    const mayLogIn = view.hasWebApp && (yield* isOwnSignUp(deps, opened)) &&
+    const mayLogIn = view.hasWebApp && deps.settings.isBackendOnly !== true && (yield* isOwnSignUp(deps, opened)) &&
       !(yield* deps.oauth.methods(state.id)).some(isSecondFactor)
     const after = yield* Cells.withAddress(
       deps,

@@ -11,7 +11,6 @@ import type { PostStore } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { Delivery, Hook } from "@rookery/store/webhooks/WebhookStore"
 import { Data, Effect } from "effect"
-import { optionsOf } from "../../Settings.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as GroupJson from "../groups/GroupJson.ts"
 import * as AdminReportJson from "../moderation/reports/AdminReportJson.ts"
@@ -151,7 +150,7 @@ export const bodyOf = Effect.fnUntraced(function*(deps: Needs, hook: Hook, deliv
   if (!Object.hasOwn(renderers, event)) {
     return yield* new Withheld({ reason: "only a newer version of Rookery knows this event", isTemporary: true })
   }
-  if (event !== "ping" && !hook.isPrivate && optionsOf(deps.settings).members_only) return yield* membersOnly
+  if (event !== "ping" && !hook.isPrivate && deps.settings.withholdsFromHooks?.() === true) return yield* membersOnly
   const data = yield* AppIds.addTo(deps, hook, yield* renderers[event](deps, hook, delivery))
   return Buffer.from(`{"type":"${event}","timestamp":"${happenedAt.toISOString()}","data":${data}}`)
 })

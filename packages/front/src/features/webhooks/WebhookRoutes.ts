@@ -8,7 +8,6 @@ import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import type { Request, Route } from "../../http/Route.ts"
-import { optionsOf } from "../../Settings.ts"
 import { actOf, decodeReason, forRole } from "../moderation/AdminAccess.ts"
 import { found, idIn, linkOf } from "../RouteSteps.ts"
 import * as Signature from "./Signature.ts"
@@ -95,7 +94,7 @@ const choicesOf = Effect.fnUntraced(function*({ settings }: Needs, request: Requ
   }
   const problem = WebhookInput.problemOf(choices, {
     isPrivate,
-    isMembersOnly: optionsOf(settings).members_only,
+    isMembersOnly: settings.withholdsFromHooks?.() === true,
     allowedNetworks: settings.webhookNetworks ?? []
   })
   return problem === undefined ? { ...choices, isPrivate } : yield* refuse(problem)

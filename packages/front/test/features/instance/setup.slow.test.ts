@@ -200,6 +200,7 @@ describe("the server's settings", () => {
           file_megabytes_max: 40,
           sends_mail: false,
           sign_up_limited: false,
+          backend_only: false,
           title: "Fixed",
           fixed_by: { title: "INSTANCE_TITLE", description: null, contact_email: null }
         })

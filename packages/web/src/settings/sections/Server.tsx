@@ -111,7 +111,8 @@ export default function ServerSection(): ReactNode {
           <Panel title={panels.reading} hint={panels.readingHint}>
             <Switch
               label={texts.membersOnly}
-              hint={texts.membersOnlyHint}
+              hint={settings.backendOnly ? texts.fixed("BACKEND_ONLY") : texts.membersOnlyHint}
+              isDisabled={settings.backendOnly}
               isOn={settings.membersOnly}
               onChange={(isOn) => void save({ members_only: isOn })}
             />

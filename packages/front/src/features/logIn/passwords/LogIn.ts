@@ -13,6 +13,7 @@ import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
 import { type ApiError, noAccess, oauthError } from "../../../http/Errors.ts"
 import * as Secrets from "../../auth/Secrets.ts"
+import * as BackendOnly from "../../membersOnly/BackendOnly.ts"
 import type { Joining } from "../../signUp/Joining.ts"
 import * as StatusLink from "../../signUp/StatusLink.ts"
 import * as SecondFactor from "../factors/SecondFactor.ts"
@@ -21,7 +22,7 @@ import type { LoginThrottle } from "./LoginThrottle.ts"
 import * as Passwords from "./Passwords.ts"
 
 interface Needs extends Pick<Deps, "accounts"> {
-  readonly settings: Pick<Deps["settings"], "secretPrefix"> | undefined
+  readonly settings: Pick<Deps["settings"], "isBackendOnly" | "secretPrefix"> | undefined
   readonly joining: Joining | undefined
   readonly loginHashes: FairQueue
   readonly loginThrottle: LoginThrottle
@@ -129,6 +130,9 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     const isLockedOut = yield* oauth.isLockedOut(found.id)
     if (found.disabledAt !== null && !isLockedOut) return yield* refuse("suspended")
     yield* counted.succeed
+    if (login.way !== "confirmation") {
+      yield* Effect.tapError(BackendOnly.checkLogIn(deps, found.id), () => refuse("not on the staff"))
+    }
     if (isLockedOut && login.way === "password grant") {
       return yield* Effect.andThen(refuse("suspended"), Effect.fail(lockedOut(400)))
     }

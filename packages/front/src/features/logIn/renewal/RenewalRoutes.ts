@@ -21,6 +21,7 @@ import {
 } from "../../../http/Route.ts"
 import * as AccountJson from "../../accounts/AccountJson.ts"
 import * as Secrets from "../../auth/Secrets.ts"
+import * as BackendOnly from "../../membersOnly/BackendOnly.ts"
 import { anyAccount } from "../../RouteSteps.ts"
 import { isFromOwnPage } from "../Cookies.ts"
 import * as RenewalCookies from "./RenewalCookies.ts"
@@ -44,7 +45,7 @@ const ownerOf = Effect.fnUntraced(function*(deps: Needs, token: string) {
   const [found] = yield* deps.oauth.tokens([Secrets.digest(token)])
   if (found === undefined || found.account === null || !(yield* isWebApp(deps, found.appId))) return undefined
   const isClosed = found.owner?.isSuspended !== false && !(yield* deps.oauth.isLockedOut(found.account))
-  return isClosed ? undefined : found.account
+  return isClosed || !(yield* BackendOnly.mayLogIn(deps, found.account)) ? undefined : found.account
 })
 
 const renew = (deps: Needs) =>

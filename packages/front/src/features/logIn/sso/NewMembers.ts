@@ -7,7 +7,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Proofs from "../../../admission/Proofs.ts"
 import type { Watched } from "../../../cache/WatchedTables.ts"
-import type { ApiError } from "../../../http/Errors.ts"
+import { type ApiError, staffOnly } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
 import * as Output from "../../../http/Output.ts"
 import { documented, type Route } from "../../../http/Route.ts"
@@ -78,6 +78,7 @@ export const begin = (
   profile: Profile,
   { invitation = "", to }: Steps.Step<"provider">["data"]
 ): Finish.Answering => {
+  if (deps.settings.isBackendOnly === true) return Effect.fail(staffOnly)
   const { isEmailVerified } = profile
   // The person cannot correct an address that sign-up refuses, such as one of an internal host.
   const email = EmailAddress.isPublic(profile.email) ? profile.email : ""
