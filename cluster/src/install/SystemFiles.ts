@@ -82,9 +82,10 @@ export const plan = async (
     [OPTIONS, optionsOf(choices)],
     ...await fromPackage(packages.source, choices)
   ])
+  // The guide gives Caddy one address, however many fronts there are.
   const byGuide = packages.installed === undefined
     ? undefined
-    : await fromPackage(Machine.locate(machine, packages.installed), choices)
+    : await fromPackage(Machine.locate(machine, packages.installed), { ...choices, fronts: 0 })
   const hashes = { ...ledger.files }
   const steps: Array<Machine.Step> = []
   const toMerge: Array<string> = []

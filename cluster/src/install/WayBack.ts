@@ -2,18 +2,27 @@
 import { existsSync } from "node:fs"
 import { AdminError } from "../admin/AdminError.ts"
 import { quote } from "../programs/CommandLine.ts"
+import { hostOfFront } from "../programs/ServerDefaults.ts"
 import * as SavedRows from "../upgrade/SavedRows.ts"
 import * as Commands from "./Commands.ts"
 import * as Machine from "./Machine.ts"
 import * as Releases from "./Releases.ts"
 import * as Services from "./Services.ts"
 import { dataDirOf, type Settings } from "./SettingsFile.ts"
-import { UNIT } from "./SystemFiles.ts"
+import { CADDYFILE, UNIT } from "./SystemFiles.ts"
 
 /** The command `rookery` of 0.6 and earlier needs dbus. */
 const lacksBus = async (machine: Machine.Machine, { folder }: Releases.Release): Promise<boolean> =>
   !existsSync(Machine.locate(machine, "/run/dbus/system_bus_socket")) &&
   (await Machine.read(machine, `${folder}/cluster/deploy/systemd/rookery`) ?? "").includes("exec systemd-run")
+
+/** The fronts of 0.10 and earlier have no addresses of their own, so Caddy would reach none of them. */
+const lacksFrontHosts = async (machine: Machine.Machine, { folder }: Releases.Release): Promise<boolean> => {
+  const namesHosts = async (path: string) => (await Machine.read(machine, path) ?? "").includes(`${hostOfFront(1)}:`)
+  return await namesHosts(CADDYFILE) && !await namesHosts(`${folder}/cluster/deploy/Caddyfile`)
+}
+
+const toSharedHost = String.raw`sed -i -E 's/(127\.0\.1\.[0-9]+(:[0-9]+) )+/127.0.0.1\2 /' ${CADDYFILE}`
 
 /** The commands that go back to `previous` from a database with `schema`. `savedRows` is what the server has printed. */
 export const commands = async (
@@ -35,6 +44,7 @@ export const commands = async (
     `  ln -sfn ${previous.folder} ${Releases.CURRENT}`,
     ...isMigrated ? restoring : [],
     `  systemctl start ${UNIT}`,
+    ...await lacksFrontHosts(machine, previous) ? [`  ${toSharedHost} && systemctl reload caddy`] : [],
     ...isMigrated && file === undefined
       ? [
         '\nThe rows from before the upgrade are not saved. FILE is a backup from before it: see "rookery backups list".'

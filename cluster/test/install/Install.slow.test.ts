@@ -1,6 +1,7 @@
 /** Installs small packages into a folder, and records the programs instead of running them. test/package runs the real ones. */
 import { assert, describe, expect, it } from "@effect/vitest"
 import { install } from "@rookery/cluster/install/Install"
+import { execSync } from "node:child_process"
 import { hash } from "node:crypto"
 import * as fs from "node:fs"
 import { tmpdir } from "node:os"
@@ -14,6 +15,7 @@ const UNIT = `${UNITS}/rookery-single.service`
 const OPTIONS = `${UNIT}.d/install.conf`
 const LINK = "https://club.example/setup?key=abc"
 const domain = "club.example"
+const forFronts = ["systemctl", "curl", "caddy", "redis-server", "nats-server"]
 
 const put = (path, text, mode = 0o644) => {
   fs.mkdirSync(dirname(path), { recursive: true })
@@ -172,7 +174,7 @@ describe("the first run", () => {
 
 describe("another run", () => {
   it("changes no file, and keeps the fronts until it is told otherwise", async (test) => {
-    const { go, read, refuses, snapshot } = setUp(test, ["systemctl", "curl", "caddy", "redis-server", "nats-server"])
+    const { go, read, refuses, snapshot } = setUp(test, forFronts)
     await go({ domain, fronts: 3 })
     assert.include(read(CADDYFILE), "reverse_proxy 127.0.1.1:8080 127.0.1.2:8080 127.0.1.3:8080 {")
     assert.include(
@@ -282,6 +284,14 @@ describe("files that exist", () => {
     assert.match(ran.join("\n"), /systemctl reload\S{0,20} caddy/)
   })
 
+  it("a Caddyfile by the guide gets the addresses of the fronts", async (test) => {
+    const { at, go, read } = setUp(test, forFronts)
+    await go({ domain })
+    fs.rmSync(at("/etc/rookery/installed.json"))
+    await go({ fronts: 2 })
+    assert.include(read(CADDYFILE), "reverse_proxy 127.0.1.1:8080 127.0.1.2:8080 {")
+  })
+
   it("a link and another program stay", async (test) => {
     const { at, go, read } = setUp(test)
     put(at("/usr/local/bin/rookery"), "mine")
@@ -333,6 +343,18 @@ describe("an upgrade", () => {
     assert.include(said, `ln -sfn /opt/rookery/${previous} /opt/rookery/current\n  rookery restore --replace ${file}\n`)
     assert.notInclude(said, "become the server's owner")
     await refuses({}, "older than the installed 0.7.0")
+  })
+
+  it("the way back to 0.10 gives Caddy an address at which its fronts listen", async (test) => {
+    const { at, go, read, release } = setUp(test, forFronts)
+    const earlier = "https://{$DOMAIN:social.example} {\n\treverse_proxy {$FRONTS:127.0.0.1:8081 127.0.0.1:8082}\n}\n"
+    await go({ domain, fronts: 3 }, release(10, (folder) => put(join(folder, "Caddyfile"), earlier)))
+    const said = await go({}, release(11))
+    assert.include(said, `${CADDYFILE} && systemctl reload caddy`)
+    execSync(`${said.slice(said.indexOf("sed "), said.indexOf(`${CADDYFILE} &&`))} '${at(CADDYFILE)}'`)
+    assert.include(read(CADDYFILE), "reverse_proxy 127.0.0.1:8080 {")
+    fs.rmSync(at(CADDYFILE))
+    assert.notInclude(await go({}, release(12)), "sed ")
   })
 
   it("goes back by itself, with the units, if the new version does not start on the same schema", async (test) => {
