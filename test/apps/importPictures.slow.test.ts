@@ -1,5 +1,6 @@
 /** Tests the pictures and reposts of an import, in two cells, and that an export keeps them. */
 import { assert, inject, it } from "@effect/vitest"
+import { exportData } from "@rookery/cluster/admin/imports/ExportData"
 import { defaultLimits } from "@rookery/front/Settings"
 import { checkCounters } from "@rookery/store/db/CounterRepair"
 import { MediaStore } from "@rookery/store/media/MediaStore"
@@ -166,6 +167,10 @@ it.live(
       const objects = yield* to.east.run(Effect.service(MediaStore))
       const elsewhere = { pictures: { folder, objects, settings: { limits: defaultLimits } } }
       assert.include((yield* Effect.flip(run(linesOf(data), folder, elsewhere))).message, "set DATA_DIR, MEDIA_FOLDER")
+      const output = { write: () => Effect.void, finish: Effect.void }
+      const options = { app: "recipes", format: "jsonl", output, pictures: { folder: exported, objects } } as const
+      const refusal = yield* Effect.flip(east.run(exportData(options, () => Effect.undefined)))
+      assert.include(refusal.message, "set DATA_DIR, MEDIA_FOLDER")
     }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
   240_000
 )

@@ -21,6 +21,7 @@ import * as ExportPictures from "./ExportPictures.ts"
 import * as Fields from "./Fields.ts"
 import * as Formats from "./Formats.ts"
 import { findApp, plurals } from "./ImportData.ts"
+import { requireServersStore } from "./PictureImport.ts"
 import { hasContent } from "./Records.ts"
 
 export interface Options {
@@ -120,6 +121,7 @@ export const exportData = <E, R>(
       if (count > 0) leftOut.set(what, (leftOut.get(what) ?? 0) + count)
     }
     const { pictures } = options
+    if (pictures !== undefined) yield* requireServersStore(pictures.objects)
     const destination = pictures && {
       folder: pictures.folder,
       read: (key: string): Effect.Effect<Uint8Array | undefined, AdminError | StoreError> =>

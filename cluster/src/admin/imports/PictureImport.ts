@@ -31,8 +31,8 @@ const refuse = (message: string): AdminError => new AdminError({ message })
 const unnamed = () => Effect.fail("name the folder of the pictures with --pictures")
 const unchecked = () => Effect.die("a line with a picture has passed the check without a folder")
 
-/** Without the server's settings, the command would store the pictures where the server never looks. */
-const requireServersStore = Effect.fnUntraced(function*(objects: MediaStore["Service"]) {
+/** Without the server's settings, an import would store its pictures in the wrong place, and an export would find none. */
+export const requireServersStore = Effect.fnUntraced(function*(objects: Pick<MediaStore["Service"], "get">) {
   const keys = yield* NewestUploads.keys
   for (const key of keys) if ((yield* readPart(objects, key, { start: 0, end: 0 })) !== undefined) return
   if (keys.length === 0) return
