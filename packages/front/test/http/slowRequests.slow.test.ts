@@ -80,6 +80,8 @@ it.live(
         RawClient.read(uploader)
         uploader.socket.write(`${RawClient.post("/upload", 2)}{`)
         yield* Effect.sleep(1_300)
+        // The delays of the samples add up during a long upload.
+        yield* Effect.andThen(block, Effect.sleep(200))
         uploader.socket.write("}")
         yield* eventually(Effect.sync(() => RawClient.statuses(uploader)), (all) => all.includes("200"))
         assert.isEmpty(linesOf(logged, "/upload"))

@@ -53,10 +53,10 @@ export const make = (slowMillis: number, run: (effect: Effect.Effect<void>) => u
   /** When the next sample should be taken. Undefined while no timer is set. */
   let dueAt: number | undefined
 
-  const charge = (sampled: Sampled, now: number) => {
+  const charge = (sampled: Sampled, now: number, lateFrom: number | undefined) => {
     const spent = sampled.spent ??= { front: 0, postgres: 0, runners: 0, cells: 0, other: 0, client: 0 }
     const millis = now - sampled.sampledAt
-    const lateMillis = Math.min(millis, Math.max(0, now - (dueAt ?? now)))
+    const lateMillis = Math.min(millis, Math.max(0, now - (lateFrom ?? now)))
     spent.front += lateMillis
     spent[sampled.place] += millis - lateMillis
     sampled.sampledAt = now
@@ -72,7 +72,8 @@ export const make = (slowMillis: number, run: (effect: Effect.Effect<void>) => u
       // Node stops reading a body that nobody takes, so a request that waits for the server is incomplete too.
       const isArriving = sampled.request?.complete === false && sampled.request.readableLength === 0
       sampled.place = isArriving ? "client" : Waits.placeOf(sampled.waiter)
-      charge(sampled, now)
+      // Each sample is a little late, and during a long upload that would add up to a slow request.
+      charge(sampled, now, isArriving ? undefined : dueAt)
     }
     if (active.size > 0) schedule(now)
     else dueAt = undefined
@@ -92,7 +93,7 @@ export const make = (slowMillis: number, run: (effect: Effect.Effect<void>) => u
       // An old table of `active` may keep the entry in memory, and must not keep the request too.
       sampled.request = undefined
       if (sampled.spent === undefined && now - sampled.sampledAt < slowMillis) return
-      const spent = charge(sampled, now)
+      const spent = charge(sampled, now, dueAt)
       const millis = Math.round(Waits.places.reduce((all, place) => all + spent[place], 0))
       if (millis < slowMillis) return
       SlowRoutes.add({ route: `${request.method} ${pattern}`, millis, spent })
