@@ -35,10 +35,10 @@ export const of = (megabytes: number): Sizes => {
   return {
     postCacheBytes: percent(50),
     accountCacheBytes: percent(10),
-    // Relations and interactions take twice this size, followees once, markers half of it, and unread counts a quarter.
+    // Relations and interactions take twice this size, followees once, and markers and unread counts half of it each.
     viewerCacheBytes: percent(4),
     tokensCached: Math.floor(percent(10) / tokenBytes),
-    listFeedBytes: percent(5),
+    listFeedBytes: percent(4),
     authorPageBytes: percent(2)
   }
 }

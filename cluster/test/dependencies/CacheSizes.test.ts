@@ -14,7 +14,7 @@ it.each([[1, 0.5, 0.25, 64], [1, 4, 2, 512], [4, 4, 2, 128], [1, 64, 4, 1_024]])
 )
 
 const sumOf = (sizes) =>
-  sizes.postCacheBytes + sizes.accountCacheBytes + 5.75 * sizes.viewerCacheBytes + 600 * sizes.tokensCached +
+  sizes.postCacheBytes + sizes.accountCacheBytes + 6 * sizes.viewerCacheBytes + 600 * sizes.tokensCached +
   sizes.listFeedBytes + sizes.authorPageBytes
 
 it("the caches add up to the setting", () => assert.closeTo(sumOf(CacheSizes.of(1_024)), gigabyte, 1_000))

@@ -88,7 +88,7 @@ export const make = Effect.fnUntraced(function*(
   })
 
   const cache = yield* LoadingCache.make<AccountId, Entry>({
-    bytesMax: viewerCacheBytes / 4,
+    bytesMax: viewerCacheBytes / 2,
     sizeOf: ({ counts }) => entryBytes + counts.length * countBytes,
     packed: PackedValues.plain(unpackedShare),
     millis: accountMillis,
