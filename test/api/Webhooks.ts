@@ -48,4 +48,14 @@ export const receive = Effect.fnUntraced(function*(page: Page, reader: Reader) {
   assert.hasAllKeys(sent, Object.keys(shown))
   assert.strictEqual(sent.timestamp.replaceAll(/\d/g, "0"), shown.timestamp.replaceAll(/\d/g, "0"))
   assert.strictEqual(sent.data.id, post.id)
+
+  const pushing = page.take("Push to phones").replace(/http\S+/, recorder.url)
+  const third = yield* add(reader, pushing)
+  yield* terminal.run(`curl ${url}/api/x/app/accounts/42/notifications -H "Authorization: Bearer $KEY" -d text=Shipped`)
+  const { data } = JSON.parse(yield* Effect.promise(() => recorder.take("notification.created", third.secret)))
+  const provider = "const sendPush = (message) => console.log(JSON.stringify(message))"
+  const code = [provider, page.take("Push to phones", "js"), `await push(${JSON.stringify(data)})`]
+  writeFileSync(join(folder, "push.mjs"), code.join("\n"))
+  const pushed = JSON.parse(yield* terminal.run(`'${process.execPath}' '${join(folder, "push.mjs")}'`))
+  assert.deepStrictEqual(pushed, { user: "42", body: "Shipped", collapseId: data.notification.id })
 })

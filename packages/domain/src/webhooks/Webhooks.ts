@@ -20,7 +20,8 @@ export const events = [
   "group.joined",
   "group.left",
   "report.created",
-  "report.updated"
+  "report.updated",
+  "notification.created"
 ] as const
 export type Event = (typeof events)[number]
 
@@ -28,7 +29,8 @@ export type Event = (typeof events)[number]
 export type EventOrPing = Event | "ping"
 
 /** Whether the event is private whatever it concerns. */
-export const isAlwaysPrivate = (event: Event): boolean => event.startsWith("report.")
+export const isAlwaysPrivate = (event: Event): boolean =>
+  event.startsWith("report.") || event === "notification.created"
 
 /** `skipped`: when its turn came, its subject was deleted, or was private and the hook is not. */
 export const states = ["pending", "delivered", "failed", "skipped"] as const

@@ -132,6 +132,7 @@ import mediaOpenUntil from "./migrations/0160_media_open_until.ts"
 import sharing from "./migrations/0161_sharing.ts"
 import appUndos from "./migrations/0162_app_undos.ts"
 import cachedNotifications from "./migrations/0164_cached_notifications.ts"
+import readChatsAndNotificationHooks from "./migrations/0165_read_chats_and_notification_hooks.ts"
 import peopleConcerned from "./migrations/0167_people_concerned.ts"
 import rejectionsAndDismissals from "./migrations/0168_rejections_and_dismissals.ts"
 import continuedReplies from "./migrations/0169_continued_replies.ts"
@@ -272,6 +273,7 @@ export const migrations = {
   "0161_sharing": sharing,
   "0162_app_undos": appUndos,
   "0164_cached_notifications": cachedNotifications,
+  "0165_read_chats_and_notification_hooks": readChatsAndNotificationHooks,
   "0167_people_concerned": peopleConcerned,
   "0168_rejections_and_dismissals": rejectionsAndDismissals,
   "0169_continued_replies": continuedReplies,

@@ -567,12 +567,14 @@ CREATE TABLE conversations (
   thread bigint NOT NULL,
   people bigint[] NOT NULL,
   last_post bigint,
-  unread boolean NOT NULL
+  unread boolean NOT NULL,
+  read_up_to bigint DEFAULT 0
 );
 ALTER TABLE conversations ADD CONSTRAINT conversations_account_thread_people_key UNIQUE (account, thread, people);
 ALTER TABLE conversations ADD CONSTRAINT conversations_pkey PRIMARY KEY (id);
 CREATE INDEX conversations_list ON conversations USING btree (account, last_post DESC) WHERE last_post IS NOT NULL;
 CREATE INDEX conversations_unread ON conversations USING btree (account, last_post DESC) WHERE unread AND last_post IS NOT NULL;
+CREATE TRIGGER track_unread_messages BEFORE UPDATE OF unread, last_post ON conversations FOR EACH ROW WHEN (new.unread) EXECUTE FUNCTION track_unread_messages();
 
 -- Custom emoji with their pictures.
 CREATE TABLE custom_emoji (

@@ -14,7 +14,7 @@ export interface Delivery {
   readonly event: Webhooks.EventOrPing
   /** The account that acted, or that the event is about. */
   readonly actor: AccountId | null
-  /** The post, the report, the group, or the followed account. */
+  /** The post, the report, the group, the notification, or the followed account. */
   readonly object: bigint | null
   /** For a deletion: an app's ids of the post and, only for a private hook, of the account. */
   readonly appIds?: { readonly post?: string; readonly account?: string; readonly app?: string } | null

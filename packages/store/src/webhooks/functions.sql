@@ -25,7 +25,8 @@ BEGIN
 END $function$;
 CREATE TRIGGER keep_app_ids BEFORE INSERT ON webhook_deliveries FOR EACH ROW WHEN (new.event = 'status.deleted'::text OR new.event = 'account.deleted'::text) EXECUTE FUNCTION webhook_keep_app_ids();
 
--- Creates the triggers on new posts and on likes while a hook needs them, so that other servers do not pay for them.
+-- Creates the triggers on new posts, likes and notifications while a hook needs them, so that other servers do not pay for
+-- them. Only the recipient's datacenter has a notification, so it also reports those that replication has caused.
 CREATE FUNCTION adjust_webhook_triggers(may_drop boolean)
  RETURNS void
  LANGUAGE plpgsql
@@ -38,10 +39,11 @@ BEGIN
     SELECT *, EXISTS (SELECT FROM webhooks WHERE enabled AND event = ANY (events)) AS is_needed,
       EXISTS (SELECT FROM pg_trigger WHERE tgrelid = on_table::regclass AND tgname = name) AS is_there
     FROM (VALUES
-      ('status.created', 'webhook_posted', 'posts', 'INSERT', 'NEW TABLE AS added'),
-      ('favourite.created', 'webhook_liked', 'likes', 'INSERT', 'NEW TABLE AS added'),
-      ('favourite.deleted', 'webhook_unliked', 'likes', 'DELETE', 'OLD TABLE AS removed')
-    ) t (event, name, on_table, operation, referencing)
+      ('status.created', 'webhook_posted', 'posts', 'INSERT', 'NEW TABLE AS added', false),
+      ('favourite.created', 'webhook_liked', 'likes', 'INSERT', 'NEW TABLE AS added', false),
+      ('favourite.deleted', 'webhook_unliked', 'likes', 'DELETE', 'OLD TABLE AS removed', false),
+      ('notification.created', 'webhook_notified', 'outbox', 'INSERT', 'NEW TABLE AS added', true)
+    ) t (event, name, on_table, operation, referencing, follows_replication)
   LOOP
     CONTINUE WHEN one.is_needed = one.is_there OR (one.is_there AND NOT may_drop);
     SET LOCAL lock_timeout = '3s';
@@ -49,8 +51,9 @@ BEGIN
     IF one.is_needed THEN
       SET LOCAL lock_timeout = '1s';
       EXECUTE format($t$CREATE OR REPLACE TRIGGER %I AFTER %s ON %I REFERENCING %s FOR EACH STATEMENT
-        WHEN (current_setting('rookery.importing', true) IS DISTINCT FROM 'on' AND current_setting('rookery.quiet', true) IS DISTINCT FROM 'on')
-        EXECUTE FUNCTION %1$I()$t$, one.name, one.operation, one.on_table, one.referencing);
+        WHEN (current_setting('rookery.importing', true) IS DISTINCT FROM 'on' %s)
+        EXECUTE FUNCTION %1$I()$t$, one.name, one.operation, one.on_table, one.referencing,
+        CASE WHEN NOT one.follows_replication THEN $t$AND current_setting('rookery.quiet', true) IS DISTINCT FROM 'on'$t$ END);
     ELSE
       SET LOCAL lock_timeout = '200ms';
       EXECUTE format('DROP TRIGGER %I ON %I', one.name, one.on_table);
@@ -177,6 +180,22 @@ CREATE FUNCTION webhook_unliked()
 AS $function$
 BEGIN
   PERFORM queue_webhooks('favourite.deleted', false, account, post_id) FROM removed WHERE NOT is_remote(account);
+  RETURN NULL;
+END $function$;
+
+-- Queues the new notifications of the users of apps, from the outbox rows of their live events. Its trigger comes from
+-- adjust_webhook_triggers.
+CREATE FUNCTION webhook_notified()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM queue_webhooks('notification.created', true, n.person, n.id) FROM (
+    SELECT owner, one::bigint FROM added, jsonb_array_elements_text(payload -> 'ids') one WHERE kind = 5
+    UNION ALL
+    SELECT split_part(one, ' ', 1)::bigint, split_part(one, ' ', 3)::bigint
+    FROM added, jsonb_array_elements_text(payload -> 'items') one WHERE kind = 9
+  ) n (person, id) WHERE EXISTS (SELECT FROM app_accounts WHERE account = n.person OFFSET 0);
   RETURN NULL;
 END $function$;
 

@@ -108,7 +108,7 @@ export const tables: Readonly<Record<string, Table>> = {
     bound: "content",
     erasure: { deletedBy: "account" },
     personal: [{ columns: "thread people unread", move: "staysWithPosts", download: "aboutOthers" }],
-    technical: "id account last_post"
+    technical: "id account last_post read_up_to"
   },
   conversation_posts: {
     purpose: "The messages of each conversation.",

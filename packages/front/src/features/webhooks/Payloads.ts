@@ -5,8 +5,10 @@
 import * as FollowVisibility from "@rookery/domain/graph/FollowVisibility"
 import * as Groups from "@rookery/domain/groups/Groups"
 import { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { kinds } from "@rookery/domain/notifications/Notification"
 import type * as Webhooks from "@rookery/domain/webhooks/Webhooks"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { Delivery, Hook } from "@rookery/store/webhooks/WebhookStore"
@@ -15,10 +17,14 @@ import * as AccountJson from "../accounts/AccountJson.ts"
 import * as GroupJson from "../groups/GroupJson.ts"
 import * as AdminReportJson from "../moderation/reports/AdminReportJson.ts"
 import * as AdminAccountJson from "../moderation/sanctions/AdminAccountJson.ts"
+import * as Notifications from "../notifications/Notifications.ts"
 import * as ReactionJson from "../posts/reactions/ReactionJson.ts"
 import * as AppIds from "./AppIds.ts"
 
-export type Needs = AppIds.Needs & AdminReportJson.Needs & GroupJson.Needs & { readonly posts: PostStore["Service"] }
+export type Needs = AppIds.Needs & AdminReportJson.Needs & GroupJson.Needs & Notifications.NotificationDeps & {
+  readonly notifications: NotificationStore["Service"]
+  readonly posts: PostStore["Service"]
+}
 
 /** Nothing is sent. Only `isTemporary` is worth another attempt. */
 export class Withheld extends Data.TaggedError("Withheld")<{ readonly reason: string; readonly isTemporary?: true }> {}
@@ -26,6 +32,7 @@ export class Withheld extends Data.TaggedError("Withheld")<{ readonly reason: st
 const deleted = new Withheld({ reason: "its subject is deleted" })
 const notPublic = new Withheld({ reason: "visitors cannot see its subject, and the hook is not private" })
 const membersOnly = new Withheld({ reason: "the server is for members only, and the hook is not private" })
+const hidden = new Withheld({ reason: "its recipient does not see the notification" })
 const unavailable = new Withheld({ reason: "the datacenter of its subject does not answer", isTemporary: true })
 
 type Rendered<A> = Effect.Effect<A, StoreError | Withheld>
@@ -114,6 +121,23 @@ const report: Render = Effect.fnUntraced(function*(deps, _hook, { object }) {
   return entity === undefined ? yield* deleted : JSON.stringify(entity)
 })
 
+/** The notification as its recipient sees it now. */
+const notification: Render = Effect.fnUntraced(function*(deps, _hook, { actor, object }) {
+  const recipient = yield* accountRow(deps, actor!)
+  const filter = { kinds, from: undefined, includeFiltered: false }
+  const [row] = yield* deps.notifications.page(recipient.id, filter, {
+    before: object! + 1n,
+    after: object! - 1n,
+    limit: 1
+  })
+  if (row === undefined) return yield* hidden
+  const [shown] = yield* Notifications.show(deps, recipient, [row])
+  if (shown === undefined) {
+    return yield* row.object !== null && deps.hydration.isUnavailable(row.object) ? unavailable : hidden
+  }
+  return `{"account":${profileOf(deps, recipient)},"notification":${Notifications.json(shown)}}`
+})
+
 const fixed = (data: (delivery: Delivery) => object): Render => (_deps, _hook, delivery) =>
   Effect.succeed(JSON.stringify(data(delivery)))
 
@@ -141,7 +165,8 @@ const renderers: Readonly<Record<Webhooks.EventOrPing, Render>> = {
   "group.joined": membership,
   "group.left": membership,
   "report.created": report,
-  "report.updated": report
+  "report.updated": report,
+  "notification.created": notification
 }
 
 /** Returns the bytes that are signed and sent. */

@@ -2,6 +2,7 @@
 import { AppStore } from "@rookery/store/apps/AppStore"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
+import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { WebhookStore } from "@rookery/store/webhooks/WebhookStore"
 import { Effect, type Scope } from "effect"
@@ -21,7 +22,7 @@ const limits: GuardedClient.Limits = {
   perHostPerMinute: Infinity
 }
 
-type Stores = AppStore | ModerationStore | PostStore | StaffStore | WebhookStore
+type Stores = AppStore | ModerationStore | NotificationStore | PostStore | StaffStore | WebhookStore
 
 export const make = (deps: Deps): Effect.Effect<Feature, never, Scope.Scope | Stores> =>
   Effect.gen(function*() {
@@ -30,6 +31,7 @@ export const make = (deps: Deps): Effect.Effect<Feature, never, Scope.Scope | St
       apps: yield* AppStore,
       client: GuardedClient.make(OwnersHosts.outgoingOf(deps.settings), limits),
       moderation: yield* ModerationStore,
+      notifications: yield* NotificationStore,
       posts: yield* PostStore,
       staff: yield* StaffStore,
       webhooks: yield* WebhookStore

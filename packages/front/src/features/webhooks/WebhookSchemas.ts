@@ -23,6 +23,7 @@ import * as CommunitySchemas from "../community/CommunitySchemas.ts"
 import { Group } from "../groups/GroupSchemas.ts"
 import { AdminAccount } from "../moderation/ModerationSchemas.ts"
 import { AdminReport } from "../moderation/reports/ReportSchemas.ts"
+import { Notification } from "../notifications/NotificationSchemas.ts"
 import { Status } from "../posts/PostSchemas.ts"
 
 export const Webhook = entity("Webhook", "An address to which the server sends events", () => ({
@@ -48,7 +49,7 @@ export const WebhookDelivery = entity("WebhookDelivery", "One event for one webh
   event: oneOf([...Webhooks.events, "ping"]),
   state: oneOf(Webhooks.states),
   account_id: about(orNull(Id), "Who acted, or whom the event is about"),
-  object_id: about(orNull(Id), "The post, the report, the group, or the followed account"),
+  object_id: about(orNull(Id), "The post, the report, the group, the notification, or the followed account"),
   created_at: Time,
   attempts: Count,
   attempted_at: orNull(Time),
@@ -88,6 +89,7 @@ export const WebhookEvent: Shape = Schema.suspend(() =>
     ),
     eventOf(["group.created", "group.updated"], Group),
     eventOf(["group.joined", "group.left"], object({ account: Account, group: Group })),
-    eventOf(["report.created", "report.updated"], AdminReport)
+    eventOf(["report.created", "report.updated"], AdminReport),
+    eventOf(["notification.created"], object({ account: Account, notification: Notification }))
   )
 ).annotate({ identifier: "WebhookEvent", description: "What a webhook receives. `type` says what `data` is" })

@@ -21,6 +21,8 @@ const described = {
   doc: { summary: "", answer: WebhookEvent }
 }
 const options = { settings: Receivers.settings }
+/** notifications.slow.test.ts has the remaining one. */
+const allEvents = Webhooks.events.filter((event) => event !== "notification.created")
 const publicEvents = Webhooks.events.filter((event) => !Webhooks.isAlwaysPrivate(event))
 
 const setUp = Effect.fnUntraced(function*(client) {
@@ -28,7 +30,7 @@ const setUp = Effect.fnUntraced(function*(client) {
   const owner = yield* Staff.member(client, sql, "olga", "owner")
   const [ann, ben] = yield* Effect.forEach(["ann", "ben"], client.signUp)
   const open = yield* Receivers.hook(client, owner, publicEvents)
-  const all = yield* Receivers.hook(client, owner, Webhooks.events, { private: true })
+  const all = yield* Receivers.hook(client, owner, allEvents, { private: true })
   /** Does something, and returns what each hook got for it. Events arrive in any order, so no type may come twice. */
   const during = Effect.fnUntraced(function*(action) {
     const result = yield* action
@@ -117,7 +119,7 @@ it.live("every event arrives, signed and with its subject", () =>
         assert.deepStrictEqual([toAll[type], toOpen[type]], [{ id: account.id }, { id: account.id }])
         seen.add(type)
       }
-      assert.sameMembers([...seen], [...Webhooks.events])
+      assert.sameMembers([...seen], allEvents)
     }),
     options
   ))

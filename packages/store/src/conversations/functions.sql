@@ -1,0 +1,21 @@
+-- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
+-- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
+
+-- Makes a conversation read again when its unread messages are gone. While it is unread, "read_up_to" is its last message
+-- from before that. It is null if no newer message was the cause, as when its owner has marked it unread.
+CREATE FUNCTION track_unread_messages()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NEW.last_post IS NULL THEN
+    NEW.unread := false;
+  ELSIF NOT OLD.unread OR OLD.last_post IS NULL THEN
+    NEW.read_up_to := CASE WHEN NEW.last_post > coalesce(OLD.last_post, 0) THEN coalesce(OLD.last_post, 0) END;
+  ELSIF NEW.last_post < OLD.last_post AND NEW.read_up_to IS NOT NULL THEN
+    NEW.unread := NEW.last_post > NEW.read_up_to
+      AND NOT EXISTS (SELECT FROM post_by_id(NEW.last_post) WHERE author = NEW.account);
+  END IF;
+  RETURN NEW;
+END $function$;
+CREATE TRIGGER track_unread_messages BEFORE UPDATE OF unread, last_post ON conversations FOR EACH ROW WHEN (new.unread) EXECUTE FUNCTION track_unread_messages();
