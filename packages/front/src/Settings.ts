@@ -300,7 +300,7 @@ export const defaultLimits: FrontLimits = {
   postCacheBytes: 120 * 1024 * 1024,
   authorPageBytes: 32 * 1024 * 1024,
   authorPageMillis: 120_000,
-  listFeedBytes: 64 * 1024 * 1024,
+  listFeedBytes: 50 * 1024 * 1024,
   accountCacheBytes: 40 * 1024 * 1024,
   viewerCacheBytes: 28 * 1024 * 1024,
   accountMillis: 30_000,
