@@ -6,7 +6,7 @@ import { InfiniteQueryObserver, QueryClient } from "@tanstack/react-query"
 import { expect, test, vi } from "vitest"
 import type { Post } from "../src/api/Api.ts"
 import { changePost, removePost } from "../src/api/Cache.ts"
-import { renewAfter, shareFreshCopies } from "../src/api/Freshness.ts"
+import { shareFreshCopies, showNotified } from "../src/api/Freshness.ts"
 import { itemsOf, nextOf, readPage } from "../src/api/Pages.ts"
 import { saveQuery } from "../src/api/Saving.ts"
 
@@ -117,13 +117,10 @@ test("a profile that was read renews name and picture in all lists, and nothing 
   expect(state().dataUpdatedAt).toBe(5)
 })
 
-test("notifications renew counts in any order, and the relation to a new follower", () => {
+test("notifications renew counts in any order", () => {
   const queries = makeQueries()
   queries.setQueryData(["posts", "one", "5"], post("5"))
-  queries.setQueryData(["relationship", "7"], { requestedBy: false })
-  const notify = (type: string, status?: Post) => renewAfter(queries, { type, account: ada, status } as never)
+  const notify = (type: string, status?: Post) => showNotified(queries, { type, account: ada, status } as never)
   for (const favouritesCount of [2, 1]) notify("favourite", post("5", { favouritesCount }))
-  notify("follow_request")
   expect(queries.getQueryData(["posts", "one", "5"])).toEqual(post("5", { favouritesCount: 2 }))
-  expect(queries.getQueryState(["relationship", "7"])!.isInvalidated).toBe(true)
 })

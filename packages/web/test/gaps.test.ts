@@ -4,9 +4,10 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest"
 import { changePost, loadedPosts, startWith } from "../src/api/Cache.ts"
 import { countUnread, readMarkerQuery } from "../src/api/NotificationQueries.ts"
 import { home } from "../src/api/Queries.ts"
+import { markPostsStale } from "../src/api/Staleness.ts"
 import { repeatRefused, showsOld } from "../src/offline/Busy.ts"
 import { gap } from "../src/streaming/Gaps.ts"
-import { startRevalidation } from "../src/streaming/Revalidation.ts"
+import { makeRevalidation } from "../src/streaming/Revalidation.ts"
 import { shareCount } from "../src/streaming/SharedCount.ts"
 import { catchUpLater, listen } from "../src/streaming/Stream.ts"
 import { catchUpWithStream } from "../src/timelines/CatchUp.ts"
@@ -31,7 +32,8 @@ const afterGap = (posts, list?, readContext?) => {
   )
   let shown
   const statuses = { fetch: { $raw: read }, $select: () => ({ context: { fetch: { $raw: readContext } } }) }
-  const revalidate = startRevalidation({ v1: { statuses } }, queries, () => shown)
+  markPostsStale(queries)
+  const revalidate = makeRevalidation({ v1: { statuses } }, queries, () => shown)
   const look = (...ids) => {
     shown = new Set(ids.map(String))
     return revalidate()
@@ -137,9 +139,10 @@ test("a refused chat keeps its note and its retry through a batch", async () => 
 
 test("a quote that the author may not read stays in the list of quotes", async () => {
   const [queryKey, quotes] = [["posts", "quotes", "8000"], [post(8_001, { content: "" })]]
-  const { look, queries, read } = afterGap([], { queryKey, queryFn: () => quotes, initialData: [post(8_001)] })
+  const { look, queries, read } = afterGap([], { queryKey, initialData: quotes })
   read.mockResolvedValue(response([]))
   await look(8_001)
+  expect(read).toHaveBeenCalledOnce()
   expect(queries.getQueryData(queryKey)).toEqual(quotes)
 })
 
@@ -198,19 +201,6 @@ test("ten tabs poll only while all are hidden, as often as one, and for a day", 
   poll.mockClear()
   await vi.advanceTimersByTimeAsync(600_000)
   expect(poll).not.toHaveBeenCalled()
-})
-
-test("reads a visible tab's count again, once, when another window has a lower one", () => {
-  const [reload, listeners] = [vi.fn<() => void>(), []]
-  const channel = {
-    addEventListener: (_, listener) => listeners.push(listener),
-    postMessage: () => {},
-    close: () => {}
-  }
-  const { stop } = shareCount(channel, { isHidden: () => false, known: () => ({ count: 4 }), show: () => {}, reload })
-  for (const count of [4, 5, 3, 3]) listeners[0]({ data: { count } })
-  stop()
-  expect(reload).toHaveBeenCalledOnce()
 })
 
 test("a hidden tab counts again after reads of its marker have failed", async () => {

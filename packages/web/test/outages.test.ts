@@ -3,13 +3,16 @@ import { QueryClient, QueryObserver } from "@tanstack/react-query"
 import { expect, onTestFinished, test, vi } from "vitest"
 import { makeApi } from "../src/api/ApiContext.ts"
 import { findPost, loadedPosts, startWith } from "../src/api/Cache.ts"
+import { causes } from "../src/api/Causes.ts"
 import { newestNotificationsQuery } from "../src/api/NotificationQueries.ts"
 import { isComplete, readPage } from "../src/api/Pages.ts"
 import { home, timelineQuery } from "../src/api/Queries.ts"
+import { staleOf } from "../src/api/Staleness.ts"
 import { showsOld } from "../src/offline/Busy.ts"
 import { reloadPoll } from "../src/polls/Polls.ts"
-import { gap, gapsKey } from "../src/streaming/Gaps.ts"
-import { startRevalidation } from "../src/streaming/Revalidation.ts"
+import { markStaleAfter } from "../src/streaming/EventChanges.ts"
+import { gap } from "../src/streaming/Gaps.ts"
+import { makeRevalidation } from "../src/streaming/Revalidation.ts"
 import { startLive } from "../src/streaming/useLive.ts"
 import { openingQuery } from "../src/timelines/Opening.ts"
 
@@ -57,12 +60,11 @@ const openTab = async () => {
   const queries = new QueryClient({ defaultOptions: { queries: { gcTime: Infinity } } })
   const lines = []
   const api = makeApi("token")
-  let gaps = 0
-  const unsubscribe = queries.getQueryCache().subscribe(({ action, query }) => {
+  const revalidate = makeRevalidation(api, queries, () => new Set(["9001"]))
+  causes.handle = (event) => markStaleAfter(queries, event)
+  staleOf(queries).listeners.add(() => setTimeout(revalidate))
+  const unsubscribe = queries.getQueryCache().subscribe(() => {
     if (showsOld(queries) !== (lines.at(-1) ?? false)) lines.push(showsOld(queries))
-    if (action?.type !== "success" || query.queryKey[0] !== gapsKey[0]) return
-    const own = ++gaps
-    setTimeout(() => void startRevalidation(api, queries, () => own === gaps ? new Set(["9001"]) : undefined)())
   })
   onTestFinished(unsubscribe)
   onTestFinished(startLive(queries, "token"))

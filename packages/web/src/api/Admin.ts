@@ -10,6 +10,7 @@ import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
 import { useMe } from "../auth/Accounts.ts"
 import type { Account, Post } from "./Api.ts"
 import { type Cursor, type Page, readPage } from "./Pages.ts"
+import { observe } from "./Requests.ts"
 
 export interface ModeratedAccount {
   readonly id: string
@@ -73,11 +74,11 @@ export type CallAdmin = (
   signal?: AbortSignal
 ) => Promise<{ readonly data: unknown; readonly headers: Headers }>
 
-const makeCall = (token: string): CallAdmin => async (method, path, params = {}, signal) => {
+const send = async (token: string, ...[method, path, params = {}, signal]: Parameters<CallAdmin>) => {
   const isRead = method === "GET"
   const isForm = params instanceof FormData
   const query = isRead ? `?${serializer.serialize("querystring", params)}` : ""
-  const answer = await fetch(`${path.startsWith("/") ? "" : "/api/x/admin/"}${path}${query}`, {
+  const answer = await fetch(path + query, {
     method,
     signal: signal ?? null,
     headers: { authorization: `Bearer ${token}`, ...(isRead || isForm ? {} : { "content-type": "application/json" }) },
@@ -93,6 +94,11 @@ const makeCall = (token: string): CallAdmin => async (method, path, params = {},
   return { data, headers: answer.headers }
 }
 
+const makeCall = (token: string): CallAdmin => (method, route, body, signal) => {
+  const path = route.startsWith("/") ? route : `/api/x/admin/${route}`
+  return observe({ method, path, body }, send(token, method, path, body, signal))
+}
+
 export const useAdmin = (): CallAdmin => makeCall(useMe()?.token ?? "")
 
 export interface ReportFilter {
@@ -101,7 +107,7 @@ export interface ReportFilter {
   readonly assignedAccountId?: string
 }
 
-/** Makes a list that loads page by page. Everything under `admin` loads again after an action. */
+/** Makes a list that loads page by page. */
 export const listQuery = <T>(call: CallAdmin, path: string, filter: object) =>
   infiniteQueryOptions({
     queryKey: ["admin", path, filter],

@@ -1,6 +1,6 @@
 /** Changes posts in all loaded timelines at once, so that a like shows everywhere. */
 import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
-import type { InfiniteData, QueryClient, QueryFilters } from "@tanstack/react-query"
+import type { InfiniteData, Query, QueryClient, QueryFilters } from "@tanstack/react-query"
 import { groupOf } from "../groups/Group.ts"
 import { quotedIn } from "../quotes/Quoted.ts"
 import type { Post, SearchResults, Thread } from "./Api.ts"
@@ -13,7 +13,18 @@ export type Change = (post: Post) => Post | undefined
 type Timeline = InfiniteData<Page<Post>>
 
 /** Everything that queries with a key `["posts", …]` hold. */
-export type Holder = Post | Array<Post> | Thread | SearchResults | Timeline | { readonly items: Array<Post> }
+type Holder = Post | Array<Post> | Thread | SearchResults | Timeline | { readonly items: Array<Post> }
+
+/** The entries of a query with a key `["posts", …]`. */
+export const postsOf = ({ state }: Query): ReadonlyArray<Post> => {
+  const holder = state.data as Holder | null | undefined
+  if (!holder) return []
+  if (Array.isArray(holder)) return holder
+  if ("pages" in holder) return holder.pages.flatMap(({ items }) => items)
+  if ("ancestors" in holder) return [...holder.ancestors, ...holder.descendants]
+  if ("statuses" in holder) return holder.statuses
+  return "items" in holder ? holder.items : [holder]
+}
 
 type Matches = (post: Post) => boolean
 
@@ -123,16 +134,22 @@ export const removeWhere = (queries: QueryClient, matches: Matches, name?: Timel
   })
 }
 
-/** Ids of the posts that were deleted last. An answer that was already on its way must not bring them back. */
-const deleted = new Set<string>()
-const deletedMax = 1_000
+/**
+ * Ids of the posts that were removed last. An answer that was already on its way must not bring them back. A post that
+ * the server did not return may only be hidden, as by a block.
+ */
+const removed = { deleted: new Set<string>(), unavailable: new Set<string>() }
+const removedMax = 1_000
 
 export const wasDeleted = (post: Pick<Post, "id" | "reblog">): boolean =>
-  deleted.has(post.id) || deleted.has(post.reblog?.id ?? "")
+  Object.values(removed).some((ids) => ids.has(post.id) || ids.has(post.reblog?.id ?? ""))
 
-/** Removes a deleted post from every loaded list. If its own page is open, that says so. */
-export const removePost = (queries: QueryClient, id: string): void => {
-  RecentKeys.isRepeat(deleted, id, deletedMax)
+/** Lets hidden posts return, since a block or a ban may have ended. */
+export const forgetUnavailable = (): void => removed.unavailable.clear()
+
+/** Removes a post from every loaded list. If its own page is open, that says so. */
+export const removePost = (queries: QueryClient, id: string, reason: keyof typeof removed = "deleted"): void => {
+  RecentKeys.isRepeat(removed[reason], id, removedMax)
   changePost(queries, id, () => undefined, true)
   void queries.resetQueries({ queryKey: ["posts", "one", id] })
 }

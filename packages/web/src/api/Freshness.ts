@@ -6,7 +6,6 @@ import { onlineManager, type QueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { quotedIn } from "../quotes/Quoted.ts"
 import { withFresh } from "../reactions/Likes.ts"
-import { makePace } from "../streaming/Pace.ts"
 import type { Account, Post } from "./Api.ts"
 import { changePost } from "./Cache.ts"
 
@@ -85,18 +84,9 @@ export const showQuoted = (queries: QueryClient, post: Post): void => {
   changePost(queries, quoted.id, (before) => withFresh(before, fresh))
 }
 
-const paceFollows = makePace()
-
-/** Renews what a notification makes stale: the counts of a post, or who follows the viewer. */
-export const renewAfter = (queries: QueryClient, { account, status, type }: mastodon.v1.Notification): void => {
-  if (type === "follow" || type === "follow_request") {
-    void queries.invalidateQueries({ queryKey: ["relationship", account.id] })
-    paceFollows(() => {
-      for (const name of ["account", "own-account", "people", "directory"]) {
-        void queries.invalidateQueries({ queryKey: [name] })
-      }
-    })
-  } else if ((type === "favourite" || type === "reblog") && status) {
+/** Copies the counts that a notification carries into all lists. */
+export const showNotified = (queries: QueryClient, { status, type }: mastodon.v1.Notification): void => {
+  if ((type === "favourite" || type === "reblog") && status) {
     const count = type === "favourite" ? "favouritesCount" : "reblogsCount"
     // Events can overtake each other, and this one means that the count has grown.
     changePost(queries, status.id, (post) => ({ ...post, [count]: Math.max(post[count], status[count]) }), true)

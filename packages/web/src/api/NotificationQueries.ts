@@ -1,7 +1,4 @@
-/**
- * Notifications, as queries. Everything under `notifications` loads again when one arrives; `notified` is the list,
- * which must not move.
- */
+/** Notifications, as queries. `notified` is the list, which must not move when a notification arrives. */
 import { kinds } from "@rookery/domain/notifications/Notification"
 import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
 import { type Group, groupsOf, type Kind } from "../notifications/Groups.ts"
@@ -27,7 +24,7 @@ const kindsOf: Readonly<Record<Show, ReadonlyArray<Kind> | undefined>> = {
 const everyKind: object = { supportedTypes: kinds }
 
 /** Reads a page of groups, and keeps their posts, and those that they answer, where likes and edits find them. */
-const readGroups = async (
+export const readGroups = async (
   api: Api,
   queries: QueryClient,
   show: Show,

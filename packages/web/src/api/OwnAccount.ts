@@ -1,5 +1,6 @@
 /** Rookery's own routes for one's account, which the Mastodon API does not have. */
 import { useMe } from "../auth/Accounts.ts"
+import { observe } from "./Requests.ts"
 
 export interface Login {
   readonly id: string
@@ -40,21 +41,26 @@ export class Refused extends Error {
 /** Calls a route below `/api/x/account`, or another base. Throws `Refused`. */
 export type CallOwnAccount = <T>(method: "DELETE" | "GET" | "POST", path: string, body?: object) => Promise<T>
 
+const send = async (token: string, method: string, path: string, body?: object) => {
+  const answer = await fetch(path, {
+    method,
+    headers: {
+      authorization: `Bearer ${token}`,
+      ...(body === undefined ? {} : { "content-type": "application/json" })
+    },
+    ...(body === undefined ? {} : { body: JSON.stringify(body) })
+  })
+  const data = await answer.json() as unknown
+  if (!answer.ok) {
+    throw new Refused(answer.status, data as { readonly error?: string; readonly details?: Details }, answer)
+  }
+  return { data, headers: answer.headers }
+}
+
 export const useOwnAccount = (base = "/api/x/account"): CallOwnAccount => {
   const token = useMe()?.token ?? ""
-  return async <T>(method: string, path: string, body?: object) => {
-    const answer = await fetch(base + path, {
-      method,
-      headers: {
-        authorization: `Bearer ${token}`,
-        ...(body === undefined ? {} : { "content-type": "application/json" })
-      },
-      ...(body === undefined ? {} : { body: JSON.stringify(body) })
-    })
-    const result = await answer.json() as unknown
-    if (!answer.ok) {
-      throw new Refused(answer.status, result as { readonly error?: string; readonly details?: Details }, answer)
-    }
-    return result as T
+  return async <T>(method: string, route: string, body?: object) => {
+    const path = base + route
+    return (await observe({ method, path }, send(token, method, path, body))).data as T
   }
 }

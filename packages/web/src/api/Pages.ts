@@ -96,6 +96,8 @@ export const isComplete = (pages: ReadonlyArray<MayBePartial>): boolean => !page
 /** Hashtags may have only a name. */
 export type Identified = { readonly id: string } | { readonly name: string }
 
+export const keyOf = (item: Identified): string => "id" in item ? item.id : item.name
+
 /**
  * Returns the items of all pages, each once, at its first place. Pages are read at different times, so an item that
  * moves in between can be on two of them.
@@ -103,8 +105,7 @@ export type Identified = { readonly id: string } | { readonly name: string }
 export const itemsOf = <T extends Identified>({ pages }: { readonly pages: ReadonlyArray<Page<T>> }): Array<T> => {
   const found = new Map<string, T>()
   for (const item of pages.flatMap(({ items }) => items)) {
-    const key = "id" in item ? item.id : item.name
-    if (!found.has(key)) found.set(key, item)
+    if (!found.has(keyOf(item))) found.set(keyOf(item), item)
   }
   return [...found.values()]
 }

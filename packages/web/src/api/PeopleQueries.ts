@@ -1,40 +1,7 @@
-/** Lists of people, as queries. */
-import { infiniteQueryOptions, keepPreviousData, queryOptions } from "@tanstack/react-query"
+/** Accounts, searches for people and suggestions, as queries. */
+import { keepPreviousData, queryOptions } from "@tanstack/react-query"
 import type { Account, Api } from "./Api.ts"
-import { type Cursor, type Page, readPage, unlessFalselyEmpty } from "./Pages.ts"
-
-export type PeopleName =
-  | { readonly kind: "blocks" | "mutes" | "requests" }
-  | { readonly kind: "followers" | "following" | "members"; readonly id: string }
-
-/** Rows are small, so a page has more of them than of posts. */
-const pageSize = 40
-
-const readPeople = (api: Api, name: PeopleName, cursor: Cursor | undefined): Promise<Page<Account>> => {
-  const { accounts, blocks, followRequests, lists, mutes } = api.v1
-  switch (name.kind) {
-    case "blocks":
-      return readPage(blocks.list.$raw, cursor, pageSize)
-    case "mutes":
-      return readPage(mutes.list.$raw, cursor, pageSize)
-    case "requests":
-      return readPage(followRequests.list.$raw, cursor, pageSize)
-    case "followers":
-      return readPage(accounts.$select(name.id).followers.list.$raw, cursor, pageSize)
-    case "following":
-      return readPage(accounts.$select(name.id).following.list.$raw, cursor, pageSize)
-    case "members":
-      return readPage(lists.$select(name.id).accounts.list.$raw, cursor, pageSize)
-  }
-}
-
-export const peopleQuery = (api: Api, name: PeopleName) =>
-  infiniteQueryOptions({
-    queryKey: ["people", name],
-    queryFn: ({ pageParam }) => readPeople(api, name, pageParam),
-    initialPageParam: undefined as Cursor | undefined,
-    getNextPageParam: (page) => page.next
-  })
+import { unlessFalselyEmpty } from "./Pages.ts"
 
 const readFamiliar = async (api: Api, id: string): Promise<ReadonlyArray<Account>> => {
   // masto's type has only the ids, but then the server would not find them.

@@ -1,7 +1,6 @@
 /** An announcement with its reactions. */
 import "../styles/community.css"
 import { reactionsMax } from "@rookery/domain/community/Announcements"
-import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { EmojiChooser } from "../emoji/EmojiButton.tsx"
@@ -15,20 +14,16 @@ import { community } from "../words/en/community.ts"
 import { useWords } from "../words/Words.ts"
 import { EmojiPicture } from "./CustomEmoji.tsx"
 import { withEmoji } from "./EmojiHtml.ts"
-import { type Announcement, announcementsQuery } from "./Queries.ts"
+import { type Announcement } from "./Queries.ts"
 
 export default function AnnouncementCard({ announcement }: { readonly announcement: Announcement }): ReactNode {
   const words = useWords()
   const texts = useTexts("community", community).announcements
   const api = useApi()
-  const queries = useQueryClient()
   const { content, emojis, id, publishedAt, reactions, read } = announcement
   const target = api.v1.announcements.$select(id)
   const send = (request: Promise<unknown>): void =>
-    void request.then(
-      () => queries.invalidateQueries({ queryKey: announcementsQuery(api).queryKey }),
-      (error: unknown) => say(explainFailure(error, words))
-    )
+    void request.catch((error: unknown) => say(explainFailure(error, words)))
   // The keycap with a number sign would end the path.
   const reaction = (name: string) => target.reactions.$select(name.replace("#", "%23"))
   return (

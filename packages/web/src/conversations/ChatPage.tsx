@@ -1,7 +1,7 @@
 /** The messages with one person or a group, and a line to write the next one. The path names the people. */
 import "../styles/chat.css"
 import { mentionsMax } from "@rookery/domain/text/TextTokens"
-import { useInfiniteQuery, useQueries, useQueryClient } from "@tanstack/react-query"
+import { useInfiniteQuery, useQueries } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef } from "react"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -44,7 +44,6 @@ const backlogMax = 100
 const useMarkRead = (people: People, ids: ReadonlySet<string>, isShown: boolean): void => {
   const words = useWords()
   const api = useApi()
-  const queries = useQueryClient()
   const chat = useChats().known.find(({ key }) => key === keyOf(people))
   const threads = chat?.conversations.filter((one) => one.unread) ?? []
   // A message from another cell can arrive after a newer one, so the last id does not tell all that is new.
@@ -60,7 +59,7 @@ const useMarkRead = (people: People, ids: ReadonlySet<string>, isShown: boolean)
     if (shown.length + backlog.length === 0) return
     for (const { id } of backlog) markedBacklog.current.add(id)
     marked.current = unread
-    markRead(api, queries, [...shown, ...backlog]).catch((error: unknown) => {
+    markRead(api, [...shown, ...backlog]).catch((error: unknown) => {
       marked.current = undefined
       for (const { id } of backlog) markedBacklog.current.delete(id)
       if (isOnline()) say(explainFailure(error, words))

@@ -1,7 +1,7 @@
 /** The list of the viewer's chats, newest first. */
 import "../styles/notifications.css"
 import "../styles/chat.css"
-import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
+import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { conversationsQuery } from "../api/ListQueries.ts"
@@ -26,7 +26,6 @@ import { useLocale, useWords } from "../words/Words.ts"
 import { type Chat, pathOfChat, titleOf, withoutAddress } from "./Chats.ts"
 import { Faces } from "./Faces.tsx"
 import { markRead, removeChat, useChats } from "./ListedChats.ts"
-import { reloadMessages } from "./Queries.ts"
 import { conversationsOf } from "./Texts.ts"
 
 const excerptMax = 160
@@ -35,16 +34,10 @@ const useItems = (chat: Chat): ReadonlyArray<MenuItem> => {
   const words = useWords()
   const texts = conversationsOf(words)
   const api = useApi()
-  const queries = useQueryClient()
   const fail = (error: unknown): void => void say(explainFailure(error, words))
-  const markUnread = (): Promise<void> =>
-    api.v1.conversations.$select(chat.conversations[0]!.id).unread().then(() => reloadMessages(queries))
-  const toggle = (): void =>
-    void (chat.isUnread ? markRead(api, queries, chat.conversations) : markUnread()).catch(fail)
-  const remove = (): void =>
-    void removeChat(api, chat)
-      .then(() => say(texts.removed), fail)
-      .then(() => reloadMessages(queries))
+  const markUnread = (): Promise<unknown> => api.v1.conversations.$select(chat.conversations[0]!.id).unread()
+  const toggle = (): void => void (chat.isUnread ? markRead(api, chat.conversations) : markUnread()).catch(fail)
+  const remove = (): void => void removeChat(api, chat).then(() => say(texts.removed), fail)
   return [
     { id: "read", icon: "check", label: chat.isUnread ? texts.markRead : texts.markUnread, run: toggle },
     {

@@ -1,8 +1,6 @@
 /** The chats that the app knows of, and how their conversations are marked as read or removed. */
-import type { QueryClient } from "@tanstack/react-query"
 import type { Api, Conversation } from "../api/Api.ts"
 import { unlessMissing } from "../api/Errors.ts"
-import { conversationsQuery, unreadConversationsQuery } from "../api/ListQueries.ts"
 import { itemsOf } from "../api/Pages.ts"
 import { type Chat, chatsOf } from "./Chats.ts"
 import { pageSize, useConversations } from "./Queries.ts"
@@ -36,9 +34,5 @@ const changeAll = async (api: Api, all: ReadonlyArray<Conversation>, change: "re
 
 export const removeChat = (api: Api, { conversations }: Chat): Promise<void> => changeAll(api, conversations, "remove")
 
-export const markRead = async (api: Api, queries: QueryClient, all: ReadonlyArray<Conversation>): Promise<void> => {
-  await changeAll(api, all.filter(({ unread }) => unread), "read")
-  // A first load that is under way would not start again, and may still call them unread.
-  await queries.cancelQueries({ queryKey: unreadConversationsQuery(api).queryKey })
-  await queries.invalidateQueries({ queryKey: conversationsQuery(api).queryKey })
-}
+export const markRead = (api: Api, all: ReadonlyArray<Conversation>): Promise<void> =>
+  changeAll(api, all.filter(({ unread }) => unread), "read")

@@ -1,19 +1,10 @@
-/** What the pages for messages read from the API, and how they stay current. */
-import { type QueryClient, useInfiniteQuery, useQuery } from "@tanstack/react-query"
+/** What the pages for messages read from the API. */
+import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import type { Conversation } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { conversationsQuery, unreadConversationsMax, unreadConversationsQuery } from "../api/ListQueries.ts"
 import { itemsOf } from "../api/Pages.ts"
 import { chatsOf } from "./Chats.ts"
-
-/** Loads the list of conversations and the open chat again. Other chats load when they are next shown. */
-export const reloadMessages = async (queries: QueryClient): Promise<void> => {
-  await Promise.all([["notifications", "conversations"], ["posts", "messages"]].map(async (queryKey) => {
-    // A first load that is under way would not start again, and may miss the message.
-    await queries.cancelQueries({ queryKey })
-    await queries.invalidateQueries({ queryKey })
-  }))
-}
 
 export const countUnreadChats = (conversations: ReadonlyArray<Conversation>): number =>
   chatsOf(conversations).filter(({ isUnread }) => isUnread).length

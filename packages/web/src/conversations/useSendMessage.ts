@@ -12,7 +12,6 @@ import { explainUnsent, type Target } from "../write/Send.ts"
 import { PublishedEarlier, sendOnce } from "../write/SendOnce.ts"
 import { addressed } from "./Chats.ts"
 import { historyQuery } from "./History.ts"
-import { reloadMessages } from "./Queries.ts"
 import { unexpectedOf } from "./Recipients.ts"
 import { conversationsOf } from "./Texts.ts"
 
@@ -74,7 +73,6 @@ export const useSendMessage = (draftKey: string, onSent: (outgoing: Outgoing) =>
           ...data,
           pages: data.pages.map((page, i) => i === 0 ? { ...page, items: [post, ...page.items] } : page)
         })
-      void reloadMessages(queries)
       setState({})
       onSent(outgoing)
     }, (error: unknown) => {

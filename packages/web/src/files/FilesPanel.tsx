@@ -1,12 +1,9 @@
 /** Lets the owner choose which files members can attach. */
 import { kinds } from "@rookery/domain/files/FileFormats"
 import type { Options } from "@rookery/domain/instance/Options"
-import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { Panel } from "../admin/Panel.tsx"
 import type { ServerSettings } from "../api/Admin.ts"
-import { useApi } from "../api/ApiContext.ts"
-import { instanceQuery } from "../api/Queries.ts"
 import { useOptions } from "../settings/useOptions.ts"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
@@ -14,7 +11,7 @@ import { useWords } from "../words/Words.ts"
 
 export const FilesPanel = ({ settings }: { readonly settings: ServerSettings }): ReactNode => {
   const [words, texts] = [useWords(), useTexts("admin", admin).files]
-  const [api, queries, { save }] = [useApi(), useQueryClient(), useOptions()]
+  const { save } = useOptions()
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const form = new FormData(event.currentTarget)
@@ -22,8 +19,7 @@ export const FilesPanel = ({ settings }: { readonly settings: ServerSettings }):
       file_kinds: kinds.filter((kind) => form.has(kind)),
       file_megabytes: Number(form.get("megabytes"))
     }
-    // The composer takes its limits from the description of the server.
-    void save(change).then(() => queries.invalidateQueries({ queryKey: instanceQuery(api).queryKey }))
+    void save(change)
   }
   return (
     <Panel title={texts.title} hint={texts.hint}>

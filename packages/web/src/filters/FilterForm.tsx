@@ -7,7 +7,6 @@ import {
   titleMax
 } from "@rookery/domain/filters/Filters"
 import * as TextLength from "@rookery/domain/text/TextLength"
-import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { Filter } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -48,26 +47,22 @@ export default function FilterForm({ filter, onClose }: FilterFormProps): ReactN
   const { code, words } = useLocale()
   const texts = preferencesOf(words).filters
   const api = useApi()
-  const queries = useQueryClient()
   const [isSaving, setSaving] = useState(false)
   const [problem, setProblem] = useState<string>()
-  const finish = async (): Promise<void> => {
-    onClose()
-    // Badges count only what filters leave.
-    for (const key of ["notifications", "groups"]) void queries.invalidateQueries({ queryKey: [key] })
-    await queries.invalidateQueries({ queryKey: ["filters"] })
-  }
   const save = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const values = valuesOf(new FormData(event.currentTarget), filter)
     setSaving(true)
     const sent = filter === undefined ? api.v2.filters.create(values) : api.v2.filters.$select(filter.id).update(values)
-    sent.then(finish).catch((error: unknown) => setProblem(explainFailure(error, words))).finally(() =>
+    sent.then(onClose).catch((error: unknown) => setProblem(explainFailure(error, words))).finally(() =>
       setSaving(false)
     )
   }
   const remove = (): void =>
-    void api.v2.filters.$select(filter!.id).remove().then(finish, (error: unknown) => say(explainFailure(error, words)))
+    void api.v2.filters.$select(filter!.id).remove().then(
+      onClose,
+      (error: unknown) => say(explainFailure(error, words))
+    )
   return (
     <form className="dialog-body form" onSubmit={save}>
       <div className="field">

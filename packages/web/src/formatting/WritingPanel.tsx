@@ -1,14 +1,11 @@
 /** The owner's options for what members write: formatting, and the length of posts. */
 import { postCharacters } from "@rookery/domain/instance/OptionLimits"
-import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { Panel } from "../admin/Panel.tsx"
 import type { ServerSettings } from "../api/Admin.ts"
-import { useApi } from "../api/ApiContext.ts"
-import { instanceQuery } from "../api/Queries.ts"
 import { serverOf } from "../instance/ServerTexts.ts"
 import { Switch } from "../parts/Switch.tsx"
-import { type OwnersOptions, useOptions } from "../settings/useOptions.ts"
+import { useOptions } from "../settings/useOptions.ts"
 import { useTexts } from "../words/Areas.ts"
 import { formatting } from "../words/en/community/formatting.ts"
 import { useWords } from "../words/Words.ts"
@@ -16,11 +13,8 @@ import { useWords } from "../words/Words.ts"
 export const WritingPanel = ({ settings }: { readonly settings: ServerSettings }): ReactNode => {
   const words = useWords()
   const texts = useTexts("formatting", formatting).owner
-  const [api, queries, options] = [useApi(), useQueryClient(), useOptions()]
+  const { save } = useOptions()
   const { postCharactersFixed: isFixed, postCharactersMax } = settings
-  // The composer has its limits from the instance.
-  const save: OwnersOptions["save"] = (change) =>
-    options.save(change).then(() => queries.invalidateQueries({ queryKey: instanceQuery(api).queryKey }))
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     void save({ post_characters_max: Number(new FormData(event.currentTarget).get("length")) })

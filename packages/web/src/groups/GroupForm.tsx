@@ -2,7 +2,6 @@
 import "../styles/forms.css"
 import { type GroupVisibility, type Joining, joinings, rulesMax, visibilities } from "@rookery/domain/groups/Groups"
 import * as Limits from "@rookery/domain/Limits"
-import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useId, useState } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { limitedTo } from "../LimitedTo.ts"
@@ -100,7 +99,6 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
   const call = useAdmin()
-  const queries = useQueryClient()
   const [visibility, setVisibility] = useState<GroupVisibility>(group?.visibility ?? "public")
   // Until somebody chooses, each setting follows the one before it, like the defaults of the server.
   const [chosenJoining, setJoining] = useState<Joining | undefined>(group?.joining)
@@ -126,7 +124,6 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
     setProblem(undefined)
     const sent = group ? call("PATCH", `${groupsRoute}/${group.id}`, fields) : call("POST", groupsRoute, fields)
     sent.then(({ data }) => {
-      for (const key of ["groups", "account"]) void queries.invalidateQueries({ queryKey: [key] })
       onSaved(data as Group)
     }, (error: unknown) => {
       setProblem(explainFailure(error, words))

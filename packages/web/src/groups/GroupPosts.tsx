@@ -5,8 +5,10 @@ import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent, useRef } fro
 import { useAdmin } from "../api/Admin.ts"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { only } from "../api/Changes.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { TimelineName } from "../api/Queries.ts"
+import { markStale } from "../api/Staleness.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { BrokenIfOnline, Guard } from "../parts/Late.tsx"
 import { Empty } from "../parts/States.tsx"
@@ -20,7 +22,6 @@ import { useWords } from "../words/Words.ts"
 import { type Group, isMember, mayStartThreads, moderates, pathOfGroup } from "./Group.ts"
 import { useIdsOnTop } from "./important/OnTop.ts"
 import { OrdinaryPins } from "./important/OrdinaryPins.tsx"
-import { groupQuery, myGroupsQuery } from "./Queries.ts"
 import { useGroupTexts } from "./Texts.ts"
 import { addToThreads, reloadThread, removeFromThreads, type Threads } from "./threads/Threads.ts"
 import { ThreadView, useThreads } from "./threads/ThreadView.tsx"
@@ -39,7 +40,7 @@ const useLivePosts = (id: string, name: TimelineName, withReplies: boolean): voi
     else if (event.event === "status.update") reloadThread(api, queries, event.payload)
   })
   const onOpen = useEffectEvent(() => void catchUp(api, queries, name))
-  const onRefused = useEffectEvent(() => void queries.invalidateQueries({ queryKey: groupQuery(api, id).queryKey }))
+  const onRefused = useEffectEvent(() => markStale(queries, only(["groups"]), true))
   useEffect(
     () =>
       watchGroup({
@@ -61,8 +62,6 @@ const newestOf = (ids: ReadonlyArray<string>): string => ids.reduce((a, b) => is
  */
 const useMarkRead = (group: Group, name: TimelineName, top: string | undefined, threads: Threads): void => {
   const call = useAdmin()
-  const api = useApi()
-  const queries = useQueryClient()
   const waiting = useWaiting(name).items.at(-1)?.id
   const { lastReadId: known, lastStatusId } = group.membership ?? {}
   const marked = useRef("0")
@@ -73,7 +72,6 @@ const useMarkRead = (group: Group, name: TimelineName, top: string | undefined, 
     if (!isNewer(lastReadId, newestOf([known ?? "0", marked.current]))) return
     marked.current = lastReadId
     await call("POST", `${groupsRoute}/${group.id}/read`, { lastReadId })
-    await queries.invalidateQueries({ queryKey: myGroupsQuery(api).queryKey })
   })
   // After a failure the posts count as unread until the next visit.
   useEffect(() => void mark([top ?? "0", lastStatusId ?? "0"]).catch(() => {}), [top, lastStatusId])

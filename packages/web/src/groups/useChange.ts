@@ -1,6 +1,7 @@
 /** Changes a group, or what somebody is to it. */
 import { useQueryClient } from "@tanstack/react-query"
 import { type CallAdmin, useAdmin } from "../api/Admin.ts"
+import { whenFresh } from "../api/Reloading.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
@@ -11,7 +12,7 @@ export const groupsRoute = "/api/x/groups"
 /** `path` is below the group's route, such as `/join`. Shows a refusal, and then returns false. */
 export type Change = (...request: Parameters<CallAdmin>) => Promise<boolean>
 
-/** A change ends when everything about groups that is on the screen has loaded again. */
+/** A change ends when the screen shows it. */
 export const useChange = ({ id }: Pick<GroupName, "id">): Change => {
   const words = useWords()
   const call = useAdmin()
@@ -19,7 +20,7 @@ export const useChange = ({ id }: Pick<GroupName, "id">): Change => {
   return async (method, path, params) => {
     const isDone = await call(method, `${groupsRoute}/${id}${path}`, params)
       .then(() => true, (error: unknown) => (say(explainFailure(error, words)), false))
-    await Promise.all(["groups", "admin", "notifications"].map((key) => queries.invalidateQueries({ queryKey: [key] })))
+    await whenFresh(queries)
     return isDone
   }
 }

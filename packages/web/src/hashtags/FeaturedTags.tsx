@@ -1,6 +1,6 @@
 /** The hashtags on the person's own profile. */
 import { featuredTagsMax } from "@rookery/domain/Limits"
-import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { useQuery } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { featuredTagsQuery } from "../api/PeopleQueries.ts"
@@ -14,19 +14,14 @@ export const FeaturedTags = (): ReactNode => {
   const words = useWords()
   const texts = preferencesOf(words).profile
   const api = useApi()
-  const queries = useQueryClient()
   const query = featuredTagsQuery(api)
   const { data: tags = [] } = useQuery(query)
-  const reload = (): Promise<void> => queries.invalidateQueries({ queryKey: query.queryKey })
   const fail = (error: unknown): void => void say(explainFailure(error, words))
   const add = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const form = event.currentTarget
     const name = String(new FormData(form).get("tag")).trim().replace(/^#/, "")
-    api.v1.featuredTags.create({ name }).then(() => {
-      form.reset()
-      return reload()
-    }).catch(fail)
+    api.v1.featuredTags.create({ name }).then(() => form.reset(), fail)
   }
   return (
     <section className="setting">
@@ -41,7 +36,7 @@ export const FeaturedTags = (): ReactNode => {
                 type="button"
                 aria-label={texts.removeTag(name)}
                 title={texts.removeTag(name)}
-                onClick={() => void api.v1.featuredTags.$select(id).remove().then(reload, fail)}
+                onClick={() => void api.v1.featuredTags.$select(id).remove().catch(fail)}
               >
                 <Icon name="x" />
               </button>

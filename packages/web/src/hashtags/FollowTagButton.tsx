@@ -22,10 +22,7 @@ const Known = ({ tag }: { readonly tag: string }): ReactNode => {
   const toggle = (): void => {
     const target = api.v1.tags.$select(encodeURIComponent(tag))
     saveQuery(queries, query.queryKey, { following: !isOn }, () => isOn ? target.unfollow() : target.follow()).then(
-      () => {
-        void queries.invalidateQueries({ queryKey: ["followed-tags"] })
-        catchUpWithFollow(api, queries)
-      },
+      () => catchUpWithFollow(api, queries),
       (error: unknown) => say(explainFailure(error, words))
     )
   }

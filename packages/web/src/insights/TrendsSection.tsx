@@ -1,6 +1,6 @@
 /** Lets moderators approve or reject what would trend. */
 import "../styles/insights.css"
-import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -64,13 +64,8 @@ const Review = ({ kind }: { readonly kind: Kind }): ReactNode => {
   const api = useApi()
   const query = useQuery({ queryKey: ["admin", "trends", kind], queryFn: () => lists[kind](api), staleTime: 0 })
   const resource = kind === "publishers" ? api.v1.admin.trends.links.publishers : api.v1.admin.trends[kind]
-  const queries = useQueryClient()
   const decide = ({ id }: Trend, verb: "approve" | "reject"): void =>
-    void resource.$select(encodeURIComponent(id))[verb]().then(
-      // A decision about a publisher also applies to its links.
-      () => queries.invalidateQueries({ queryKey: ["admin", "trends"] }),
-      (error: unknown) => say(explainFailure(error, words))
-    )
+    void resource.$select(encodeURIComponent(id))[verb]().catch((error: unknown) => say(explainFailure(error, words)))
   const stateOf = ({ requiresReview, trendable }: Trend): string =>
     requiresReview ? (trendable ? texts.unreviewed : texts.waiting) : trendable ? texts.approved : texts.rejected
   const row = (trend: Trend): ReactNode => (

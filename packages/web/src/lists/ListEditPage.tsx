@@ -1,6 +1,6 @@
 /** The people in a list, and its settings. */
 import "../styles/forms.css"
-import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { List } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -22,12 +22,10 @@ import { listsOf } from "./Texts.ts"
 const Settings = ({ list }: { readonly list: List }): ReactNode => {
   const words = useWords()
   const api = useApi()
-  const queries = useQueryClient()
   const remove = (): void => {
-    api.v1.lists.$select(list.id).remove().then(async () => {
+    api.v1.lists.$select(list.id).remove().then(() => {
       navigate("/lists", { replace: true })
       say(listsOf(words).removed(list.title))
-      await queries.invalidateQueries({ queryKey: ["lists"] })
     }, (error: unknown) => say(explainFailure(error, words)))
   }
   return (

@@ -4,6 +4,7 @@ import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { List } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { whenFresh } from "../api/Reloading.ts"
 import { limitedTo } from "../LimitedTo.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
@@ -32,9 +33,7 @@ export default function ListForm({ list, onSaved }: ListFormProps): ReactNode {
     setSaving(true)
     const sent = list === undefined ? api.v1.lists.create(settings) : api.v1.lists.$select(list.id).update(settings)
     sent.then(async (saved) => {
-      await queries.invalidateQueries({ queryKey: ["lists"] })
-      // Another choice of replies changes which posts belong here.
-      await queries.resetQueries({ queryKey: ["posts", { kind: "list", id: saved.id }] })
+      await whenFresh(queries)
       onSaved(saved)
     }).catch((error: unknown) => say(explainFailure(error, words))).finally(() => setSaving(false))
   }

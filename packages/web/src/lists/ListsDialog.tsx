@@ -34,9 +34,8 @@ export default function ListsDialog({ account, onClose }: PersonDialogProps): Re
     }
     const send = (): Promise<boolean> => (before ? members.remove(ids) : members.create(ids)).then(() => !before)
     show(!before)
-    saveInOrder(queries, { key: ["member", list.id, account.id], before, send, show }).then(
-      () => queries.invalidateQueries({ queryKey: ["people", { kind: "members", id: list.id }] }),
-      (error: unknown) => say(explainFailure(error, words))
+    saveInOrder(queries, { key: ["member", list.id, account.id], before, send, show }).catch((error: unknown) =>
+      say(explainFailure(error, words))
     )
   }
   return (

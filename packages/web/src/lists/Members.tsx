@@ -1,14 +1,15 @@
 /** The people in a list: search to add some, and remove them. */
-import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-query"
+import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import { type ReactNode, useDeferredValue, useState } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { findPeopleQuery, peopleQuery } from "../api/PeopleQueries.ts"
+import { findPeopleQuery } from "../api/PeopleQueries.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
 import { Empty } from "../parts/States.tsx"
+import { peopleQuery } from "../relations/PeopleLists.ts"
 import { useWords } from "../words/Words.ts"
 import { listsOf } from "./Texts.ts"
 
@@ -16,15 +17,11 @@ import { listsOf } from "./Texts.ts"
 const useSetMember = (list: string) => {
   const words = useWords()
   const api = useApi()
-  const queries = useQueryClient()
   return (account: Account, isMember: boolean): void => {
     const members = api.v1.lists.$select(list).accounts
     const ids = { accountIds: [account.id] }
     const sent = isMember ? members.create(ids) : members.remove(ids)
-    sent.then(async () => {
-      await queries.invalidateQueries({ queryKey: ["people", { kind: "members", id: list }] })
-      await queries.resetQueries({ queryKey: ["posts", { kind: "list", id: list }] })
-    }, (error: unknown) => say(explainFailure(error, words)))
+    sent.catch((error: unknown) => say(explainFailure(error, words)))
   }
 }
 

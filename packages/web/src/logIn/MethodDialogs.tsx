@@ -1,6 +1,5 @@
 /** The dialogs that add and remove second factors. */
 import { type PublicKeyCredentialCreationOptionsJSON, startRegistration } from "@simplewebauthn/browser"
-import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
 import { useOwnAccount } from "../api/OwnAccount.ts"
 import { say } from "../parts/Messages.tsx"
@@ -33,12 +32,10 @@ const RecoveryCodes = ({ close, codes }: Props & { readonly codes: Codes }): Rea
 /** `save` sends the last step. Then the dialog closes, or `shown` has new recovery codes for it. */
 const useLastStep = (close: () => void) => {
   const call = useOwnAccount()
-  const queries = useQueryClient()
   const { saved } = useWords()
   const [codes, setCodes] = useState<Codes>()
   const save = async (path: string, body: object): Promise<void> => {
     const answer = await call<{ readonly recovery_codes?: Codes | null }>("POST", `/log-in/${path}`, body)
-    void queries.invalidateQueries({ queryKey: ["own account"] })
     if (answer.recovery_codes) return setCodes(answer.recovery_codes)
     close()
     say(saved)

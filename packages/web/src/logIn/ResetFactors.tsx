@@ -1,5 +1,4 @@
 /** Lets an admin help somebody who has lost all second factors. */
-import { useQueryClient } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"
@@ -18,14 +17,12 @@ export const ResetFactors = ({ id }: { readonly id: string }): ReactNode => {
   const words = useWords()
   const { setup } = words
   const call = useAdmin()
-  const queries = useQueryClient()
   const me = useMe()
   if (!isAdmin(useOwnAccount().data) || me?.id === id) return null
   const reset = (): void =>
     void call("POST", `accounts/${id}/reset_second_factors`).then(
       ({ data }) => {
         say((data as { readonly changed: boolean }).changed ? texts.wasReset : texts.hadNone)
-        return queries.invalidateQueries({ queryKey: ["admin"] })
       },
       (error: unknown) =>
         say(

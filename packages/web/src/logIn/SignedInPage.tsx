@@ -1,7 +1,8 @@
 /** The page after the log-in: gets a token for the person, and opens the page that they wanted. */
 import { statusPath } from "@rookery/domain/moderation/Sanctions"
 import { type ReactNode, useEffect, useState } from "react"
-import { makeApi, requestMillisMax } from "../api/ApiContext.ts"
+import { makeApi } from "../api/ApiContext.ts"
+import { requestMillisMax } from "../api/Requests.ts"
 import { add } from "../auth/Accounts.ts"
 import { navigate } from "../navigation/History.ts"
 import type { PageProps } from "../navigation/Page.ts"

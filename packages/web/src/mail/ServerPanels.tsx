@@ -109,8 +109,6 @@ const ServerForm = ({ children, server }: Pick<MailServer, "server"> & { readonl
     queries.setQueryData(queryKey, data)
     setSaves(saves + 1)
     say(words.saved)
-    // Other pages say whether there is mail.
-    for (const key of [["admin", "settings"], ["own account"]]) void queries.invalidateQueries({ queryKey: key })
   }
   const send = (method: "DELETE" | "PUT", change?: object): void => {
     setSaving(true)

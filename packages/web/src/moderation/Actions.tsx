@@ -1,6 +1,5 @@
 /** Actions of moderators. Each asks for a reason first, which the log keeps. */
 import { commentMax } from "@rookery/domain/moderation/Moderation"
-import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { limitedTo } from "../LimitedTo.ts"
@@ -30,7 +29,6 @@ export const ActionForm = (
 ): ReactNode => {
   const words = useWords()
   const call = useAdmin()
-  const queries = useQueryClient()
   const act = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const reason = String(new FormData(event.currentTarget).get("reason")).trim()
@@ -38,10 +36,7 @@ export const ActionForm = (
     const sent = "send" in action
       ? action.send(reason)
       : call(action.method ?? "POST", action.path, { ...action.fields, reason })
-    sent.then(() => {
-      action.onDone?.()
-      return queries.invalidateQueries({ queryKey: ["admin"] })
-    }, (error: unknown) => say(explainFailure(error, words)))
+    sent.then(() => action.onDone?.(), (error: unknown) => say(explainFailure(error, words)))
   }
   return (
     <form className="dialog-body" onSubmit={act}>

@@ -5,7 +5,7 @@ import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { removeAuthor } from "../api/Cache.ts"
-import { relationshipQuery } from "../api/Queries.ts"
+import { whenFresh } from "../api/Reloading.ts"
 import { ask } from "../parts/Ask.tsx"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
@@ -28,8 +28,6 @@ const paths = {
   block: "/api/x/notifications/requests/block",
   dismiss: "/api/v1/notifications/requests/dismiss"
 }
-
-const affected = [["account"], ["own-account"], ["notifications"], ["notified"], ["people"], ["posts", "messages"]]
 
 export const BulkActions = ({ list, onSelect, selected }: BulkActionsProps): ReactNode => {
   const words = useWords()
@@ -56,20 +54,14 @@ export const BulkActions = ({ list, onSelect, selected }: BulkActionsProps): Rea
     onSelect(new Set(requestsOf(loaded).map(({ id }) => id)))
   }
   const settle = (action: keyof typeof paths) => async (): Promise<void> => {
-    try {
-      for (let at = 0; at < chosen.length; at += blocksMax) {
-        const part = chosen.slice(at, at + blocksMax)
-        await call("POST", paths[action], { id: part.map(({ id }) => id) })
-        for (const { account } of action === "block" ? part : []) {
-          removeAuthor(queries, account.id)
-          void queries.invalidateQueries({ queryKey: relationshipQuery(api, account.id).queryKey })
-        }
-        // The buttons count down.
-        onSelect(new Set(chosen.slice(at + blocksMax).map(({ id }) => id)))
-      }
-    } finally {
-      await Promise.all(affected.map((queryKey) => queries.invalidateQueries({ queryKey })))
+    for (let at = 0; at < chosen.length; at += blocksMax) {
+      const part = chosen.slice(at, at + blocksMax)
+      await call("POST", paths[action], { id: part.map(({ id }) => id) })
+      for (const { account } of action === "block" ? part : []) removeAuthor(queries, account.id)
+      // The buttons count down.
+      onSelect(new Set(chosen.slice(at + blocksMax).map(({ id }) => id)))
     }
+    await whenFresh(queries)
   }
   const block = (): void =>
     ask(

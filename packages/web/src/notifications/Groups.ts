@@ -130,7 +130,9 @@ export const groupsOf = (
 export const freshCount = ({ pages }: GroupPages, newest: Page<Group>): number => {
   // A group is on two pages if it lost its newest notification in between. The first has the newest id.
   const known = new Map(pages.toReversed().flatMap(({ items }) => items.map((group) => [group.id, group.newestId])))
-  return newest.items.filter(({ id, isChatLine, newestId }) => !isChatLine && isNewer(newestId, known.get(id) ?? ""))
+  // After a removal, the newest page can reach below the loaded ones.
+  const end = pages.at(-1)?.next?.["max_id"] ?? ""
+  return newest.items.filter(({ id, isChatLine, newestId }) => !isChatLine && isNewer(newestId, known.get(id) ?? end))
     .length
 }
 

@@ -37,8 +37,6 @@ const Request = ({ request }: { readonly request: mastodon.v1.NotificationReques
       // Safety mode also holds what accepted senders write next.
       const isInSafetyMode = "safetyModeEndsAt" in (queries.getQueryData(ownAccountQuery(api).queryKey) ?? {})
       if (isAccepted && !isInSafetyMode) say(notifiedOf(words).accepted(nameOf(account)))
-      void queries.invalidateQueries({ queryKey: ["posts", "messages"] })
-      return queries.invalidateQueries({ queryKey: ["notifications"] })
     }, (error: unknown) => say(explainFailure(error, words)))
   }
   const text = lastStatus

@@ -9,8 +9,7 @@ import {
   notificationsQuery,
   readMarkerQuery,
   type Show,
-  shows,
-  unreadQuery
+  shows
 } from "../api/NotificationQueries.ts"
 import type { PageProps } from "../navigation/Page.ts"
 import { VisitContext } from "../navigation/Visit.ts"
@@ -48,20 +47,17 @@ const useReadMarker = (list: GroupPages, show: Show): void => {
   const api = useApi()
   const queries = useQueryClient()
   const newest = list.pages[0]?.items[0]?.newestId
-  // What the badge counted may have been deleted or hidden since. Then no marker is set that would clear it.
-  useEffect(() => void queries.invalidateQueries({ queryKey: unreadQuery(api).queryKey }), [api, queries])
   useEffect(() => {
     // Other tabs of the page show only a part, so newer notifications may still be unread.
     if (
       show !== "all" || newest === undefined ||
       !isNewer(newest, queries.getQueryData(readMarkerQuery(api).queryKey) ?? "0")
     ) return
-    api.v1.markers.create({ notifications: { lastReadId: newest } }).then(async () => {
-      queries.setQueryData(readMarkerQuery(api).queryKey, newest)
-      // A first count that is under way would not start again, and may be from before the marker.
-      await queries.cancelQueries({ queryKey: unreadQuery(api).queryKey })
-      return queries.invalidateQueries({ queryKey: unreadQuery(api).queryKey })
-    }, () => {})
+    api.v1.markers.create({ notifications: { lastReadId: newest } }).then(
+      () => queries.setQueryData(readMarkerQuery(api).queryKey, newest),
+      // The next visit sets the marker.
+      () => {}
+    )
   }, [api, newest, queries, show])
 }
 

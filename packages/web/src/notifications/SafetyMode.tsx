@@ -4,6 +4,7 @@ import { type Duration, durations } from "@rookery/domain/notifications/SafetyMo
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"
+import { whenFresh } from "../api/Reloading.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
@@ -18,9 +19,6 @@ interface State {
 const path = "/api/x/safety_mode"
 const queryKey = ["safety-mode"]
 
-/** Turning it on moves notifications and messages, also if the request then fails. The bell reads the own account. */
-const affected = [queryKey, ["own-account"], ["notifications"], ["notified"], ["posts", "messages"]]
-
 const Controls = ({ endsAt }: State): ReactNode => {
   const words = useWords()
   const { code } = useLocale()
@@ -32,7 +30,7 @@ const Controls = ({ endsAt }: State): ReactNode => {
       duration === null ? call("DELETE", path) : call("PUT", path, { duration, hold_recent: true }),
     networkMode: "always",
     onError: (error) => say(explainFailure(error, words)),
-    onSettled: () => Promise.all(affected.map((key) => queries.invalidateQueries({ queryKey: key })))
+    onSettled: () => whenFresh(queries)
   })
   const choices: ReadonlyArray<Duration | null> = endsAt === null ? durations : [null]
   return (

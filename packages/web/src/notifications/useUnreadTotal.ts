@@ -3,7 +3,7 @@ import { type QueryClient, useQuery, useQueryClient } from "@tanstack/react-quer
 import { useEffect, useEffectEvent, useRef } from "react"
 import type { Api } from "../api/Api.ts"
 import { makeApiWithoutCopies, useApi } from "../api/ApiContext.ts"
-import { conversationsQuery, readUnreadConversations } from "../api/ListQueries.ts"
+import { readUnreadConversations } from "../api/ListQueries.ts"
 import { countUnread, unreadQuery } from "../api/NotificationQueries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { countUnreadChats, mayLackUnread, useUnreadChats } from "../conversations/Queries.ts"
@@ -40,20 +40,13 @@ export const useUnreadTotal = (): void => {
   const known = useEffectEvent(() =>
     isOnline() && total !== undefined ? { count: total, isCut: chats.isCut } : undefined
   )
-  const reload = useEffectEvent(() =>
-    void Promise.all([
-      notifications.refetch(),
-      queries.invalidateQueries({ queryKey: conversationsQuery(api).queryKey })
-    ])
-  )
   const shared = useRef<SharedCount>(undefined)
   useEffect(() => {
     const { stop } = shared.current = shareCount(new BroadcastChannel(`unread-${account}`), {
       isHidden: () => document.hidden,
       known: () => known(),
       poll: () => poll(makeApiWithoutCopies(token), queries),
-      show: ({ count, isCut }) => setUnreadTotal(count, isCut),
-      reload: () => reload()
+      show: ({ count, isCut }) => setUnreadTotal(count, isCut)
     })
     return () => {
       stop()

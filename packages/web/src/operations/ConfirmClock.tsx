@@ -1,5 +1,4 @@
 /** Tells the server what time it is here, which ends a warning about its clock. */
-import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useWaiting } from "../admin/Waiting.ts"
 import { useAdmin } from "../api/Admin.ts"
@@ -10,12 +9,10 @@ import { useWords } from "../words/Words.ts"
 export const ConfirmClock = ({ label }: { readonly label: string }): ReactNode => {
   const words = useWords()
   const call = useAdmin()
-  const queries = useQueryClient()
   const isOwner = useWaiting().data?.shutOffWebhooks !== undefined
   const confirm = (): void =>
-    void call("POST", "clock/confirm", { now: new Date().toISOString() }).then(
-      () => queries.invalidateQueries({ queryKey: ["admin"] }),
-      (error: unknown) => say(explainFailure(error, words))
+    void call("POST", "clock/confirm", { now: new Date().toISOString() }).catch((error: unknown) =>
+      say(explainFailure(error, words))
     )
   return isOwner && (
     <p>

@@ -1,8 +1,18 @@
 /** A long list. Only the items near the screen are in the document, so it stays fast. */
 import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query"
-import { type ReactElement, type ReactNode, type Ref, useCallback, useEffect, useLayoutEffect, useRef } from "react"
+import {
+  type ReactElement,
+  type ReactNode,
+  type Ref,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState
+} from "react"
 import { type CustomItemComponentProps, WindowVirtualizer, type WindowVirtualizerHandle } from "virtua"
-import { type Identified, isComplete, itemsOf, type Page } from "../api/Pages.ts"
+import { type Identified, isComplete, itemsOf, keyOf, type Page } from "../api/Pages.ts"
 import * as Network from "../offline/Network.ts"
 import { useOnline } from "../offline/OfflineNote.tsx"
 import { isServer } from "../Platform.ts"
@@ -53,6 +63,17 @@ export const LongList = <T,>({ children, items, ...more }: LongListProps<T>): Re
     ? items.map(children)
     : <WindowVirtualizer data={items} item={Item} bufferSize={800} {...more}>{children}</WindowVirtualizer>
 
+/** The `shift` of a `LongList`: whether the last change of its items was above the item with the index `top`. */
+export const useChangedAbove = <T,>(items: ReadonlyArray<T>, top: number, idOf: (item: T) => string): boolean => {
+  const [last, setLast] = useState({ items, isAbove: false })
+  if (last.items !== items) {
+    const anchor = last.items[top]
+    const index = anchor === undefined ? -1 : items.findIndex((item) => idOf(item) === idOf(anchor))
+    setLast({ items, isAbove: window.scrollY > 0 && index !== -1 && index !== top })
+  }
+  return last.isAbove
+}
+
 /** Under fewer items, everybody sees that the list ends. */
 const longMin = 10
 
@@ -86,13 +107,20 @@ interface PagedListProps<T> {
 /** A list that loads page by page, with all its states. */
 export const PagedList = <T extends Identified>({ children, empty, query }: PagedListProps<T>): ReactNode => {
   const { data, hasNextPage, isError, refetch } = query
+  const items = useMemo(() => data === undefined ? [] : itemsOf(data), [data])
+  const list = useRef<WindowVirtualizerHandle>(null)
+  const [top, setTop] = useState(0)
+  // While the first item is on the screen, the reader should see what is added above it.
+  const shift = useChangedAbove(items, top > 0 ? top : -1, keyOf)
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
-  const items = itemsOf(data)
+  const noteTop = (): void => setTop(list.current?.findItemIndex(window.scrollY) ?? 0)
   const isEmpty = items.length === 0 && !hasNextPage
   return (
     <>
       <PartialNote of={data.pages} />
-      {isEmpty ? isComplete(data.pages) && empty : <LongList items={items}>{children}</LongList>}
+      {isEmpty
+        ? isComplete(data.pages) && empty
+        : <LongList ref={list} items={items} shift={shift} onScroll={noteTop}>{children}</LongList>}
       {!isEmpty && <ListEnd query={query} />}
     </>
   )

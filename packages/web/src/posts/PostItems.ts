@@ -5,7 +5,6 @@ import { useContext } from "react"
 import type { Api, Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
-import { pinnedQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { forYouItems } from "../forYou/Reasons.ts"
 import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
@@ -53,7 +52,6 @@ const editItems = ({ api, post, queries, words }: Context): ReadonlyArray<MenuIt
     const target = api.v1.statuses.$select(post.id)
     await (isPinned ? target.unpin() : target.pin())
     changePost(queries, post.id, (current) => ({ ...current, pinned: !isPinned }))
-    void queries.invalidateQueries({ queryKey: pinnedQuery(api, post.account.id).queryKey })
     say(isPinned ? words.write.unpinned : words.write.pinned)
   }
   return [

@@ -68,7 +68,6 @@ export const useQuoteItems = (post: Post): ReadonlyArray<MenuItem> => {
   const revoke = async (from: Post): Promise<void> => {
     await routesOf(api, from).quotes.$select(post.id).revoke()
     changePost(queries, post.id, (current) => ({ ...current, quote: { state: "revoked" } }), true)
-    for (const kind of ["one", "quotes"]) void queries.invalidateQueries({ queryKey: ["posts", kind, from.id] })
   }
   const items = [quoteItem(post, texts.quote)].filter((item) => item !== undefined)
   if (post.account.id === me && (post.visibility === "public" || post.visibility === "unlisted")) {

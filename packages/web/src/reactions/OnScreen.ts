@@ -10,8 +10,16 @@ const shown = new Set<Element>()
 let observer: IntersectionObserver | undefined
 let timer: ReturnType<typeof setTimeout> | undefined
 
-/** The posts on the screen or near it. */
-export const shownIds = (): ReadonlySet<string> => new Set(Array.from(shown, (element) => ids.get(element)!))
+/** The page's title covers 56 pixels. A post that shows only its buttons below that has been read. */
+export const coveredPixels = 100
+
+/** The posts on the screen or near it: from the top of the screen downwards, and then those above it. */
+export const shownIds = (): ReadonlySet<string> => {
+  const all = Array.from(shown, (element) => ({ id: ids.get(element)!, end: element.getBoundingClientRect().bottom }))
+    .sort((a, b) => a.end - b.end)
+  const [above, below] = [all.filter(({ end }) => end <= coveredPixels), all.filter(({ end }) => end > coveredPixels)]
+  return new Set([...below, ...above].map(({ id }) => id))
+}
 
 /** Called when posts come near the screen or leave it. */
 export const screenListeners = new Set<() => void>()

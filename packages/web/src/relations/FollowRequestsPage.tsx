@@ -3,12 +3,12 @@ import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
-import { peopleQuery } from "../api/PeopleQueries.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import { preferencesOf } from "../settings/Texts.ts"
 import { useWords } from "../words/Words.ts"
+import { peopleQuery } from "./PeopleLists.ts"
 import { RequestButtons } from "./RequestButtons.tsx"
 
 export default function FollowRequestsPage(): ReactNode {

@@ -7,6 +7,7 @@ import { relationshipQuery } from "../api/Queries.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
+import { keptRows } from "./KeptRows.ts"
 
 export const RequestButtons = ({ account }: { readonly account: Account }): ReactNode => {
   const words = useWords()
@@ -21,6 +22,7 @@ export const RequestButtons = ({ account }: { readonly account: Account }): Reac
   const answer =
     (send: (request: ReturnType<Api["v1"]["followRequests"]["$select"]>) => Promise<typeof relationship>) =>
     (): void => {
+      keptRows.add(account.id)
       send(api.v1.followRequests.$select(account.id)).then(
         (now) => queries.setQueryData(queryKey, now),
         (error: unknown) => say(explainFailure(error, words))

@@ -12,6 +12,7 @@ import { explainFailure } from "../parts/ExplainFailure.ts"
 import { say } from "../parts/Messages.tsx"
 import { catchUpWithFollow } from "../timelines/Followees.ts"
 import { useWords } from "../words/Words.ts"
+import { keptRows } from "./KeptRows.ts"
 
 type Target = ReturnType<Api["v1"]["accounts"]["$select"]>
 
@@ -28,19 +29,11 @@ export const useChangeRelation = (account: Pick<Account, "id">): ChangeRelation 
   const words = useWords()
   const { queryKey } = relationshipQuery(api, account.id)
   return (expected, send, onDone) => {
+    keptRows.add(account.id)
     saveQuery(queries, queryKey, expected, () => send(api.v1.accounts.$select(account.id))).then(() => {
       if (expected.blocking === true || expected.muting === true) removeAuthor(queries, account.id)
       else if (expected.following === false) removeAuthor(queries, account.id, home)
       else if (expected.following === true || expected.muting === false) catchUpWithFollow(api, queries)
-      // A block ends a membership or an invitation, and a group's own page has other rules than the other timelines.
-      if (expected.blocking !== undefined || expected.muting !== undefined) {
-        void queries.invalidateQueries({ queryKey: ["groups"] })
-        void queries.invalidateQueries({ queryKey: ["posts", { kind: "group" }] })
-      }
-      // The numbers of followers, and of unread notifications, may have changed.
-      for (const key of ["account", "own-account", "notifications"]) void queries.invalidateQueries({ queryKey: [key] })
-      // Lists of people load again at their next visit. An open one keeps its rows, so that a slip can be undone.
-      void queries.invalidateQueries({ queryKey: ["people"], refetchType: "none" })
       onDone?.()
     }, (error: unknown) => say(explainFailure(error, words)))
   }

@@ -3,7 +3,6 @@ import type { QueryClient } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import type { Account, Api, Post } from "../api/Api.ts"
 import { loadedPosts } from "../api/Cache.ts"
-import { peopleQuery } from "../api/PeopleQueries.ts"
 import {
   accountQuery,
   instanceQuery,
@@ -24,6 +23,7 @@ import type { Match } from "../navigation/Page.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
 import { plainText } from "../posts/PlainText.ts"
 import { emojiIn, type Reaction, reactionsQuery } from "../posts/Reactions.ts"
+import { peopleQuery } from "../relations/PeopleLists.ts"
 import { orderOf } from "../replies/Order.ts"
 import { editsQuery } from "../write/Queries.ts"
 import type { Head } from "./Document.ts"

@@ -4,11 +4,11 @@ import type { ReactNode } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { peopleQuery } from "../api/PeopleQueries.ts"
 import { relationshipQuery } from "../api/Queries.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { NextStep } from "../parts/NextStep.tsx"
 import { Empty } from "../parts/States.tsx"
+import { peopleQuery } from "../relations/PeopleLists.ts"
 import { useChangeRelation } from "../relations/useRelation.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
@@ -34,7 +34,7 @@ const Row = ({ account, kind }: { readonly account: Account; readonly kind: Kind
   return (
     <PersonRow
       account={account}
-      {...(until ? { reason: relations.mutedUntil(Times.full(Date.parse(until), code)) } : {})}
+      {...(isOn && until ? { reason: relations.mutedUntil(Times.full(Date.parse(until), code)) } : {})}
     >
       <button type="button" className="button" onClick={toggle}>{label}</button>
     </PersonRow>

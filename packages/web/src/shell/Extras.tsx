@@ -3,11 +3,12 @@ import { type ReactNode, useEffect, useLayoutEffect } from "react"
 import { useMe } from "../auth/Accounts.ts"
 import { useAccountForNewTabs } from "../auth/useAccountForNewTabs.ts"
 import { InstallOffer } from "../install/InstallOffer.tsx"
-import { useEntry } from "../navigation/History.ts"
+import { onNavigation, useEntry } from "../navigation/History.ts"
 import { catchLostFocus } from "../navigation/LostFocus.ts"
 import { anchorScroll } from "../navigation/ScrollAnchor.ts"
 import { useUnreadTotal } from "../notifications/useUnreadTotal.ts"
 import { answerAs } from "../push/AnswerWorker.ts"
+import { keptRows } from "../relations/KeptRows.ts"
 import { useRevalidation } from "../streaming/useRevalidation.ts"
 
 const PageAnchor = (): ReactNode => {
@@ -22,6 +23,7 @@ export const Extras = (): ReactNode => {
   useEffect(() => answerAs(id), [id])
   useAccountForNewTabs()
   useRevalidation()
+  useEffect(() => onNavigation(() => keptRows.clear()), [])
   useUnreadTotal()
   return (
     <>

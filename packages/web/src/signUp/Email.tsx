@@ -1,5 +1,5 @@
 /** One's e-mail address, in the settings of the account. */
-import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useOwnAccount } from "../api/OwnAccount.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
@@ -20,16 +20,12 @@ export const Email = (): ReactNode => {
   const words = useWords()
   const { email: texts } = useSignUpTexts()
   const call = useOwnAccount()
-  const queries = useQueryClient()
   const { data } = useQuery({ queryKey: ["own account", "email"], queryFn: () => call<Addresses>("GET", "/email") })
-  const reload = (): void => void queries.invalidateQueries({ queryKey: ["own account"] })
   const { isSending, problems, submit } = useConfirmed("/email", (form) => {
     form.reset()
     say(words.saved)
-    reload()
   }, { ERR_BLOCKED: texts.blocked, ERR_INVALID: texts.invalid, ERR_TAKEN: texts.taken })
-  const cancel = (): void =>
-    void call("DELETE", "/email").then(reload, (error: unknown) => say(explainFailure(error, words)))
+  const cancel = (): void => void call("DELETE", "/email").catch((error: unknown) => say(explainFailure(error, words)))
   return (
     <section className="setting">
       <h2>{texts.title}</h2>

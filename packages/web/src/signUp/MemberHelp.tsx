@@ -1,6 +1,6 @@
 /** Lets an admin confirm a new account, or have a link for a new password mailed to a member. */
 import * as Roles from "@rookery/domain/accounts/Roles"
-import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { useQuery } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import type { ReactNode } from "react"
 import { useAdmin } from "../api/Admin.ts"
@@ -19,7 +19,6 @@ export const MemberHelp = ({ id }: { readonly id: string }): ReactNode => {
   const { cancel, setup } = words
   const { help: texts } = useSignUpTexts()
   const call = useAdmin()
-  const queries = useQueryClient()
   const own = useOwnRole()
   const { data: account } = useQuery(adminAccountQuery(useApi(), id))
   if (account === undefined) return null
@@ -29,7 +28,7 @@ export const MemberHelp = ({ id }: { readonly id: string }): ReactNode => {
     void call("POST", `accounts/${id}/${verb}`, params).then(() => say(done), (error: unknown) => {
       const status = error instanceof MastoHttpError ? error.statusCode : 0
       say(status === 403 ? setup.notForRole : refusals[status] ?? explainFailure(error, words))
-    }).finally(() => void queries.invalidateQueries({ queryKey: ["admin"] }))
+    })
   const confirm = run("confirm", { email }, texts.confirmed, { 409: texts.otherAddress })
   const reset = run("send_password_reset", {}, texts.linkSent, {
     409: texts.noAddress,

@@ -1,6 +1,5 @@
 /** What the lists of invitations, applications and blocks share. */
 import "../styles/signUp.css"
-import { useQueryClient } from "@tanstack/react-query"
 import { type ComponentProps, type ReactNode, type SubmitEvent, useId, useState } from "react"
 import { type CallAdmin, useAdmin } from "../api/Admin.ts"
 import { explainFailure } from "../parts/ExplainFailure.ts"
@@ -8,15 +7,13 @@ import { say } from "../parts/Messages.tsx"
 import { useLocale, useWords } from "../words/Words.ts"
 import { useSignUpTexts } from "./Texts.ts"
 
-/** Calls a route, and loads the lists again. A refusal is shown, and the result is then false. */
+/** Calls a route. A refusal is shown, and the result is then false. */
 export const useChange = (): (...request: Parameters<CallAdmin>) => Promise<boolean> => {
   const words = useWords()
   const call = useAdmin()
-  const queries = useQueryClient()
   return (...request) =>
     call(...request)
       .then(() => true, (error: unknown) => (say(explainFailure(error, words)), false))
-      .finally(() => void queries.invalidateQueries({ queryKey: ["admin"] }))
 }
 
 /** Fields whose name ends with `[]` become lists. */

@@ -1,9 +1,6 @@
 /** A gap is a time whose events the app has missed: its tab was hidden, its socket closed, or a page is a stored copy or
  * lacks the viewer's state. */
 
-/** The key of a query that counts the gaps which have ended. `Revalidation.ts` follows it. */
-export const gapsKey = ["gaps"]
-
 interface Gap {
   /** Whether a gap has begun since the app last caught up. */
   isOpen: boolean

@@ -1,8 +1,10 @@
 /** Reads loaded posts again, and changes or removes them in every list. */
 import type { QueryClient } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
-import { changePost, findPost, removePost } from "../api/Cache.ts"
+import { changePost, findPost, postsOf, removePost } from "../api/Cache.ts"
 import { lacksViewerState, partialHeader } from "../api/Pages.ts"
+import { writeCount } from "../api/Requests.ts"
+import { staleOf } from "../api/Staleness.ts"
 import { withFresh } from "../reactions/Likes.ts"
 import { showRules } from "../replies/Changes.ts"
 
@@ -31,9 +33,19 @@ const keepingStatus = (queries: QueryClient, change: () => void): void => {
   }
 }
 
+/** The loaded threads with one of these posts lack replies. */
+const markThreadsStale = (queries: QueryClient, ids: ReadonlyArray<unknown>): void => {
+  for (const thread of queries.getQueryCache().findAll({ queryKey: ["posts", "thread"] })) {
+    const isAnswered = ids.includes(thread.queryKey[2]) || postsOf(thread).some(({ id }) => ids.includes(id))
+    if (isAnswered) staleOf(queries).lists.add(thread)
+  }
+}
+
 const nextFrame = (): Promise<number> => new Promise((resolve) => requestAnimationFrame(resolve))
 
-/** Takes one request. Returns the ids that stay unknown, because their datacenter or Postgres did not answer. */
+export const afterRender = (): Promise<unknown> => nextFrame().then(nextFrame)
+
+/** Takes one request. Returns the ids that stay unknown, as when their datacenter or Postgres did not answer. */
 export const refreshPosts = async (
   api: Api,
   queries: QueryClient,
@@ -42,17 +54,23 @@ export const refreshPosts = async (
   const ids = entries.map(({ id }) => id)
   const before = new Map(entries.map((entry) => (entry.reblog ?? entry).id).map((id) => [id, findPost(queries, id)]))
   const params = { id: ids, countViews: false }
+  const writesBefore = writeCount()
   const { data, headers } = await api.v1.statuses.fetch.$raw(params)
-  if (lacksViewerState(headers)) return ids
+  // A like that was taken back and given again leaves no trace in the copy, but the response may have the count between.
+  if (lacksViewerState(headers) || writeCount() > writesBefore) return ids
   const posts = data.map((entry) => entry.reblog ?? entry)
     .map((post): Post => ({ ...post, ...changesSince(before.get(post.id), findPost(queries, post.id)) }))
-  const missing = ids.filter((id) => !data.some((entry) => entry.id === id))
+  // An author's list of quotes has posts that the author may not read.
+  const quotes = queries.getQueryCache().findAll({ queryKey: ["posts", "quotes"] }).flatMap(postsOf)
+  const missing = ids.filter((id) => ![...data, ...quotes].some((entry) => entry.id === id))
+  const answered = posts.filter(({ id, repliesCount }) => repliesCount > (before.get(id)?.repliesCount ?? Infinity))
+  markThreadsStale(queries, answered.map(({ id }) => id))
   keepingStatus(queries, () => posts.forEach((post) => show(queries, post)))
   if (headers.has(partialHeader)) return missing
   for (const [i, id] of missing.entries()) {
     // `PostList` keeps the reader's place through a change above it or below it, but not both in one render.
-    if (i > 0) await nextFrame().then(nextFrame)
-    keepingStatus(queries, () => removePost(queries, id))
+    if (i > 0) await afterRender()
+    keepingStatus(queries, () => removePost(queries, id, "unavailable"))
   }
   return []
 }

@@ -29,8 +29,6 @@ export interface Tab {
   readonly known: () => Count | undefined
   readonly poll: () => Promise<Count>
   readonly show: (count: Count) => void
-  /** Reads the tab's own queries again. */
-  readonly reload: () => void
 }
 
 export interface SharedCount {
@@ -78,16 +76,7 @@ export const shareCount = (channel: BroadcastChannel, tab: Tab): SharedCount => 
     )
   }
 
-  let lastHeard: number | undefined
-  const receive = (message: Message): void => {
-    const { count } = message
-    if (tab.isHidden()) apply(message)
-    // No live event says that something was read in another window.
-    else if (count !== undefined && count !== lastHeard && count < (tab.known()?.count ?? 0)) tab.reload()
-    lastHeard = count
-  }
-
-  channel.addEventListener("message", ({ data }) => receive(data as Message))
+  channel.addEventListener("message", ({ data }) => tab.isHidden() && apply(data as Message))
   announce()
   return {
     announce,

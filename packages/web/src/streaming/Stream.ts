@@ -78,6 +78,9 @@ export const watchPosts = (ids: ReadonlyArray<string>): void => {
   tellPosts()
 }
 
+/** The code with which the server closes the socket of an ended login. */
+const policyViolation = 1008
+
 /** A partial home is read again so many times, which takes 2 to 4 minutes. A datacenter can be away for days. */
 const partialRepeatsMax = 8
 
@@ -85,13 +88,14 @@ const partialRepeatsMax = 8
  * Listens until the returned function is called. `loadMissed` loads what was missed before each connection. If it
  * fails, it is repeated with or without a connection: connecting again would cost a busy server more. It also runs if
  * no connection has opened after `openMillisMax`, since some proxies refuse WebSockets. It returns true if its
- * result was partial.
+ * result was partial. `onRefused` runs if the server may have ended the login.
  */
 export const listen = (
   token: string,
   loadMissed: (isRepeated: boolean) => Promise<unknown>,
   onEvent: (event: mastodon.streaming.Event) => void,
-  openMillisMax?: number
+  openMillisMax?: number,
+  onRefused?: () => void
 ): () => void => {
   /** Ends the listeners of the current connection. */
   let connection: AbortController
@@ -150,7 +154,11 @@ export const listen = (
       catchUp(0)
     }, { signal })
     socket.addEventListener("message", ({ data }) => receive(eventOf(String(data))), { signal })
-    socket.addEventListener("close", reconnect, { signal })
+    socket.addEventListener("close", ({ code }) => {
+      reconnect()
+      // Browsers hide why a connection has failed. So the 4th, 8th, 16th … failure in a row counts as a refusal.
+      if (code === policyViolation || (failures >= 4 && Number.isInteger(Math.log2(failures)))) onRefused?.()
+    }, { signal })
     watchSilence(socket, signal, () => {
       reconnect()
       checkNetwork()

@@ -9,7 +9,7 @@ export const revalidateOnReturn = (queries: QueryClient): () => void => {
     stop()
     if (document.hidden) return
     // Without a network, the page stays as it is until the next return.
-    running = import("./useRevalidation.ts").then(({ revalidateScreen }) => revalidateScreen(queries), () => undefined)
+    running = import("./useRevalidation.ts").then((code) => code.revalidateForVisitor(queries), () => undefined)
   }
   document.addEventListener("visibilitychange", onChange)
   return () => {

@@ -2,53 +2,26 @@
  * Receives new posts, edits, deletions, reactions, messages and notifications while the page is visible. All of them use one
  * connection.
  */
-import { type QueryClient, type QueryFilters, skipToken, useQuery, useQueryClient } from "@tanstack/react-query"
+import { type QueryClient, skipToken, useQuery, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { useEffect } from "react"
 import { makeApiWithoutCopies } from "../api/ApiContext.ts"
 import { addReply, changePost, removeIfHidden, removePost, withLoadedPosts } from "../api/Cache.ts"
+import { report } from "../api/Causes.ts"
 import { busySeconds } from "../api/Errors.ts"
-import { renewAfter } from "../api/Freshness.ts"
+import { showNotified } from "../api/Freshness.ts"
 import { home } from "../api/Queries.ts"
-import { receiveAnnouncement } from "../community/Queries.ts"
-import { keyOf } from "../conversations/Chats.ts"
-import { reloadMessages } from "../conversations/Queries.ts"
 import { setBehind } from "../offline/Busy.ts"
 import { onNewWorker } from "../offline/Copies.ts"
 import { isOnline, onNetworkChange } from "../offline/Network.ts"
 import { type Reaction, reactionsOf, withCounts } from "../reactions/Likes.ts"
 import { showRules } from "../replies/Changes.ts"
 import { breakMillis } from "../timelines/Away.ts"
-import { catchUp, catchUpWithStream } from "../timelines/CatchUp.ts"
+import { catchUp, catchUpWithStream, whenOpened } from "../timelines/CatchUp.ts"
 import { reopenHome } from "../timelines/Opening.ts"
 import { addWaiting } from "../timelines/Waiting.ts"
-import { gap, gapsKey } from "./Gaps.ts"
-import { makePace } from "./Pace.ts"
+import { gap } from "./Gaps.ts"
 import { catchUpLater, listen } from "./Stream.ts"
-
-/** A first load that is under way would not start again, and may miss the notification. So it is cancelled first. */
-const reloadNotifications = (queries: QueryClient): void => {
-  const filter: QueryFilters = {
-    queryKey: ["notifications"],
-    predicate: ({ queryKey }) => queryKey[1] !== "conversations"
-  }
-  void queries.cancelQueries(filter).then(() => queries.invalidateQueries(filter))
-}
-
-const paceNotifications = makePace()
-const paceGroups = makePace()
-const paceReports = makePace()
-const paceMessages = makePace()
-
-/** A message from somebody in an open chat never waits. */
-const showMessage = (queries: QueryClient, sender?: mastodon.v1.Account): void => {
-  const queryKey = ["posts", "messages"]
-  const inOpenChats = queries.getQueriesData({ queryKey, type: "active" }).flatMap(([key]) => String(key[2]).split(","))
-  if (sender && inOpenChats.includes(keyOf([sender]))) return void reloadMessages(queries)
-  // A chat that opens during the wait must not pass for fresh.
-  void queries.invalidateQueries({ queryKey, refetchType: "none" })
-  paceMessages(() => void reloadMessages(queries))
-}
 
 interface ChangedReactions {
   readonly statusId: string
@@ -57,9 +30,7 @@ interface ChangedReactions {
 }
 
 const receive = (queries: QueryClient, event: mastodon.streaming.Event): void => {
-  if (event.stream.includes("direct")) {
-    showMessage(queries, event.event === "conversation" ? event.payload.lastStatus?.account : undefined)
-  }
+  report(event)
   if (event.event === "update") {
     addWaiting(queries, home, [event.payload])
     addReply(queries, event.payload)
@@ -82,20 +53,17 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     removePost(queries, event.payload)
   } else if (event.event === "notification") {
     const { payload } = event
-    renewAfter(queries, payload)
+    showNotified(queries, payload)
     if (payload.type === "mention") addReply(queries, payload.status)
-    // The event for the conversation comes by another way, on which it can be lost.
-    if (payload.type === "mention" && payload.status.visibility === "direct") showMessage(queries, payload.account)
-    if (payload.type === "admin.report") paceReports(() => void queries.invalidateQueries({ queryKey: ["admin"] }))
-    if (payload.type.startsWith("group.") || "important" in payload) {
-      paceGroups(() => void queries.invalidateQueries({ queryKey: ["groups"] }))
-    }
-    if ("important" in payload) void queries.invalidateQueries({ queryKey: ["posts", "important"] })
-    paceNotifications(() => reloadNotifications(queries))
-  } else if (event.event?.startsWith("announcement")) {
-    receiveAnnouncement(queries, event)
   } else if (event.event === "filters_changed") {
     reopenHome(queries)
+  }
+}
+
+/** What was read before the stream began may lack an event. A read that is under way would not start again. */
+const reloadInbox = (queries: QueryClient): void => {
+  for (const queryKey of [["notifications"], ["posts", "messages"]]) {
+    void queries.cancelQueries({ queryKey }).then(() => queries.invalidateQueries({ queryKey }))
   }
 }
 
@@ -122,10 +90,6 @@ export const startLive = (queries: QueryClient, token: string): () => void => {
   const api = makeApiWithoutCopies(token)
   let stop: (() => void) | undefined
   let hiddenAt = Infinity
-  const reloadOthers = (): void => {
-    reloadNotifications(queries)
-    void reloadMessages(queries)
-  }
   const begin = (): void => void queries.setQueryData(begunKey, true)
   const timer = setTimeout(begin, isOnline() && !document.hidden ? beginMillisMax : 0)
   let isStart = isOnline()
@@ -134,10 +98,12 @@ export const startLive = (queries: QueryClient, token: string): () => void => {
   let hadOutage = false
   /** Whether home has not caught up since a stored copy, a partial response or a failed attempt. */
   let isLate = false
-  const endGap = (): void => void queries.setQueryData<number>(gapsKey, (count = 0) => count + 1)
+  // Home may be opening with a stored copy.
+  const endGap = (): void => void whenOpened(queries).then(() => report("gap ended"))
   const loadMissed = (isRepeated: boolean): Promise<boolean> => {
-    if (!isRepeated) reloadOthers()
     isStart &&= !gap.isOpen && Date.now() - startedAt < connectMillisMax
+    if (!isRepeated && isStart) reloadInbox(queries)
+    else if (!isRepeated) report("reconnected")
     if (isRepeated ? gap.isOpen && !gap.isDegraded : !isStart) endGap()
     isLate ||= isRepeated || gap.isOpen
     gap.isOpen = false
@@ -156,13 +122,14 @@ export const startLive = (queries: QueryClient, token: string): () => void => {
     })
     return loading
   }
+  const checkLogin = (): void => report("refused")
   const update = (): void => {
     hadOutage ||= !isOnline()
     isStart &&= !hadOutage && !document.hidden
     stop?.()
     stop = document.hidden || !isOnline()
       ? undefined
-      : listen(token, loadMissed, (event) => receive(queries, event), isStart ? undefined : beginMillisMax)
+      : listen(token, loadMissed, (event) => receive(queries, event), isStart ? undefined : beginMillisMax, checkLogin)
     // The socket may never open.
     if (isLate || gap.isOpen) catchUpLater(0)
     // The reader may have used another device during a break.
@@ -182,8 +149,7 @@ export const startLive = (queries: QueryClient, token: string): () => void => {
   signal.addEventListener("abort", onNetworkChange(update))
   // A new service worker has no copy of what loaded before it.
   onNewWorker(() => {
-    reloadOthers()
-    void queries.invalidateQueries({ queryKey: ["own-account"] })
+    report("new worker")
     void catchUp(api, queries, home)
   }, signal)
   return () => {

@@ -1,40 +1,50 @@
-/** Starts a revalidation after each gap, and continues it as posts come near the screen. */
-import { type QueryClient, skipToken, useQuery, useQueryClient } from "@tanstack/react-query"
+/** Runs the revalidation whenever something has become stale, and as posts come near the screen. */
+import { type QueryClient, useQueryClient } from "@tanstack/react-query"
 import { useEffect } from "react"
 import { makeApiWithoutCopies } from "../api/ApiContext.ts"
+import { only } from "../api/Changes.ts"
+import { keepFresh, mayRevalidate, roundListeners, whenFresh } from "../api/Reloading.ts"
+import { markPostsStale, markStale } from "../api/Staleness.ts"
 import { useMe } from "../auth/Accounts.ts"
-import { isOnline } from "../offline/Network.ts"
 import { screenListeners, shownIds } from "../reactions/OnScreen.ts"
-import { whenOpened } from "../timelines/CatchUp.ts"
-import { gapsKey } from "./Gaps.ts"
-import { startRevalidation } from "./Revalidation.ts"
+import { markStaleAfter } from "./EventChanges.ts"
+import { expirePosts, makeRevalidation } from "./Revalidation.ts"
 
-/** Call it when a gap has ended. It works until the returned function is called. */
+/** No event tells of other people's votes and replies, of a block, or of an expiring link to a picture. */
+const postAgeMillisMax = 60_000
+
+/** Works until the returned function is called. A visitor has no `token`, and their posts do not expire. */
 export const revalidateScreen = (queries: QueryClient, token?: string): () => void => {
   let isStopped = false
-  const shown = () => isStopped || document.hidden || !isOnline() ? undefined : shownIds()
-  // Home may be opening with a stored copy.
-  const started = whenOpened(queries).then(() => startRevalidation(makeApiWithoutCopies(token), queries, shown))
-  const onScreenChange = (): void => void started.then((revalidate) => revalidate())
-  screenListeners.add(onScreenChange)
-  onScreenChange()
+  const shown = () => isStopped || !mayRevalidate() ? undefined : shownIds()
+  const revalidate = makeRevalidation(makeApiWithoutCopies(token), queries, shown)
+  const run = (): void => void revalidate()
+  const expire = (): void => {
+    if (document.hidden) return
+    expirePosts(queries, shownIds())
+    run()
+  }
+  const timer = token === undefined ? undefined : setInterval(expire, postAgeMillisMax)
+  for (const listeners of [screenListeners, roundListeners]) listeners.add(run)
+  run()
   return () => {
     isStopped = true
-    screenListeners.delete(onScreenChange)
+    clearInterval(timer)
+    for (const listeners of [screenListeners, roundListeners]) listeners.delete(run)
   }
 }
 
-/** Links to media that are not public are valid for at least six hours. */
-const linksMillis = 3 * 3_600_000
-
 export const useRevalidation = (): void => {
   const queries = useQueryClient()
-  const { token } = useMe()!
-  const { data: gaps } = useQuery<number>({ queryKey: gapsKey, queryFn: skipToken })
-  // No event renews an expiring link. So posts also become stale in a tab that never has a gap.
-  useEffect(() => {
-    const timer = setTimeout(() => queries.setQueryData(gapsKey, (gaps ?? 0) + 1), linksMillis)
-    return () => clearTimeout(timer)
-  }, [gaps, queries])
-  useEffect(() => gaps === undefined ? undefined : revalidateScreen(queries, token), [gaps, queries, token])
+  const { id, token } = useMe()!
+  useEffect(() => keepFresh(queries, id, (event) => markStaleAfter(queries, event)), [id, queries])
+  useEffect(() => revalidateScreen(queries, token), [queries, token])
+}
+
+/** Call it when a visitor returns to the tab. It works until the returned function is called. */
+export const revalidateForVisitor = (queries: QueryClient): () => void => {
+  markPostsStale(queries)
+  markStale(queries, only(["posts", "quotes"]))
+  void whenFresh(queries)
+  return revalidateScreen(queries)
 }

@@ -19,7 +19,7 @@ export const whenOpened = async (queries: QueryClient): Promise<void> => {
 }
 
 /** Returns the page. Reads nothing if the timeline is not loaded. */
-export const readNewest = async (
+const readNewest = async (
   api: Api,
   queries: QueryClient,
   name: TimelineName,

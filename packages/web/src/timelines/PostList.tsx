@@ -3,8 +3,9 @@ import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "rea
 import type { WindowVirtualizerHandle } from "virtua"
 import type { Post } from "../api/Api.ts"
 import { isNewer } from "../api/Ids.ts"
-import { LongList } from "../parts/LongList.tsx"
+import { LongList, useChangedAbove } from "../parts/LongList.tsx"
 import { PostView } from "../posts/PostView.tsx"
+import { coveredPixels } from "../reactions/OnScreen.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import type { Row } from "./Rows.ts"
@@ -22,9 +23,6 @@ interface PostListProps {
   readonly render: ((post: Post) => ReactNode) | undefined
 }
 
-/** The page's title covers 56 pixels. A post that shows only its buttons below that has been read. */
-const coveredPixels = 100
-
 const usualPostPixels = 180
 
 const CaughtUp = ({ post }: { readonly post: Post }): ReactNode => {
@@ -35,16 +33,6 @@ const CaughtUp = ({ post }: { readonly post: Post }): ReactNode => {
       <span>{words.readUntil(Times.full(Date.parse(post.createdAt), code))}</span>
     </p>
   )
-}
-
-/** Whether the last change of the list was above the post with the index `top`. */
-const useChangedAbove = (rows: ReadonlyArray<Row>, top: number): boolean => {
-  const [last, setLast] = useState({ rows, isAbove: false })
-  if (last.rows !== rows) {
-    const index = rows.findIndex(({ post }) => post.id === last.rows[top]?.post.id)
-    setLast({ rows, isAbove: window.scrollY > 0 && index !== -1 && index !== top })
-  }
-  return last.isAbove
 }
 
 const isBelowParent = (rows: PostListProps["rows"], index: number): boolean => {
@@ -73,7 +61,7 @@ export const PostList = ({ newestRead, onTopPost, onUnfold, render, rows }: Post
       ref={list}
       items={rows}
       itemSize={usualPostPixels}
-      shift={useChangedAbove(rows, top)}
+      shift={useChangedAbove(rows, top, ({ post }) => post.id)}
       onScroll={() => setTop(findTop())}
       onScrollEnd={noteTop}
     >

@@ -20,7 +20,8 @@ const nothing: Waiting = { items: [], hasGap: false }
 
 const keyOf = (name: TimelineName) => ["posts", name, "waiting"]
 
-const waitingOf = (queries: QueryClient, name: TimelineName): Waiting => queries.getQueryData(keyOf(name)) ?? nothing
+export const waitingOf = (queries: QueryClient, name: TimelineName): Waiting =>
+  queries.getQueryData(keyOf(name)) ?? nothing
 
 const newestFirst = (a: Post, b: Post): number => isNewer(a.id, b.id) ? -1 : 1
 
@@ -61,6 +62,12 @@ export const addNewestPage = (
   const fresh = page.filter(({ id }) => isNewer(id, boundary?.id ?? "0"))
   const reachesKnown = (isLate ? loaded : waitingOf(queries, name).items).some(({ id }) => id === fresh.at(-1)?.id)
   addWaiting(queries, name, fresh, fresh.length === pageSizeOf(name) && !reachesKnown)
+}
+
+export const dropWaiting = (queries: QueryClient, name: TimelineName, ids: ReadonlyArray<string>): void => {
+  const { hasGap, items } = waitingOf(queries, name)
+  const left = items.filter(({ id }) => !ids.includes(id))
+  if (left.length < items.length) queries.setQueryData<Waiting>(keyOf(name), { items: left, hasGap })
 }
 
 export const clearWaiting = (queries: QueryClient, name: TimelineName): void =>

@@ -1,9 +1,12 @@
 /** Imports a file in three steps: choose it, confirm what it will do, and watch the progress. */
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useRef, useState } from "react"
-import { useApi } from "../api/ApiContext.ts"
+import { makeBulkApi, useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import "../styles/transfer.css"
+import { everything } from "../api/Changes.ts"
+import { markStale } from "../api/Staleness.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { useLocale } from "../words/Words.ts"
 import { usualEncoding } from "./EncodingField.tsx"
 import { type Action, OtherJson, type Plan, Unusable } from "./Plan.ts"
@@ -52,6 +55,7 @@ export const Import = (): ReactNode => {
   const transfer = useTransferTexts()
   const api = useApi()
   const queries = useQueryClient()
+  const { token } = useMe()!
   const [state, setState] = useState<State>({ step: "choose" })
   const input = useRef<HTMLInputElement>(null)
   const running = useRef<AbortController>(null)
@@ -83,13 +87,12 @@ export const Import = (): ReactNode => {
       ? plan.entries
       : [...new Map(plan.entries.map((entry) => [entry.name, entry])).values()]
     await runImport(
-      makeSteps(api)[action],
+      makeSteps(makeBulkApi(token))[action],
       entries,
       running.current.signal,
       (progress) => setState({ step: "run", plan, progress })
     )
-    // Nearly every page shows something that an import may have changed.
-    await queries.invalidateQueries()
+    markStale(queries, everything)
   }
 
   const isBusy = state.step === "run" && isRunning(state.progress)

@@ -84,7 +84,6 @@ export default function Checklist(): ReactNode {
     queries.setQueryData<State>(queryKey, { ...data, shown: false })
     void call("PATCH", "settings", { owner_checklist: false })
       .catch((error: unknown) => say(explainFailure(error, words)))
-      .then(() => queries.invalidateQueries({ queryKey: ["admin"] }))
   }
   return (
     <section className="checklist" aria-label={texts.title}>

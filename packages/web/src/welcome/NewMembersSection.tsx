@@ -1,6 +1,6 @@
 /** Lets the owner choose the accounts that members are offered first. */
 import { suggestedAccountsMax } from "@rookery/domain/instance/Options"
-import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query"
+import { keepPreviousData, useQuery } from "@tanstack/react-query"
 import { type ReactNode, useDeferredValue, useState } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import { useApi } from "../api/ApiContext.ts"
@@ -83,7 +83,6 @@ const Found = ({ ids, onChange, text }: ListProps & { readonly text: string }): 
 export default function NewMembersSection(): ReactNode {
   const words = useWords()
   const { suggested: texts } = useTexts("admin", admin)
-  const queries = useQueryClient()
   const { query, save } = useOptions()
   const [text, setText] = useState("")
   const wanted = useDeferredValue(text.trim())
@@ -95,7 +94,6 @@ export default function NewMembersSection(): ReactNode {
     void save({ suggested_accounts: ids }).then(() => {
       setSaving(false)
       setText("")
-      return queries.invalidateQueries({ queryKey: ["suggestions"] })
     })
   }
   return (

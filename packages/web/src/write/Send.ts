@@ -125,10 +125,8 @@ export const showPublished = (queries: QueryClient, post: Post, isAnswer = Boole
   for (const show of ["posts", "replies", "media"] as const) {
     if (tabs[show] && !isInPrivateGroup(post)) addNewest(queries, { kind: "account", id: post.account.id, show }, post)
   }
-  void queries.invalidateQueries({ queryKey: ["admin", "checklist"] })
   addReply(queries, post)
   addToThreads(queries, post, true)
-  if (post.visibility === "direct") void queries.invalidateQueries({ queryKey: ["notifications", "conversations"] })
   countReply(queries, post, 1)
   showQuoted(queries, post)
 }

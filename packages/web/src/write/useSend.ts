@@ -47,9 +47,8 @@ const offerUndo = ({ address, api, key, locale, queries }: Sending, draft: Draft
   })
 }
 
-const sayScheduled = ({ locale, queries }: Sending, at: string): void => {
+const sayScheduled = ({ locale }: Sending, at: string): void => {
   const { write: words } = locale.words
-  void queries.invalidateQueries({ queryKey: ["scheduled"] })
   say(
     words.scheduledFor(Times.full(Date.parse(at), locale.code)),
     { label: words.show, run: () => navigate("/drafts") }
@@ -74,7 +73,6 @@ const saveEdit = async ({ api, key, locale, queries }: Sending, draft: Draft, id
   const post = await edit(api, draft, id)
   keep(key, undefined)
   changePost(queries, id, () => post, true)
-  void queries.invalidateQueries({ queryKey: ["edits", id] })
   say(locale.words.write.saved)
 }
 

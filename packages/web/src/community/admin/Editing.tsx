@@ -3,6 +3,7 @@ import "../../styles/community.css"
 import { useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useId, useState } from "react"
 import { type CallAdmin, useAdmin } from "../../api/Admin.ts"
+import { whenFresh } from "../../api/Reloading.ts"
 import { ask } from "../../parts/Ask.tsx"
 import { openDialog } from "../../parts/Dialogs.tsx"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
@@ -21,19 +22,12 @@ export const useAdminList = <A,>(path: string): UseQueryResult<ReadonlyArray<A>>
   })
 }
 
-/** Returns a function that loads again what a change may have changed. */
-export const useReload = (): () => Promise<unknown> => {
-  const queries = useQueryClient()
-  return () =>
-    Promise.all([["admin", "community"], ["instance"]].map((queryKey) => queries.invalidateQueries({ queryKey })))
-}
-
-/** Returns a function that sends a change, and then reloads. */
+/** Returns a function that sends a change, and resolves when the screen shows it. */
 export const useChange = (): CallAdmin => {
-  const [call, reload] = [useAdmin(), useReload()]
+  const [call, queries] = [useAdmin(), useQueryClient()]
   return async (...request) => {
     const answer = await call(...request)
-    await reload()
+    await whenFresh(queries)
     return answer
   }
 }

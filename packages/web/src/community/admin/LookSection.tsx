@@ -26,7 +26,7 @@ export default function LookSection(): ReactNode {
   const [change, sayProblem] = [useChange(), useSayProblem()]
   const { data: instance } = useQuery(instanceQuery(useApi()))
   const { query } = useOptions()
-  const setColour = (accentColor: unknown) => change("PATCH", "settings", { accentColor }).then(() => query.refetch())
+  const setColour = (accentColor: unknown) => change("PATCH", "settings", { accentColor })
   const reset = (request: Promise<unknown>): void => void request.then(reloadTheme, sayProblem)
   const [icon] = instance?.icon ?? []
   const [sent, setSent] = useState<File>()

@@ -10,7 +10,7 @@ import { useTexts } from "../../words/Areas.ts"
 import { admin } from "../../words/en/admin.ts"
 import { community } from "../../words/en/community.ts"
 import { useLocale } from "../../words/Words.ts"
-import { Field, Tool, useReload } from "./Editing.tsx"
+import { Field, Tool } from "./Editing.tsx"
 import { shortcodeOf } from "./Shortcodes.ts"
 
 /** Each is one request, and an account may write 300 times in five minutes. */
@@ -27,7 +27,7 @@ export const NewEmoji = ({ existing }: { readonly existing: ReadonlyArray<string
   const { code, words } = useLocale()
   const texts = useTexts("community", community).emoji
   const more = useTexts("admin", admin).emoji
-  const [call, reload] = [useAdmin(), useReload()]
+  const call = useAdmin()
   const [pending, setPending] = useState<ReadonlyArray<Pending>>([])
   const [isSending, setSending] = useState(false)
   const update = (key: string, change: Partial<Pending>): void =>
@@ -61,7 +61,6 @@ export const NewEmoji = ({ existing }: { readonly existing: ReadonlyArray<string
         update(key, { refusal: explainFailure(error, words) })
       }
     }
-    await reload()
     if (saved === pending.length) say(words.saved)
   }
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {

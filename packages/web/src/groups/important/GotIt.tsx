@@ -1,11 +1,9 @@
 /** The button with which a member acknowledges an important post. */
 import "../../styles/important.css"
-import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
 import { say } from "../../parts/Messages.tsx"
 import { useGroupTexts } from "../Texts.ts"
 import { useChange } from "../useChange.ts"
-import { importantKey } from "./Queries.ts"
 
 interface GotItProps {
   readonly group: string
@@ -16,14 +14,11 @@ interface GotItProps {
 
 export const GotIt = ({ group, onDone, post }: GotItProps): ReactNode => {
   const texts = useGroupTexts().important
-  const queries = useQueryClient()
   const change = useChange({ id: group })
   const [isBusy, setBusy] = useState(false)
   const press = async (): Promise<void> => {
     setBusy(true)
     const isDone = await change("POST", `/important/${post}/acknowledge`)
-    // Also after a failure: the post may be important no longer.
-    await queries.invalidateQueries({ queryKey: importantKey(group) })
     setBusy(false)
     if (!isDone) return
     say(texts.confirmed)

@@ -3,8 +3,7 @@ import { perDayMax } from "@rookery/domain/groups/ImportantPosts"
 import { useQueryClient } from "@tanstack/react-query"
 import { useAdmin } from "../../api/Admin.ts"
 import type { Post } from "../../api/Api.ts"
-import { useApi } from "../../api/ApiContext.ts"
-import { pinnedQuery } from "../../api/Queries.ts"
+import { whenFresh } from "../../api/Reloading.ts"
 import { openDialog } from "../../parts/Dialogs.tsx"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import type { MenuItem } from "../../parts/MenuItem.ts"
@@ -12,23 +11,17 @@ import { say } from "../../parts/Messages.tsx"
 import { useWords } from "../../words/Words.ts"
 import { useGroupTexts } from "../Texts.ts"
 import { groupsRoute } from "../useChange.ts"
-import { importantKey, useImportant } from "./Queries.ts"
+import { useImportant } from "./Queries.ts"
 
 export const useImportantItem = (group: string, post: Post, isModerator: boolean): MenuItem => {
   const words = useWords()
   const texts = useGroupTexts().important
-  const [api, call, queries] = [useApi(), useAdmin(), useQueryClient()]
+  const [call, queries] = [useAdmin(), useQueryClient()]
   const isImportant = useImportant(group, isModerator).some((one) => one.post.id === post.id)
   const explain = (error: unknown): string => explainFailure(error, words)
   const send = async (method: "DELETE" | "PUT", done: string): Promise<void> => {
     const result = await call(method, `${groupsRoute}/${group}/important/${post.id}`).then(() => done, explain)
-    const keys = [
-      importantKey(group),
-      pinnedQuery(api, group).queryKey,
-      ["groups", "waiting", group],
-      ["groups", "mine"]
-    ]
-    await Promise.all(keys.map((queryKey) => queries.invalidateQueries({ queryKey })))
+    await whenFresh(queries)
     say(result)
   }
   const ask = (): void =>

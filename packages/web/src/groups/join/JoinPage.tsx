@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { responseOf } from "../../api/Errors.ts"
+import { whenFresh } from "../../api/Reloading.ts"
 import { type SignedIn, useMe } from "../../auth/Accounts.ts"
 import { NoSuchPage } from "../../navigation/MissingPage.tsx"
 import { Moved } from "../../navigation/Moved.tsx"
@@ -69,7 +70,7 @@ const ForMember = ({ code, me }: CodeProps & { readonly me: SignedIn }): ReactNo
     setProgress("joining")
     await call("POST", path, { confirmed })
     catchUpWithFollow(api, queries)
-    await queries.invalidateQueries({ queryKey: ["groups"] })
+    await whenFresh(queries)
     setProgress("joined")
   }
   const refused = (error: unknown): void => {

@@ -10,7 +10,6 @@ import type { MenuItem } from "../../parts/MenuItem.ts"
 import { say } from "../../parts/Messages.tsx"
 import { useWords } from "../../words/Words.ts"
 import { groupOf, moderates } from "../Group.ts"
-import { importantKey } from "../important/Queries.ts"
 import { useImportantItem } from "../important/useImportantItem.tsx"
 import { myGroupsQuery } from "../Queries.ts"
 import { useGroupTexts } from "../Texts.ts"
@@ -34,7 +33,6 @@ export const useGroupItems = (post: Post): ReadonlyArray<MenuItem> => {
   const words = useWords()
   const texts = useGroupTexts()
   const api = useApi()
-  const queries = useQueryClient()
   const me = useMe()
   const id = groupOf(post)?.id ?? ""
   const { data: mine = [] } = useQuery({ ...myGroupsQuery(api), enabled: me !== undefined && id !== "" })
@@ -47,7 +45,6 @@ export const useGroupItems = (post: Post): ReadonlyArray<MenuItem> => {
   if (!isModerator) return []
   const pin = async (): Promise<void> => {
     if (!await change(isPinned ? "DELETE" : "PUT", `/pins/${post.id}`)) return
-    for (const queryKey of [pins.queryKey, importantKey(id)]) void queries.invalidateQueries({ queryKey })
     say(isPinned ? words.write.unpinned : texts.pinned)
   }
   const label = isPinned ? texts.unpin : texts.pin

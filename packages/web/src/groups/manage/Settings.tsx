@@ -30,7 +30,6 @@ export const Settings = ({ group, mayDelete }: { readonly group: Group; readonly
     void call("DELETE", `${groupsRoute}/${group.id}`).then(() => {
       navigate("/groups")
       removeWhere(queries, (post) => groupOf(post)?.id === group.id)
-      void queries.invalidateQueries({ queryKey: ["groups"], refetchType: "none" })
       say(words.write.deleted)
     }, (error: unknown) => say(explainFailure(error, words)))
   const ask = (): void =>

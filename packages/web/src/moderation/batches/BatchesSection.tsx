@@ -5,7 +5,9 @@ import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect } from "react"
 import { Paged } from "../../admin/Table.tsx"
 import { useAdmin } from "../../api/Admin.ts"
+import { everything } from "../../api/Changes.ts"
 import { itemsOf } from "../../api/Pages.ts"
+import { markStale } from "../../api/Staleness.ts"
 import { isAdmin } from "../../auth/Roles.ts"
 import { openDialog } from "../../parts/Dialogs.tsx"
 import { Empty } from "../../parts/States.tsx"
@@ -78,11 +80,8 @@ export default function BatchesSection(): ReactNode {
     refetchInterval: ({ state: { data } }) => data !== undefined && itemsOf(data).some(isRunning) && pollMillis
   })
   const isBusy = query.data && itemsOf(query.data).some(isRunning)
-  useEffect(() => {
-    if (isBusy === false) void queries.invalidateQueries({ queryKey: ["admin", "overview"] })
-    // A batch can change any list, so each loads again when it is next shown.
-    return isBusy ? () => void queries.invalidateQueries({ refetchType: "none" }) : undefined
-  }, [isBusy, queries])
+  // A batch goes on after its request, and can change any list.
+  useEffect(() => isBusy ? () => markStale(queries, everything) : undefined, [isBusy, queries])
   const empty = (
     <Empty title={texts.empty}>
       <a className="button" href="/admin/people">{moderationOf(useWords()).show.people}</a>

@@ -1,5 +1,5 @@
 /** What moderators read about reports. Everything under `admin` loads again after an action. */
-import { queryOptions, useQueryClient } from "@tanstack/react-query"
+import { queryOptions } from "@tanstack/react-query"
 import { type CallAdmin, useAdmin } from "../../api/Admin.ts"
 import type { Account } from "../../api/Api.ts"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
@@ -30,10 +30,8 @@ export const keywordsQuery = (call: CallAdmin) => adminQuery<ReadonlyArray<Keywo
 export const useChange = (): (...request: Parameters<CallAdmin>) => Promise<boolean> => {
   const words = useWords()
   const call = useAdmin()
-  const queries = useQueryClient()
   return (...request) =>
     call(...request).then(() => {
-      void queries.invalidateQueries({ queryKey: ["admin"] })
       return true
     }, (error: unknown) => {
       say(explainFailure(error, words))

@@ -7,6 +7,7 @@ import { Download } from "../../settings/account/Download.tsx"
 import "../../styles/account.css"
 import { useApi } from "../../api/ApiContext.ts"
 import { itemsOf } from "../../api/Pages.ts"
+import { whenFresh } from "../../api/Reloading.ts"
 import { limitedTo } from "../../LimitedTo.ts"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { ListEnd } from "../../parts/LongList.tsx"
@@ -30,7 +31,7 @@ const AppealForm = ({ id }: { readonly id: string }): ReactNode => {
     event.preventDefault()
     setSending(true)
     appeal(api, id, String(new FormData(event.currentTarget).get("text")))
-      .then(() => queries.invalidateQueries({ queryKey: ownSanctionsQuery(api).queryKey }))
+      .then(() => whenFresh(queries))
       .catch((error: unknown) => setProblem(explainFailure(error, words)))
       .finally(() => setSending(false))
   }

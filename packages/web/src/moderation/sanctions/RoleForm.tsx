@@ -1,11 +1,9 @@
 /** Changes the role of an account, for those whose role allows it. */
 import * as Roles from "@rookery/domain/accounts/Roles"
-import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useId, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { isMissing } from "../../api/Errors.ts"
-import { ownAccountQuery } from "../../api/PeopleQueries.ts"
 import { useMe } from "../../auth/Accounts.ts"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
@@ -23,7 +21,6 @@ export const RoleForm = (
   const texts = useTexts("sanctions", sanctions)
   const api = useApi()
   const call = useAdmin()
-  const queries = useQueryClient()
   const own = useOwnRole()
   const me = useMe()
   const field = useId()
@@ -35,7 +32,6 @@ export const RoleForm = (
     const { id } = account ?? await api.v1.accounts.lookup({ acct: String(form.get("username")).trim() })
     await call("PUT", `accounts/${id}/role`, { role: form.get("role") })
     say(words.saved)
-    await queries.invalidateQueries({ queryKey: id === me?.id ? ownAccountQuery(api).queryKey : ["admin"] })
   }
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()

@@ -6,7 +6,6 @@ import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { Account } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { removeAuthor } from "../../api/Cache.ts"
-import { accountQuery } from "../../api/Queries.ts"
 import { limitedTo } from "../../LimitedTo.ts"
 import { explainFailure } from "../../parts/ExplainFailure.ts"
 import { say } from "../../parts/Messages.tsx"
@@ -73,8 +72,6 @@ export default function SanctionDialog({ account, grounds, onClose }: SanctionDi
     onClose()
     say(texts.imposed(`@${account.acct}`))
     if (kind === "suspend") removeAuthor(queries, account.id)
-    void queries.invalidateQueries({ queryKey: ["admin"] })
-    void queries.invalidateQueries({ queryKey: accountQuery(api, account.acct).queryKey })
   }
   const send = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()

@@ -58,7 +58,7 @@ export const Logins = (): ReactNode => {
   const sorted = logins?.toSorted((a, b) => Number(b.current) - Number(a.current)) ?? []
   const shown = showsAll ? sorted : sorted.slice(0, few)
   const end = (path: string): void =>
-    void call("DELETE", `/logins${path}`).then(() => refetch(), (error: unknown) => say(explainFailure(error, words)))
+    void call("DELETE", `/logins${path}`).catch((error: unknown) => say(explainFailure(error, words)))
   return (
     <section className="setting">
       <h2>{texts.title}</h2>

@@ -1,4 +1,4 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { type OwnAccount, useOwnAccount } from "../../api/OwnAccount.ts"
 import { useMe } from "../../auth/Accounts.ts"
@@ -12,12 +12,10 @@ export const Password = (): ReactNode => {
   const { passwords } = preferencesOf(useWords()).account
   const me = useMe()
   const call = useOwnAccount()
-  const queries = useQueryClient()
   const { data: account } = useQuery({ queryKey: ["own account"], queryFn: () => call<OwnAccount>("GET", "") })
   const { isSending, problems, submit } = useConfirmed("/password", (form) => {
     form.reset()
     say(passwords.changed)
-    void queries.invalidateQueries({ queryKey: ["own account"] })
   })
   return (
     <section className="setting">

@@ -30,10 +30,7 @@ const Choices = ({ controls }: { readonly controls: Controls }): ReactNode => {
     queries.setQueryData(queryKey, { ...controls, ...change })
     sent.current = Promise.resolve(sent.current).then(send).then(
       () => queries.resetQueries({ queryKey: timelineKey }),
-      (error: unknown) => {
-        say(explainFailure(error, words))
-        return queries.invalidateQueries({ queryKey })
-      }
+      (error: unknown) => say(explainFailure(error, words))
     )
   }
   const { languages, showLess, strangers } = controls

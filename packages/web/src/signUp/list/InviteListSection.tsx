@@ -3,7 +3,6 @@ import type { Meaning } from "@rookery/domain/signUp/list/Headings"
 import * as PeopleList from "@rookery/domain/signUp/list/PeopleList"
 import * as Personal from "@rookery/domain/signUp/PersonalInvitations"
 import { TableError } from "@rookery/domain/tables/Records"
-import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useRef, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"
 import { codeOf, explainFailure } from "../../parts/ExplainFailure.ts"
@@ -44,7 +43,6 @@ const useList = () => {
   const { words } = useLocale()
   const { list: texts } = useSignUpTexts()
   const call = useAdmin()
-  const queries = useQueryClient()
   const [draft, setDraft] = useState<Draft>({ text: "", groups: [], inviteMembers: false })
   const [progress, setProgress] = useState<Progress>({})
   /** An answer about an earlier draft must not offer to send this one. */
@@ -75,7 +73,6 @@ const useList = () => {
       const outcome = { list, report: data as Report, isSent: terms !== undefined }
       if (terms) {
         setProgress({ outcome })
-        await queries.invalidateQueries({ queryKey: ["admin"] })
       } else if (latest.current === next) setProgress({ list, outcome })
     } catch (error) {
       if (terms || latest.current === next) setProgress({ list, problem: explain(error) })

@@ -1,5 +1,5 @@
 /** Drafts in this browser, and posts that will appear later. */
-import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { useQuery } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
 import { useApi } from "../../api/ApiContext.ts"
 import { type SignedIn, useMe } from "../../auth/Accounts.ts"
@@ -120,9 +120,7 @@ const TimeForm = ({ onDone, post }: { readonly post: ScheduledPost; readonly onD
   )
 }
 
-const ScheduledRow = (
-  { onChange, post }: { readonly post: ScheduledPost; readonly onChange: () => void }
-): ReactNode => {
+const ScheduledRow = ({ post }: { readonly post: ScheduledPost }): ReactNode => {
   const locale = useLocale()
   const { code, words: { write: words } } = locale
   const api = useApi()
@@ -136,8 +134,7 @@ const ScheduledRow = (
   const cancel = (): void =>
     ask({ text: words.cancelQuestion, yes: words.delete, no: words.keep }, () => {
       // masto sends parameters, but has no type for this one.
-      api.v1.scheduledStatuses.$select(id).remove({ deleteMedia: true } as never).then(
-        onChange,
+      api.v1.scheduledStatuses.$select(id).remove({ deleteMedia: true } as never).catch(
         (error: unknown) => say(explainFailure(error, locale.words))
       )
     })
@@ -150,7 +147,7 @@ const ScheduledRow = (
       pictures={media.map((one) => ({ id: one.id, url: one.preview_url }))}
     >
       {isOpen
-        ? <TimeForm post={post} onDone={() => (setOpen(false), onChange())} />
+        ? <TimeForm post={post} onDone={() => setOpen(false)} />
         : (
           <>
             <a className="button" href={`/write?${target}`}>{words.edit}</a>
@@ -164,7 +161,6 @@ const ScheduledRow = (
 
 const Scheduled = ({ me }: { readonly me: SignedIn }): ReactNode => {
   const words = useWords().write
-  const queries = useQueryClient()
   const query = scheduledQuery(me.token)
   const { data, isError, refetch } = useQuery(query)
   return (
@@ -178,13 +174,7 @@ const Scheduled = ({ me }: { readonly me: SignedIn }): ReactNode => {
         </Empty>
       )}
       <ul>
-        {data?.map((post) => (
-          <ScheduledRow
-            key={post.id}
-            post={post}
-            onChange={() => void queries.invalidateQueries({ queryKey: query.queryKey })}
-          />
-        ))}
+        {data?.map((post) => <ScheduledRow key={post.id} post={post} />)}
       </ul>
     </section>
   )

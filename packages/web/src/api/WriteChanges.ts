@@ -1,0 +1,54 @@
+/**
+ * Says which loaded data a write makes stale. A write that is not listed here makes everything stale, which is always
+ * correct. List a write only to save requests.
+ */
+import type { Write } from "./Causes.ts"
+import { type Change, chats, conversations, everything, only, personalBut, postContents, timelines } from "./Changes.ts"
+import { responseOf } from "./Errors.ts"
+
+/** `Send.ts` puts the new post into home and threads. */
+const afterPost = personalBut(...timelines("home"), ["posts", "thread"], ["relationship"], ["notifications"])
+const afterMessage = only(conversations, chats, ["scheduled"])
+const afterLike = only(...timelines("favourites"), ["people"])
+
+/** By the last segments of the path, where `*` is an id. Null: the write changes nothing that the app reads. */
+const declared: Readonly<Record<string, Change | null>> = {
+  "v1/statuses": afterPost,
+  "statuses/*/favourite": afterLike,
+  "statuses/*/unfavourite": afterLike,
+  "statuses/*/reaction": afterLike,
+  "statuses/*/bookmark": only(...timelines("bookmarks")),
+  "statuses/*/unbookmark": only(...timelines("bookmarks")),
+  "statuses/*/reblog": only(...timelines("account"), ["account"], ["people"]),
+  "statuses/*/unreblog": only(...timelines("account"), ["account"], ["people"], postContents),
+  "polls/*/votes": only(),
+  "accounts/*/follow": personalBut(["notifications"], ["directory"]),
+  "accounts/*/unfollow": personalBut(["notifications"], ["directory"]),
+  "conversations/*/read": only(conversations),
+  "groups/*/read": only(["groups", "mine"]),
+  "v1/markers": null,
+  "for-you/seen": null,
+  "v1/media/*": null,
+  // A query sends this write, and would send it again for ever.
+  "admin/preview": null
+}
+
+const declaredFor = (path: string, body: unknown): Change | null => {
+  const route = path.split("/").map((segment) => Number.isInteger(Number(segment)) ? "*" : segment).join("/")
+  const { notifications, visibility } = (body ?? {}) as Readonly<Record<string, unknown>>
+  if (route.endsWith("/v1/statuses") && visibility === "direct") return afterMessage
+  // This marker is no reading position: the bell counts from it.
+  if (route.endsWith("/v1/markers") && notifications !== undefined) return only(["notifications", "unread"])
+  const found = Object.entries(declared).find(([end]) => route.endsWith(`/${end}`))
+  return found === undefined ? everything : found[1]
+}
+
+/** Returns null if the write has changed nothing. */
+export const changeOf = ({ body, failure, path }: Write): Change | null => {
+  const change = declaredFor(path, body)
+  if (change === null || failure === undefined) return change
+  // The server has turned the request away unread, and more requests would make matters worse.
+  if ([429, 503].includes(responseOf(failure)?.status ?? 0)) return null
+  // A refusal suggests that the screen is out of date, and a write without a response may have been applied.
+  return everything
+}

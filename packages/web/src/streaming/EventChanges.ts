@@ -1,0 +1,113 @@
+/** Says which loaded data a live event makes stale. An event that is not listed here makes everything stale. */
+import type { QueryClient } from "@tanstack/react-query"
+import type { mastodon } from "masto"
+import { findPost } from "../api/Cache.ts"
+import type { Live, Signal } from "../api/Causes.ts"
+import {
+  type Change,
+  chats,
+  conversations,
+  everything,
+  only,
+  personalBut,
+  postContents,
+  timelines
+} from "../api/Changes.ts"
+import { markPostsStale, markStale } from "../api/Staleness.ts"
+import { showReaction } from "../community/Reactions.ts"
+import { keyOf } from "../conversations/Chats.ts"
+
+/** The bell, the requests, and the newest page of notifications. The list on the screen stays as it is. */
+const inbox = ["unread", "newest", "policy", "requests"].map((name) => ["notifications", name])
+
+const followers = [["relationship"], ["account"], ["own-account"], ["people"], ["directory"]]
+
+const afterNotification = (notification: mastodon.v1.Notification): Change => {
+  if ("important" in notification) return only(...inbox, ["groups"], ["posts", "important"])
+  switch (notification.type as string) {
+    // The event has the new count.
+    case "favourite":
+    case "reblog":
+      return only(...inbox, ["people", { id: notification.status?.id }])
+    case "mention":
+      // The event for the conversation comes by another way, on which it can be lost.
+      return notification.status?.visibility === "direct"
+        ? only(...inbox, conversations, chats)
+        : only(...inbox, postContents)
+    case "quote":
+    case "quoted_update":
+    case "poll":
+    case "status":
+    case "update":
+      return only(...inbox, postContents, ["posts", "quotes"])
+    case "follow":
+    case "follow_request":
+      return only(...inbox, ...followers)
+    case "admin.report":
+    case "admin.sign_up":
+      return only(...inbox, ["admin"])
+    default:
+      return personalBut()
+  }
+}
+
+/** Somebody may have undone a like, a reply or a follow, or the viewer has accepted messages on another device. */
+const afterUndo = only(["notifications"], ["notified"], chats, postContents, ["posts", "quotes"], ...followers)
+
+/** `useLive.ts` copies what an event carries into the cache. The result names only what the event lacks. */
+const changeAfter = (queries: QueryClient, event: mastodon.streaming.Event): Change => {
+  if (event.event === "notification") return afterNotification(event.payload)
+  if (event.event === "update") {
+    const { acct, id } = event.payload.account
+    return only(["account", acct.toLowerCase()], ["posts", { kind: "account", id }])
+  }
+  if (event.stream.includes("direct")) return only(conversations, chats)
+  if (event.event === "status.update") return only(["edits", event.payload.id])
+  if (event.event === "delete") {
+    const author = findPost(queries, event.payload)?.account
+    return author === undefined ? only() : only(["account", author.acct.toLowerCase()])
+  }
+  switch (event.event as string) {
+    case "pong":
+      return only()
+    case "status.reactions":
+      return only(["people", { id: (event.payload as unknown as { readonly statusId: string }).statusId }])
+    case "announcement":
+    case "announcement.delete":
+      return only(["instance", "announcements"])
+    case "notifications_changed":
+      return afterUndo
+    default:
+      return everything
+  }
+}
+
+/** A message from somebody in an open chat never waits. */
+const isForOpenChat = (queries: QueryClient, event: mastodon.streaming.Event): boolean => {
+  const sender = event.event === "conversation"
+    ? event.payload.lastStatus?.account
+    : event.event === "notification" && event.payload.status?.visibility === "direct" && event.payload.account
+  const open = queries.getQueriesData({ queryKey: chats, type: "active" }).flatMap(([key]) => String(key[2]).split(","))
+  return sender ? open.includes(keyOf([sender])) : false
+}
+
+const afterSignal: Readonly<Record<Exclude<Signal, "gap ended">, Change>> = {
+  // Posts and their lists have their own ways to catch up, which also work during an outage.
+  reconnected: personalBut(
+    postContents,
+    ["posts", "thread"],
+    ...timelines("home", "group", "list", "public", "tag", "account")
+  ),
+  // `App.tsx` logs out if the server refuses this read too.
+  refused: only(["own-account"]),
+  // A new service worker has no copy of what loaded before it.
+  "new worker": only(["notifications"], chats, ["own-account"])
+}
+
+export const markStaleAfter = (queries: QueryClient, event: Live): void => {
+  if (event === "gap ended") return markPostsStale(queries)
+  if (typeof event === "string") return markStale(queries, afterSignal[event])
+  if (event.event === "announcement.reaction") return showReaction(queries, event.payload)
+  markStale(queries, changeAfter(queries, event), true)
+  if (isForOpenChat(queries, event)) markStale(queries, only(conversations, chats))
+}

@@ -1,0 +1,229 @@
+/** What writes, live events and time make stale, and how many requests it takes to read that again. */
+import { InfiniteQueryObserver, QueryClient, QueryObserver } from "@tanstack/react-query"
+import { expect, onTestFinished, test, vi } from "vitest"
+import { makeApi } from "../src/api/ApiContext.ts"
+import { loadedPosts } from "../src/api/Cache.ts"
+import { report } from "../src/api/Causes.ts"
+import { listsQuery } from "../src/api/ListQueries.ts"
+import { notificationsQuery } from "../src/api/NotificationQueries.ts"
+import { itemsOf } from "../src/api/Pages.ts"
+import { home, relationshipQuery, timelineQuery } from "../src/api/Queries.ts"
+import { keepFresh } from "../src/api/Reloading.ts"
+import { track } from "../src/reactions/OnScreen.ts"
+import { keptRows } from "../src/relations/KeptRows.ts"
+import { peopleQuery } from "../src/relations/PeopleLists.ts"
+import { markStaleAfter } from "../src/streaming/EventChanges.ts"
+import { revalidateScreen } from "../src/streaming/useRevalidation.ts"
+import { waitingOf } from "../src/timelines/Waiting.ts"
+
+const seconds = (count) => vi.advanceTimersByTimeAsync(count * 1_000)
+const post = (id) => ({ id: String(id), account: { id: "1" }, visibility: "public", repliesCount: 0 })
+const downFrom = (newest, length) => Array.from({ length }, (_, i) => newest - i)
+const idsOf = (items) => items.map(({ id }) => Number(id))
+
+let reportEntries
+
+/** A visible tab with Home on the screen. `server.reads` has the paths of all reads since. */
+const openTab = async (ids, shown = ids.slice(0, 3)) => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers().unstubAllGlobals())
+  const server = { home: ids, hidden: [], reads: [], headers: {}, status: 200, delay: 0, answers: {} }
+  const answer = ({ pathname, searchParams }) => {
+    if (pathname === "/api/v1/statuses") {
+      return [searchParams.getAll("id[]").map(Number).filter((id) => !server.hidden.includes(id)).map(post)]
+    }
+    if (!pathname.endsWith("/home")) return [server.answers[pathname] ?? []]
+    const page = server.home.filter((id) => id < Number(searchParams.get("max_id") ?? Infinity)).slice(0, 40)
+    return [page.map(post), page.length > 0 && { link: `<http://localhost/?max_id=${page.at(-1)}>; rel="next"` }]
+  }
+  vi.stubGlobal("fetch", async ({ method, url }) => {
+    if (method !== "GET") return Response.json({}, { status: server.status })
+    server.reads.push(new URL(url).pathname.slice("/api/v1/".length))
+    const [body, headers] = answer(new URL(url))
+    if (server.delay > 0) await new Promise((resolve) => setTimeout(resolve, server.delay))
+    return Response.json(body, { headers: { ...headers, ...server.headers } })
+  })
+  const globals = {
+    navigator: { onLine: true },
+    window: new EventTarget(),
+    document: { hidden: false },
+    location: { origin: "http://localhost" },
+    requestAnimationFrame: (run) => setTimeout(run, 16),
+    WebSocket: { OPEN: 1 },
+    IntersectionObserver: class {
+      constructor(listener) {
+        reportEntries = listener
+      }
+      observe() {}
+      unobserve() {}
+    }
+  }
+  for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value)
+  const queries = new QueryClient({ defaultOptions: { queries: { gcTime: Infinity, staleTime: 30_000 } } })
+  const api = makeApi("token")
+  onTestFinished(keepFresh(queries, crypto.randomUUID(), (event) => markStaleAfter(queries, event)))
+  onTestFinished(revalidateScreen(queries, "token"))
+  const show = async (options) => {
+    const observer = new (options.getNextPageParam ? InfiniteQueryObserver : QueryObserver)(queries, options)
+    const hide = observer.subscribe(() => {})
+    onTestFinished(hide)
+    await seconds(1)
+    return { hide, observer, data: () => observer.getCurrentResult().data }
+  }
+  const look = (some) => {
+    const targets = some.map((_, i) => ({ isConnected: true, getBoundingClientRect: () => ({ bottom: 200 + i }) }))
+    targets.forEach((target, i) => onTestFinished(track(target, String(some[i]))))
+    reportEntries(targets.map((target) => ({ target, isIntersecting: true })))
+  }
+  const timeline = await show(timelineQuery(api, home))
+  look(shown)
+  /** The reads that `act` causes. */
+  const readsOf = async (act, wait = 2) => {
+    server.reads.length = 0
+    await act()
+    await seconds(wait)
+    return server.reads.toSorted()
+  }
+  const setHidden = (hidden) => {
+    globals.document.hidden = hidden
+    globals.window.dispatchEvent(new Event("visibilitychange"))
+  }
+  const receive = (event, payload?) => report({ event, payload, stream: ["user"] })
+  const loaded = () => idsOf(loadedPosts(queries, home))
+  return { api, loaded, look, queries, readsOf, receive, server, setHidden, show, timeline }
+}
+
+const unknownWrite = (api) => api.x.somethingNew.create({})
+
+test.each([200, 422])(
+  "writes that declare nothing (%i) share one read of all that is on the screen",
+  async (status) => {
+    const { api, readsOf, server, show } = await openTab(downFrom(1_030, 30))
+    await show(listsQuery(api))
+    const { hide } = await show(peopleQuery(api, { kind: "blocks" }))
+    hide()
+    server.status = status
+    const reads = await readsOf(() => Promise.allSettled([unknownWrite(api), unknownWrite(api), unknownWrite(api)]))
+    expect(reads).toEqual(["lists", "statuses", "timelines/home"])
+    expect(await readsOf(() => show({ ...peopleQuery(api, { kind: "blocks" }), staleTime: Infinity }))).toEqual([
+      "blocks"
+    ])
+  }
+)
+
+test("a like, a marker and a request that the server has shed cause no read", async () => {
+  const { api, readsOf, server, show } = await openTab(downFrom(2_030, 30))
+  await show(listsQuery(api))
+  expect(await readsOf(() => api.v1.statuses.$select("2030").favourite())).toEqual([])
+  expect(await readsOf(() => api.v1.markers.create({ home: { lastReadId: "2030" } }))).toEqual([])
+  server.status = 429
+  expect(await readsOf(() => unknownWrite(api).catch(() => {}))).toEqual([])
+})
+
+test("an idle tab reads once a minute however many posts it shows, and a hidden one never", async () => {
+  const ids = downFrom(3_040, 40)
+  const { api, readsOf, receive, setHidden, show } = await openTab(ids, ids)
+  await show(listsQuery(api))
+  expect(await readsOf(() => receive("pong"), 600)).toEqual(Array(10).fill("statuses"))
+  setHidden(true)
+  expect(await readsOf(() => unknownWrite(api), 600)).toEqual([])
+  expect(await readsOf(() => setHidden(false))).toContain("lists")
+})
+
+test("a post that the viewer may no longer see goes within a minute, and can return", async () => {
+  const { api, loaded, server } = await openTab([4_003, 4_002, 4_001])
+  server.hidden = [4_002]
+  await seconds(61)
+  expect(loaded()).toEqual([4_003, 4_001])
+  server.hidden = []
+  await unknownWrite(api)
+  await seconds(2)
+  expect(loaded()).toEqual([4_003, 4_002, 4_001])
+})
+
+test("home loses and gains posts in place as far as the reader looks, and newer ones wait", async () => {
+  const all = downFrom(5_200, 200)
+  const [even, thirds] = [2, 3].map((step) => all.filter((id) => id % step === 0))
+  const { api, loaded, look, queries, readsOf, server, timeline } = await openTab(even)
+  await timeline.observer.fetchNextPage()
+  server.home = [5_300, ...thirds]
+  expect(await readsOf(() => unknownWrite(api))).toEqual(["statuses", "timelines/home"])
+  expect(loaded().slice(0, 39)).toEqual(thirds.slice(0, 39))
+  expect(idsOf(waitingOf(queries, home).items)).toEqual([5_300])
+  await readsOf(() => look([5_050]))
+  await readsOf(() => look(loaded()))
+  expect(loaded()).toEqual(thirds.filter((id) => id >= 5_042))
+})
+
+test("a partial response takes no post out of home", async () => {
+  const { api, loaded, readsOf, server } = await openTab([6_002, 6_001])
+  Object.assign(server, { home: [6_001], headers: { "x-rookery-partial": "true" } })
+  await readsOf(() => unknownWrite(api))
+  expect(loaded()).toEqual([6_002, 6_001])
+})
+
+test("a read that began before a write is repeated", async () => {
+  const { api, server, show } = await openTab([7_001])
+  server.delay = 3_000
+  const { data } = await show(listsQuery(api))
+  server.answers["/api/v1/lists"] = [{ id: "1" }]
+  await unknownWrite(api)
+  await seconds(10)
+  expect(data()).toEqual([{ id: "1" }])
+})
+
+test("a flood of events stays far below the rate limit, and the last one is not lost", async () => {
+  const { api, readsOf, receive, server, show } = await openTab([8_001])
+  server.answers["/api/v1/accounts/relationships"] = [{ id: "7", requestedBy: false }]
+  const { data } = await show(relationshipQuery(api, "7"))
+  const reads = await readsOf(async () => {
+    for (let second = 0; second < 300; second++) {
+      server.answers["/api/v1/accounts/relationships"] = [{ id: "7", requestedBy: second === 299 }]
+      receive("notification", { type: "follow_request" })
+      await seconds(1)
+    }
+  }, 16)
+  expect(reads.filter((path) => path !== "statuses").length).toBeLessThanOrEqual(41)
+  expect(data().requestedBy).toBe(true)
+})
+
+test("near the rate limit, what does not change is read less often", async () => {
+  const { api, readsOf, server, show } = await openTab([9_001])
+  server.headers = { "x-ratelimit-limit": "300", "x-ratelimit-remaining": "100" }
+  await show(listsQuery(api))
+  const reads = await readsOf(async () => {
+    for (let second = 0; second < 10; second++) await unknownWrite(api).then(() => seconds(1))
+  }, 30)
+  expect(reads.filter((path) => path === "lists")).toHaveLength(2)
+})
+
+test("an undone notification leaves the list, and a new one stays out of it", async () => {
+  const { api, receive, server, show } = await openTab([10_001])
+  const answer = (...groups) =>
+    server.answers["/api/v2/notifications"] = {
+      accounts: [{ id: "7" }],
+      statuses: [],
+      notificationGroups: groups.map(([groupKey, pageMaxId]) => (
+        { groupKey, pageMaxId, type: "follow", sampleAccountIds: ["7"], notificationsCount: 1 }
+      ))
+    }
+  answer(["a", "9"], ["b", "8"], ["c", "7"])
+  const { data } = await show(notificationsQuery(api, "all"))
+  answer(["new", "10"], ["c", "7"], ["a", "6"])
+  receive("notifications_changed")
+  await seconds(2)
+  expect(itemsOf(data()).map(({ id }) => id)).toEqual(["c", "a"])
+})
+
+test("the row of a person whom the viewer has unmuted keeps its place, and other rows follow the server", async () => {
+  const { api, readsOf, server, show } = await openTab([11_001])
+  server.answers["/api/v1/mutes"] = [{ id: "1" }, { id: "2", muteExpiresAt: "soon" }, { id: "3" }]
+  const { data } = await show(peopleQuery(api, { kind: "mutes" }))
+  keptRows.add("2")
+  onTestFinished(() => keptRows.clear())
+  for (const rows of [[{ id: "1" }], [{ id: "2", muteExpiresAt: null }, { id: "1" }]]) {
+    server.answers["/api/v1/mutes"] = rows
+    await readsOf(() => unknownWrite(api))
+    expect(itemsOf(data())).toEqual([{ id: "1" }, { id: "2", muteExpiresAt: null }])
+  }
+})
