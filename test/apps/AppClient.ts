@@ -63,9 +63,9 @@ export const add = Effect.fnUntraced(
       signing,
       revoke: ({ id }: { id: string }) => client.ok("DELETE", `${path}/keys/${id}`, owner),
       person: (external_id: string) => client.ok("POST", accountsPath, { token: server.secret, json: { external_id } }),
-      sign: (id: string) =>
+      sign: (id: string, claims = {}) =>
         Effect.promise(() =>
-          new SignJWT().setProtectedHeader({ alg: "ES256", kid: signing.id }).setSubject(id).setAudience(issuer)
+          new SignJWT(claims).setProtectedHeader({ alg: "ES256", kid: signing.id }).setSubject(id).setAudience(issuer)
             .setIssuedAt().setExpirationTime("30m").sign(createPrivateKey(signing.secret))
         )
     }

@@ -55,7 +55,7 @@ export const importInto = Effect.fnUntraced(function*(at: Datacenter, content: s
   }
   const { replication } = at.running()!
   const siteFor = (app, spreads, readPicture) =>
-    replication.datacenters.site === undefined
+    replication.datacenters.site === undefined && spreads === null
       ? Effect.undefined
       : SiteImport.make(replication, app, spreads, explainFailure, readPicture)
   return yield* at.run(Effect.scoped(

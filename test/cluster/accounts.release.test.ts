@@ -70,6 +70,31 @@ describe("accounts", () => {
   )
 
   it.live(
+    "are renamed by an operator, and their pages follow",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const { accounts, signUp, url } = yield* setUp
+        const bob = yield* signUp("bob")
+        const open = (path: string) => Effect.promise(() => fetch(url + path, { redirect: "manual" }))
+        assert.include((yield* accounts("rename", "bob", "Robert")).stdout, "bob is now Robert")
+        yield* soon(ask(`${url}/api/v1/accounts/verify_credentials`, bob), ({ body }) => body.username === "Robert")
+        const { headers } = yield* open("/@bob")
+        // A browser that kept this redirect would go round in circles once the account returns to its old name.
+        assert.deepStrictEqual(
+          [headers.get("location"), headers.get("cache-control")],
+          ["/@Robert", "private, no-store"]
+        )
+        assert.strictEqual((yield* open("/@bob.rss")).status, 200)
+        const refused = yield* accounts("rename", "robert", "mods")
+        assert.deepStrictEqual([refused.code, refused.output.includes("is reserved")], [1, true])
+        assert.include((yield* accounts("free-name", "bob")).output, "Robert still exists")
+        yield* accounts("rename", "robert", "rob", "--no-redirect")
+        yield* soon(open("/@bob.rss"), ({ status }) => status === 404)
+      })),
+    120_000
+  )
+
+  it.live(
     "can be disabled and enabled, as well as suspended and unsuspended",
     () =>
       Effect.scoped(Effect.gen(function*() {

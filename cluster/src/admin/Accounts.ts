@@ -3,6 +3,7 @@ import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import * as Roles from "@rookery/domain/accounts/Roles"
 import * as Groups from "@rookery/domain/groups/Groups"
 import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Renaming from "@rookery/front/features/accounts/Renaming"
 import type { Registry } from "@rookery/front/features/auth/Registry"
 import * as Secrets from "@rookery/front/features/auth/Secrets"
 import * as PasswordRules from "@rookery/front/features/logIn/passwords/PasswordRules"
@@ -10,12 +11,13 @@ import * as Passwords from "@rookery/front/features/logIn/passwords/Passwords"
 import * as ResetLink from "@rookery/front/features/logIn/passwords/ResetLink"
 import type { FrontSettings } from "@rookery/front/Settings"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
-import { type AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
+import { type AccountRow, AccountStore, type Rename } from "@rookery/store/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { opensAlone } from "@rookery/store/logIn/LogInStore"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
+import { FeatureLevelStore } from "@rookery/store/releases/FeatureLevelStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect, Option, Stream } from "effect"
 import { AdminError } from "./AdminError.ts"
@@ -173,6 +175,24 @@ export const resetSecondFactors = Effect.fnUntraced(function*(username: string, 
     ? yield* new AdminError({ message: `the account ${username} belongs to another datacenter: run the command there` })
     : { account, changed: result === "Done" }
 })
+
+/** Changes a username. Returns the account as it was before. */
+export const rename = Effect.fnUntraced(
+  function*(username: string, wanted: Omit<Rename, "account">, needs: Omit<Renaming.Needs, "levels">) {
+    const account = yield* findPerson(username)
+    if (account.remote) {
+      return yield* new AdminError({
+        message: `the account ${username} belongs to another datacenter: rename it there`
+      })
+    }
+    yield* Effect.catchTag(
+      Renaming.rename({ ...needs, levels: yield* FeatureLevelStore.make }, account, wanted),
+      "ApiError",
+      ({ error }) => new AdminError({ message: error })
+    )
+    return account
+  }
+)
 
 /** Changes a role. The result also has the role before, and whether the server still has an owner. */
 export const setRole = Effect.fnUntraced(function*(username: string, role: Roles.Role) {

@@ -65,6 +65,25 @@ const role = Command.make("role", {
   )
 )
 
+const rename = Command.make(
+  "rename",
+  {
+    old: Argument.String("old").pipe(Argument.withDescription("the account's name, without @")),
+    username: Argument.String("new").pipe(Argument.withDescription("its new name; the rules for sign-up apply")),
+    redirects: Flag.Boolean("redirect").pipe(
+      Flag.withDefault(true),
+      Flag.withDescription("the default: former names lead to the account; with --no-redirect, none of them does")
+    ),
+    reason
+  },
+  Effect.fnUntraced(function*({ old, reason, redirects, username }) {
+    const needs = { registry: yield* OtherDatacenters.registry, settings: yield* load }
+    const account = yield* Accounts.rename(old, { username, redirects, audit: { by: null, reason } }, needs)
+    yield* notifyServers(account)
+    yield* Console.log(`${old} is now ${username}, and logs in with the new name`)
+  }, (effect) => AdminLayer.withStores(Effect.scoped(effect)))
+).pipe(Command.withDescription("Change a person's username; the old name stays taken"))
+
 const token = Command.make(
   "token",
   { name },
@@ -219,9 +238,10 @@ const describe = (account: AccountRow): string =>
   )
 
 export const command = Command.make("accounts").pipe(
-  Command.withDescription("Create, list, suspend and delete accounts, and change their roles"),
+  Command.withDescription("Create, list, rename, suspend and delete accounts, and change their roles"),
   Command.withSubcommands([
     create,
+    rename,
     role,
     password,
     resetSecondFactors,

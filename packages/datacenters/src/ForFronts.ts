@@ -63,7 +63,7 @@ export const connect = (
     const site = topology.datacenters.site === undefined
       ? undefined
       : yield* Site.make(topology, registry.createAccount)
-    if (site !== undefined) yield* ImportAnswers.serve(topology, settings)
+    yield* ImportAnswers.serve(topology, settings)
     const remotePosts = yield* RemotePosts.make(topology, limits)
     const propagation = yield* Propagating.make(topology, remotePosts.owners)
     const others: OtherDatacenters = {

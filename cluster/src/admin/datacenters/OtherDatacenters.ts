@@ -60,7 +60,7 @@ export const forImport = Effect.gen(function*() {
   return {
     importAccounts: linked === undefined ? importHere : yield* ImportReserved.make(linked),
     siteFor: (app: ImportingApp, spreads: boolean | null, readPicture: SiteImport.ReadPicture) =>
-      linked?.datacenters.site === undefined
+      linked === undefined || (linked.datacenters.site === undefined && spreads === null)
         ? Effect.undefined
         : SiteImport.make({ ...linked, cellAccountsMax }, app, spreads, explainFailure, readPicture)
   }

@@ -85,7 +85,7 @@ export const findApp = Effect.fnUntraced(function*(name: string, verb: "import" 
   const app = yield* (yield* AppStore).find(name)
   if (app === undefined) return yield* new AdminError({ message: `there is no app "${name}"; see "rookery apps"` })
   if (app.isOwn && app.client !== null) {
-    return { id: app.id, client: AppId.make(app.client), spreads: app.spreads ?? null }
+    return { id: app.id, client: AppId.make(app.client), spreads: app.spreads ?? null, chosen: app.chosen ?? [] }
   }
   return yield* new AdminError({ message: `another datacenter owns the accounts of "${name}"; ${verb} them there` })
 })

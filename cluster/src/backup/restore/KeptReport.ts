@@ -12,6 +12,7 @@ const titles: Readonly<Record<keyof Counts, string>> = {
   keys: "revoked keys",
   invitations: "revoked invitations",
   webhooks: "removed, stopped or changed webhooks",
+  usernames: "changed usernames",
   passwords: "changed passwords",
   addresses: "changed addresses",
   loginMethods: "accounts with changed second factors or single sign-on",

@@ -6,7 +6,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
 export interface Known {
-  /** Stored only in the app's cell, and only for ids that were first used after the server became a cell. */
+  /** Stored only in the app's cell, and only for ids that were first used after the server got a second datacenter. */
   readonly cell: number | null
   readonly account: AccountId | null
   /** Also true if the account was deleted. */
@@ -26,6 +26,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) =>
       Effect.asVoid(sql`
         INSERT INTO app_account_cells SELECT ${app}, external_id_hash(id), cell
         FROM unnest(${texts(externalIds)}, ${int2s(cells)}) AS given (id, cell) ORDER BY 2 ON CONFLICT DO NOTHING`),
+    /** Records that the app has chosen another datacenter for an account. */
+    addChosen: (app: bigint, datacenter: number) =>
+      Effect.asVoid(sql`INSERT INTO app_datacenters VALUES (${app}, ${datacenter}::smallint) ON CONFLICT DO NOTHING`),
     /** Whether the profiles of all these people are here, except those of deleted ones. */
     hasProfiles: (app: bigint, externalIds: ReadonlyArray<string>) =>
       Effect.map(

@@ -19,10 +19,10 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as UsernameReservations from "../identity/UsernameReservations.ts"
 import * as UsernameReservationStore from "../identity/UsernameReservationStore.ts"
+import { answer } from "../links/DatacenterCalls.ts"
 import type { RequestKind } from "../messages/JsonMessage.ts"
 import * as AppRequests from "../messages/requests/AppRequests.ts"
 import { acceptInAdvance } from "../moves/FollowRows.ts"
-import { answerCells } from "../site/CellCalls.ts"
 import type * as Topology from "../Topology.ts"
 import * as AppCellStore from "./AppCellStore.ts"
 import * as LikedPosts from "./LikedPosts.ts"
@@ -88,7 +88,7 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked, sett
     kind: RequestKind<Batch<T>, A>,
     handle: (app: ImportingApp, items: ReadonlyArray<T>, from: number) => Effect.Effect<A, E, SqlClient.SqlClient>
   ) =>
-    answerCells(
+    answer(
       topology,
       kind,
       ({ app: id, items }, from) =>
@@ -97,7 +97,7 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked, sett
         )
     )
 
-  yield* answerCells(
+  yield* answer(
     topology,
     AppRequests.knows,
     Effect.fnUntraced(function*({ app, items }) {
@@ -202,7 +202,7 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked, sett
       )
     })
   )
-  yield* answerCells(
+  yield* answer(
     topology,
     AppRequests.exportedFile,
     Effect.fnUntraced(function*({ file, start }) {
@@ -210,7 +210,7 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked, sett
       return { part: (yield* readPart(objects, file, { start, end: start + PictureParts.partBytes - 1 })) ?? null }
     })
   )
-  yield* answerCells(
+  yield* answer(
     topology,
     AppRequests.exportRows,
     Effect.fnUntraced(function*({ after, app, kind }) {

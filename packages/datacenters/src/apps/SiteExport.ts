@@ -7,7 +7,8 @@ import * as Datacenters from "../Datacenters.ts"
 import { askWithLongTimeout } from "../links/DatacenterCalls.ts"
 import { answerBytesMax } from "../links/LinkBounds.ts"
 import * as AppRequests from "../messages/requests/AppRequests.ts"
-import * as Topology from "../Topology.ts"
+import type * as Topology from "../Topology.ts"
+import * as AppCells from "./AppCells.ts"
 import * as PictureParts from "./PictureParts.ts"
 
 const sources = <E>(
@@ -15,7 +16,7 @@ const sources = <E>(
   app: ImportingApp,
   explain: (error: unknown) => E
 ): ReadonlyArray<ExportRows.Source<E>> =>
-  Topology.otherCells(topology).map((cell) => (kind, after) =>
+  AppCells.othersOf(topology, app).map((cell) => (kind, after) =>
     Effect.mapBoth(askWithLongTimeout(topology, cell, AppRequests.exportRows, { app: app.id, kind, after }), {
       onFailure: explain,
       onSuccess: ({ rows }) => rows

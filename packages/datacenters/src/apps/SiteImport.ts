@@ -11,11 +11,10 @@ import type { ImportingApp, Limited } from "@rookery/store/imports/ImportWrites"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
-import { ask, commandMillis } from "../links/DatacenterCalls.ts"
+import { answer, ask, commandMillis } from "../links/DatacenterCalls.ts"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as AppRequests from "../messages/requests/AppRequests.ts"
 import { Refused } from "../Refused.ts"
-import { answerCells } from "../site/CellCalls.ts"
 import * as Placement from "../site/Placement.ts"
 import * as Topology from "../Topology.ts"
 import * as AppCells from "./AppCells.ts"
@@ -112,12 +111,12 @@ export const make = Effect.fnUntraced(
     const { byCell, send } = makeCalls(topology, app, explain)
     const refuse = (message: string) => Effect.fail(explain(new Refused({ message })))
     const cellOf = (account: AccountId): number => Datacenters.ownerOf(datacenters, account)!
-    const others = spreads === null ? [] : Topology.otherCells(topology)
+    const others = spreads === null ? [] : AppCells.othersOf(topology, app)
     const counted = <R>(answers: Effect.Effect<ReadonlyArray<{ readonly count: number }>, E, R>) =>
       Effect.map(answers, (all) => sum(all.map(({ count }) => count)))
 
     // Only one import runs in a cell at a time, so no other process answers this.
-    yield* answerCells(
+    yield* answer(
       topology,
       AppRequests.importedFile,
       ({ file, start }) =>

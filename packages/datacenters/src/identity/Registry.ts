@@ -28,6 +28,7 @@ export const make = (topology: Linked) =>
           ? create
           : Effect.map(Addresses.claim(addresses, account.email, create), (made) => made ?? "email")
       },
+      renameAccount: (wanted) => UsernameReservations.renameAccount(reservations, wanted),
       app: (clientId) => RemoteApps.find(oauth, topology, clientId),
       passMail: (mail) => AccountMails.pass(accounts, topology, mail)
     }

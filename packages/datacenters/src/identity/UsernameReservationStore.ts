@@ -4,7 +4,7 @@
  * of that account. It either has the account or abandons it for good.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { AccountRow, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
+import type { AccountRow, NewAccount, Rename, RenameResult, TakenField } from "@rookery/store/accounts/AccountStore"
 import * as AccountStore from "@rookery/store/accounts/AccountStore"
 import { int2s, int8s, operation, operations, type Sql, type Stored, texts } from "@rookery/store/db/Statement"
 import { StoreError } from "@rookery/store/StoreError"
@@ -42,8 +42,8 @@ const columnsOf = (reservations: ReadonlyArray<UsernameReservation>) =>
   ] as const
 
 /**
- * Reserves names that are free or already reserved for the same account. A name that another account here uses is never
- * free, even with a reservation.
+ * Reserves names that are free or already reserved for the same account. A name that another account here uses, or has
+ * used, is never free, even with a reservation.
  */
 const insert = (sql: SqlClient.SqlClient, reservations: ReadonlyArray<UsernameReservation>, millis: number) => {
   const [keys, datacenters, accounts] = columnsOf(reservations)
@@ -52,6 +52,7 @@ const insert = (sql: SqlClient.SqlClient, reservations: ReadonlyArray<UsernameRe
     SELECT i.key, i.home, i.account, now() + ${millis}::int * interval '1 millisecond'
     FROM unnest(${keys}, ${datacenters}, ${accounts}) AS i (key, home, account)
     WHERE NOT EXISTS (SELECT FROM accounts a WHERE a.username_key = i.key AND a.id <> i.account)
+      AND NOT EXISTS (SELECT FROM former_usernames f WHERE f.username_key = i.key AND f.account <> i.account)
       AND NOT EXISTS (SELECT FROM retired_usernames r WHERE r.key = i.key) ORDER BY i.key
     ON CONFLICT (key) DO UPDATE SET expires_at = excluded.expires_at WHERE c.account = excluded.account
     RETURNING key`
@@ -123,6 +124,7 @@ const existsOrAbandon = (
     const found = yield* sql<{ id: AccountId }>`
       SELECT i.id FROM unnest(${int8s(accounts)}, ${texts(reservations.map(({ key }) => key))}) AS i (id, key)
       WHERE EXISTS (SELECT FROM accounts a WHERE a.id = i.id AND a.username_key = i.key)
+        OR EXISTS (SELECT FROM former_usernames f WHERE f.account = i.id AND f.username_key = i.key)
         OR EXISTS (SELECT FROM retired_usernames r WHERE r.account = i.id AND r.key = i.key)`
     const existing = new Set(found.map(({ id }) => id))
     return accounts.map((account) => existing.has(account))
@@ -133,6 +135,27 @@ const beginCreation = (sql: SqlClient.SqlClient, accounts: ReadonlyArray<Account
   Effect.andThen(
     sql`DELETE FROM username_attempts WHERE started_at < now() - interval '1 day'`,
     sql`INSERT INTO username_attempts (account) SELECT * FROM unnest(${int8s(accounts)}) ORDER BY 1`
+  )
+
+/**
+ * Records that a rename starts, in place of an earlier attempt of the account. Returns the mark of this attempt, or
+ * undefined if the name is the account's own, now or formerly.
+ */
+const beginRename = (sql: SqlClient.SqlClient, { account, key }: UsernameReservation): Sql<string | undefined> =>
+  Effect.map(
+    sql<{ mark: string }>`
+      INSERT INTO username_attempts (account) SELECT ${account}
+      WHERE NOT EXISTS (SELECT FROM accounts WHERE id = ${account} AND username_key = ${key})
+        AND NOT EXISTS (SELECT FROM former_usernames WHERE account = ${account} AND username_key = ${key})
+      ON CONFLICT (account) DO UPDATE SET started_at = clock_timestamp()
+      RETURNING extract(epoch FROM started_at)::text AS mark`,
+    ([row]) => row?.mark
+  )
+
+const endRename = (sql: SqlClient.SqlClient, account: AccountId, mark: string): Sql<boolean> =>
+  Effect.map(
+    sql`DELETE FROM username_attempts WHERE account = ${account} AND extract(epoch FROM started_at)::text = ${mark} RETURNING 1`,
+    (rows) => rows.length > 0
   )
 
 export const make = Effect.gen(function*() {
@@ -158,8 +181,23 @@ export const make = Effect.gen(function*() {
       )
     )
 
+  /** Renames an account after `beginRename`. Returns `Abandoned` if that attempt was given up or replaced meanwhile. */
+  const rename = (wanted: Rename, mark: string | undefined): Stored<RenameResult | "Abandoned"> =>
+    Effect.gen(function*() {
+      const isCurrent = mark === undefined || (yield* endRename(sql, wanted.account, mark))
+      return isCurrent ? yield* accounts.rename(wanted) : "Abandoned" as const
+    }).pipe(
+      sql.withTransaction,
+      Effect.catchTag(
+        "SqlError",
+        (cause) => Effect.fail(new StoreError({ operation: "UsernameReservationStore.rename", cause }))
+      )
+    )
+
   return {
+    rename,
     ...operations("UsernameReservationStore", {
+      beginRename: (reservation: UsernameReservation) => beginRename(sql, reservation),
       /**
        * Reserves names at the datacenter that decides them. After `millis`, a reservation is overdue. Repeating a call
        * renews it.
@@ -170,8 +208,8 @@ export const make = Effect.gen(function*() {
       /** Frees the names of these accounts, reserved or confirmed. */
       release: (reservations: ReadonlyArray<UsernameReservation>) => release(sql, reservations),
       /**
-       * Returns for each account whether it has this name, or had it when it was deleted. The other accounts can never
-       * be created afterwards.
+       * Returns for each account whether it has or had this name. The other accounts can never be created, or get
+       * that name, by an attempt that has begun already.
        */
       existsOrAbandon: (
         reservations: ReadonlyArray<Pick<UsernameReservation, "account" | "key">>

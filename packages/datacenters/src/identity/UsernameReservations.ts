@@ -12,7 +12,14 @@
  */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
-import type { AccountRow, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
+import {
+  type AccountRow,
+  type NewAccount,
+  type Rename,
+  type RenameResult,
+  type TakenField,
+  usernameKey
+} from "@rookery/store/accounts/AccountStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
@@ -57,15 +64,16 @@ const abandon = (deps: Deps, reservations: ReadonlyArray<UsernameReservation>) =
 const giveUp = (deps: Deps, reservations: ReadonlyArray<UsernameReservation>) =>
   Effect.andThen(abandon(deps, reservations), attempt(deps, "release", reservations))
 
+const tookTooLong = ({ topology }: Deps): DatacenterUnreachable =>
+  new DatacenterUnreachable({
+    datacenter: Topology.nameOf(topology, topology.datacenters.own),
+    reason: "it took too long"
+  })
+
 const createReserved = (deps: Deps, account: NewAccount, reservations: ReadonlyArray<UsernameReservation>) =>
   Effect.gen(function*() {
     const created = yield* deps.usernameReservations.create(account)
-    if (created === "Abandoned") {
-      return yield* new DatacenterUnreachable({
-        datacenter: Topology.nameOf(deps.topology, deps.topology.datacenters.own),
-        reason: "it took too long"
-      })
-    }
+    if (created === "Abandoned") return yield* tookTooLong(deps)
     yield* typeof created === "string" ? giveUp(deps, reservations) : attempt(deps, "confirm", reservations)
     return created
   })
@@ -85,6 +93,27 @@ export const createAccount = (
     yield* abandon(deps, reservations)
     return "username"
   })
+
+/**
+ * Renames an account, like the store's `rename`, in the same steps as a creation. The former name keeps its reservation.
+ * A failed attempt leaves its reservation to expire, since a concurrent attempt for the same name may have succeeded.
+ */
+export const renameAccount = Effect.fnUntraced(function*(
+  deps: Deps,
+  wanted: Rename
+): Effect.fn.Return<RenameResult, DatacenterUnreachable | StoreError> {
+  const { account, username } = wanted
+  const reservation = { key: usernameKey(username), account, datacenter: deps.topology.datacenters.own }
+  const mark = yield* deps.usernameReservations.beginRename(reservation)
+  if (mark !== undefined && !(yield* runStep(deps, "reserve", [reservation])).has(account)) {
+    yield* abandon(deps, [reservation])
+    return "Taken"
+  }
+  const result = yield* deps.usernameReservations.rename(wanted, mark)
+  if (result === "Abandoned") return yield* tookTooLong(deps)
+  if (result === "Done" && mark !== undefined) yield* attempt(deps, "confirm", [reservation])
+  return result
+})
 
 /** Names that other accounts have, or are about to get. No account was created. */
 export interface TakenNames {

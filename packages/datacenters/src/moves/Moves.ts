@@ -58,7 +58,8 @@ const reserveName = Effect.fnUntraced(function*(context: MoveContext, { id, user
   const deps = { topology: context, usernameReservations: yield* UsernameReservationStore.make }
   const key = usernameKey(name)
   const reservations = [{ key, account: id, datacenter: context.datacenters.own }]
-  if (key === usernameKey(username) || !(yield* runStep(deps, "reserve", reservations)).has(id)) {
+  const isFormer = (yield* context.sql`SELECT FROM former_usernames WHERE username_key = ${key}`).length > 0
+  if (key === usernameKey(username) || isFormer || !(yield* runStep(deps, "reserve", reservations)).has(id)) {
     return yield* refuse(`the name ${name} is taken: choose another one with --former-name`)
   }
   yield* runStep(deps, "confirm", reservations)
@@ -97,6 +98,17 @@ const prepare = Effect.fnUntraced(
       : answer.id
   }
 )
+
+/** The names that the account had before a rename go with the person too. */
+const passUsernames = Effect.fnUntraced(function*(context: MoveContext, move: Move, current: string) {
+  const { datacenters, sql } = context
+  const former = yield* sql<{ username: string }>`SELECT username FROM former_usernames WHERE account = ${move.former}`
+  for (const { username } of [{ username: current }, ...former]) {
+    const decider = Datacenters.usernameOwnerOf(datacenters, usernameKey(username))
+    yield* Accounts.passUsername.at(context, decider, { ...move, username })
+  }
+  yield* sql`UPDATE former_usernames SET account = ${move.successor} WHERE account = ${move.former}`
+})
 
 /** Gives the successor everything that it needs before the person may use it. */
 const fill = Effect.fnUntraced(function*(context: MoveContext, move: Move, { report, to }: Options) {
@@ -143,10 +155,7 @@ export const run = Effect.fnUntraced(function*(context: MoveContext, options: Op
 
   yield* report(`creating the account in ${nameOf(context, to)}`)
   const { isOpen } = yield* Accounts.create.at(context, to, { ...move, username, email })
-  yield* Accounts.passUsername.at(context, Datacenters.usernameOwnerOf(datacenters, usernameKey(username)), {
-    ...move,
-    username
-  })
+  yield* passUsernames(context, move, username)
   yield* Accounts.renameFormer(context, move, formerName)
   if (!isOpen) yield* fill(context, move, options)
   yield* Accounts.closeFormer(context, move, username)

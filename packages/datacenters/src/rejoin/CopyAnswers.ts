@@ -69,8 +69,12 @@ export const usernames = (
 ) =>
   Effect.map(
     sql<{ key: string; account: AccountId }>`
-      SELECT * FROM (SELECT username_key AS key, id AS account FROM accounts UNION ALL SELECT key, account FROM retired_usernames) n
-      WHERE key > ${after ?? ""} ORDER BY key LIMIT ${rowsMax}`,
+      SELECT * FROM (
+        SELECT username_key AS key, id AS account FROM accounts UNION ALL SELECT key, account FROM retired_usernames
+        UNION ALL SELECT username_key, account FROM former_usernames f
+        WHERE NOT EXISTS (SELECT FROM accounts WHERE username_key = f.username_key)
+          AND NOT EXISTS (SELECT FROM retired_usernames WHERE key = f.username_key)
+      ) n WHERE key > ${after ?? ""} ORDER BY key LIMIT ${rowsMax}`,
     (rows) => ({
       rows: rows.filter(({ account, key }) =>
         Datacenters.isOwn(datacenters, account) && Datacenters.usernameOwnerOf(datacenters, key) === asker

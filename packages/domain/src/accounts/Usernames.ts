@@ -2,6 +2,9 @@
  * Usernames that nobody may choose, because the account would look like one of the staff, or like a page of the server.
  */
 
+/** Most former names of one account. Each stays taken, so one account must not be able to collect names without end. */
+export const formerNamesMax = 100
+
 /** Names that staff often use. */
 export const reservedByDefault: ReadonlyArray<string> = (
   "abuse admin administration administrator help helpdesk hostmaster mailerdaemon mod moderation moderator nobody noreply official operator " +

@@ -21,6 +21,7 @@ export const actions = [
   "unfreeze",
   ...accountDeletions,
   "change_role",
+  "rename_account",
   "approve_appeal",
   "reject_appeal",
   "reset_second_factors",

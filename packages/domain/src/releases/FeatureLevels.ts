@@ -12,6 +12,10 @@ export const features = {
   appModeration: 7,
   /** Writes hashtags and search words with one letter for its variants, so that stored ones can be converted. */
   letterVariants: 7,
+  /** Sends the requests of an app to the datacenters that it has chosen for its accounts. */
+  chosenDatacenters: 7,
+  /** Reserves the former names of accounts, and keeps the mentions of those names in an edit. */
+  renames: 7,
   /** Signs the URLs of pictures and clips that are not in an open post, so that unsigned ones can be refused. */
   signedPictures: 7,
   /** Fronts announce changed notifications on the bus, so that other fronts can cache unread counts. */

@@ -445,6 +445,8 @@ export const de: Texts = {
     "sso-removed": "Die Verknüpfung für Single Sign-on wurde gelöst.",
     "recovery-codes-replaced": "Neue Wiederherstellungscodes wurden erstellt. Die früheren gelten nicht mehr.",
     "recovery-code-used": "Ein Wiederherstellungscode wurde zur Anmeldung benutzt.",
+    renamed:
+      "Die Leute, die den Server betreiben, haben deinen Benutzernamen in den oben genannten geändert. Melde dich damit an, oder mit deiner E-Mail-Adresse.",
     "factors-reset":
       "Die Leute, die den Server betreiben, haben deine Authenticator-App, Passkeys und Wiederherstellungscodes entfernt. Alle Apps und Browser wurden abgemeldet."
   },

@@ -466,6 +466,8 @@ export const en = {
     "sso-removed": "The identity for single sign-on was unlinked.",
     "recovery-codes-replaced": "New recovery codes were made. The earlier ones no longer work.",
     "recovery-code-used": "A recovery code was used to log in.",
+    renamed:
+      "The people who run the server changed your username to the one above. Log in with it, or with your email address.",
     "factors-reset":
       "The people who run the server removed your authenticator app, passkeys and recovery codes. All apps and browsers were logged out."
   },

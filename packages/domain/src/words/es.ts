@@ -440,6 +440,8 @@ export const es: Texts = {
     "sso-removed": "Se desvinculó la identidad de inicio de sesión único.",
     "recovery-codes-replaced": "Se crearon códigos de recuperación nuevos. Los anteriores ya no sirven.",
     "recovery-code-used": "Se usó un código de recuperación para iniciar sesión.",
+    renamed:
+      "Quienes administran el servidor cambiaron tu nombre de usuario por el que aparece arriba. Inicia sesión con él o con tu correo electrónico.",
     "factors-reset":
       "Quienes administran el servidor quitaron tu aplicación de autenticación, tus llaves de acceso y tus códigos de recuperación. Se cerraron todas las sesiones."
   },

@@ -405,6 +405,7 @@ export const zh: Texts = {
     "sso-removed": "已取消关联单点登录身份。",
     "recovery-codes-replaced": "已生成新的恢复码，旧的恢复码不再有效。",
     "recovery-code-used": "有人使用恢复码登录。",
+    renamed: "服务器运营者已将你的用户名改为上面的名字。请使用新用户名或电子邮件地址登录。",
     "factors-reset": "服务器运营者移除了你的身份验证器应用、通行密钥和恢复码。所有应用和浏览器均已退出登录。"
   },
 

@@ -6,6 +6,7 @@ import type { Listener } from "../cache/Invalidations.ts"
 import type { Deps } from "../Deps.ts"
 import type { Route } from "../http/Route.ts"
 import * as AccountFeature from "./accounts/AccountFeature.ts"
+import * as Arrivals from "./accounts/Arrivals.ts"
 import * as ActivityFeature from "./activities/ActivityFeature.ts"
 import * as AppAccess from "./apps/AppAccess.ts"
 import * as AppFeature from "./apps/AppFeature.ts"
@@ -47,6 +48,7 @@ import type { WebApp } from "./pages/WebApp.ts"
 import * as PhoneAppFeature from "./phoneApps/PhoneAppFeature.ts"
 import * as QuirkResponses from "./phoneApps/QuirkResponses.ts"
 import * as PollFeature from "./polls/PollFeature.ts"
+import * as NewMembers from "./posts/mentions/NewMembers.ts"
 import * as PostFeature from "./posts/PostFeature.ts"
 import * as PushFeature from "./push/PushFeature.ts"
 import * as QuoteFeature from "./quotes/QuoteFeature.ts"
@@ -101,6 +103,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
     const notifications = yield* NotificationFeature.make(deps)
     const streaming = yield* StreamingFeature.make({ ...deps, ...lists.shared, ...notifications.shared })
     const operations = yield* OperationsFeature.make({ ...deps, instance }, isDraining)
+    const awaitMentioned = yield* NewMembers.make(deps)
 
     const features: ReadonlyArray<Feature> = [
       mail,
@@ -115,7 +118,14 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       timelines,
       streaming,
       operations,
-      yield* AccountFeature.make({ ...deps, ...auth.shared, ...mail.shared, ...media.shared, ...search.shared }),
+      yield* AccountFeature.make({
+        ...deps,
+        awaitMentioned,
+        ...auth.shared,
+        ...mail.shared,
+        ...media.shared,
+        ...search.shared
+      }),
       yield* ActivityFeature.make(deps),
       yield* ActivityMailFeature.make(deps, mail.outlet),
       yield* AppFeature.make(deps),
@@ -136,7 +146,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       PageFeature.make({ ...deps, ...server.shared, instance }, web),
       PhoneAppFeature.make(deps, hasWebApp),
       PollFeature.make(deps),
-      yield* PostFeature.make({ ...deps, ...lists.shared, ...media.shared, ...timelines.shared }),
+      yield* PostFeature.make({ ...deps, awaitMentioned, ...lists.shared, ...media.shared, ...timelines.shared }),
       yield* PushFeature.make(deps, instance.pushKeys),
       yield* QuoteFeature.make(deps),
       yield* RelationFeature.make(deps),
@@ -148,7 +158,8 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* WebhookFeature.make(deps)
     ]
 
-    const { pages, routes } = OpenApiFeature.make(deps, yield* AppPostFeature.addTo(deps, features))
+    const waiting = features.map(yield* Arrivals.make(deps))
+    const { pages, routes } = OpenApiFeature.make(deps, yield* AppPostFeature.addTo(deps, waiting))
     const announcing = routes.map(NotificationChanges.afterOwnWrites(notifications.shared.unreadCounts.announce))
     const withIds = announcing.map(ExternalIds.wrap({ ...deps, apps: yield* AppStore }))
     const all: AllFeatures = {

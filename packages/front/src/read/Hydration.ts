@@ -1,6 +1,6 @@
 /**
  * Step two of a read: turns ids into renderings that are the same for every viewer. Posts and accounts are cached
- * separately. So a new name or follower count does not require new renderings of a person's posts.
+ * separately. So a new display name or follower count does not require new renderings of a person's posts.
  */
 import * as Groups from "@rookery/domain/groups/Groups"
 import { type AccountId, PostId } from "@rookery/domain/ids/Ids"
@@ -205,7 +205,7 @@ export const make = (
       const nos: Array<number> = []
       for (const rendered of inner.values()) addAccountsOf(rendered, nos)
       for (const rendered of outer) addAccountsOf(rendered, nos)
-      return Effect.map(accounts.all(nos), (authors) => join(outer, inner, authors))
+      return Effect.map(accounts.all(nos), (authors) => join(outer, inner, authors, addresses))
     }
 
     return {
@@ -290,13 +290,15 @@ const noInner: ReadonlyMap<bigint, Hydrated | undefined> = new Map()
 const join = (
   outer: ReadonlyArray<StatusJson.RenderedPost | undefined>,
   inner: Targets,
-  accounts: ReadonlyArray<RenderedAccounts.RenderedAccount | undefined>
+  accounts: ReadonlyArray<RenderedAccounts.RenderedAccount | undefined>,
+  addresses: Addresses
 ): Array<Hydrated | undefined> => {
   let next = 0
   let targets = noInner
-  const joinOne = (rendered: StatusJson.RenderedPost | undefined): Hydrated | undefined => {
-    if (rendered === undefined) return undefined
+  const joinOne = (cached: StatusJson.RenderedPost | undefined): Hydrated | undefined => {
+    if (cached === undefined) return undefined
     const author = accounts[next++]
+    const rendered = author === undefined ? cached : PackedPosts.withUsername(cached, author.row.username, addresses)
     if (rendered.groupNo !== undefined) {
       const group = accounts[next++]
       return author && group && { rendered, author, inner: undefined, group }

@@ -18,9 +18,13 @@ const namedMax = 50
 
 /** SQL for the usernames in a profile that belong to accounts. Most profiles have no `@`, and cost no query. */
 const named = `CASE WHEN a.note !~ '[@\uff20]' AND a.fields::text !~ '[@\uff20]' THEN '{}' ELSE ARRAY(
-    SELECT k.username FROM accounts k WHERE k.disabled_at IS NULL AND k.username_key = ANY(ARRAY(
+    SELECT DISTINCT k.username FROM (
       SELECT lower(m[1]) FROM regexp_matches(a.note || ' ' || a.fields::text, '[@\uff20]([A-Za-z0-9_]+)', 'g') m LIMIT ${namedMax}
-    ))
+    ) n (key), LATERAL (
+      SELECT username FROM accounts WHERE username_key = n.key AND disabled_at IS NULL
+      UNION ALL SELECT username FROM former_usernames f
+      WHERE username_key = n.key AND redirects AND (SELECT disabled_at IS NULL FROM accounts WHERE id = f.account) LIMIT 1
+    ) k
   ) END`
 
 /** NULL for a person. The posts of a group are their authors' own, so its row in `authors` does not count them. */

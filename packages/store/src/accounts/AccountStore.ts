@@ -1,6 +1,7 @@
 /** Accounts as rows: profiles, counters and credentials. */
 import * as EmailSpellings from "@rookery/domain/accounts/EmailSpellings"
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { Mention } from "@rookery/domain/posts/Post"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int4s, int8s, operation, operations, type Sql, storable, type Stored, texts } from "../db/Statement.ts"
@@ -16,8 +17,11 @@ import { accountOf, type Row, selectAccounts, selectOwnCounters } from "./Accoun
 import type { AccountRow, Credentials, DirectoryOrder, NewAccount, ProfileChange, TakenField } from "./AccountTypes.ts"
 import { directory, type DirectoryQuery } from "./Directory.ts"
 import * as EmailSql from "./EmailSql.ts"
+import * as NameSql from "./NameSql.ts"
+import * as Renames from "./Renames.ts"
 
 export * from "./AccountTypes.ts"
+export type { Rename, RenameResult } from "./Renames.ts"
 
 const totalsOfAuthors = `
   SELECT count(*) AS accounts, coalesce(sum(statuses), 0)::bigint AS posts,
@@ -178,32 +182,56 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     ...operations("AccountStore", {
       create,
       byIds,
+      /** Those of the ids that `byIds` would find. */
+      existing: (ids: ReadonlyArray<AccountId>): Sql<ReadonlyArray<AccountId>> =>
+        Effect.map(
+          sql<{ id: AccountId }>`SELECT id FROM accounts WHERE id = ANY(${int8s(ids)}) AND username <> '' AND NOT gone`,
+          (rows) => rows.map(({ id }) => id)
+        ),
       /** Leaves out the accounts of other datacenters. */
       ownCounters: (ids: ReadonlyArray<AccountId>) => selectOwnCounters(sql, ids),
       byNos: (nos: ReadonlyArray<LocalNo>): Sql<ReadonlyArray<AccountRow>> =>
         Effect.map(sql<Row>`${from} WHERE a.no = ANY(${int4s(nos)})`, (rows) => rows.map(accountOf)),
-      /** Ignores case and compares in NFKC form. */
+      /** Ignores case and compares in NFKC form. Also finds an account by a former name that leads to it. */
       byUsername: (username: string): Sql<AccountRow | undefined> =>
-        Effect.map(sql<Row>`${from} WHERE a.username_key = ${usernameKey(username)}`, ([row]) => row && accountOf(row)),
+        Effect.map(
+          sql<Row>`${from} WHERE a.username <> '' AND NOT a.gone AND a.id = coalesce(
+            (SELECT id FROM accounts WHERE username_key = ${usernameKey(username)}),
+            (SELECT account FROM former_usernames WHERE username_key = ${
+              usernameKey(username)
+            } AND redirects LIMIT 1))`,
+          ([row]) => row && accountOf(row)
+        ),
+      /** Returns whom a text with these names mentions. For an edit, `before` has the post's earlier mentions. */
+      mentioned: (keys: ReadonlyArray<string>, before: ReadonlyArray<Mention>): Sql<ReadonlyArray<Mention>> => {
+        const wanted = sql`SELECT 0 AS post_id, unnest(${texts(keys.map(storable))}) AS key`
+        const json = JSON.stringify(before.map(({ id, username }) => ({ id: String(id), username })))
+        return sql<Mention>`
+          SELECT account AS id, username FROM (${NameSql.mentioned(sql, wanted, sql`${json}::text::jsonb`)}) n`
+      },
       /**
-       * Those of the keys of usernames that no account has here. A disabled copy of a remote account does not count,
-       * since its own datacenter may have approved or confirmed the account by now.
+       * Those of the keys of usernames that no account has here, or had before a rename. A disabled copy of a remote
+       * account does not count, since its own datacenter may have approved or confirmed the account by now.
        */
       unknownUsernames: (keys: ReadonlyArray<string>): Sql<ReadonlyArray<string>> =>
         Effect.map(
           sql<{ key: string }>`
             SELECT key FROM unnest(${texts(keys)}) key WHERE NOT EXISTS (
-              SELECT FROM accounts WHERE username_key = key AND (disabled_at IS NULL OR gone OR NOT remote))`,
+              SELECT FROM accounts WHERE username_key = key AND (disabled_at IS NULL OR gone OR NOT remote)
+            ) AND NOT ${sql.literal(NameSql.isFormerName("key"))}`,
           (rows) => rows.map(({ key }) => key)
         ),
-      /** Those of the keys that belong to active accounts of this datacenter. */
+      /** Those of the keys that lead to active accounts of this datacenter. */
       ownUsernames: (keys: ReadonlyArray<string>): Sql<ReadonlyArray<string>> =>
         Effect.map(
           sql<{ key: string }>`
-            SELECT username_key AS key FROM accounts
-            WHERE username_key = ANY(${texts(keys)}) AND NOT remote AND disabled_at IS NULL`,
+            SELECT n.post_id AS key
+            FROM (${NameSql.mentioned(sql, sql`SELECT key AS post_id, key FROM unnest(${texts(keys)}) key`)}) n
+            JOIN accounts a ON a.id = n.account AND NOT a.remote`,
           (rows) => rows.map(({ key }) => key)
         ),
+      /** With other datacenters, the new name must be reserved first. */
+      rename: (wanted: Renames.Rename) => Renames.rename(sql, wanted, usernameKey(wanted.username)),
       credentials,
       secondFactor: (id: AccountId) => SecondFactorState.read(sql, id),
       /** Queues the account's deletion, ahead of the staff's batches. `nextRemoval` returns it until `remove` is done. */

@@ -24,8 +24,10 @@ export interface App {
   readonly isOwn: boolean
   /** Its row in `oauth_apps`, which its posts name as their application. Each datacenter has its own. */
   readonly client: bigint | null
-  /** Whether its new accounts are spread over the cells of its site. Null if they never were, so that all are in one. */
+  /** Whether its new accounts are spread over the cells of its site. Null as long as all its accounts are in one. */
   readonly spreads?: boolean | null
+  /** The numbers of the other datacenters that it has chosen for some of its accounts. */
+  readonly chosen?: ReadonlyArray<number>
   readonly createdAt: Date
 }
 
@@ -47,9 +49,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const write = inTurn(sql)
   const apps = sql`
     SELECT a.id, a.name, a.datacenter, a.datacenter = own_datacenter() AS "isOwn", c.id AS client,
-      p.spreads, a.created_at AS "createdAt"
+      coalesce(p.spreads, CASE WHEN chosen <> '{}' THEN false END) AS spreads, chosen, a.created_at AS "createdAt"
     FROM apps a LEFT JOIN app_placements p ON p.app = a.id
-      LEFT JOIN oauth_apps c ON c.client_id = 'app:' || a.id`
+      LEFT JOIN oauth_apps c ON c.client_id = 'app:' || a.id,
+      LATERAL (SELECT ARRAY(SELECT datacenter::int FROM app_datacenters WHERE app = a.id) AS chosen) d`
   const keyColumns = sql`
     id, app, kind, verifier, scopes, requests_per_minute AS "requestsPerMinute", expires_at AS "expiresAt",
     created_at AS "createdAt"`
@@ -80,6 +83,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         OR EXISTS (SELECT FROM app_accounts WHERE app = ${app.id} AND account IS NOT NULL)`
     if (inUse.length > 0) return false
     yield* sql`DELETE FROM apps WHERE id = ${app.id}`
+    yield* sql`DELETE FROM app_datacenters WHERE app = ${app.id}`
     yield* sql`DELETE FROM app_placements WHERE app = ${app.id}`
     yield* ModerationLog.record(sql, audit, "remove_app", { subject: app.name })
     return true

@@ -143,6 +143,7 @@ BEGIN
 END $function$;
 CREATE TRIGGER cached_username AFTER UPDATE OF username_key, disabled_at ON accounts FOR EACH ROW WHEN (old.username_key <> new.username_key OR old.disabled_at IS DISTINCT FROM new.disabled_at) EXECUTE FUNCTION cached_username_changed();
 CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_username_changed();
+CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE OR UPDATE ON former_usernames FOR EACH ROW EXECUTE FUNCTION cached_username_changed();
 
 -- Logs a saved marker with its version, so that fronts which have it from the bus keep it. Any other change drops it.
 CREATE FUNCTION cached_marker_changed()

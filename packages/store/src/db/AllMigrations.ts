@@ -137,6 +137,8 @@ import peopleConcerned from "./migrations/0167_people_concerned.ts"
 import rejectionsAndDismissals from "./migrations/0168_rejections_and_dismissals.ts"
 import continuedReplies from "./migrations/0169_continued_replies.ts"
 import letterVariants from "./migrations/0170_letter_variants.ts"
+import formerUsernames from "./migrations/0172_former_usernames.ts"
+import appDatacenters from "./migrations/0173_app_datacenters.ts"
 import appModeration from "./migrations/0174_app_moderation.ts"
 
 export const migrations = {
@@ -278,5 +280,7 @@ export const migrations = {
   "0168_rejections_and_dismissals": rejectionsAndDismissals,
   "0169_continued_replies": continuedReplies,
   "0170_letter_variants": letterVariants,
+  "0172_former_usernames": formerUsernames,
+  "0173_app_datacenters": appDatacenters,
   "0174_app_moderation": appModeration
 }

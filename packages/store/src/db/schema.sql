@@ -300,6 +300,14 @@ ALTER TABLE app_active_days ADD CONSTRAINT app_active_days_account_fkey FOREIGN 
 ALTER TABLE app_active_days ADD CONSTRAINT app_active_days_pkey PRIMARY KEY (account, month);
 CREATE INDEX app_active_days_month ON app_active_days USING btree (month);
 
+-- The other datacenters that an app has chosen for its accounts.
+CREATE TABLE app_datacenters (
+  app bigint NOT NULL,
+  datacenter smallint NOT NULL
+);
+ALTER TABLE app_datacenters ADD CONSTRAINT app_datacenters_pkey PRIMARY KEY (app, datacenter);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_datacenters DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app', 'datacenter');
+
 -- The server keys and signing keys of apps.
 CREATE TABLE app_keys (
   id text NOT NULL,
@@ -885,6 +893,20 @@ CREATE TABLE former_machines (
   until bigint NOT NULL
 );
 ALTER TABLE former_machines ADD CONSTRAINT former_machines_pkey PRIMARY KEY (datacenter);
+
+-- The names that accounts had before a rename, which stay taken.
+CREATE TABLE former_usernames (
+  id bigint DEFAULT global_id() NOT NULL,
+  account bigint NOT NULL,
+  username text NOT NULL,
+  username_key text NOT NULL,
+  redirects boolean NOT NULL
+);
+ALTER TABLE former_usernames ADD CONSTRAINT former_usernames_pkey PRIMARY KEY (id);
+CREATE INDEX former_usernames_by_key ON former_usernames USING btree (username_key);
+CREATE INDEX former_usernames_of_account ON former_usernames USING btree (account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON former_usernames DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE OR UPDATE ON former_usernames FOR EACH ROW EXECUTE FUNCTION cached_username_changed();
 
 -- The topology, and what each datacenter stores and answers.
 CREATE TABLE gossip_datacenters (

@@ -9,6 +9,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"
+import { isFormerName } from "../accounts/NameSql.ts"
 import * as CacheChanges from "../cache/CacheChanges.ts"
 import { float8s, int2s, int4s, int8s, operation, storable, texts } from "../db/Statement.ts"
 import { isGroup } from "../groups/GroupSql.ts"
@@ -82,6 +83,8 @@ export const unusableNames = (usernames: ReadonlyArray<string>): Import<Readonly
           OR ${sql.literal(isGroup("accounts.id"))})
       UNION ALL
       SELECT key, 'deleted' FROM retired_usernames WHERE key = ANY(${keys})
+      UNION ALL
+      SELECT username, 'person' FROM former_usernames WHERE username_key = ANY(${keys})
       ORDER BY username`
     ))
 }
@@ -107,7 +110,9 @@ const insertAccounts = (
           ${texts(usernames.map(usernameKey))}) AS i (id, shard, username, key)
         WHERE (NOT ${begun} OR i.id IN (SELECT account FROM begun)) AND NOT EXISTS (SELECT FROM retired_usernames r WHERE r.key = i.key)
           -- A conflict would use up a local number, so each repeat of an import would use as many as the first.
-          AND NOT EXISTS (SELECT FROM accounts a WHERE a.username_key = i.key)
+          AND NOT EXISTS (SELECT FROM accounts a WHERE a.username_key = i.key) AND NOT ${
+            sql.literal(isFormerName("i.key"))
+          }
         ON CONFLICT (username_key) DO NOTHING RETURNING id, no
       ), authors AS (INSERT INTO authors (account, no) SELECT id, no FROM made)
       INSERT INTO readers (account) SELECT id FROM made`

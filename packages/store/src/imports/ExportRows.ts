@@ -4,9 +4,10 @@ import * as PastIds from "@rookery/domain/ids/PastIds"
 import * as Media from "@rookery/domain/media/Media"
 import * as Parts from "@rookery/domain/posts/Parts"
 import { type Post, visibilities, type Visibility } from "@rookery/domain/posts/Post"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
-import type { Sql } from "../db/Statement.ts"
+import { int8s, type Sql } from "../db/Statement.ts"
 import { isFeed } from "../feeds/FeedSql.ts"
 import { isSuspended } from "../moderation/sanctions/Restrictions.ts"
 import { postsOf } from "../posts/PostRows.ts"
@@ -109,6 +110,29 @@ const dataOf = (app: ImportingApp, post: Post): PostData => {
   }
 }
 
+/** Returns the current usernames of the mentioned accounts that have been renamed. */
+const renamedIn = (sql: SqlClient.SqlClient, posts: ReadonlyArray<Post>): Sql<ReadonlyMap<AccountId, string>> =>
+  Effect.map(
+    sql<{ id: AccountId; username: string }>`
+      SELECT id, username FROM accounts WHERE NOT gone AND id IN (SELECT account FROM former_usernames
+        WHERE account = ANY(${int8s(posts.flatMap(({ mentions }) => mentions.map(({ id }) => id)))}))`,
+    (rows) => new Map(rows.map(({ id, username }) => [id, username]))
+  )
+
+/** An import finds recipients by the names in a text, and an export has no former names. */
+const withCurrentNames = (post: Post, renamed: ReadonlyMap<AccountId, string>): Post => {
+  const names = new Map(
+    post.mentions.flatMap(({ id, username }) => renamed.has(id) ? [[username.toLowerCase(), renamed.get(id)!]] : [])
+  )
+  let { text } = post
+  for (const part of names.size === 0 ? [] : TextTokens.parse(text).toReversed()) {
+    if (part.kind !== "mention") continue
+    const name = names.get(part.name.toLowerCase()) ?? part.name
+    text = text.slice(0, part.start + 1) + name + text.slice(part.start + 1 + part.name.length)
+  }
+  return { ...post, text }
+}
+
 /** In all cells. */
 export const countAccounts = (sql: SqlClient.SqlClient, app: ImportingApp): Sql<number> =>
   Effect.map(
@@ -151,7 +175,8 @@ export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
     Effect.gen(function*() {
       const places = yield* owned("SELECT id, 0, 0 FROM posts WHERE author = m.account AND deleted_at IS NULL", after)
       const found = yield* postsOf(sql, places.map(({ key }) => BigInt(key) as PostId))
-      const byKey = new Map(found.map((post) => [String(post.id), post]))
+      const renamed = yield* renamedIn(sql, found)
+      const byKey = new Map(found.map((post) => [String(post.id), withCurrentNames(post, renamed)]))
       return places.flatMap((place): ReadonlyArray<Row> => {
         const post = byKey.get(place.key)
         return post ? [{ ...place, at: Parts.createdAt(post.id, post.parts), data: dataOf(app, post) }] : []

@@ -13,6 +13,8 @@ import { blockedText } from "../relations/RelationRules.ts"
 import { isUndone } from "./Undos.ts"
 
 export interface ImportingApp {
+  /** The other datacenters that the app has chosen for some of its accounts. */
+  readonly chosen?: ReadonlyArray<number>
   readonly id: bigint
   /** What its posts name as their application. */
   readonly client: AppId
@@ -147,7 +149,8 @@ export const followFeeds = (sql: SqlClient.SqlClient, follows: ReadonlyArray<Fee
 export const namesOfApp = (sql: SqlClient.SqlClient, app: ImportingApp, keys: ReadonlyArray<string>) =>
   Effect.map(
     sql<{ key: string }>`
-      SELECT username_key AS key FROM accounts a WHERE username_key = ANY(${texts(keys)})
-        AND EXISTS ${byAccount(sql, app.id, "a.id")}`,
+      SELECT username_key AS key FROM (
+        SELECT id, username_key FROM accounts UNION ALL SELECT account, username_key FROM former_usernames
+      ) a WHERE username_key = ANY(${texts(keys)}) AND EXISTS ${byAccount(sql, app.id, "a.id")}`,
     (rows) => new Set(rows.map(({ key }) => key))
   )

@@ -8,6 +8,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
+import { isFormerName } from "../accounts/NameSql.ts"
 import { float8s, int4s, int8s, storable, texts } from "../db/Statement.ts"
 import { countedFollows } from "../relations/RelationLimits.ts"
 import { type Found, postsNamed } from "./ImportPosts.ts"
@@ -136,7 +137,7 @@ const checks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<Chec
       FROM (SELECT line, other COLLATE "default" AS key, min(line) OVER (PARTITION BY other) AS first
         FROM staged_person p WHERE NOT ${isKnown("p.id")}) p
       WHERE line <> first OR EXISTS (SELECT FROM accounts a WHERE a.username_key = p.key)
-        OR EXISTS (SELECT FROM retired_usernames r WHERE r.key = p.key)`
+        OR EXISTS (SELECT FROM retired_usernames r WHERE r.key = p.key) OR ${sql.literal(isFormerName("p.key"))}`
     ],
     unknown("staged_follow", "person", "follower"),
     unknown("staged_follow", "other", "followee"),

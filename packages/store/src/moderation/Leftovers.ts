@@ -16,6 +16,7 @@ const reportIsDeleted = isDeleted("reports", "report")
 
 const conditions = {
   account_roles: accountIsDeleted,
+  former_usernames: accountIsDeleted,
   group_events: accountIsDeleted,
   group_invitations: accountIsDeleted,
   group_removals: accountIsDeleted,

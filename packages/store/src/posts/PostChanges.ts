@@ -6,6 +6,7 @@ import type { MediaEdit } from "@rookery/domain/media/Media"
 import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
+import * as NameSql from "../accounts/NameSql.ts"
 import { textLocations } from "../archive/Reader.ts"
 import { notRevoked } from "../cluster/WriteFence.ts"
 import { hasRow } from "../db/Lookups.ts"
@@ -133,17 +134,16 @@ export const mediaUnavailable = "no media"
  */
 export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, change: EditChange) =>
   Effect.gen(function*() {
-    const names = texts((change.mentions ?? []).map(storable))
+    const names = sql`SELECT ${id}::bigint AS post_id, unnest(${texts((change.mentions ?? []).map(storable))}) AS key`
     const parts = change.parts === undefined ? change.partsBefore : change.parts
     const tags = texts(Feeds.tagsWithText({ text: storable(change.text), parts }))
     const [queued] = yield* sql<OutboxId & { readonly unmentioned: ReadonlyArray<string> }>`
       WITH fence AS MATERIALIZED (
-        SELECT id, author, version, text, spoiler, sensitive, media, coalesce(edited_at, to_timestamp(0)) AS at FROM posts
-        WHERE id = ${id} AND version = ${version} AND deleted_at IS NULL AND NOT is_remote(id)
+        SELECT id, author, version, text, spoiler, sensitive, media, mentions, coalesce(edited_at, to_timestamp(0)) AS at
+        FROM posts WHERE id = ${id} AND version = ${version} AND deleted_at IS NULL AND NOT is_remote(id)
           AND content = ${textLocations.inRow} AND ${notRevoked(sql, [change])} FOR UPDATE
       ), ${replaceMedia(sql, change.media ?? [])}, named_people AS MATERIALIZED (
-        SELECT ${id}::bigint AS post_id, id AS account, username FROM accounts
-        WHERE username_key = ANY(${names}) AND disabled_at IS NULL
+        ${NameSql.mentioned(sql, names, sql`(SELECT mentions FROM fence)`)}
       ), changed AS (
         UPDATE posts p SET text = ${storable(change.text)}, spoiler = ${storable(change.spoiler)},
           sensitive = ${change.sensitive}, language = ${change.language}, edited_at = now(), version = p.version + 1,

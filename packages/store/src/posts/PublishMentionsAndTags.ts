@@ -2,6 +2,7 @@
 import * as Feeds from "@rookery/domain/feeds/Feeds"
 import { numberOf } from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
+import * as NameSql from "../accounts/NameSql.ts"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 import { int8s, storable, texts } from "../db/Statement.ts"
 import { isMessage } from "./AudienceSql.ts"
@@ -37,13 +38,11 @@ export const insertMentionsAndTags = (
 ): Statement.Fragment => {
   const people = pairsOf(rows, (row) => row.draft.mentions ?? [])
   const tags = pairsOf(rows, (row) => Feeds.tagsWithText({ text: textOf(row), parts: row.draft.parts }))
+  const names = sql`
+    SELECT a.id AS post_id, m.key FROM unnest(${people.ords}, ${people.values}) AS m (ord, key)
+    JOIN accepted a ON a.ord = m.ord`
   const mentioning = people.isEmpty ? sql.literal(nobody) : sql`
-    named_people AS MATERIALIZED (
-      SELECT DISTINCT a.id AS post_id, k.id AS account, k.username
-      FROM unnest(${people.ords}, ${people.values}) AS m (ord, key)
-      JOIN accepted a ON a.ord = m.ord
-      JOIN accounts k ON k.username_key = m.key AND k.disabled_at IS NULL
-    ), named_of AS MATERIALIZED (
+    named_people AS MATERIALIZED (${NameSql.mentioned(sql, names)}), named_of AS MATERIALIZED (
       SELECT n.post_id, ${sql.literal(mentionsOf)} AS mentions FROM named_people n GROUP BY n.post_id
     ), mentioning AS (
       INSERT INTO post_mentions (account, post_id) SELECT account, post_id FROM named_people

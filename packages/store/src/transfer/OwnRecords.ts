@@ -9,6 +9,7 @@ export type RecordKind =
   | "follow_requests"
   | "groups"
   | "acknowledged_posts"
+  | "former_usernames"
   | "muted_conversations"
   | "dismissed_suggestions"
   | "notification_senders"

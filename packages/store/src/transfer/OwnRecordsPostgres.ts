@@ -48,6 +48,7 @@ const selections: Readonly<Record<RecordKind, string>> = {
   acknowledged_posts: `
     SELECT k.marking AS cursor, m.post_id::text, ${iso("k.created_at")} AS created_at
     FROM acknowledgements k JOIN important_posts m ON m.id = k.marking WHERE k.account = $1`,
+  former_usernames: "SELECT id AS cursor, username, redirects FROM former_usernames WHERE account = $1",
   muted_conversations: `
     SELECT thread AS cursor, thread::text AS post_id, ${iso("created_at")} AS created_at
     FROM conversation_mutes WHERE account = $1`,

@@ -70,6 +70,25 @@ it.live(
   200_000
 )
 
+it.live(
+  "renames are kept, and the names of an account that was renamed and deleted stay taken",
+  () =>
+    inNewDatabase(Effect.gen(function*() {
+      const [accounts, ada, bob] = [yield* AccountStore, yield* account(), yield* account()]
+      const rename = ({ id }: typeof ada, username: string, redirects: boolean) =>
+        accounts.rename({ account: id, username, redirects, audit: { by: null, reason: "" } })
+      yield* rename(ada, "second", true)
+      const backup = yield* backUp
+      yield* rename(ada, "third", false)
+      yield* Effect.andThen(rename(bob, "robert", true), accounts.remove(bob.id))
+      assert.deepStrictEqual(yield* restore(backup), { usernames: 1, accounts: 1 })
+      assert.strictEqual((yield* accounts.byUsername("third"))?.id, ada.id)
+      yield* has("SELECT username FROM former_usernames WHERE NOT redirects ORDER BY id", [ada.username, "second"])
+      yield* has("SELECT key FROM retired_usernames", ["robert"])
+    })),
+  200_000
+)
+
 it.live("every kind is kept, and an exact restore keeps none", () =>
   inNewDatabase(Effect.gen(function*() {
     const [accounts, moderation, posts] = [yield* AccountStore, yield* ModerationStore, yield* PostStore]

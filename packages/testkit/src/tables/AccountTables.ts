@@ -41,6 +41,13 @@ export const tables: Readonly<Record<string, Table>> = {
     erasure: { deletedBy: "account" },
     technical: "account tried_at"
   },
+  former_usernames: {
+    purpose: "The names that accounts had before a rename, which stay taken.",
+    bound: "perAccount",
+    erasure: { deletedBy: "account" },
+    personal: [{ columns: "username redirects", move: "otherStep", download: "former_usernames.json" }],
+    technical: "id account username_key"
+  },
   retired_usernames: {
     purpose: "The names of deleted accounts, which stay taken.",
     bound: "forGood",
@@ -136,6 +143,11 @@ export const tables: Readonly<Record<string, Table>> = {
     erasure: { deletedBy: "account" },
     personal: [{ columns: "text url custom", move: "preventsMove", download: "aboutOthers" }],
     technical: "id account app key created_at"
+  },
+  app_datacenters: {
+    purpose: "The other datacenters that an app has chosen for its accounts.",
+    bound: "content",
+    technical: "app datacenter"
   },
   app_placements: {
     purpose: "Whether an app spreads its accounts over cells.",

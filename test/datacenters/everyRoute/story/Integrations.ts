@@ -76,6 +76,11 @@ export const apps = async ({ actor, members, olga, servers, settle }: Cast) => {
     await server(`DELETE x/app/accounts/${id}/suspension`)
   }
   await settle()
+  await server("POST x/app/accounts/43/rename", { username: "confectioner" })
+  await members("GET v1/accounts/lookup?acct=confectioner")
+  await olga(`POST x/admin/accounts/${spread.account.id}/rename`, { username: "Baker", redirect: false })
+  await settle()
+  await members("GET v1/accounts/lookup?acct=confectioner", undefined, refused)
   for (const id of [42, 43]) await server(`GET x/app/accounts/${id}/archive`)
   for (const id of [42, 43]) await server(`DELETE x/app/accounts/${id}`)
   await settle()

@@ -6,12 +6,15 @@ import { Account, kind, Post } from "../JsonMessage.ts"
 
 const app = Schema.BigIntFromString
 
-/** Asks the app's cell which cells have these ids of the app. With `place`, it assigns a cell to each new id. */
+/** Asks the app's cell which cells have these ids of the app. With `place`, it assigns a cell to each new id: the `chosen` one, if the app names one. */
 export const cells = kind(
   "app-cells",
-  { app, externalIds: Schema.Array(Schema.String), place: Schema.Boolean },
+  { app, externalIds: Schema.Array(Schema.String), place: Schema.Boolean, chosen: Schema.optional(Schema.Int) },
   { cells: Schema.Array(Schema.NullOr(Schema.Int)) }
 )
+
+/** Asks a datacenter that an app has chosen whether it takes new accounts. */
+export const takesAccounts = kind("takes-accounts", {}, { yes: Schema.Boolean })
 
 /** A part of an import, for the cell that owns its rows. All are safe to repeat. */
 const batch = <T extends Schema.Top, A extends Schema.Struct.Fields>(name: string, item: T, answer: A) =>

@@ -9,6 +9,7 @@ import type * as AuthFeature from "../auth/AuthFeature.ts"
 import type { Feature } from "../Feature.ts"
 import type * as MailFeature from "../mail/MailFeature.ts"
 import type * as MediaFeature from "../media/MediaFeature.ts"
+import type * as NewMembers from "../posts/mentions/NewMembers.ts"
 import type * as SearchFeature from "../search/SearchFeature.ts"
 import * as AccountChanges from "./AccountChanges.ts"
 import * as AccountRoutes from "./AccountRoutes.ts"
@@ -16,7 +17,13 @@ import * as DirectoryRoutes from "./DirectoryRoutes.ts"
 import * as OwnAccountRoutes from "./OwnAccountRoutes.ts"
 import * as ProfileRoutes from "./ProfileRoutes.ts"
 
-type Needs = Deps & AuthFeature.Shared & MailFeature.Shared & MediaFeature.Shared & SearchFeature.Shared
+type Needs =
+  & Deps
+  & AuthFeature.Shared
+  & MailFeature.Shared
+  & MediaFeature.Shared
+  & NewMembers.Needs
+  & SearchFeature.Shared
 
 export const make = (
   deps: Needs

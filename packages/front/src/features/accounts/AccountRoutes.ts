@@ -9,11 +9,12 @@ import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, type Route, route } from "../../http/Route.ts"
+import type * as NewMembers from "../posts/mentions/NewMembers.ts"
 import { anyAccount, viewerOf } from "../RouteSteps.ts"
 import * as AccountJson from "./AccountJson.ts"
 import * as AccountSchemas from "./AccountSchemas.ts"
 
-type Needs = Pick<Deps, "accounts" | "settings">
+type Needs = NewMembers.Needs & Pick<Deps, "accounts" | "settings">
 
 const idsMax = 40
 
@@ -31,13 +32,21 @@ export const localName = (acct: string, host: string): string | undefined => {
   return domain === undefined || domain.toLowerCase() === host ? name : undefined
 }
 
+/** The name may be so new that only its own datacenter knows it. */
+const named = Effect.fnUntraced(function*(deps: Needs, name: string) {
+  const row = yield* deps.accounts.byUsername(name)
+  if (row !== undefined) return row
+  yield* deps.awaitMentioned([name.toLowerCase()], "public")
+  return yield* deps.accounts.byUsername(name)
+})
+
 const lookup = (deps: Needs) => {
   const host = hostOf(deps.settings.publicUrl)
   return route("GET", "/api/v1/accounts/lookup", optional("read:accounts"), (request) =>
     Effect.gen(function*() {
       const { acct = "" } = yield* decodeLookup(request.fields)
       const name = localName(acct, host)
-      const row = name === undefined ? undefined : yield* deps.accounts.byUsername(name)
+      const row = name === undefined ? undefined : yield* named(deps, name)
       if (row === undefined || row.pending === true) return yield* Effect.fail(notFound())
       return Answer.json(AccountJson.entityFor(viewerOf(request)?.id, row, deps.settings))
     }))
@@ -69,7 +78,7 @@ const one = (deps: Needs) =>
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(lookup(deps), {
-    summary: "Find an account by its name",
+    summary: "Find an account by its name, or by a former name that leads to it",
     input: decodeLookup,
     fields: { acct: "The username, with or without `@` and this server's host" },
     required: ["acct"],

@@ -1,4 +1,4 @@
-/** An app's server creates, finds and deletes its accounts by its own ids. */
+/** An app's server creates, finds, renames and deletes its accounts by its own ids. */
 import * as Roles from "@rookery/domain/accounts/Roles"
 import * as Apps from "@rookery/domain/apps/Apps"
 import { AccountId } from "@rookery/domain/ids/Ids"
@@ -16,6 +16,8 @@ import { documented, type Handler, type Request, type Route, route, type RouteDo
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
+import * as Arrivals from "../accounts/Arrivals.ts"
+import * as Renaming from "../accounts/Renaming.ts"
 import * as CustomInput from "../activities/CustomInput.ts"
 import { anyAccount, found } from "../RouteSteps.ts"
 import { accountsPath, byServerKey } from "./AppAccess.ts"
@@ -94,6 +96,18 @@ const idsMax = 100
 
 const decodeIds = Input.decoder(Schema.Struct({ id: Schema.optionalKey(Input.listOf(Input.Id, idsMax)) }))
 
+/** The link of a new account in another cell may not have been copied yet. */
+const externalIdsOf = Effect.fnUntraced(function*({ apps, registry }: Needs, app: App, ids: ReadonlyArray<AccountId>) {
+  const known = yield* apps.externalIdsOf(app.id, ids)
+  const late = ids.filter((id) => !known.has(id) && Arrivals.isYoung(id))
+  const cells = registry.appCells
+  if (cells === undefined || app.spreads === null || late.length === 0) return known
+  yield* Effect.forEach(new Set(late.flatMap((id) => cells.ownerOf(id) ?? [])), cells.copyLinks, {
+    concurrency: "unbounded"
+  })
+  return yield* apps.externalIdsOf(app.id, ids)
+})
+
 const byAccountIds = (deps: Needs): Route =>
   forServer(
     "GET",
@@ -106,7 +120,7 @@ const byAccountIds = (deps: Needs): Route =>
     },
     Effect.fnUntraced(function*(request, app) {
       const ids = Input.asList<bigint>((yield* decodeIds(request.fields)).id).map((id) => AccountId.make(id))
-      const own = yield* deps.apps.externalIdsOf(app.id, ids)
+      const own = yield* externalIdsOf(deps, app, ids)
       const erased = yield* deps.apps.beingErased([...own.keys()])
       const rows = (yield* deps.accounts.byIds([...own.keys()].filter((id) => !erased.has(id)))).toSorted((a, b) =>
         a.id < b.id ? -1 : 1
@@ -119,7 +133,8 @@ const decode = Input.decoder(Schema.Struct({
   external_id: Input.orDigits(Schema.String),
   username: Input.maybe(Input.orDigits(Input.Text)),
   display_name: Input.maybe(Input.orDigits(Input.Text)),
-  custom: Input.maybe(CustomInput.Custom)
+  custom: Input.maybe(CustomInput.Custom),
+  datacenter: Input.maybe(Input.orDigits(Input.Text))
 }))
 
 export const idField = { external_id: `The app's own id for the person. It ${Apps.externalIdRule}` }
@@ -145,7 +160,30 @@ const mergeCustom = (deps: Needs): Route =>
     })
   )
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => {
+const decodeRename = Input.decoder(Schema.Struct(Renaming.parameters))
+
+const rename = (deps: Needs & Renaming.Needs): Route =>
+  forServer(
+    "POST",
+    "/:external_id/rename",
+    {
+      summary: "Change the username of an account of the app. The former name stays taken",
+      input: decodeRename,
+      fields: { ...idField, ...Renaming.fields },
+      answer: AppAccount
+    },
+    Effect.fnUntraced(function*(request, app) {
+      const { redirect: redirects = true, username } = yield* decodeRename(request.fields)
+      const row = yield* accountIn(deps, request, app)
+      if (Roles.of(row) !== "none") return yield* Effect.fail(notForStaff)
+      const audit = { by: null, reason: "", app }
+      yield* Renaming.rename(deps, row, { username, redirects, audit })
+      yield* AccountChanges.access(deps, row)
+      return answer(deps, request.params[0]!, yield* anyAccount(deps, row.id))
+    })
+  )
+
+export const routes = (deps: Needs & Renaming.Needs): ReadonlyArray<Route> => {
   const newAccounts = NewAccounts.make(deps)
   return [
     forServer(
@@ -157,19 +195,22 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         fields: {
           ...idField,
           custom: `A JSON object of at most ${CustomFields.bytesMax} bytes, which is part of the profile`,
+          datacenter: "The name of the cell or datacenter that stores the account. It cannot move later",
           username: "Letters, digits and underscores. Default: `user_` and random characters"
         },
         answer: AppAccount,
         errors: { 409: "The id's deleted account is still being erased" }
       },
       Effect.fnUntraced(function*(request, app) {
-        const { custom: given, display_name: displayName, external_id: externalId, username } = yield* decode(
-          request.fields
-        )
+        const { custom: given, datacenter, display_name: displayName, external_id: externalId, username } =
+          yield* decode(
+            request.fields
+          )
         const custom = given ? yield* CustomInput.textOf(given) : undefined
         const id = (yield* lastingIdOf(deps, app, externalId)) ??
           (yield* newAccounts.exactly(app, externalId, {
             custom: CustomFields.hasAny(custom) ? custom : undefined,
+            datacenter: datacenter || undefined,
             displayName: displayName ?? undefined,
             username: username ?? undefined
           }))
@@ -178,6 +219,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
     ),
     byAccountIds(deps),
     mergeCustom(deps),
+    rename(deps),
     forServer(
       "GET",
       "/:external_id",

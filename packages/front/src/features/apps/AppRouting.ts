@@ -1,5 +1,5 @@
 /**
- * Sends the requests of an app that spreads its accounts to the cell of the account. A token names only the app's cell,
+ * Sends the requests of an app with accounts in several cells to the cell of the account. A token names only the app's cell,
  * so this front checks it and looks the id up first. Whatever it cannot place goes to the app's cell, which says why.
  */
 import * as Apps from "@rookery/domain/apps/Apps"
@@ -16,9 +16,9 @@ import { accountsPath } from "./AppAccess.ts"
 import type { Grant, Grants } from "./Grants.ts"
 import * as KeyFormat from "./KeyFormat.ts"
 
-const decodeId = Schema.decodeUnknownOption(Schema.Struct({ external_id: Input.orDigits(Schema.String) }))
-
-const idIn = (fields: Fields.Fields): string => Option.getOrUndefined(decodeId(fields))?.external_id ?? ""
+const decodeNew = Schema.decodeUnknownOption(
+  Schema.Struct({ external_id: Input.orDigits(Schema.String), datacenter: Input.maybe(Input.orDigits(Input.Text)) })
+)
 
 /** Further requests go to the app's cell. */
 const locatingMax = 4_096
@@ -49,11 +49,20 @@ const queryOf = ({ url = "" }: IncomingMessage): Fields.Fields =>
 const isCreation = (matched: Matched | undefined): boolean =>
   matched?.route.method === "POST" && matched.route.pattern === accountsPath
 
-/** The app's id of the person that a request is about, and whether the request may create the account. */
-const personIn = (grant: Grant, matched: Matched | undefined, fields: Fields.Fields) => {
-  if (grant.externalId !== undefined) return { externalId: grant.externalId, isNew: grant.claims !== undefined }
+/** Whom a request is about. */
+interface Person {
+  readonly externalId: string
+  /** Whether the request may create the account. */
+  readonly isNew: boolean
+  /** The datacenter that the app wants for it. */
+  readonly chosen?: string | undefined
+}
+
+const personIn = ({ claims, externalId, key }: Grant, matched: Matched | undefined, fields: Fields.Fields): Person => {
+  if (externalId !== undefined) return { externalId, isNew: claims !== undefined, chosen: claims?.datacenter }
   if (isCreation(matched)) {
-    return { externalId: idIn(fields), isNew: Scopes.covers(grant.key.scopes, "write:accounts") }
+    const { datacenter, external_id: id = "" } = Option.getOrUndefined(decodeNew(fields)) ?? {}
+    return { externalId: id, isNew: Scopes.covers(key.scopes, "write:accounts"), chosen: datacenter || undefined }
   }
   return {
     externalId: matched?.route.pattern.startsWith(`${accountsPath}/`) ? matched.params[0] ?? "" : "",
@@ -77,18 +86,22 @@ export const addTo = (
   let locating = 0
 
   const byGrant = (request: IncomingMessage, grant: Grant | undefined, { fields, isRead, matched }: Sent): Lookup => {
-    if (grant === undefined || grant.key.app.spreads === null || grant.key.expiresAt <= Date.now()) return undefined
+    if (grant === undefined || grant.key.expiresAt <= Date.now()) return undefined
     const { app } = grant.key
     if (!isRead && grant.externalId === undefined && isCreation(matched)) {
       unread.add(request)
       directing.sendTo(request, cells.own)
       return undefined
     }
-    const { externalId, isNew } = personIn(grant, matched, fields)
+    const { chosen, externalId, isNew } = personIn(grant, matched, fields)
+    if (app.spreads === null && chosen === undefined) return undefined
     const known = cells.peek(app, externalId)
     directing.sendTo(request, known ?? app.datacenter)
     if (known !== undefined || !Apps.isExternalId(externalId)) return undefined
-    return Effect.map(cells.find(app, externalId, isNew), (cell) => directing.sendTo(request, cell ?? app.datacenter))
+    return Effect.map(
+      cells.find(app, externalId, isNew, chosen),
+      (cell) => directing.sendTo(request, cell ?? app.datacenter)
+    )
   }
 
   const byToken = (request: IncomingMessage, token: string | undefined, sent: Sent): Lookup => {
@@ -100,7 +113,8 @@ export const addTo = (
       const until = (found: unknown): boolean => found !== undefined
       return key === undefined ? Effect.repeat(grants.keys.find(keyId), { until, schedule: whileCopying }) : undefined
     }
-    if (key === undefined ? !isAppsCell : key.app.spreads === null) return undefined
+    // While all accounts of an app are in its own cell, only that cell looks for a request that chooses another.
+    if (!isAppsCell && (key === undefined || key.app.spreads === null)) return undefined
     const grant = grants.peek(token!)
     return grant === undefined
       ? Effect.flatMap(grants.load(token!), (loaded) => byGrant(request, loaded, sent) ?? Effect.void)

@@ -67,9 +67,9 @@ export const addTo = (
     const people = yield* Tokens.makeCached(loadPeople(apps, isLimited), limits.tokensCached, limits.tokenMillis)
     const newAccounts = NewAccounts.make({ ...deps, apps, ids: yield* IdSource })
 
-    /** Every datacenter has copies of the keys, but only cells can have accounts of another's app. */
+    /** Every datacenter has copies of the keys, but a front that knows no others has only its own apps' accounts. */
     const isUsable = (grant: Grant): boolean =>
-      (grant.key.app.isOwn || deps.registry.site !== undefined) && Date.now() < endOf(grant)
+      (grant.key.app.isOwn || deps.registry.appCells !== undefined) && Date.now() < endOf(grant)
 
     const identityOf = (grant: Grant, person?: Identity): Identity => ({
       tokenHash: grant.externalId === undefined ? grant.key.id : `${grant.key.id}:${grant.externalId}`,

@@ -10,7 +10,8 @@ import { Effect, Semaphore } from "effect"
 import { randomBytes } from "node:crypto"
 import { orUnavailable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"
-import { type ApiError, invalid, unavailable } from "../../http/Errors.ts"
+import { type ApiError, invalid, unavailable, withCode } from "../../http/Errors.ts"
+import type { AppCells } from "../auth/Registry.ts"
 import * as Cells from "../signUp/Cells.ts"
 import { makeAccount, usernameProblem } from "../signUp/SignUpRoutes.ts"
 import type { Names } from "./SignedTokens.ts"
@@ -37,20 +38,43 @@ const refuse = (field: string, problem: string) => Effect.fail(invalid(`Validati
 /** The front that got the request could not find the cell, or has only just learned that the app spreads its accounts. */
 const elsewhere = unavailable("Another cell has this account, try again", 1)
 
+export const isHere = ({ registry: { appCells } }: Pick<Deps, "registry">, account: AccountId): boolean =>
+  appCells === undefined || appCells.ownerOf(account) === appCells.own
+
 export const requireHere = (deps: Pick<Deps, "registry">, account: AccountId): Effect.Effect<void, ApiError> =>
-  Cells.isHere(deps, account) ? Effect.void : Effect.fail(elsewhere)
+  isHere(deps, account) ? Effect.void : Effect.fail(elsewhere)
+
+/** Explains why a new id has got no cell. */
+const refusePlace = Effect.fnUntraced(function*(cells: AppCells, chosen: string | undefined) {
+  if (chosen === undefined) return yield* Effect.fail(Cells.noOpenCell)
+  if (!cells.names.includes(chosen)) return yield* refuse("Datacenter", `must be one of ${cells.names.join(", ")}`)
+  return yield* Effect.fail(
+    (yield* cells.canChoose)
+      ? unavailable(`The datacenter ${chosen} takes no new accounts at the moment, or cannot be reached`, 30)
+      : withCode(unavailable("A datacenter can be chosen once all processes are upgraded", 60), "upgrading")
+  )
+})
 
 /** Each creation asks other cells for its name, and those answer a limited number of concurrent requests. */
 const atOnceInCell = 16
 
-/** In a cell, creates only accounts whose id the app's cell has given to this one. */
-const makeGuard = ({ registry: { appCells, site } }: Needs) => {
+/** With several datacenters, creates only accounts whose id the app's datacenter has given to this one. */
+const makeGuard = ({ registry: { appCells } }: Needs) => {
   const permits = Semaphore.makeUnsafe(atOnceInCell)
   return (create: Create): Create =>
-    site === undefined || appCells === undefined ? create : Effect.fnUntraced(function*(app, externalId, names) {
-      const cell = yield* orUnavailable(appCells.find(app, externalId, true))
-      if (cell !== appCells.own) return yield* Effect.fail(cell === undefined ? Cells.noOpenCell : elsewhere)
-      return yield* permits.withPermit(create(app, externalId, names))
+    Effect.fnUntraced(function*(app, externalId, profile) {
+      const { datacenter: chosen } = profile
+      if (appCells === undefined) {
+        if (chosen !== undefined) return yield* refuse("Datacenter", "cannot be chosen, since this server has only one")
+        return yield* create(app, externalId, profile)
+      }
+      const cell = yield* orUnavailable(appCells.find(app, externalId, true, chosen))
+      if (cell === undefined) return yield* refusePlace(appCells, chosen)
+      if (cell !== appCells.own) return yield* Effect.fail(elsewhere)
+      if (chosen !== undefined && chosen !== appCells.names[cell]) {
+        return yield* refuse("Datacenter", `must be ${appCells.names[cell]}, where this id was first used`)
+      }
+      return yield* permits.withPermit(create(app, externalId, profile))
     })
 }
 

@@ -18,6 +18,8 @@ const clockSeconds = 60
 export interface Names {
   readonly username: string | undefined
   readonly displayName: string | undefined
+  /** The name of the cell or datacenter that is to store a new account. */
+  readonly datacenter: string | undefined
 }
 
 export interface Claims extends Names {
@@ -66,7 +68,8 @@ const claimsOf = (key: Key, payload: JWTPayload): Effect.Effect<Claims, ApiError
     scopes: new Set(asked),
     expiresAt: expiresAt * 1_000,
     username: textOf(payload["preferred_username"]),
-    displayName: textOf(payload["name"])
+    displayName: textOf(payload["name"]),
+    datacenter: textOf(payload["datacenter"])
   })
 }
 

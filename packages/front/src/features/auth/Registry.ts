@@ -1,6 +1,13 @@
 /** Port: reserves usernames and finds apps across datacenters. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { AccountRow, AccountStore, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
+import type {
+  AccountRow,
+  AccountStore,
+  NewAccount,
+  Rename,
+  RenameResult,
+  TakenField
+} from "@rookery/store/accounts/AccountStore"
 import type { App } from "@rookery/store/apps/AppStore"
 import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { Pending, Reset, ResetResult } from "@rookery/store/logIn/LogInStore"
@@ -67,13 +74,24 @@ export interface Site {
 /** Finds the cell that has an app's id for a person, by its number. An id never gets another cell. */
 export interface AppCells {
   readonly own: number
+  /** The names of all datacenters, by their numbers. An app may choose any of them, also outside its site. */
+  readonly names: ReadonlyArray<string>
+  readonly ownerOf: (account: AccountId) => number | undefined
+  /** False while a process of the previous release runs. */
+  readonly canChoose: Effect.Effect<boolean, StoreError>
+  /** Copies the newest links between apps' ids and accounts from a cell. Returns false if it does not answer. */
+  readonly copyLinks: (cell: number) => Effect.Effect<boolean, StoreError>
   /** Returns the cell if it was found recently. */
   readonly peek: (app: App, externalId: string) => number | undefined
-  /** With `place`, a new id gets a cell. Undefined if the id has none, or if no open cell answers. */
+  /**
+   * With `place`, a new id gets a cell: that with the name `chosen`, if the app names one. Undefined if the id has none,
+   * and none could be given.
+   */
   readonly find: (
     app: App,
     externalId: string,
-    place: boolean
+    place: boolean,
+    chosen?: string
   ) => Effect.Effect<number | undefined, DatacenterUnreachable | StoreError>
 }
 
@@ -91,6 +109,8 @@ export interface Registry {
   readonly createAccount: (
     account: NewAccount
   ) => Effect.Effect<AccountRow | TakenField, DatacenterUnreachable | StoreError>
+  /** Renames an account of this datacenter, after reserving the new name in the same way. */
+  readonly renameAccount: (wanted: Rename) => Effect.Effect<RenameResult, DatacenterUnreachable | StoreError>
   /** Like the store's `setUse`, in the datacenter that made the invitation. Left out for a single datacenter. */
   readonly setInvitationUse?: (use: InvitationUse) => Effect.Effect<boolean, DatacenterUnreachable | StoreError>
   /** Finds an app by its client id, even if it was registered in another datacenter. */
@@ -105,6 +125,7 @@ export interface Registry {
 /** For a single datacenter, whose database has all names and apps. */
 export const local = (accounts: AccountStore["Service"], oauth: OAuthStore["Service"]): Registry => ({
   createAccount: accounts.create,
+  renameAccount: accounts.rename,
   app: oauth.appByClientId,
   passMail: () => Effect.void
 })

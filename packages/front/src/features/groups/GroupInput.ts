@@ -52,15 +52,13 @@ export interface Placed extends Pick<Wanted, "mentions" | "visibility"> {
   readonly parts: Parts.Changes
 }
 
-const peopleNamed = (deps: Pick<Needs, "accounts">, names: ReadonlyArray<string>) =>
-  Effect.map(
-    Effect.forEach(names, (name) => deps.accounts.byUsername(name), { concurrency: 4 }),
-    (rows) => rows.flatMap((row) => row?.disabledAt === null ? [{ id: row.id, username: row.username }] : [])
-  )
+/** `before` has the mentions of a post that is edited. */
+const peopleNamed = (deps: Pick<Needs, "accounts">, names: ReadonlyArray<string>, before: Post["mentions"] = []) =>
+  names.length === 0 ? Effect.succeed([]) : deps.accounts.mentioned(names, before)
 
 /** In a private group, mentions are a part. */
-const privateMentions = (deps: Pick<Needs, "accounts">, names: ReadonlyArray<string>) =>
-  Effect.map(peopleNamed(deps, names), (people) => ({
+const privateMentions = (deps: Pick<Needs, "accounts">, names: ReadonlyArray<string>, before?: Post["mentions"]) =>
+  Effect.map(peopleNamed(deps, names, before), (people) => ({
     mentions: [],
     parts: { groupMentions: people.length === 0 ? null : people }
   }))
@@ -208,7 +206,7 @@ export const ofEdit = Effect.fnUntraced(function*(
   const audience = Audience.of(post)
   const addressed = yield* resolve(deps, me, Addressing.addedBy(namesOf(deps, edit), namesOf(deps, post)))
   yield* checkAudience(addressed, Groups.of(post) ?? undefined, audience)
-  if (Audience.isPrivateGroup(audience)) return yield* privateMentions(deps, edit.mentions)
+  if (Audience.isPrivateGroup(audience)) return yield* privateMentions(deps, edit.mentions, Groups.linkedPeople(post))
   const mentions = Audience.isMessage(audience) ? yield* asEditedMessage(deps, post, edit.mentions) : edit.mentions
   return { mentions, parts: {} }
 })

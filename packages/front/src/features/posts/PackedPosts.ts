@@ -14,16 +14,31 @@ export type PackedPost = readonly [
   reposters: BigInt64Array | undefined
 ]
 
+const unpack = (
+  [post, username, groupNo, groupName, reposters]: PackedPost,
+  addresses: Addresses
+): StatusJson.RenderedPost => {
+  const group = groupNo === undefined ? undefined : { id: Groups.of(post)!, no: groupNo, username: groupName! }
+  const rendered = StatusJson.render(post, username, addresses, group)
+  return reposters === undefined ? rendered : { ...rendered, reposters }
+}
+
+/** Renders a cached post again if its author has been renamed since. */
+export const withUsername = (
+  rendered: StatusJson.RenderedPost,
+  username: string,
+  addresses: Addresses
+): StatusJson.RenderedPost =>
+  rendered.username === username
+    ? rendered
+    : unpack([rendered.post, username, rendered.groupNo, rendered.groupName, rendered.reposters], addresses)
+
 export const packing = (addresses: Addresses): PackedValues.Packing<bigint, StatusJson.RenderedPost, PackedPost> => ({
   unpackedShare: 1 / 8,
   idOf: (id) => id,
   keyOf: (id) => id,
   toData: ({ groupName, groupNo, post, reposters, username }) => [post, username, groupNo, groupName, reposters],
-  fromData: ([post, username, groupNo, groupName, reposters]) => {
-    const group = groupNo === undefined ? undefined : { id: Groups.of(post)!, no: groupNo, username: groupName! }
-    const rendered = StatusJson.render(post, username, addresses, group)
-    return reposters === undefined ? rendered : { ...rendered, reposters }
-  }
+  fromData: (data) => unpack(data, addresses)
 })
 
 /** Estimated overheads, in bytes. */

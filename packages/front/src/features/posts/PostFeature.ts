@@ -9,7 +9,7 @@ import type { Feature } from "../Feature.ts"
 import type * as ListFeature from "../lists/ListFeature.ts"
 import type * as MediaFeature from "../media/MediaFeature.ts"
 import type * as TimelineFeature from "../timelines/TimelineFeature.ts"
-import * as NewMembers from "./mentions/NewMembers.ts"
+import type * as NewMembers from "./mentions/NewMembers.ts"
 import * as PostChanges from "./PostChanges.ts"
 import * as PostRoutes from "./PostRoutes.ts"
 import * as SavedPostRoutes from "./SavedPostRoutes.ts"
@@ -23,7 +23,7 @@ import * as Views from "./Views.ts"
 type Stores = AttachmentStore | PostStore | SavedPostStore | ScheduledPostStore
 
 export const make = (
-  deps: Deps & ListFeature.Shared & MediaFeature.Shared & TimelineFeature.Shared
+  deps: Deps & ListFeature.Shared & MediaFeature.Shared & NewMembers.Needs & TimelineFeature.Shared
 ): Effect.Effect<Feature, never, Stores | Scope.Scope> =>
   Effect.gen(function*() {
     const savedPosts = yield* Views.widen(yield* SavedPostStore)
@@ -36,7 +36,6 @@ export const make = (
       // A reply from another datacenter may arrive apart from the invalidation of its parent.
       areRepliesAnnounced: () => !deps.hydration.hasRemotePosts,
       attachments: yield* AttachmentStore,
-      awaitMentioned: yield* NewMembers.make(deps),
       posts: yield* PostStore,
       savedPosts,
       scheduledPosts: yield* ScheduledPostStore,

@@ -64,7 +64,7 @@ export interface RenderedPost extends Slotted {
   /** What CardStates.ts adds to its card for each viewer; undefined for most posts. */
   readonly liveCard?: CardJson.LiveCard | undefined
   readonly post: Post
-  /** The author's username, which never changes. */
+  /** The author's username when the post was rendered. Its URLs contain that name. */
   readonly username: string
   /** Hashtags, normalised as in TextTokens. */
   readonly tags: ReadonlyArray<string>

@@ -105,9 +105,10 @@ const decoded = (part: string): string => {
 }
 
 const statusNamed = (deps: Needs, viewer: Account | undefined, id: bigint, name: string) =>
-  Effect.map(
+  Effect.zipWith(
     deps.reader.visible(viewer, [id], "named"),
-    (items) => items.filter((item) => item.author.row.username.toLowerCase() === name.toLowerCase())
+    deps.accounts.byUsername(name),
+    (items, author) => items.filter((item) => item.author.row.id === author?.id)
   )
 
 const atPath = (deps: Needs, viewer: Account | undefined, path: string) =>

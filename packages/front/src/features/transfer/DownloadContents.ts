@@ -26,6 +26,7 @@ const entriesOf = (sources: Sources, pictures: DownloadDocuments.Pictures): Read
   ]
   return [
     ["profile.json", "your profile", DownloadDocuments.profile(sources)],
+    records("former_usernames", "your earlier usernames, and whether they lead to you"),
     ["settings.json", "your settings, and how far you have read", DownloadDocuments.settings(sources)],
     [
       "posts.json",

@@ -64,6 +64,7 @@ moderator admin:read:accounts                GET    x/accounts
 moderator admin:read:accounts                GET    x/accounts/:id
 admin     admin:write:accounts               POST   x/accounts/:id/confirm
 moderator admin:read                         GET    x/accounts/:id/posts
+admin     admin:write:accounts               POST   x/accounts/:id/rename
 admin     admin:write:accounts               POST   x/accounts/:id/reset_second_factors
 admin     admin:write:accounts               PUT    x/accounts/:id/role
 moderator admin:read:accounts                GET    x/accounts/:id/sanctions

@@ -67,6 +67,8 @@ describe("the download of a person's data", () => {
           added(client, ann, { description: "a rook" }),
           3
         )
+        const sql = yield* SqlClient.SqlClient
+        yield* sql`INSERT INTO former_usernames VALUES (DEFAULT, ${BigInt(ann.id)}, 'Anna', 'anna', true)`
         const edited = yield* client.post(ann, "first", { media_ids: [replaced.id] })
         yield* call("PUT", `v1/statuses/${edited.id}`, { status: "second", media_ids: [] })
         yield* call("POST", `v1/statuses/${edited.id}/pin`)

@@ -55,6 +55,24 @@ export const passwords = (sql: SqlClient.SqlClient): Sql<number> =>
       WHERE n.id = a.id AND a.password_hash IS DISTINCT FROM n.password_hash RETURNING 1`
   )
 
+/** An account keeps the name of the backup if another account had its new name then. */
+export const usernames = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
+  const renamed = yield* count(
+    sql,
+    sql`
+      UPDATE accounts a SET username = n.username, username_key = n.username_key FROM newer_accounts n
+      WHERE n.id = a.id AND n.username <> a.username
+        AND NOT EXISTS (SELECT FROM accounts WHERE username_key = n.username_key AND id <> a.id) RETURNING 1`
+  )
+  yield* sql`DELETE FROM former_usernames WHERE account IN (SELECT id FROM newer_accounts)`
+  yield* Copies.insertInto(
+    "former_usernames",
+    `account IN (SELECT id FROM accounts JOIN newer_accounts USING (id))
+      AND NOT EXISTS (SELECT FROM accounts WHERE username_key = n.username_key)`
+  )
+  return renamed
+})
+
 export const addresses = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   const changed = sql.literal("FROM newer_accounts n WHERE n.id = a.id AND a.email IS DISTINCT FROM n.email")
   const [found] = yield* sql<{ count: number }>`

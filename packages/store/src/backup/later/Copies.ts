@@ -27,6 +27,7 @@ const groupInvitations = `
 const wholeTables = [
   "canonical_email_blocks",
   "email_domain_blocks",
+  "former_usernames",
   "ip_blocks",
   "login_methods",
   "retired_usernames",
@@ -45,7 +46,7 @@ const grants = {
 
 const queries: Readonly<Record<string, string>> = {
   ...Object.fromEntries(wholeTables.map((table) => [table, `TABLE ${table}`])),
-  accounts: `SELECT id, username_key, email, proven_email, password_hash, locked, avatar, header FROM accounts
+  accounts: `SELECT id, username, username_key, email, proven_email, password_hash, locked, avatar, header FROM accounts
     WHERE NOT remote AND id NOT IN (${moved})`,
   ...Object.fromEntries(Object.entries(grants).map(([table, columns]) => [table, `SELECT ${columns} FROM ${table}`])),
   account_keys: "SELECT key_hash FROM account_keys",

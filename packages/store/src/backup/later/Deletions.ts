@@ -16,8 +16,8 @@ export const accounts = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, si
   // These names stay taken. They also tell a later restore of deleted accounts that this backup does not have.
   yield* Copies.insertInto(
     "retired_usernames",
-    `NOT EXISTS (SELECT FROM accounts WHERE username_key = n.key)
-      AND NOT EXISTS (SELECT FROM accounts WHERE id = n.account) AND account IN (SELECT account FROM newer_deleted_accounts)`
+    `NOT EXISTS (SELECT FROM accounts WHERE username_key = n.key) AND account IN (SELECT account FROM newer_deleted_accounts)
+      AND (retired_at > '${since.toISOString()}' OR NOT EXISTS (SELECT FROM accounts WHERE id = n.account))`
   )
   const deleted = sql`
     SELECT a.id, EXISTS (SELECT FROM groups WHERE account = a.id) AS "isGroup"

@@ -46,6 +46,7 @@ export const isSameServer = Effect.flatMap(SqlClient.SqlClient, (sql) =>
     sql`
       SELECT FROM accounts a JOIN (
         SELECT id, username_key FROM newer_accounts UNION ALL SELECT account, key FROM newer_retired_usernames
+        UNION ALL SELECT account, username_key FROM newer_former_usernames
       ) n USING (id, username_key) LIMIT 1`,
     (rows) => rows.length > 0
   ))

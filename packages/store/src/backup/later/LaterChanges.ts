@@ -45,6 +45,7 @@ const apply = Effect.fnUntraced(function*(backupAt: number, isNewer: boolean) {
     keys: yield* ifNewer(deleteGone(sql, "app_keys", "id")),
     webhooks: yield* ifNewer(Access.webhooks(sql)),
     invitations: (yield* ifNewer(Access.invitations(sql))) + (yield* ifNewer(Relations.groupInvitations(sql))),
+    usernames: yield* ifNewer(Access.usernames(sql)),
     passwords: yield* ifNewer(Access.passwords(sql)),
     addresses: yield* ifNewer(Access.addresses(sql)),
     loginMethods: yield* ifNewer(Access.loginMethods(sql)),

@@ -15,6 +15,7 @@ import { sanctions } from "../../words/en/sanctions.ts"
 import { ActionButton } from "../Actions.tsx"
 import { Decision } from "./Appeals.tsx"
 import { actOn, adminAccountQuery, sanctionsQuery } from "./Queries.ts"
+import { RenameForm } from "./RenameForm.tsx"
 import { RoleForm } from "./RoleForm.tsx"
 import { SanctionCard } from "./SanctionCard.tsx"
 import { useOwnRole } from "./useOwnRole.ts"
@@ -59,6 +60,11 @@ const Actions = ({ account }: { readonly account: mastodon.v1.admin.Account }): 
       {Roles.mayAppoint(own, isOwn ? "self" : role, "none") && (
         <section className="setting">
           <RoleForm account={{ id, role }} />
+        </section>
+      )}
+      {Roles.isAtLeast(own, "admin") && Roles.mayActOn(own, role) && !account.account.group && (
+        <section className="setting">
+          <RenameForm id={id} />
         </section>
       )}
     </>

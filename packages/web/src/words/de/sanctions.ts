@@ -41,6 +41,11 @@ export const sanctions = {
   username: "Benutzername",
   role: "Rolle",
   member: "Mitglied",
+  rename: "Umbenennen",
+  newUsername: "Neuer Benutzername",
+  renameHint:
+    "Der alte Name bleibt reserviert und gilt nicht mehr für die Anmeldung. Wenn dieser Server keine E-Mails sendet, sag der Person selbst Bescheid.",
+  redirectOldNames: "Alte Namen führen zu diesem Konto",
   setRole: "Rolle festlegen",
   rights: {
     moderator: "Bearbeitet Meldungen und Einsprüche, löscht Beiträge und sanktioniert Mitglieder.",

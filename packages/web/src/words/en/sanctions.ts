@@ -41,6 +41,11 @@ export const sanctions = {
   username: "Username",
   role: "Role",
   member: "Member",
+  rename: "Rename",
+  newUsername: "New username",
+  renameHint:
+    "The old name stays reserved, and no longer logs in. If this server sends no email, tell the person yourself.",
+  redirectOldNames: "Old names lead to this account",
   setRole: "Set role",
   rights: {
     moderator: "Handles reports and appeals, deletes posts, and sanctions members.",

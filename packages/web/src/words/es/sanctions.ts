@@ -41,6 +41,11 @@ export const sanctions = {
   username: "Nombre de usuario",
   role: "Rol",
   member: "Miembro",
+  rename: "Cambiar el nombre",
+  newUsername: "Nuevo nombre de usuario",
+  renameHint:
+    "El nombre anterior queda reservado y ya no sirve para iniciar sesión. Si este servidor no envía correos, avisa tú a la persona.",
+  redirectOldNames: "Los nombres anteriores llevan a esta cuenta",
   setRole: "Asignar el rol",
   rights: {
     moderator: "Atiende denuncias y apelaciones, elimina publicaciones y sanciona a miembros.",

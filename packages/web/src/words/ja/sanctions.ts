@@ -41,6 +41,11 @@ export const sanctions = {
   username: "ユーザー名",
   role: "ロール",
   member: "メンバー",
+  rename: "名前を変更",
+  newUsername: "新しいユーザー名",
+  renameHint:
+    "以前の名前は予約されたままになり、ログインには使えなくなります。このサーバーがメールを送信しない場合は、本人に直接伝えてください。",
+  redirectOldNames: "以前の名前からこのアカウントに転送する",
   setRole: "ロールを設定",
   rights: {
     moderator: "通報と異議申し立てに対応し、投稿の削除とメンバーの処分を行います。",

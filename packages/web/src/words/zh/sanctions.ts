@@ -41,6 +41,10 @@ export const sanctions = {
   username: "用户名",
   role: "角色",
   member: "成员",
+  rename: "更改用户名",
+  newUsername: "新用户名",
+  renameHint: "旧用户名将继续保留，但不能再用于登录。如果此服务器不发送邮件，请自行告知对方。",
+  redirectOldNames: "旧用户名指向此账号",
   setRole: "设置角色",
   rights: {
     moderator: "处理举报和申诉，删除帖子，处罚成员。",

@@ -16,7 +16,7 @@ export const addTo = (
   Effect.gen(function*() {
     const apps = yield* AppStore
     const appPosts = yield* AppPosts.make({ apps, registry }, features.flatMap(({ routes = [] }) => routes))
-    const needs = { appPosts, apps, posts: yield* PostStore }
+    const needs = { appPosts, apps, posts: yield* PostStore, registry }
     return [
       ...features.map(({ routes = [], ...rest }) => ({
         ...rest,

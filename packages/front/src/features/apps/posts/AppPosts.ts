@@ -8,8 +8,8 @@ import type { Deps } from "../../../Deps.ts"
 import { type ApiError, loginDisabled, notFound, unavailable } from "../../../http/Errors.ts"
 import type { Request, Route } from "../../../http/Route.ts"
 import type { Account } from "../../auth/Identity.ts"
-import * as Cells from "../../signUp/Cells.ts"
 import { notForStaff } from "../AppTokens.ts"
+import * as NewAccounts from "../NewAccounts.ts"
 
 interface Needs extends Pick<Deps, "registry"> {
   readonly apps: AppStore["Service"]
@@ -38,8 +38,7 @@ const finding = {
       author: Schema.optionalKey(Schema.String)
     }))
   }),
-  answer: Schema.Array(Schema.Struct({ place: Schema.Int, author: Schema.String, id: PostId })),
-  isForSite: true
+  answer: Schema.Array(Schema.Struct({ place: Schema.Int, author: Schema.String, id: PostId }))
 }
 
 const acting = {
@@ -54,7 +53,6 @@ const acting = {
     input: Schema.String
   }),
   answer: Schema.Struct({ status: Schema.Int, body: Schema.String }),
-  isForSite: true,
   millis: 5_000
 }
 
@@ -110,24 +108,24 @@ export const make = (deps: Needs, routes: ReadonlyArray<Route>): Effect.Effect<A
     const [finder, actor] = [yield* share(finding, findHere), yield* share(acting, actHere)]
 
     /** Asks only the cells of the authors, unless one is not named, or so new that it is not known here yet. */
-    const findElsewhere = Effect.fnUntraced(function*(app: bigint, wanted: ReadonlyArray<Wanted>) {
+    const findElsewhere = Effect.fnUntraced(function*({ chosen = [], id: app }: App, wanted: ReadonlyArray<Wanted>) {
       const authors = yield* deps.apps.accountsOf(app, wanted.flatMap(({ author }) => author ?? []))
       const ownerIds = wanted.map(({ author, id }) => id ?? authors.get(author ?? ""))
       const { answers, missing } = yield* ownerIds.includes(undefined)
-        ? finder.all({ app, wanted })
+        ? finder.all({ app, wanted }, chosen.length === 0 ? "site" : undefined)
         : finder.owners(ownerIds.filter(Predicate.isNotNullish), () => ({ app, wanted }))
       const failureOf = ({ author = "" }: Wanted): ApiError => {
         const account = authors.get(author)
-        const isHere = account === null || (account !== undefined && Cells.isHere(deps, account))
+        const isHere = account === null || (account !== undefined && NewAccounts.isHere(deps, account))
         return missing.length === 0 || isHere ? notFound() : cellAway
       }
       return { found: answers.flatMap(({ answer }) => answer), failureOf }
     })
 
     return {
-      find: Effect.fnUntraced(function*({ id: app, spreads = null }, wanted) {
-        const here = yield* findHere({ app, wanted })
-        if (spreads === null) return { found: here, failureOf: () => notFound() }
+      find: Effect.fnUntraced(function*(app, wanted) {
+        const here = yield* findHere({ app: app.id, wanted })
+        if ((app.spreads ?? null) === null) return { found: here, failureOf: () => notFound() }
         const { failureOf, found } = yield* findElsewhere(app, wanted)
         return { found: [...here, ...found], failureOf }
       }),

@@ -10,13 +10,15 @@ import type { AppStore } from "@rookery/store/apps/AppStore"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import { type ApiError, forbidden, invalid } from "../../../http/Errors.ts"
+import { orUnavailable } from "../../../datacenters/Unreachable.ts"
+import type { Deps } from "../../../Deps.ts"
+import { type ApiError, forbidden, invalid, notFound, unavailable } from "../../../http/Errors.ts"
 import * as Fields from "../../../http/input/Fields.ts"
 import type { Handler, Request, Route } from "../../../http/Route.ts"
 import { found } from "../../RouteSteps.ts"
 import type { AppPosts } from "./AppPosts.ts"
 
-interface Needs {
+interface Needs extends Pick<Deps, "registry"> {
   readonly appPosts: AppPosts
   readonly apps: AppStore["Service"]
   readonly posts: PostStore["Service"]
@@ -43,11 +45,20 @@ const ofPost: Resolve = Effect.fnUntraced(function*({ appPosts, posts }, { ident
   return post?.id ?? (yield* Effect.fail(failureOf(reference)))
 })
 
-const ofAccount: Resolve = Effect.fnUntraced(function*({ apps }, { identity }, text) {
+const cellAway = unavailable("The cell of this account cannot be reached at the moment, try again shortly", 1)
+
+const ofAccount: Resolve = Effect.fnUntraced(function*({ apps, registry: { appCells } }, { identity }, text) {
   if (identity?.key?.kind !== "server") return yield* Effect.fail(needsServerKey)
   const externalId = text.slice(References.prefix.length)
-  const accounts = yield* apps.accountsOf(identity.key.app.id, [externalId].filter(Apps.isExternalId))
-  return yield* found(accounts.get(externalId) ?? undefined)
+  if (!Apps.isExternalId(externalId)) return yield* Effect.fail(notFound())
+  const { app } = identity.key
+  const read = Effect.map(apps.accountsOf(app.id, [externalId]), (accounts) => accounts.get(externalId) ?? undefined)
+  const known = yield* read
+  if (known !== undefined || appCells === undefined) return yield* found(known)
+  // The account may be so new that only its own cell has the link.
+  const cell = yield* orUnavailable(appCells.find(app, externalId, false))
+  if (cell !== undefined && !(yield* appCells.copyLinks(cell))) return yield* Effect.fail(cellAway)
+  return yield* found(yield* read)
 })
 
 const aboutPost = "A post's id, or `ext:AUTHOR:POST` with the app's own ids. `ext::POST` is the caller's post"
