@@ -163,8 +163,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     /** Suspends the account for good, and makes its datacenter delete it. */
     erase: (account: AccountId, audit: AuditInfo) => atomic("erase", erase(account, audit)),
     /** Newest first. */
-    ofAccount: (account: AccountId, query: CursorQuery): Stored<ReadonlyArray<Sanction>> =>
-      page("ofAccount", sql`s.account = ${account}`, query),
+    ofAccount: (
+      account: AccountId,
+      query: CursorQuery,
+      kinds: ReadonlyArray<Sanctions.RecordedKind> = Sanctions.recordedKinds
+    ): Stored<ReadonlyArray<Sanction>> =>
+      page("ofAccount", sql`s.account = ${account} AND s.kind = ANY(${texts(kinds)})`, query),
     /** The sanctions whose appeal has this state, newest first. */
     appealed: (state: AppealState, query: CursorQuery): Stored<ReadonlyArray<Sanction>> =>
       page("appealed", sql`p.state IN ('pending', ${state}) AND ${sql.literal(appealState)} = ${state}`, query),

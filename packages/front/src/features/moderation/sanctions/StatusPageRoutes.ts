@@ -3,7 +3,7 @@
  * frozen person can use for nothing else, and works without scripts and without the web app.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { statusPath, textMax } from "@rookery/domain/moderation/Sanctions"
+import { kinds, statusPath, textMax } from "@rookery/domain/moderation/Sanctions"
 import type { Words } from "@rookery/domain/words/Words"
 import type { RateLimits } from "@rookery/store/admission/RateLimits"
 import type { Sanction } from "@rookery/store/moderation/sanctions/SanctionStore"
@@ -112,7 +112,11 @@ interface Problem {
 const show = (deps: Needs, request: Request, browser: Browser, account: AccountId, problem?: Problem) =>
   Effect.gen(function*() {
     const { username } = yield* anyAccount(deps, account)
-    const sanctions = yield* deps.sanctions.ofAccount(account, newest)
+    // Deleted posts come last, since many of them would hide the suspension that the person wants to appeal.
+    const sanctions = [
+      ...yield* deps.sanctions.ofAccount(account, newest, kinds),
+      ...yield* deps.sanctions.ofAccount(account, newest, ["delete_statuses"])
+    ]
     const postsOf = yield* SanctionPosts.load(deps, sanctions, account)
     const leaving = browser.account === undefined
       ? yield* Leaving.part(deps, wordsFor(request), browser, username, (fields) => form(browser, fields))

@@ -175,7 +175,12 @@ it.live("a frozen or suspended person is told why, can only appeal, and is free 
           })
           const { location } = yield* browser.logIn(yield* browser.visit(`/oauth/authorize?${query.toString()}`), "bob")
           assert.strictEqual(location, "/account-status")
+          yield* sql`
+            INSERT INTO sanctions (account, kind) SELECT ${
+              BigInt(bob.id)
+            }, 'delete_statuses' FROM generate_series(1, 100)`
           const page = yield* browser.visit(location!)
+          assert.match(page.text, /Account suspended.*Post deleted/s, "deleted posts do not bury the suspension")
           assert.match(page.text, /Account suspended.*Until .*Too &lt;much&gt;.*The appeal was rejected/s)
           assert.strictEqual((yield* browser.submit(page, { text: "Forged", form_key: "x" })).status, 403)
           assert.strictEqual((yield* browser.submit(page, { text: "Please" })).status, 303)
