@@ -133,7 +133,17 @@ const log = [
    EXECUTE FUNCTION tell_of_log_entry()`
 ]
 
+/**
+ * The web app's subscriptions get the new kinds, with 20 for `scheduled_status.failure`, since it has no switches for
+ * them. Appeals share the switch of reports (8).
+ */
+const push = `
+  UPDATE push_subscriptions s
+  SET alerts = alerts || CASE WHEN 8 = ANY (alerts) THEN '{20,21,22,23,24,25}' ELSE '{20,22,23,24,25}' END::smallint[]
+  FROM oauth_tokens t JOIN oauth_apps a ON a.id = t.app_id WHERE t.token_hash = s.token_hash AND a.client_id = 'web'`
+
 export default Effect.flatMap(
   SqlClient.SqlClient,
-  (sql) => Effect.forEach([...telling, ...sanctions, ...appeals, ...log], (text) => sql.unsafe(text), { discard: true })
+  (sql) =>
+    Effect.forEach([...telling, ...sanctions, ...appeals, ...log, push], (text) => sql.unsafe(text), { discard: true })
 )
