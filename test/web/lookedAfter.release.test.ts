@@ -93,7 +93,11 @@ it("a list becomes links, and an unconfirmed person is let in", async () => {
 it("an admin chooses columns and groups, and a link on a shared tablet waits for its person", async () => {
   const [ada, sister] = site().seeded.people.keys()
   await runSql(site(), (sql) => sql`UPDATE accounts SET admin = true WHERE username = ${ada}`)
-  await runSql(site(), (sql) => sql`UPDATE accounts SET email = 'lea@school.example' WHERE username = ${sister}`)
+  const address = "lea@school.example"
+  await runSql(
+    site(),
+    (sql) => sql`UPDATE accounts SET email = ${address}, proven_email = ${address} WHERE username = ${sister}`
+  )
   const group = { username: "choir", display_name: "Choir", visibility: "private" }
   await makeCall(site().url)("POST", "/api/x/groups", site().seeded.people.get(ada)!.token, group)
   const { page, problems } = await visitAs(site(), ada, "/admin/invitations")
