@@ -53,6 +53,19 @@ it("a rejected batch shows its people", async () => {
   await close()
 })
 
+it("the log tells the server's own actions from those of an operator", async () => {
+  await runSql(site(), (sql) => sql`
+    INSERT INTO moderation_log (action, reason) VALUES ('change_settings', 'The receiver answered 410 Gone'),
+      ('block_email', '@ida deleted their account while it was suspended or frozen'), ('unblock_email', 'A mistake')`)
+  const { close, page } = await visitAs(site(), "ada", "/admin/log")
+  await sees(page, "An operator (command line) unblocked an email address")
+  assert.match(
+    await page.getByRole("table").innerText(),
+    /The server blocked an email.*The server changed the settings/s
+  )
+  await close()
+})
+
 it("recovery codes survive a click beside their dialog", async () => {
   const { close, page } = await visitAs(byName(site()), "kenji", "/")
   assert.isNotEmpty(await addPasskey(page))

@@ -8,6 +8,15 @@ export type ReportCategory = (typeof categories)[number]
 export const accountDeletions = ["delete_account", "delete_own_account", "delete_app_account", "delete_group"] as const
 export type AccountDeletion = (typeof accountDeletions)[number]
 
+/**
+ * How the reason of a log entry ends if the server has acted by itself. Like an operator's entries, these have no actor.
+ * The log stores the texts, so never change them.
+ */
+export const automaticReasons = {
+  webhookGone: "The receiver answered 410 Gone",
+  leftWhileLockedOut: "deleted their account while it was suspended or frozen"
+} as const
+
 /** Names of the actions in the moderation log. */
 export const actions = [
   "suspend",

@@ -1,5 +1,5 @@
 /** Entries of the log: who did what, to whom, and why. */
-import { accountDeletions } from "@rookery/domain/moderation/Moderation"
+import { accountDeletions, automaticReasons } from "@rookery/domain/moderation/Moderation"
 import type { ReactNode } from "react"
 import { Table } from "../admin/Table.tsx"
 import type { LogEntry } from "../api/Admin.ts"
@@ -14,8 +14,9 @@ import { moderationOf } from "./Texts.ts"
 const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
   const texts = moderationOf(useWords())
   const sentences = useTexts("log", log)
+  const isAutomatic = Object.values(automaticReasons).some((reason) => entry.reason.endsWith(reason))
   // Earlier releases did not record who deleted a group.
-  const unnamed = entry.action === "delete_group" ? "" : texts.terminal
+  const unnamed = entry.action === "delete_group" ? "" : isAutomatic ? texts.server : texts.terminal
   const nobody = entry.byApp ? texts.app(entry.byApp) : unnamed
   const isDeletion = accountDeletions.some((action) => action === entry.action)
   const by = entry.byUsername ? `@${entry.byUsername}` : entry.by === null ? nobody : texts.deletedAccount

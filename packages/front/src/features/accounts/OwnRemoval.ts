@@ -1,4 +1,5 @@
 /** Deletes an account at the wish of its owner, who has confirmed who they are. */
+import { automaticReasons } from "@rookery/domain/moderation/Moderation"
 import type { Credentials } from "@rookery/store/accounts/AccountStore"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
@@ -23,7 +24,7 @@ const blockReturn = ({ joining, oauth }: Needs, { email, id }: Credentials, user
     const hash = email === null
       ? (yield* oauth.methods(id)).find(({ kind }) => kind === "sso")?.handle
       : EmailForms.canonicalHashOf(email)
-    const reason = `@${username} deleted their account while it was suspended or frozen`
+    const reason = `@${username} ${automaticReasons.leftWhileLockedOut}`
     if (joining !== undefined && hash) yield* joining.store.emailBlocks.addCanonical(hash, { by: null, reason })
   })
 

@@ -78,7 +78,7 @@ export const Sanction = entity("Sanction", "A warning or a restriction of an acc
 export const LogEntry = entity("LogEntry", "An action of the staff", () => ({
   id: Id,
   at: Time,
-  by: about(orNull(Id), "Null for an operator at the terminal"),
+  by: about(orNull(Id), "Null for an operator at the terminal, for an app, and for the server itself"),
   action: Text,
   ...each(["account_id", "post_id", "report_id"], orNull(Id)),
   by_app: about(orNull(Text), "The name of the app that has acted with its server key"),

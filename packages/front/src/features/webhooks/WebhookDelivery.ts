@@ -1,4 +1,5 @@
 /** One attempt to deliver an event. */
+import { automaticReasons } from "@rookery/domain/moderation/Moderation"
 import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { Delivery, Outcome, Receiver, WebhookStore } from "@rookery/store/webhooks/WebhookStore"
@@ -48,7 +49,7 @@ const send = Effect.fnUntraced(function*(needs: Needs, to: Receiver, delivery: D
     yield* needs.webhooks.deliveries.pause(to.id, Math.min(askedSeconds, Webhooks.pauseSecondsMax))
   }
   if (status !== gone) return yield* retryOrFail(delivery, { status }, askedSeconds)
-  yield* needs.webhooks.turnOff(to, "The receiver answered 410 Gone")
+  yield* needs.webhooks.turnOff(to, automaticReasons.webhookGone)
   return { state: "failed", status } satisfies Outcome
 })
 

@@ -52,5 +52,6 @@ export const moderation: AreaTexts["moderation"] = {
   person: "عرض الحساب",
   noLog: "لم يحدث شيء بعد",
   app: (name: string) => `التطبيق ${name}`,
+  server: "الخادم",
   terminal: "مشغّل الخادم عبر الطرفية"
 }

@@ -38,5 +38,6 @@ export const moderation = {
   person: "Konto ansehen",
   noLog: "Noch ist nichts passiert",
   app: (name: string) => `Die App ${name}`,
+  server: "Der Server",
   terminal: "Jemand am Terminal"
 }

@@ -37,5 +37,6 @@ export const moderation = {
   person: "View account",
   noLog: "No actions yet",
   app: (name: string) => `The app ${name}`,
+  server: "The server",
   terminal: "An operator (command line)"
 }

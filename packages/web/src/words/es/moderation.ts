@@ -38,5 +38,6 @@ export const moderation = {
   person: "Ver la cuenta",
   noLog: "Aún no ha pasado nada",
   app: (name: string) => `La aplicación ${name}`,
+  server: "El servidor",
   terminal: "Alguien desde la consola"
 }

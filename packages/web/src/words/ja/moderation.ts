@@ -39,5 +39,6 @@ export const moderation: AreaTexts["moderation"] = {
   person: "アカウントを見る",
   noLog: "操作履歴はまだありません",
   app: (name: string) => `アプリ「${name}」`,
+  server: "サーバー",
   terminal: "ターミナルの運営者"
 }

@@ -38,5 +38,6 @@ export const moderation: AreaTexts["moderation"] = {
   person: "查看账号",
   noLog: "还没有操作记录",
   app: (name: string) => `应用“${name}”`,
+  server: "服务器",
   terminal: "运维人员（命令行）"
 }
