@@ -1,7 +1,8 @@
 /** Tests the pages, the RSS feeds and the web app of a server that was started with `BACKEND_ONLY`. */
 import { assert, it } from "@effect/vitest"
+import * as FrontRoutes from "@rookery/testkit/FrontRoutes"
 import { Effect } from "effect"
-import { routedWithPages } from "../../packages/front/test/fixtures/ContractPaths.ts"
+import * as Fronts from "../datacenters/inProcess/Fronts.ts"
 import { runSql, useSite, visitAs } from "./Site.ts"
 
 const site = useSite({ more: Effect.succeed({ BACKEND_ONLY: "true" }) })
@@ -17,7 +18,8 @@ it("no page or feed shows a person or a post", async () => {
     "/public",
     "/search?q=marta"
   ]
-  const routed = routedWithPages.filter(({ method }) => method === "GET").map(({ pattern }) =>
+  const { api, pages } = FrontRoutes.make(await Effect.runPromise(Fronts.settingsOf({})), { files: [] })
+  const routed = [...api, ...pages].filter(({ method }) => method === "GET").map(({ pattern }) =>
     pattern.replaceAll(":id", post).replaceAll(/:\w+/g, "@marta")
   )
   for (const path of [...named, ...routed]) {
