@@ -357,8 +357,16 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
     "can move back",
     Effect.fnUntraced(function*() {
       const { deployment, east, west } = yield* Story
+      const { id } = (yield* named(west, "ann"))!
+      yield* query(west, `INSERT INTO former_usernames VALUES (DEFAULT, ${id}, 'Annie', 'annie', true)`)
+      assert.include(String(yield* Effect.flip(move(west, "ann", east, "annie"))), "annie is taken")
       assert.equal(yield* move(west, "ann", east), "ann_west")
       yield* agreed(deployment)
+      yield* until(
+        "her former name has moved too",
+        Effect.map(named(east, "annie"), (row) => row?.username),
+        (name) => name === "Ann"
+      )
       assert.deepInclude(yield* named(east, "ann"), { remote: false, followers: 3, following: 3 })
     })
   )
