@@ -91,6 +91,8 @@ export const createClient = (options: Transport.ClientOptions): Client => {
     return await client.post("/api/v1/statuses", { ...how, body }) as Status
   }
 
+  const rereadsPosts = options.headers?.[Transport.externalIdsHeader] === "true"
+
   const client = {
     get: call("get"),
     post: call("post"),
@@ -102,7 +104,7 @@ export const createClient = (options: Transport.ClientOptions): Client => {
     publish,
     upload,
     liveHome: (live = {}) => LiveTimeline.make(send, watchers, undefined, live),
-    liveFeed: (name, live = {}) => LiveTimeline.make(send, watchers, name, live)
+    liveFeed: (name, live = {}) => LiveTimeline.make(send, watchers, { name, rereadsPosts }, live)
   } as Client
   return client
 }

@@ -2,11 +2,18 @@
 import type { EventSourceMessage } from "eventsource-parser"
 import type { Status } from "./Api.ts"
 import * as PostList from "./PostList.ts"
+import { RookeryError } from "./RookeryError.ts"
 import * as Transport from "./Transport.ts"
 
 export interface Sizes {
   readonly pageSize: number
   readonly postsMax: number
+}
+
+export interface Feed {
+  readonly name: string
+  /** Whether the post of each event is requested again. A feed's stream lacks the app's ids of accounts. */
+  readonly rereadsPosts: boolean
 }
 
 /** The most posts that the server puts on a page. */
@@ -27,7 +34,7 @@ const recheckMillis = [5_000, 35_000]
 /** The time until a list is read again, if a datacenter was unavailable while it was read. */
 const partialRecheckMillis = 30_000
 
-export const make = (send: Transport.Send, feed: string | undefined, { pageSize, postsMax }: Sizes) => {
+export const make = (send: Transport.Send, feed: Feed | undefined, { pageSize, postsMax }: Sizes) => {
   const route = feed === undefined ? "/api/v1/timelines/home" : "/api/x/feeds/{name}/statuses"
   const deleted = new Set<string>()
   let list = PostList.empty
@@ -42,7 +49,7 @@ export const make = (send: Transport.Send, feed: string | undefined, { pageSize,
     let floor = below
     for (let requests = 1;; requests++) {
       const query = { limit: Math.min(count - posts.length, limitMax), max_id: floor?.toString() }
-      const received = await send("get", route, { path: { name: feed }, query, signal })
+      const received = await send("get", route, { path: { name: feed?.name }, query, signal })
       signal.throwIfAborted()
       posts.push(...(received.data as Array<Status>).filter(isAlive))
       floor = BigInt(new URLSearchParams(Transport.nextQueryOf(received)).get("max_id") ?? 0)
@@ -96,6 +103,18 @@ export const make = (send: Transport.Send, feed: string | undefined, { pageSize,
       if (event === "update") list = PostList.add(list, [JSON.parse(data) as Status].filter(isAlive), postsMax)
       else if (event === "status.update") replace(JSON.parse(data))
       else if (event === "delete") remove(data)
+    },
+    /** Call it after `apply`. A post that is gone stays until the event of its deletion. */
+    reread: async (events: ReadonlyArray<EventSourceMessage>, signal: AbortSignal): Promise<void> => {
+      if (feed?.rereadsPosts !== true) return
+      for (const { data } of events.filter(({ event }) => event === "update" || event === "status.update")) {
+        const { id } = JSON.parse(data) as Status
+        try {
+          replace((await send("get", "/api/v1/statuses/{id}", { path: { id }, signal })).data as Status)
+        } catch (error) {
+          if (!(error instanceof RookeryError) || error.status !== 404) throw error
+        }
+      }
     }
   }
 }

@@ -61,7 +61,7 @@ const isStatus = (value: unknown): value is Status => Object.hasOwn(Object(value
 const asError = (error: unknown): Error => error instanceof Error ? error : new Error(String(error))
 
 /** `feed` is undefined for Home. */
-export const make = (send: Send, watchers: Set<OnWrite>, feed: string | undefined, options: LiveOptions) => {
+export const make = (send: Send, watchers: Set<OnWrite>, feed: LiveList.Feed | undefined, options: LiveOptions) => {
   const { onNotification, pageSize = 20, postsMax = 800, reconnectsMax = 30 } = options
   for (const [name, value] of Object.entries({ pageSize, postsMax })) {
     if (!Number.isInteger(value) || value < 1) throw new RangeError(`${name} must be a whole number above 0`)
@@ -99,12 +99,13 @@ export const make = (send: Send, watchers: Set<OnWrite>, feed: string | undefine
   const follow = async (next: () => Promise<EventStream.Batch>, signal: AbortSignal): Promise<never> => {
     while (true) {
       const batch = await next()
-      await inTurn(signal, () => {
+      await inTurn(signal, async () => {
         for (const one of batch.events) {
           if (one.event === "notification") queueMicrotask(() => onNotification?.(JSON.parse(one.data)))
           else list.apply(one)
         }
         cursor = batch.cursor ?? cursor
+        await list.reread(batch.events, signal)
         publish()
       })
     }
@@ -120,7 +121,9 @@ export const make = (send: Send, watchers: Set<OnWrite>, feed: string | undefine
 
   /** Opens the stream before it reads the list, so that nothing falls between the two. */
   const connect = async (signal: AbortSignal, onLive: () => void): Promise<never> => {
-    const [route, query] = feed === undefined ? ["/api/x/stream", { cursor }] : ["/api/v1/streaming/feed", { feed }]
+    const [route, query] = feed === undefined
+      ? ["/api/x/stream", { cursor }]
+      : ["/api/v1/streaming/feed", { feed: feed.name }]
     const { data } = await send("get", route, { query, signal, retries: 0 })
     const next = EventStream.readerOf(data as Response, signal)
     if (cursor === undefined || isStale) await inTurn(signal, list.load)

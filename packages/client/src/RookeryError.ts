@@ -60,6 +60,6 @@ export const errorOf = ({ headers, status, statusText }: Response, body: unknown
   })
 }
 
-/** Whether the same request may succeed later. */
+/** Whether the same request may succeed later. Proxies report an outage with many statuses, such as 500 or 521. */
 export const isTemporary = (error: unknown): error is RookeryError =>
-  error instanceof RookeryError && [0, 408, 429, 502, 503, 504].includes(error.status)
+  error instanceof RookeryError && ([0, 408, 429].includes(error.status) || error.status >= 500)

@@ -3,6 +3,7 @@ import { SignJWT } from "jose/jwt/sign"
 import { importPKCS8 } from "jose/key/import"
 import { Webhook } from "standardwebhooks"
 import { type Client, type ClientOptions, createClient, RookeryError, type WebhookEvent } from "./Main.ts"
+import { externalIdsHeader } from "./Transport.ts"
 
 export interface AppOptions extends Omit<ClientOptions, "token"> {
   /** The secret of a server key. */
@@ -21,7 +22,7 @@ export const createAppClient = ({ externalIds = true, serverKey, ...options }: A
   if (typeof serverKey !== "string" || !serverKey.startsWith("rk_")) {
     throw new TypeError("serverKey must be the secret of a server key, which begins with rk_")
   }
-  const headers = { ...externalIds && { "x-rookery-external-ids": "true" }, ...options.headers }
+  const headers = { ...externalIds && { [externalIdsHeader]: "true" }, ...options.headers }
   const withToken = (token: string): Client => createClient({ ...options, headers, token })
   // Encoded, an id can neither break the header nor be trimmed to another id.
   return { ...withToken(serverKey), as: (user) => withToken(`${serverKey}~${encodeURIComponent(user)}`) }

@@ -15,6 +15,9 @@ export interface Tokens {
   readonly drop: (token: string | undefined) => boolean
 }
 
+/** After a redirect, the app's login page comes with the status 200. It must not be kept as a token. */
+const tokenPattern = /^[!-~]+$/
+
 /** The part of its lifetime after which a token is replaced. */
 const usedPart = 0.9
 
@@ -40,8 +43,8 @@ export const make = (source: TokenSource | undefined, timeoutMillis: number): To
   const renew = async (): Promise<string> => {
     try {
       const token = await orAborted(ask(source), AbortSignal.timeout(timeoutMillis))
-      if (typeof token !== "string" || token === "") {
-        throw new TypeError("it must return the token as a string or a Response")
+      if (typeof token !== "string" || !tokenPattern.test(token)) {
+        throw new TypeError("it must return only the token, as a string or a Response")
       }
       current = { token, renewAt: Date.now() + usedPart * lifetimeMillisOf(token) }
       return token

@@ -36,6 +36,9 @@ export interface Received {
 
 export type Send = (method: Method, route: string, sent?: Sent) => Promise<Received>
 
+/** With this header, a server key asks for its app's ids of accounts. */
+export const externalIdsHeader = "x-rookery-external-ids"
+
 const uploadMillis = 600_000
 
 /** If the server asks for a longer pause, the request fails, and the caller decides. */
@@ -70,11 +73,7 @@ type AnyRoutes = Record<string, Record<Method, { responses: Record<200 | 400, { 
 export const make = (options: ClientOptions): Send => {
   const { timeoutMillis = 30_000, url } = options
   const tokens = Tokens.make(options.token, timeoutMillis)
-  const fetcher = createFetchClient<AnyRoutes>({
-    baseUrl: new URL(url).href,
-    headers: options.headers ?? {},
-    fetch: options.fetch ?? ((request) => fetch(request))
-  })
+  const fetcher = createFetchClient<AnyRoutes>({ baseUrl: new URL(url).href, headers: options.headers ?? {} })
 
   /** The time limit covers a JSON body. The body of a stream or a file ends only with the caller's signal. */
   const attempt = async (method: Method, route: string, sent: Sent, headers: object): Promise<Received> => {
@@ -82,12 +81,18 @@ export const make = (options: ClientOptions): Send => {
     const limit = new AbortController()
     const cancelled = signal === undefined ? limit.signal : AbortSignal.any([limit.signal, signal])
     const timer = setTimeout(() => limit.abort(), Math.max(timeoutMillis, hasFile(body) ? uploadMillis : 0))
+    let isSent = false
+    const transmit = (request: Request): Promise<Response> => {
+      isSent = true
+      return (options.fetch ?? fetch)(request)
+    }
     try {
       const { error, response } = await fetcher.request(method, route, {
         params: { path, query: typeof query === "string" ? {} : query },
         ...typeof query === "string" && { querySerializer: () => query },
         body: hasFile(body) ? formOf(body) : body,
         headers,
+        fetch: transmit,
         parseAs: "stream",
         signal: cancelled
       } as never)
@@ -96,7 +101,8 @@ export const make = (options: ClientOptions): Send => {
       return { data: isJson ? await orAborted(response.json(), cancelled) : response, headers: response.headers }
     } catch (cause) {
       signal?.throwIfAborted()
-      if (cause instanceof RookeryError) throw cause
+      // No retry helps with input that cannot be made into a request.
+      if (cause instanceof RookeryError || !isSent) throw cause
       if (limit.signal.aborted) throw new RookeryError(`${url} did not respond in time`, { code: "timeout" })
       throw new RookeryError(`The request to ${url} has failed: ${String(cause)}`, { code: "network", cause })
     } finally {

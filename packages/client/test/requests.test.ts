@@ -49,6 +49,16 @@ describe.concurrent("a failed request", () => {
     }
   )
 
+  it.each([500, 521])("is sent again after %i, which proxies send while the server is down", async (status) => {
+    assert.deepStrictEqual(await scripted([refusal(status), ok([1])]).client.get(home), [1])
+  })
+
+  it("is no network error if the caller's input cannot be sent", async () => {
+    const { client } = scripted([ok()], { retries: 0 })
+    await expect(client.publish({ status: "One" }, { idempotencyKey: "寿司" })).rejects.toThrow(TypeError)
+    await expect(client.publish({ status: "One", custom: { id: 1n } })).rejects.toThrow(TypeError)
+  })
+
   it("is sent again after 429, but only as often as allowed", async () => {
     const { client, requests } = scripted([refusal(429)], { retries: 1 })
     await expect(client.post(...like)).rejects.toMatchObject({ status: 429, code: "rate_limited" })
@@ -118,6 +128,13 @@ describe("tokens", () => {
     const token = counting((count) => count === 1 ? new Response("Bad gateway", { status: 502 }) : new Response("t\n"))
     const { client, sent } = scripted([ok()], { token })
     await client.post(...like)
+    assert.deepStrictEqual(sent("authorization"), ["Bearer t"])
+  })
+
+  it("are asked for again if the app's server has sent its login page", async () => {
+    const token = counting((count) => new Response(count === 1 ? "<html>\n<h1>Log in</h1>" : "t"))
+    const { client, sent } = scripted([ok()], { token, retries: 1 })
+    await client.get(home)
     assert.deepStrictEqual(sent("authorization"), ["Bearer t"])
   })
 

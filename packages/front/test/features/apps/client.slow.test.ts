@@ -98,7 +98,7 @@ it.live("a live Home follows the timeline through edits, likes, follows, expirin
       }
     })
     const home = browser.liveHome({ pageSize: 2, onNotification: ({ type }) => notifications.push(type) })
-    const [onServer, feed] = [bob.liveHome(), browser.liveFeed("soup")]
+    const [onServer, feed] = [bob.liveHome(), bob.liveFeed("soup")]
     const shows = (timeline, ...texts) =>
       soon(() => assert.deepStrictEqual(timeline.getSnapshot().posts.map(({ content }) => content.slice(3, -4)), texts))
     const file = new Blob([yield* Pictures.bytesOf(Pictures.drawn(32, 32).png())])
@@ -122,7 +122,9 @@ it.live("a live Home follows the timeline through edits, likes, follows, expirin
       await ann.delete("/api/v1/statuses/{id}", { path: { id: postRef("post/b", "user:1%") } })
       for (const timeline of [home, onServer]) await shows(timeline, "d", "c", "A")
       await shows(feed, "d")
-      assert.deepNestedInclude(onServer.getSnapshot().posts[0], { "account.external_id": "user:1%" })
+      for (const timeline of [onServer, feed]) {
+        assert.deepNestedInclude(timeline.getSnapshot().posts[0], { "account.external_id": "user:1%" })
+      }
       assert.notProperty(home.getSnapshot().posts[0].account, "external_id")
 
       await browser.post("/api/v1/statuses/{id}/favourite", { path: { id } })
