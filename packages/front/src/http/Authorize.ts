@@ -40,8 +40,8 @@ const judge = (access: Access, identity: Identity | undefined): ApiError | undef
   } else if (identity.suspended && access.alsoAdmits !== "lockedOut") {
     return loginDisabled
   }
-  if (access.kind === "person" && identity.account === undefined) {
-    if (identity.key !== undefined && access.forServerKey !== undefined) return judge(access.forServerKey, identity)
+  const isAdmittedKey = access.admitsKeys === true && identity.key !== undefined
+  if (access.kind === "person" && identity.account === undefined && !isAdmittedKey) {
     return invalid("This method requires an authenticated user")
   }
   // A program's own token may see everything that anyone may see.

@@ -59,8 +59,8 @@ export type Access =
     readonly kind: "optional" | "token" | "person"
     readonly scope: string | undefined
     readonly alsoAdmits?: Restricted
-    /** Applies instead to a server key that names no account. */
-    readonly forServerKey?: Access | undefined
+    /** Whether a server key that names no account may call a route of the kind `person`. */
+    readonly admitsKeys?: boolean
   }
 
 /**

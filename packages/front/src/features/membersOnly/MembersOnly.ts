@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import { notFound } from "../../http/Errors.ts"
 import type { Access, Route } from "../../http/Route.ts"
+import { serverPath } from "../apps/AppAccess.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import type { MediaLinks } from "./MediaLinks.ts"
 
@@ -47,14 +48,6 @@ const forVisitors: ReadonlySet<string> = new Set([
   "/sign-up",
   "/sign-up/status",
   "/forgot-password",
-  // For the server key of an app, which sees only its own accounts and posts there
-  "/api/x/app/accounts",
-  "/api/x/app/accounts/:external_id",
-  "/api/x/app/accounts/:external_id/custom",
-  "/api/x/app/accounts/:external_id/notifications",
-  "/api/x/app/statuses",
-  "/api/x/app/statuses/custom",
-  "/api/x/app/statuses/delete",
   // Links that contain a secret
   "/api/web/push_subscriptions/:id/:key",
   "/archive/:key",
@@ -80,6 +73,9 @@ const forVisitors: ReadonlySet<string> = new Set([
 const isForVisitors = ({ method, pattern }: Route): boolean =>
   forVisitors.has(pattern) || pattern.startsWith("/log-in/") || (method === "POST" && pattern === "/api/v1/accounts")
 
+/** These routes take only a server key, and show it only what concerns its app's accounts. */
+const isForApps = ({ pattern }: Route): boolean => pattern.startsWith(serverPath)
+
 /** Visitors may call it, but its handler tells members more, and so needs their token. */
 const partlyForVisitors = "/nodeinfo/2.0"
 
@@ -95,7 +91,7 @@ const forMembers = (route: Route, isOn: () => boolean, admitsKeys: boolean): Rou
   const kindWhileOn = route.pattern === partlyForVisitors ? "optional" : "person"
   const access = {
     scope: usual?.scope,
-    forServerKey: admitsKeys ? route.access : undefined,
+    admitsKeys,
     get kind() {
       return isOn() ? kindWhileOn : route.access.kind
     },
@@ -124,7 +120,7 @@ const forSignedLinks = (route: Route, isOn: () => boolean, links: MediaLinks): R
 
 /**
  * Pages of the web app need no guard: they read these routes without a token. With `admitsKeys`, an app's server key reads
- * what it would on an open server.
+ * without naming an account, within its scopes.
  */
 export const guard = (
   routes: ReadonlyArray<Route>,
@@ -133,6 +129,6 @@ export const guard = (
   admitsKeys: boolean
 ): ReadonlyArray<Route> =>
   routes.map((route) => {
-    if (route.access.kind === "person" || isForVisitors(route)) return route
+    if (route.access.kind === "person" || isForVisitors(route) || isForApps(route)) return route
     return files.has(route.pattern) ? forSignedLinks(route, isOn, links) : forMembers(route, isOn, admitsKeys)
   })

@@ -111,13 +111,29 @@ it.live("no route or stream shows anything without a token, while apps, media an
         )
       }
       assert.strictEqual((yield* Pictures.fetched(client, picture.url)).status, 404)
+      const { secret: token } = yield* app.key("server", { scopes: "write" })
+      assert.strictEqual((yield* client.call("GET", `/api/v1/statuses/${post.id}`, { token })).status, 403)
       yield* eventually(Effect.sync(hook.events), (events) => events.some(({ type }) => type === "status.created"))
       for (const json of [{ members_only: false }, { sign_up: "open" }]) {
         assert.include((yield* client.call("PATCH", "/api/x/admin/settings", { ...owner, json })).text, "BACKEND_ONLY")
       }
     }, Effect.scoped),
-    { web: noPages }
+    // Either front may deliver the webhook.
+    { settings: Receivers.settings, web: noPages }
   ))
+
+it.live("a server key keeps the routes of its app if the owner has chosen members only", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const owner = yield* Staff.member(client, yield* SqlClient.SqlClient, "olga", "owner")
+    const app = yield* Apps.add(client, owner, "Recipes")
+    const { id } = yield* app.person("1")
+    const { secret: token } = yield* app.key("server", { scopes: "read moderate" })
+    yield* client.ok("PATCH", "/api/x/admin/settings", { ...owner, json: { members_only: true } })
+    for (const path of ["/api/x/app/reports", `${Apps.accountsPath}/1/suspension`, `${Apps.accountsPath}/1/archive`]) {
+      assert.strictEqual((yield* client.call("GET", path, { token })).status, 200, path)
+    }
+    assert.strictEqual((yield* client.call("GET", `/api/v1/accounts/${id}`, { token })).status, 422)
+  })))
 
 /** Logs in on the web app's page. `exchange` gets the token for that login. */
 const logInToWebApp = Effect.fnUntraced(function*(client: Client, username: string) {
