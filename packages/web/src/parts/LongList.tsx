@@ -52,10 +52,13 @@ const EndMarker = ({ onNear }: { readonly onNear: () => void }): ReactNode => {
 /**
  * Forces a layout when it mounts. Without one, Safari gives new elements no box while a stylesheet loads. virtua would
  * store their height as 0, and never again render those at the top of the list.
+ *
+ * For the same reason, an empty item is one pixel high. An example is the notification of a deleted post.
+ * When it goes, the next item takes over its stored height.
  */
 const Item = ({ children, ref, style }: CustomItemComponentProps): ReactNode => {
   useLayoutEffect(() => void document.body.getBoundingClientRect(), [])
-  return <div ref={ref} style={style}>{children}</div>
+  return <div ref={ref} style={{ ...style, minHeight: 1 }}>{children}</div>
 }
 
 export const LongList = <T,>({ children, items, ...more }: LongListProps<T>): ReactNode =>
