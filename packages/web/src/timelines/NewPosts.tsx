@@ -78,7 +78,9 @@ export const NewPosts = ({ hasButton, length, name, newestRead = "0" }: NewPosts
   const { hasGap, items } = useWaiting(name)
   usePolling(name, length === "short" ? shortPollMillis : hasButton ? pollMillis : undefined)
   useParentsOfWaiting(name.kind === "home" ? items : undefined)
-  const isOffer = (post: Post): boolean => isForHome(post) && (!post.reblog || post.account.id !== me?.id)
+  // The reader's own reposts are no news, but their profile must list them.
+  const isOffer = (post: Post): boolean =>
+    isForHome(post) && (!post.reblog || post.account.id !== me?.id || name.kind === "account")
   const offered = items.filter(isOffer)
   // The summary of a break is about the waiting posts, and would go with them.
   const hasSummary = Boolean(useQuery({ queryKey: awayKey, queryFn: skipToken }).data) && name.kind === "home"
