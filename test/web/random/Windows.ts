@@ -1,4 +1,5 @@
 /** Two visible windows of one person, and the comparison of each with a freshly loaded tab. */
+import { placeKey } from "@rookery/web/StorageKeys"
 import { isDeepStrictEqual } from "node:util"
 import type { BrowserContext } from "playwright-core"
 import { type Site, visit, visitAs } from "../Site.ts"
@@ -22,6 +23,25 @@ const withoutWrites = `{
   window.fetch = (input, init) => {
     const { method = "GET", url = String(input) } = { method: input.method, url: input.url, ...init }
     return method !== "GET" && url.includes("/api/") ? new Promise(() => {}) : send(input, init)
+  }
+}`
+
+/**
+ * Home opens at the reading position, and the reader's own newer replies stand under their parents instead of at the
+ * top. So a fresh tab gets the position of its window. These scripts keep it for each tab, as the tabs of a profile
+ * share their local storage.
+ */
+const notePlace = `{
+  const { setItem } = Storage.prototype
+  Storage.prototype.setItem = function(key, value) {
+    if (key.startsWith("${placeKey}")) sessionStorage.place = value
+    setItem.call(this, key, value)
+  }
+}`
+const usePlace = `{
+  const { getItem } = Storage.prototype
+  Storage.prototype.getItem = function(key) {
+    return key.startsWith("${placeKey}") && sessionStorage.place || getItem.call(this, key)
   }
 }`
 
@@ -60,6 +80,12 @@ const load = async (tab: Tab, path: string): Promise<void> => {
   await tab.settle()
 }
 
+const loadFresh = async (window: Window): Promise<void> => {
+  const place = await window.page.evaluate<string>(`sessionStorage.place ?? ""`)
+  await window.fresh.page.evaluate(`sessionStorage.place = ${JSON.stringify(place)}`)
+  await load(window.fresh, pathOf(window))
+}
+
 /** A window that was found stale starts again, so that one fault is reported once. */
 export const reload = (window: Window): Promise<void> => load(window, pathOf(window))
 
@@ -77,14 +103,14 @@ const compare = async (context: BrowserContext, all: ReadonlyArray<Window>, some
   const lasting = async (part: keyof Screen | "all") => {
     let found = await differing(part)
     for (let tabs = 1; tabs < freshTabsMax && found.length > 0; tabs++) {
-      await Promise.all(found.map(({ window }) => load(window.fresh, pathOf(window))))
+      await Promise.all(found.map(({ window }) => loadFresh(window)))
       await settleAll()
       found = await differing(part)
     }
     return found
   }
   await settleAll()
-  await Promise.all(some.map((window) => load(window.fresh, pathOf(window))))
+  await Promise.all(some.map(loadFresh))
   let elapsed = 0
   for (const seconds of jumpSeconds) {
     if (elapsed === limit || (await differing("all")).length === 0) break
@@ -103,12 +129,14 @@ export const openWindows = async (site: Site, username: string) => {
   const context = first.page.context()
   // All tabs share one login, so that its end reaches the fresh tabs too.
   const other = await visit(site, "/robots.txt", { viewport, storageState: await context.storageState() })
-  await other.page.context().addInitScript(withoutWrites)
+  await other.page.context().addInitScript(withoutWrites + usePlace)
+  await context.addInitScript(notePlace)
   await Promise.all([first, other].map(({ page }) => page.clock.install()))
   const windows: ReadonlyArray<Window> = [
     { name: "A", ...observe(first.page), fresh: observe(other.page) },
     { name: "B", ...observe(await context.newPage()), fresh: observe(await other.page.context().newPage()) }
   ]
+  await windows[1].fresh.page.goto("/robots.txt")
   await Promise.all(windows.map((window) => load(window, "/")))
   return {
     windows,
