@@ -53,6 +53,7 @@ let last: Session | undefined
 export const sessionOf = (token: string | undefined): Session => {
   if (last !== undefined && last.token === token) return last
   const queries = makeQueries()
-  if (token === undefined) hydrate(queries, fromServer())
+  // After a log-out, the server's data is as old as the tab.
+  if (token === undefined && last === undefined) hydrate(queries, fromServer())
   return last = { token, api: makeApi(token), queries }
 }
