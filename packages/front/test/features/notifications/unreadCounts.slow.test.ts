@@ -1,5 +1,6 @@
 /** Fronts answer unread counts from memory, and tell streams of every change that is no new notification. */
 import { assert, it } from "@effect/vitest"
+import * as JobStates from "@rookery/observe/JobStates"
 import { readLog, wrongEntries } from "@rookery/testkit/caches/Caches"
 import * as SentStatements from "@rookery/testkit/caches/SentStatements"
 import { Effect } from "effect"
@@ -11,6 +12,9 @@ import * as Streams from "../../fixtures/Streams.ts"
 
 const event = "notifications_changed"
 const own = "supported_types[]=group.request"
+
+/** `readLog` would wake both fronts. */
+const wakeFirstFront = Effect.sync(() => JobStates.running().find(({ name }) => name === "change-log").due.openUnsafe())
 
 /** Ann's stream is at the front `near`. The front `far` reads the change log only when a test says so. */
 const withInbox = (use) => {
@@ -41,7 +45,7 @@ const withInbox = (use) => {
         assert.strictEqual(yield* statementsOf(count()), 0, `the count is cached before ${label}`)
         const earlier = told()
         yield* change
-        yield* eventually(Effect.map(readLog(near), told), (now) => now > earlier)
+        yield* eventually(Effect.map(wakeFirstFront, told), (now) => now > earlier)
         assert.strictEqual(yield* count(), after, label)
       })
       const tools = { act, ann, bob, cat, changes, count, far, get, near, post, settle, socket, sql, statementsOf }
