@@ -213,7 +213,7 @@ export const make = (configuration: Configuration, url: string, isCluster: boole
     check("Postgres durability", durability),
     check("Postgres limits", limits, poolerName),
     check("Postgres schema", schema(configuration, isCluster), "Postgres permissions"),
-    ...configuration.links === undefined ? [] : [check("Topology", UpgradeChecks.topology, "Postgres schema")],
+    ...configuration.links === undefined ? [] : [check("Topology", UpgradeChecks.staleProcesses, "Postgres schema")],
     check("Feature level", UpgradeChecks.featureLevel, "Postgres schema"),
     check("Machine numbers", MachineChecks.check(configuration), "Postgres schema")
   ]

@@ -24,7 +24,7 @@ export const featureLevel = Effect.gen(function*() {
   )
 })
 
-export const topology = Effect.gen(function*() {
+export const staleProcesses = Effect.gen(function*() {
   if (!(yield* isMigrated)) return skipped("the database is not migrated yet")
   const problem = yield* TopologyReport.read
   return problem === undefined ? ok("all running processes have it") : warning(problem.text, problem.advice)

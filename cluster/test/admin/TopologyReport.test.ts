@@ -19,11 +19,11 @@ const check = Effect.gen(function*() {
   yield* stale.saveReader(StaleProcesses.readerOf("runner host:2"), 2)
   assert.deepStrictEqual(yield* stale.unawareOf(1), ["runner host:3"])
   assert.include((yield* TopologyReport.describe)[0], "without the current topology: runner host:3; restart")
-  assert.include((yield* UpgradeChecks.topology).message, "runner host:3")
+  assert.include((yield* UpgradeChecks.staleProcesses).message, "runner host:3")
   assert.notInclude(JSON.stringify(yield* UpgradeChecks.featureLevel), "upgrade")
 
   yield* stale.saveReader(StaleProcesses.readerOf("runner host:3"), 2)
-  assert.include(yield* UpgradeChecks.topology, { status: "ok" })
+  assert.include(yield* UpgradeChecks.staleProcesses, { status: "ok" })
   assert.lengthOf(yield* stale.unawareOf(2), 3, "a third cell")
 
   yield* stale.setAwaited("b (no answer)")

@@ -30,6 +30,7 @@ const refuse = (message: string): AdminError => new AdminError({ message })
 
 const unnamed = () => Effect.fail("name the folder of the pictures with --pictures")
 const unchecked = () => Effect.die("a line with a picture has passed the check without a folder")
+const none: Pictures = { check: unnamed, read: unnamed, uploads: { forPost: unchecked, forProfile: unchecked } }
 
 /** Without the server's settings, an import would store its pictures in the wrong place, and an export would find none. */
 export const requireServersStore = Effect.fnUntraced(function*(objects: Pick<MediaStore["Service"], "get">) {
@@ -43,16 +44,15 @@ export const requireServersStore = Effect.fnUntraced(function*(objects: Pick<Med
 
 /** Without options, each line with a picture is bad. */
 export const open = Effect.fnUntraced(function*(options: Options | undefined) {
-  if (options === undefined) {
-    return { check: unnamed, read: unnamed, uploads: { forPost: unchecked, forProfile: unchecked } } as Pictures
-  }
+  if (options === undefined) return none
   const folder = yield* PictureFolder.open(options.folder, options.settings.limits)
   yield* requireServersStore(options.objects)
   const named = <A>(use: (file: string) => Effect.Effect<A, string>) => (file: string) =>
     Effect.mapError(use(file), (cause) => `${TerminalText.escaped(JSON.stringify(file.slice(-60)))}: ${cause}`)
   const [check, read] = [named(folder.check), named(folder.read)]
   const uploads = yield* ImportUploads.make(options, (file) => Effect.mapError(read(file), refuse), refuse)
-  return { check, read, uploads } as Pictures
+  const pictures: Pictures = { check, read, uploads }
+  return pictures
 })
 
 /** Turns the lines whose pictures cannot be used into bad ones. */

@@ -26,7 +26,7 @@ layer(Database.layer, { excludeTestServices: true })("an open transaction in ano
       const from = yield* events.currentPosition
       const post = yield* postAt(ann!, Date.now(), "medlar")
       yield* eventuallyAnswers(
-        Effect.map(events.after(ann!.id, from, 10), (page) => page!.events.map(({ id }) => id)),
+        Effect.map(events.after(ann!.id, from, 10), (page) => page.events.map(({ id }) => id)),
         [post.id]
       )
       yield* (yield* PostStore).edit(post.id, 1, { text: "sloe", spoiler: "", sensitive: false, language: null })

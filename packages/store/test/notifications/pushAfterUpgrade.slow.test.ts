@@ -28,7 +28,7 @@ it.live(
       const rows = yield* sql<{ name: string; alerts: ReadonlyArray<number> }>`
       SELECT token_hash AS name, to_json(alerts) AS alerts FROM push_subscriptions`
       const found = Object.fromEntries(
-        rows.map(({ alerts, name }) => [name, alerts.map((kind) => kinds[kind]).toSorted()])
+        rows.map(({ alerts, name }) => [name, alerts.map((kind) => kinds[kind]).toSorted((a, b) => a < b ? -1 : 1)])
       )
       const ofMember = [
         "appeal.rejection",

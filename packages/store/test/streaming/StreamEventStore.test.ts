@@ -55,8 +55,8 @@ const readOn = (account: AccountRow, from: Position, limit = 100) =>
     let position = from
     for (let more = true; more;) {
       const page = yield* store.after(account.id, position, limit)
-      events.push(...page!.events)
-      ;({ more, position } = page!)
+      events.push(...page.events)
+      ;({ more, position } = page)
     }
     return { events, position }
   })
@@ -137,8 +137,11 @@ layer(Database.layer, { excludeTestServices: true })("StreamEventStore", (it) =>
       const store = yield* StreamEventStore
       const [ann] = yield* people(1)
       const now = yield* store.currentPosition
-      assert.isUndefined(yield* store.after(ann!.id, { ...now, millis: now.millis - 8 * 86_400_000 }, 10))
-      assert.isUndefined(yield* store.after(ann!.id, { ...now, transaction: now.transaction + 1_000_000n }, 10))
+      assert.strictEqual(yield* store.after(ann!.id, { ...now, millis: now.millis - 8 * 86_400_000 }, 10), "tooOld")
+      assert.strictEqual(
+        yield* store.after(ann!.id, { ...now, transaction: now.transaction + 1_000_000n }, 10),
+        "otherDatabase"
+      )
     }))
 
   it.effect(
@@ -155,7 +158,7 @@ layer(Database.layer, { excludeTestServices: true })("StreamEventStore", (it) =>
         const seen: Array<bigint> = []
         const store = yield* StreamEventStore
         while (seen.length < 40) {
-          const page = (yield* store.after(reader!.id, position, 1 + random.int(4)))!
+          const page = yield* store.after(reader!.id, position, 1 + random.int(4))
           const kept = page.events.slice(0, random.int(page.events.length + 1))
           seen.push(...updates(kept))
           // A client resumes from the last event that it saw, or from the position of an idle stream.

@@ -10,6 +10,7 @@ import { ScatterGather } from "../../datacenters/ScatterGather.ts"
 import * as Waiting from "../../datacenters/Waiting.ts"
 import type { Deps } from "../../Deps.ts"
 import { unavailable } from "../../http/Errors.ts"
+import * as Fields from "../../http/input/Fields.ts"
 import type { Request, Route } from "../../http/Route.ts"
 import type { Feature } from "../Feature.ts"
 
@@ -37,7 +38,7 @@ const makeFinder = ({ pattern }: Route) => {
   const names = ["account_id", "account_ids", ...segments.includes("accounts") ? ["id", "to", "with"] : []]
   return ({ fields, params }: Request): ReadonlyArray<unknown> => [
     ...places.map((place) => params[place]),
-    ...names.flatMap((name) => fields[name] ?? [])
+    ...Fields.valuesOf(fields, names)
   ]
 }
 

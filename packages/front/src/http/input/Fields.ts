@@ -78,6 +78,10 @@ export const startingWith = (
     return typeof value === "string" && value.startsWith(prefix) ? [[name, value] as const] : []
   })
 
+/** Returns the values of the named fields, and the items of those that are lists. For a check before any route's decoder. */
+export const valuesOf = (fields: Fields, names: ReadonlyArray<string>): ReadonlyArray<unknown> =>
+  names.flatMap((name) => fields[name] ?? [])
+
 /** If both have a field, the body's value counts. */
 export const merge = (query: Fields, body: Fields): Fields =>
   query === empty ? body : Object.assign(Object.create(null), query, body)

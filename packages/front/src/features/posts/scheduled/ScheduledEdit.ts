@@ -4,13 +4,17 @@
  */
 import * as Parts from "@rookery/domain/posts/Parts"
 import type { ScheduledPost } from "@rookery/store/posts/ScheduledPostStore"
-import { Effect } from "effect"
+import { Effect, Schema } from "effect"
+import * as Input from "../../../http/input/Input.ts"
 import type { Request } from "../../../http/Route.ts"
 import type { Account } from "../../auth/Identity.ts"
 import * as HandedBack from "../../groups/HandedBack.ts"
 import * as AllowedMentions from "../mentions/AllowedMentions.ts"
 import * as NewStatus from "../NewStatus.ts"
 import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
+
+const namesFeeds = Input.has("feeds")
+const decodeVisibility = Input.decoder(Schema.Struct({ visibility: Schema.optionalKey(Schema.Unknown) }))
 
 /** Returns the draft, or the refusal of `allowed_mentions`. */
 export const draftOf = Effect.fnUntraced(function*(
@@ -30,14 +34,14 @@ export const draftOf = Effect.fnUntraced(function*(
     feeds: null,
     ...request.fields,
     status: HandedBack.restoredIn(status, before, group?.username, deps.settings.publicUrl),
-    visibility: request.fields["visibility"] || kept.visibility
+    visibility: (yield* decodeVisibility(request.fields)).visibility || kept.visibility
   }
   const read = yield* NewStatus.readRequest(deps, { ...request, fields }, me)
   // An external id and feeds belong to the app that scheduled the post, whichever app edits it.
   const asked = { ...read, app: before.app ?? read.app, externalId }
   const content = yield* NewStatus.checkContent(deps, asked)
   const audience = yield* NewStatus.decideAudience(deps, asked, content)
-  const keepsFeeds = request.fields["feeds"] === undefined && audience.quoting.visibility === "public"
+  const keepsFeeds = !namesFeeds(request.fields) && audience.quoting.visibility === "public"
   const draft = yield* NewStatus.buildDraft(asked, content, keepsFeeds ? { ...audience, feeds: { feeds } } : audience)
   return (yield* AllowedMentions.refusalOf(deps, me.id, asked.input.allowed_mentions, content.mentions)) ?? draft
 })
