@@ -362,11 +362,7 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
       assert.include(String(yield* Effect.flip(move(west, "ann", east, "annie"))), "annie is taken")
       assert.equal(yield* move(west, "ann", east), "ann_west")
       yield* agreed(deployment)
-      yield* until(
-        "her former name has moved too",
-        Effect.map(named(east, "annie"), (row) => row?.username),
-        (name) => name === "Ann"
-      )
+      yield* until("her former name has moved too", named(east, "annie"), (row) => row?.username === "Ann")
       assert.deepInclude(yield* named(east, "ann"), { remote: false, followers: 3, following: 3 })
     })
   )

@@ -48,7 +48,7 @@ const openTab = async (ids, shown = ids.slice(0, 3)) => {
     window: new EventTarget(),
     document: { hidden: false },
     location: { origin: "http://localhost" },
-    requestAnimationFrame: (run) => setTimeout(run, 16),
+    requestAnimationFrame: (run) => setTimeout(() => run(), 16),
     WebSocket: { OPEN: 1 },
     IntersectionObserver: class {
       constructor(listener) {
@@ -82,7 +82,7 @@ const openTab = async (ids, shown = ids.slice(0, 3)) => {
     server.reads.length = 0
     await act()
     await seconds(wait)
-    return server.reads.toSorted()
+    return server.reads.toSorted((a, b) => a < b ? -1 : 1)
   }
   const setHidden = (hidden) => {
     globals.document.hidden = hidden

@@ -62,7 +62,7 @@ const openTab = async () => {
   const api = makeApi("token")
   const revalidate = makeRevalidation(api, queries, () => new Set(["9001"]))
   causes.handle = (event) => markStaleAfter(queries, event)
-  staleOf(queries).listeners.add(() => setTimeout(revalidate))
+  staleOf(queries).listeners.add(() => setTimeout(() => void revalidate()))
   const unsubscribe = queries.getQueryCache().subscribe(() => {
     if (showsOld(queries) !== (lines.at(-1) ?? false)) lines.push(showsOld(queries))
   })

@@ -29,7 +29,7 @@ it.live("a chat is read again when all its unread messages are deleted", () =>
     for (const order of [[0, 1], [1, 0]]) {
       const two = [yield* send(), yield* send()]
       const states = yield* Effect.forEach(order, (i) => Effect.andThen(remove(two[i]), isUnread))
-      assert.deepStrictEqual(states, [true, false], `deleted in the order ${order}`)
+      assert.deepStrictEqual(states, [true, false], `deleted in the order ${order.join()}`)
     }
 
     const answered = yield* send()

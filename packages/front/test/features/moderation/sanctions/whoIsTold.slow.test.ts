@@ -61,7 +61,7 @@ const story = Effect.fnUntraced(function*(client, mails) {
     const notified = yield* sql`
       SELECT a.username, n.kind FROM notifications n JOIN accounts a ON a.id = n.account WHERE n.id > ${last}`
     assert.sameMembers([
-      ...notified.map(({ kind, username }) => `${username} ${kinds[kind]}`),
+      ...notified.map(({ kind, username }) => [username, kinds[kind]].join(" ")),
       ...mails.map((mail) => `${mail.to.split("@")[0]}: ${titleOf(mail)}`)
     ], expected)
     return result
