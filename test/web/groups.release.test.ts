@@ -322,11 +322,13 @@ describe("a group", () => {
     await sees(omar.page, "Only members can post in Cyclists.")
     await press(omar.page, "Join")
     await audienceIs(omar.page, "Posting in Cyclists. Anyone can see this.")
+    // An open page of the group would read it again after the deletion, and get 404.
+    await omar.close()
 
     await GroupSteps.deleteGroup(page, "Cyclists")
     await sees(page, "You’re not in any groups yet")
     assert.deepStrictEqual([...problems, ...omar.problems], [])
-    await Promise.all([close(), omar.close()])
+    await close()
   }, 180_000)
 
   it("tells a banned person why they cannot act, and can be blocked", async () => {

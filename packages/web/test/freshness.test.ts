@@ -95,7 +95,7 @@ const openTab = async (ids, shown = ids.slice(0, 3)) => {
 
 const unknownWrite = (api) => api.x.somethingNew.create({})
 
-test.each([200, 422])(
+test.each([200, 404])(
   "writes that declare nothing (%i) share one read of all that is on the screen",
   async (status) => {
     const { api, readsOf, server, show } = await openTab(downFrom(1_030, 30))
@@ -111,13 +111,15 @@ test.each([200, 422])(
   }
 )
 
-test("a like, a marker and a request that the server has shed cause no read", async () => {
+test("a like, a marker, invalid input and a request that the server has shed cause no read", async () => {
   const { api, readsOf, server, show } = await openTab(downFrom(2_030, 30))
   await show(listsQuery(api))
   expect(await readsOf(() => api.v1.statuses.$select("2030").favourite())).toEqual([])
   expect(await readsOf(() => api.v1.markers.create({ home: { lastReadId: "2030" } }))).toEqual([])
-  server.status = 429
-  expect(await readsOf(() => unknownWrite(api).catch(() => {}))).toEqual([])
+  for (const status of [422, 429]) {
+    server.status = status
+    expect(await readsOf(() => unknownWrite(api).catch(() => {}))).toEqual([])
+  }
 })
 
 test("an idle tab reads once a minute however many posts it shows, and a hidden one never", async () => {

@@ -23,11 +23,11 @@ const staleOnScreen = (queries: QueryClient): ReadonlyArray<Query> =>
 
 /** Never fails: the query shows its own failure. */
 const reload = async (queries: QueryClient, query: Query): Promise<void> => {
-  // A read that began before the change may lack it.
-  if (query.promise !== undefined) await query.promise.catch(() => {})
+  // A first read may lack the change, but something may wait for it. Any later read is replaced.
+  if (query.state.data === undefined) await query.promise?.catch(() => {})
   const before = query.state.data
   if (staleOf(queries).queries.delete(query)) {
-    await queries.refetchQueries({ type: "active", predicate: (one) => one === query }, { cancelRefetch: false })
+    await queries.refetchQueries({ type: "active", predicate: (one) => one === query })
   } else await query.promise?.catch(() => {})
   unchangedAt.set(query, query.state.data === before ? Date.now() : 0)
 }
@@ -40,7 +40,15 @@ const canRead = (): boolean => !document.hidden && isOnline()
  */
 export const whenFresh = async (queries: QueryClient): Promise<void> => {
   if (!canRead()) return
-  await Promise.all(staleOnScreen(queries).filter((query) => !isResting(query)).map((query) => reload(queries, query)))
+  const due = (): ReadonlyArray<Query> => staleOnScreen(queries).filter((query) => !isResting(query))
+  // A group says whether the viewer may still read the rest of its page. The page needs a moment to follow.
+  const groups = queries.getQueryCache().findAll({ queryKey: ["groups", "one"], type: "active" })
+    .filter((query) => query.state.fetchStatus === "fetching" || due().includes(query))
+  if (groups.length > 0) {
+    await Promise.all(groups.map((query) => reload(queries, query)))
+    await new Promise((resolve) => setTimeout(resolve, gatherMillis))
+  }
+  await Promise.all(due().map((query) => reload(queries, query)))
 }
 
 let runningRounds = 0

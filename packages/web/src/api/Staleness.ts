@@ -78,7 +78,7 @@ export const markStale = (queries: QueryClient, change: Change, isPaced = false)
     query.invalidate()
     if (isAmong(key, reloadedAtNextVisit)) continue
     mark(query, query.isActive(), () => {
-      // A read that is under way would undo the change. A first or next page must arrive all the same.
+      // A read that is under way would undo the change. The list would ask for a cancelled next page again.
       const isReloading = query.state.data !== undefined && query.state.fetchMeta?.fetchMore === undefined
       if (isReloading && query.isActive()) void query.cancel({ revert: true })
       stale.queries.add(query)

@@ -11,6 +11,11 @@ const afterPost = personalBut(...timelines("home"), ["posts", "thread"], ["relat
 const afterMessage = only(conversations, chats, ["scheduled"])
 const afterLike = only(...timelines("favourites"), ["people"])
 
+/** The staff's actions leave the viewer's login alone, and live events report what they do to the bell and the chats. */
+const afterStaffAction: Change = {
+  allBut: [["notifications"], ["own account"], ["other-accounts"], ["trends"], ["groups", "mine"]]
+}
+
 /** By the last segments of the path, where `*` is an id. Null: the write changes nothing that the app reads. */
 const declared: Readonly<Record<string, Change | null>> = {
   "v1/statuses": afterPost,
@@ -40,15 +45,17 @@ const declaredFor = (path: string, body: unknown): Change | null => {
   // This marker is no reading position: the bell counts from it.
   if (route.endsWith("/v1/markers") && notifications !== undefined) return only(["notifications", "unread"])
   const found = Object.entries(declared).find(([end]) => route.endsWith(`/${end}`))
-  return found === undefined ? everything : found[1]
+  if (found !== undefined) return found[1]
+  const isOfStaff = route.includes("/admin/") && !["/trends", "/groups"].some((part) => route.includes(part))
+  return isOfStaff ? afterStaffAction : everything
 }
 
 /** Returns null if the write has changed nothing. */
 export const changeOf = ({ body, failure, path }: Write): Change | null => {
   const change = declaredFor(path, body)
   if (change === null || failure === undefined) return change
-  // The server has turned the request away unread, and more requests would make matters worse.
-  if ([429, 503].includes(responseOf(failure)?.status ?? 0)) return null
-  // A refusal suggests that the screen is out of date, and a write without a response may have been applied.
+  // The server has found the input invalid, or has turned the request away unread.
+  if ([422, 429, 503].includes(responseOf(failure)?.status ?? 0)) return null
+  // Any other refusal suggests that the screen is out of date, and a write without a response may have been applied.
   return everything
 }
