@@ -27,6 +27,11 @@ interface Holder {
 export const rowsMax = 1_000
 const appsMax = 100
 
+/** Former names are replicated, but only until their account is deleted. Then only its own cell has them as retired. */
+const givenUpNames = `(
+  SELECT key, account FROM retired_usernames UNION ALL SELECT username_key, account FROM former_usernames WHERE NOT is_remote(account)
+) n`
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const restoredAt = sql.literal(Moments.millisOf("restoredAt"))
   const byKey = (table: string, after: string | null) => sql<Holder>`
@@ -56,7 +61,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         ? sql<Holder>`
           SELECT username_key AS key, id AS account, email, id::text AS place FROM accounts
           WHERE id > ${BigInt(after ?? 0)} AND NOT remote ORDER BY id LIMIT ${rowsMax}`
-        : byKey(part === "retired" ? "retired_usernames" : "username_claims", after),
+        : byKey(part === "retired" ? givenUpNames : "username_claims", after),
     /** Leaves out the apps of the last second, since an app with a lower id may still commit. */
     appsAfter: (id: bigint) => sql<OAuthApp>`
       SELECT id, client_id AS "clientId", secret_hash AS "secretHash", name, website, redirect_uris AS "redirectUris", scopes

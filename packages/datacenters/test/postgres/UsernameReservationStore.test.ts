@@ -3,6 +3,7 @@ import { assert, layer } from "@effect/vitest"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { AccountStore, type NewAccount } from "@rookery/store/accounts/AccountStore"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import type { UsernameReservation } from "../../src/identity/UsernameReservationStore.ts"
 import * as UsernameReservationStore from "../../src/identity/UsernameReservationStore.ts"
 import * as Database from "./Database.ts"
@@ -65,6 +66,24 @@ layer(Database.makeLayer(), { excludeTestServices: true })("UsernameReservationS
       assert.deepStrictEqual(yield* store.reserve([other], minute), [{ _tag: "Taken" }])
       yield* store.confirm([gone])
       assert.deepStrictEqual(yield* store.reserve([other], minute), [{ _tag: "Overdue", by: gone }])
+    }))
+
+  it.effect("gives quorum peers the former names too, which must outlast their account", () =>
+    Effect.gen(function*() {
+      const [{ peers }, accounts] = [yield* UsernameReservationStore.make, yield* AccountStore]
+      const { id } = yield* Database.account("earlier")
+      yield* accounts.rename({ account: id, username: "later", redirects: false, audit: { by: null, reason: "" } })
+      assert.deepInclude(yield* peers.holders("retired", null), { key: "earlier", account: id, place: "earlier" })
+    }))
+
+  it.effect("counts a former name as known only if a mention of it would reach somebody", () =>
+    Effect.gen(function*() {
+      const [sql, accounts, { id }] = [yield* SqlClient.SqlClient, yield* AccountStore, yield* Database.account("now")]
+      // The account may have returned to the second name. The account of the third has not arrived.
+      yield* sql`
+        INSERT INTO former_usernames (account, username, username_key, redirects)
+        VALUES (${id}, 'one', 'one', true), (${id}, 'two', 'two', false), (${Database.newId()}, 'three', 'three', true)`
+      assert.sameMembers([...yield* accounts.unknownUsernames(["one", "two", "three"])], ["two", "three"])
     }))
 
   it.effect("refuses the name of a known account, reserved or not", () =>

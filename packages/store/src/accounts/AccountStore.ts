@@ -195,11 +195,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** Ignores case and compares in NFKC form. Also finds an account by a former name that leads to it. */
       byUsername: (username: string): Sql<AccountRow | undefined> =>
         Effect.map(
-          sql<Row>`${from} WHERE a.username <> '' AND NOT a.gone AND a.id = coalesce(
-            (SELECT id FROM accounts WHERE username_key = ${usernameKey(username)}),
-            (SELECT account FROM former_usernames WHERE username_key = ${
-              usernameKey(username)
-            } AND redirects LIMIT 1))`,
+          sql<Row>`${from} WHERE a.username <> '' AND NOT a.gone
+            AND a.id = ${NameSql.accountNamed(sql, sql`${usernameKey(username)}`)}`,
           ([row]) => row && accountOf(row)
         ),
       /** Returns whom a text with these names mentions. For an edit, `before` has the post's earlier mentions. */
@@ -210,15 +207,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           SELECT account AS id, username FROM (${NameSql.mentioned(sql, wanted, sql`${json}::text::jsonb`)}) n`
       },
       /**
-       * Those of the keys of usernames that no account has here, or had before a rename. A disabled copy of a remote
-       * account does not count, since its own datacenter may have approved or confirmed the account by now.
+       * Those of the keys of usernames that lead to no account here. A disabled copy of a remote account does not
+       * count, since its own datacenter may have approved or confirmed the account by now.
        */
       unknownUsernames: (keys: ReadonlyArray<string>): Sql<ReadonlyArray<string>> =>
         Effect.map(
           sql<{ key: string }>`
             SELECT key FROM unnest(${texts(keys)}) key WHERE NOT EXISTS (
-              SELECT FROM accounts WHERE username_key = key AND (disabled_at IS NULL OR gone OR NOT remote)
-            ) AND NOT ${sql.literal(NameSql.isFormerName("key"))}`,
+              SELECT FROM accounts WHERE id = ${NameSql.accountNamed(sql, sql`key`)}
+                AND (disabled_at IS NULL OR gone OR NOT remote))`,
           (rows) => rows.map(({ key }) => key)
         ),
       /** Those of the keys that lead to active accounts of this datacenter. */

@@ -91,11 +91,10 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const { parts: formatParts, ...format } = yield* FormatInput.of(deps.settings, input, text, current)
   // A name in the old text may belong to somebody by now, who must not become a recipient unasked.
   const before = { ...current, mentions: Groups.linkedPeople(current) }
-  const mentions = replaces(input)
-    ? PostText.namesAfterEdit({ text, ...format }, hostOf(publicUrl), before)
-    : before.mentions.map(({ username }) => username.toLowerCase())
+  const earlier = before.mentions.map(({ username }) => username.toLowerCase())
+  const mentions = replaces(input) ? PostText.namesAfterEdit({ text, ...format }, hostOf(publicUrl), before) : earlier
   if (replaces(input)) yield* MentionChecks.check(deps, { text, ...format, visibility: current.visibility }, current)
-  yield* deps.awaitMentioned(mentions, Audience.shownAs(Audience.of(current)))
+  yield* deps.awaitMentioned(mentions.filter((name) => !earlier.includes(name)), Audience.shownAs(Audience.of(current)))
   const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
   if (refusal !== undefined) return refusal
   const placed = yield* GroupInput.ofEdit(deps, me, current, { mentions, spoiler, text, ...format })

@@ -89,6 +89,16 @@ it.live("old posts keep their recipients", () =>
     assert.deepStrictEqual(idsOf(yield* edit(inGroup, { status: "@club Do ask @ann" })), idsOf(inGroup))
     assert.include(idsOf(inGroup), ann.id)
     assert.isEmpty((yield* edit(message, { status: "Nobody" })).mentions)
+
+    // The name is freed after a deletion, and another person is renamed to it.
+    const accounts = yield* AccountStore
+    const [cat, dan] = [yield* client.signUp("cat"), yield* client.signUp("dan")]
+    const secret = yield* client.post(bob, "@zoe @cat Psst", { visibility: "direct" })
+    yield* Effect.andThen(accounts.remove(BigInt(cat.id)), accounts.freeUsername("cat"))
+    assert.strictEqual((yield* rename(dan, "cat")).status, 200)
+    for (const json of [{ sensitive: true }, { status: "@zoe Psst" }]) {
+      assert.deepStrictEqual(idsOf(yield* edit(secret, json)), [ann.id])
+    }
   })))
 
 it.live("who may rename whom, and to what", () =>
