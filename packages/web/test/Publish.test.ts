@@ -2,10 +2,10 @@
 import { assert, describe, it } from "@effect/vitest"
 import { MastoHttpError } from "masto"
 import { expect } from "vitest"
-import type { Account, Api } from "../src/api/Api.ts"
+import type { Account, Api, Post } from "../src/api/Api.ts"
 import { slotsOf, withPicture } from "../src/media/PictureOrder.ts"
 import { checkRecipients, including, leavingOut } from "../src/write/DirectPosts.ts"
-import { type Draft, type DraftPicture, empty, fieldsOf, isChanged } from "../src/write/drafts/Draft.ts"
+import { type Draft, type DraftPicture, empty, fieldsOf, isChanged, replyTo } from "../src/write/drafts/Draft.ts"
 import { addPart, changePart, partsOf } from "../src/write/drafts/ThreadParts.ts"
 import { acceptedFiles, acceptedFormats, isReady, limitsOf, mayBePicture } from "../src/write/Limits.ts"
 import { type Progress, publishAll, ThreadGone } from "../src/write/Publish.ts"
@@ -151,6 +151,19 @@ describe("a direct post", () => {
     assert.isUndefined(await check(including(draft, [carol])))
     assert.isUndefined(await check(leavingOut(draft, [carol], "here.example")))
     assert.isUndefined(await check({ ...draft, visibility: "public" }))
+  })
+
+  it("can be edited although the name of its recipient leads nowhere after a rename", async () => {
+    const statuses = { $select: () => ({ fetch: async () => ({ mentions: [{ id: "ada", acct: "Typo" }] }) }) }
+    const withPost = { v1: { ...api.v1, statuses } } as unknown as Api
+    const checkEdit = (text: string) => checkRecipients(withPost, direct(text), "me", "here.example", "1")
+    assert.deepStrictEqual([await checkEdit("@typo hello"), await checkEdit("Hello")], [undefined, "nobody"])
+  })
+
+  it("is answered without the former name of the one who answers", () => {
+    const mentions = [{ id: "me", acct: "former" }, carol]
+    const parent = { account: { id: "ada", acct: "ada" }, mentions, visibility: "direct", spoilerText: "" } as Post
+    assert.strictEqual(replyTo(parent, { id: "me", acct: "current" }).text, "@ada @carol ")
   })
 
   it("tells the server whom it may reach", () => {

@@ -12,19 +12,29 @@ export interface Question {
   readonly mayLeaveOut: boolean
 }
 
-/** Returns what stands in the way of sending, if anything. `me` is the id of the author, and `host` this server. */
+/** Whether the text names an earlier recipient of the post. After a rename, a lookup may not find that name. */
+const keepsRecipient = async (api: Api, post: string, names: ReadonlyArray<string>): Promise<boolean> =>
+  (await api.v1.statuses.$select(post).fetch()).mentions.some(({ acct }) => names.includes(acct.toLowerCase()))
+
+/**
+ * Returns what stands in the way of sending, if anything. `me` is the id of the author, `host` this server, and `edited`
+ * the id of the post that the draft changes.
+ */
 export const checkRecipients = async (
   api: Api,
   draft: Draft,
   me: string,
-  host: string
+  host: string,
+  edited?: string
 ): Promise<Question | "nobody" | undefined> => {
   if (draft.visibility !== "direct") return undefined
   const written = partsOf(draft).filter((part) => !isBlank(part))
   const namesIn = (text: string): string =>
     PostText.namesOf({ text, format: draft.format }, host).map((name) => `@${name}`).join(" ")
   const reached = await Promise.all(written.map(({ text }) => recipientsIn(api, namesIn(text), me, host)))
-  if (reached.some((people) => people.length === 0)) return "nobody"
+  if (reached.some((people) => people.length === 0)) {
+    if (edited === undefined || !(await keepsRecipient(api, edited, PostText.namesOf(draft, host)))) return "nobody"
+  }
   const isConfirmed = ({ id }: Account): boolean => draft.recipients?.includes(id) === true
   const accounts = [...new Map(reached.flat().filter((one) => !isConfirmed(one)).map((one) => [one.id, one])).values()]
   return accounts.length === 0

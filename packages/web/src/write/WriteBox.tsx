@@ -42,7 +42,7 @@ const Box = ({ group, me, onSent, post }: WriteBoxProps): ReactNode => {
     return (
       <Composer
         me={me}
-        start={post === undefined ? { ...empty, group } : replyTo(post, me.acct)}
+        start={post === undefined ? { ...empty, group } : replyTo(post, me)}
         target={{ replyTo: post?.id }}
         isTargetGone={false}
         address={`/write?${target}`}

@@ -105,7 +105,7 @@ const Start = ({ me, query }: StartProps): ReactNode => {
     const blank = narrowed(
       parent.data === undefined
         ? { ...empty, quote, group: privateGroupOf(quoted.data) ?? group }
-        : replyTo(parent.data, me.acct),
+        : replyTo(parent.data, me),
       query.get("visibility"),
       defaults.visibility
     )

@@ -109,7 +109,7 @@ export const useSend = (target: Target, key: string, address: string, onSent: ()
     isOpen.current ? setAsked({ ...question, draft }) : report(locale.words.notDone)
 
   const checkAndDeliver = async (draft: Draft): Promise<void> => {
-    const obstacle = await checkRecipients(api, draft, me, host())
+    const obstacle = await checkRecipients(api, draft, me, host(), target.edit)
     if (obstacle === "nobody") return report(conversationsOf(locale.words).nobody)
     if (obstacle !== undefined) return ask(obstacle, draft)
     await deliver({ api, queries, locale, target, key, address }, draft)

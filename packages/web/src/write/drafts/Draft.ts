@@ -2,7 +2,7 @@
 import * as Formats from "@rookery/domain/formatting/Formats"
 import type { Policy } from "@rookery/domain/posts/Policies"
 import type { mastodon } from "masto"
-import type { Post } from "../../api/Api.ts"
+import type { Account, Post } from "../../api/Api.ts"
 import { type AttachedFile, fileOf } from "../../files/Attached.ts"
 import { groupOf } from "../../groups/Group.ts"
 import { policyOf, quotedIdIn, type QuotePolicy } from "../../quotes/Quoted.ts"
@@ -90,10 +90,13 @@ export const visibilities: ReadonlyArray<Visibility> = ["public", "unlisted", "p
 export const visibilityOfReply = (parent: Visibility, preferred: Visibility): Visibility =>
   visibilities[Math.max(visibilities.indexOf(parent), visibilities.indexOf(preferred))]!
 
+type Author = Pick<Account, "acct" | "id">
+
 /** The text that a reply starts with: everybody who takes part, except the author of the reply. */
-export const mentionsOf = (parent: Post, me: string): string => {
-  const names = new Set([parent.account.acct, ...parent.mentions.map(({ acct }) => acct)])
-  names.delete(me)
+const mentionsOf = (parent: Post, me: Author): string => {
+  // A mention may have a former name of the author. After a move, it has their name with another id.
+  const names = new Set([parent.account, ...parent.mentions].flatMap(({ acct, id }) => id === me.id ? [] : [acct]))
+  names.delete(me.acct)
   // A reply stays in its group without that name, and could not be a message with it.
   names.delete(groupOf(parent)?.acct ?? "")
   return [...names].map((name) => `@${name} `).join("")
@@ -103,8 +106,8 @@ export const mentionsOf = (parent: Post, me: string): string => {
 const recipientsOfReply = ({ account, mentions, visibility }: Post): ReadonlyArray<string> =>
   [account, ...(visibility === "direct" ? mentions : [])].map(({ id }) => id)
 
-/** What a reply starts with. `me` is the name of its author. */
-export const replyTo = (parent: Post, me: string): Draft => ({
+/** What a reply starts with. `me` is its author. */
+export const replyTo = (parent: Post, me: Author): Draft => ({
   ...empty,
   text: mentionsOf(parent, me),
   recipients: recipientsOfReply(parent),
