@@ -15,10 +15,9 @@ const importMillis = 10_000
 
 const apply = (
   to: Listener,
-  { account, all, counters, marker, post, renamed, token, usernames, viewer }: CacheChanges["keys"]
+  { account, all, counters, marker, post, token, usernames, viewer }: CacheChanges["keys"]
 ): void => {
   if (all) return to.clear()
-  if (renamed) to.onRenamed?.()
   if (account) to.AccountChanged?.({ _tag: "AccountChanged", accountIds: account })
   if (viewer) to.RelationChanged?.({ _tag: "RelationChanged", accountIds: viewer })
   if (post) to.PostChanged?.({ _tag: "PostChanged", postIds: post, by: [] })

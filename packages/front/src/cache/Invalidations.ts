@@ -32,7 +32,6 @@ export type Listener =
     /** Kinds of the change log for which the bus has no message (store/cache/CacheChanges.ts). */
     readonly onCounters?: (accountIds: ReadonlyArray<string>) => void
     readonly onUsernames?: (buckets: ReadonlyArray<string>) => void
-    readonly onRenamed?: () => void
     readonly onMarkers?: (keys: ReadonlyArray<string>) => void
     readonly onNotifications?: (changes: NotificationChanges) => void
   }

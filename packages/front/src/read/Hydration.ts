@@ -201,11 +201,17 @@ export const make = (
       likes.clear()
       accounts.clear()
     }
+    const withUsername: WithUsername = (cached, username) => {
+      if (cached.username === username) return cached
+      // The next read loads the post with the new name. A remote post stays, since its datacenter may be unavailable.
+      if (isCached(cached.id)) likes.drop(cached.id)
+      return PackedPosts.withUsername(cached, username, addresses)
+    }
     const withAuthors = (outer: ReadonlyArray<StatusJson.RenderedPost | undefined>, inner: Targets) => {
       const nos: Array<number> = []
       for (const rendered of inner.values()) addAccountsOf(rendered, nos)
       for (const rendered of outer) addAccountsOf(rendered, nos)
-      return Effect.map(accounts.all(nos), (authors) => join(outer, inner, authors, addresses))
+      return Effect.map(accounts.all(nos), (authors) => join(outer, inner, authors, withUsername))
     }
 
     return {
@@ -265,6 +271,9 @@ export const make = (
     }
   })
 
+/** Returns the rendering of a cached post with its author's current username, which its URLs contain. */
+type WithUsername = (cached: StatusJson.RenderedPost, username: string) => StatusJson.RenderedPost
+
 /** Reposted posts, by id. */
 type Targets = ReadonlyMap<bigint, StatusJson.RenderedPost | undefined>
 
@@ -291,14 +300,14 @@ const join = (
   outer: ReadonlyArray<StatusJson.RenderedPost | undefined>,
   inner: Targets,
   accounts: ReadonlyArray<RenderedAccounts.RenderedAccount | undefined>,
-  addresses: Addresses
+  withUsername: WithUsername
 ): Array<Hydrated | undefined> => {
   let next = 0
   let targets = noInner
   const joinOne = (cached: StatusJson.RenderedPost | undefined): Hydrated | undefined => {
     if (cached === undefined) return undefined
     const author = accounts[next++]
-    const rendered = author === undefined ? cached : PackedPosts.withUsername(cached, author.row.username, addresses)
+    const rendered = author === undefined ? cached : withUsername(cached, author.row.username)
     if (rendered.groupNo !== undefined) {
       const group = accounts[next++]
       return author && group && { rendered, author, inner: undefined, group }

@@ -26,7 +26,9 @@ export const make = (
   name: "posts",
   isSame: (cached, loaded) =>
     Effect.succeed(
-      fields.every((field) => isDeepStrictEqual(cached[field], loaded[field])) && !lacksReply(cached, loaded)
+      // After a rename, the next read replaces the cached post (Hydration.ts).
+      cached.username !== loaded.username ||
+        fields.every((field) => isDeepStrictEqual(cached[field], loaded[field])) && !lacksReply(cached, loaded)
     ),
   // Each read looks up the group of a post, and leaves the post out if the group is deleted. A remote group
   // then keeps a disabled row without a name.

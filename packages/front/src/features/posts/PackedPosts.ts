@@ -23,15 +23,13 @@ const unpack = (
   return reposters === undefined ? rendered : { ...rendered, reposters }
 }
 
-/** Renders a cached post again if its author has been renamed since. */
+/** Renders a cached post again after its author has been renamed. */
 export const withUsername = (
   rendered: StatusJson.RenderedPost,
   username: string,
   addresses: Addresses
 ): StatusJson.RenderedPost =>
-  rendered.username === username
-    ? rendered
-    : unpack([rendered.post, username, rendered.groupNo, rendered.groupName, rendered.reposters], addresses)
+  unpack([rendered.post, username, rendered.groupNo, rendered.groupName, rendered.reposters], addresses)
 
 export const packing = (addresses: Addresses): PackedValues.Packing<bigint, StatusJson.RenderedPost, PackedPost> => ({
   unpackedShare: 1 / 8,

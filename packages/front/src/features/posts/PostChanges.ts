@@ -128,7 +128,6 @@ export const listener = ({ hydration, interactions }: Needs): Invalidations.List
     if (by === undefined) interactions.clear()
     else for (const account of by) interactions.drop(BigInt(account))
   },
-  onRenamed: () => hydration.revalidatePosts(),
   clear: () => {
     hydration.clear()
     interactions.clear()
