@@ -14,8 +14,13 @@ const dictionaries: Readonly<Record<Stems.Language, string>> = {
 /** The index has no accents, but the Spanish stemmer knows this frequent ending only with its accent. */
 const accented = "rtrim(replace(word || ' ', 'cion ', 'ción'))"
 
+/** The index has heh for the feminine ending teh marbuta. After an article, the Arabic stemmer removes only the latter. */
+const feminine = "regexp_replace(word, '^((?:[بك]?ال|لل).{3,})ه$', '\\1ة')"
+
+const spellings: Readonly<Record<string, string>> = { [dictionaries.ar]: feminine, [dictionaries.es]: accented }
+
 const stem = (name: string): string =>
-  `coalesce((ts_lexize('pg_catalog.${name}_stem', ${name === dictionaries.es ? accented : "word"}))[1], '')`
+  `coalesce((ts_lexize('pg_catalog.${name}_stem', ${spellings[name] ?? "word"}))[1], '')`
 
 const columns = Object.entries(dictionaries).map(([code, name]) =>
   `CASE WHEN (ascii(word) > 255) = ${code === "ar"} THEN ${stem(name)} END AS ${code}`
