@@ -124,6 +124,7 @@ const report: Render = Effect.fnUntraced(function*(deps, _hook, { object }) {
 /** The notification as its recipient sees it now. */
 const notification: Render = Effect.fnUntraced(function*(deps, _hook, { actor, object }) {
   const recipient = yield* accountRow(deps, actor!)
+  if (recipient.disabledAt !== null || recipient.frozen === true) return yield* hidden
   const filter = { kinds, from: undefined, includeFiltered: false }
   const [row] = yield* deps.notifications.page(recipient.id, filter, {
     before: object! + 1n,

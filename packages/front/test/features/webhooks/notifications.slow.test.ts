@@ -73,6 +73,15 @@ it.live("a private hook gets the notifications that the users of apps get, and n
       ]))
       assert.lengthOf((yield* asReplicated)[2], 1, "what another datacenter causes is queued too")
 
+      const admin = { token: owner.token }
+      yield* during(by(ada, `v1/accounts/${bob.id}/follow`, { notify: true }))
+      for (const [type, undo] of [["disable", "enable"], ["suspend", "unsuspend"]]) {
+        const lockOut = by(admin, `v1/admin/accounts/${ada.id}/action`, { type })
+        assert.isEmpty(yield* during(lockOut, client.post(bob, "For followers", { visibility: "private" })), type)
+        yield* during(by(admin, `v1/admin/accounts/${ada.id}/${undo}`))
+      }
+      assert.deepStrictEqual(yield* typesDuring(client.post(bob, "Welcome back")), ["status"])
+
       const filter = { title: "x", context: ["notifications"], filter_action: "hide" }
       const mention = client.post(cat, "@ada hello")
       const obstacles = [
