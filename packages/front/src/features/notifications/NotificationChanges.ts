@@ -20,7 +20,7 @@ export const announce = (deps: Needs, counts: Counts, accounts: ReadonlyArray<Ac
   })
 
 /** Writes under these paths can change the writer's own notifications, and no other message says so. */
-const ownWrites = ["/notifications/", "/safety_mode", "/groups/", "/scheduled_statuses/", "/quotes/"]
+const ownWrites = ["/notifications/", "/safety_mode", "/groups/", "/scheduled_statuses/", "/quotes/", "/hidden"]
 
 /** Lets people count right after their own writes (I6). A write that fails may have done a part of its work. */
 export const afterOwnWrites =

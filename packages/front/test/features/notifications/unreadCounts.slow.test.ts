@@ -100,6 +100,21 @@ it.live("a notification on a stream and a person's own writes count at once at a
     assert.isEmpty(yield* wrongEntries(far))
   })))
 
+it.live("so do hiding a reply and answering a follow request", () =>
+  withInbox(Effect.fnUntraced(function*({ act, ann, bob, cat, count, near, post, settle, sql }) {
+    yield* act(ann, "v1/accounts/update_credentials", { locked: true }, "PATCH")
+    yield* act(cat, `v1/accounts/${ann.id}/follow`)
+    const reply = yield* near.post(bob, "@ann rude", { in_reply_to_id: post.id })
+    const hide = act(ann, `x/statuses/${reply.id}/hidden`, {}, "PUT")
+    // Hiding edits the thread, and then dismisses the notification. The count is read between these steps.
+    yield* Effect.all([hide, sql`UPDATE notifications SET dismissed = false`, settle])
+    assert.strictEqual(yield* count(), 2)
+    yield* hide
+    assert.strictEqual(yield* count(), 1)
+    yield* act(ann, `v1/follow_requests/${cat.id}/reject`)
+    assert.strictEqual(yield* count(), 0)
+  })))
+
 it.live("undoing, deleting, reading and deciding requests tell the stream, and the count agrees", () =>
   withInbox(Effect.fnUntraced(function*({ act, ann, bob, cat, changes, get, near, post, sql }) {
     const ofPost = (verb) => act(bob, `v1/statuses/${post.id}/${verb}`)
