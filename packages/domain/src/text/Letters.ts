@@ -149,14 +149,15 @@ const withProperSigns = (tag: string): string =>
     .replaceAll(/(?<=\p{Script=Hebrew})["\u201d]/gu, "\u05f4")
     .replaceAll("\uff5e", "\u301c")
 
-/**
- * Normalizes a hashtag, to store and compare it. People see this form in lists, so it stays readable in every script.
- */
-export const tagKey = (tag: string): string => {
+/** Normalizes a hashtag as far as it stays readable in every script. People see this form in a post's links and `tags`. */
+export const tagName = (tag: string): string => {
   if (isAscii(tag)) return tag.toLowerCase()
   const letters = keepOwnLetters(withProperSigns(tag).normalize("NFKD").toLowerCase())
-  return merged(replace(letters, replacedExceptOwn).replaceAll(accentsOfTags, "$1").normalize("NFKC"))
+  return replace(letters, replacedExceptOwn).replaceAll(accentsOfTags, "$1").normalize("NFKC")
 }
+
+/** Normalizes a hashtag, to store and compare it. */
+export const tagKey = (tag: string): string => merged(tagName(tag))
 
 /** Returns the key that a hashtag had before migration 0054, when own letters lost their marks too. */
 export const outdatedTagKey = (key: string): string => key.replaceAll(/[ñäåöø]/g, searchForm)

@@ -3,7 +3,7 @@
  * contains a mention or a hashtag.
  */
 import * as HashtagScanner from "./HashtagScanner.ts"
-import { tagKey } from "./Letters.ts"
+import { tagKey, tagName, variant } from "./Letters.ts"
 import * as LinkScanner from "./LinkScanner.ts"
 import * as Scripts from "./Scripts.ts"
 
@@ -130,7 +130,10 @@ const withoutSigns = (name: string): string => name.replace(/^[#\uff03]/, "").re
 /** Normalizes the name of a hashtag, with or without its signs. */
 export const tagKeyOf = (name: string): string => tagKey(withoutSigns(name))
 
-/** The same, but undefined if the name is not exactly one hashtag. */
+/** Like `tagKeyOf`, but keeps the variants of letters. */
+export const tagNameOf = (name: string): string => tagName(withoutSigns(name))
+
+/** Like `tagKeyOf`, but undefined if the name is not exactly one hashtag. */
 export const tagNamed = (name: string): string | undefined => {
   if (name.length > nameOfTagMax) return undefined
   const bare = withoutSigns(name)
@@ -144,6 +147,18 @@ export const tagsAmong = (parts: ReadonlyArray<Part>): ReadonlyArray<string> => 
   const found = new Set<string>()
   for (const item of parts) if (item.kind === "tag") found.add(item.tag)
   return [...found].slice(0, tagsMax)
+}
+
+/** Returns the name to show for a hashtag in a text. Its key would look misspelled where it merges variants of letters. */
+export const shownTag = ({ tag, written }: HashtagScanner.ScannedTag): string =>
+  variant.test(written) ? tagName(written) : tag
+
+/** Like `tagsAmong`, with the name to show for the first use of each hashtag. */
+export const shownTagsAmong = (parts: ReadonlyArray<Part>): ReadonlyArray<string> => {
+  if (parts.length === 0) return none
+  const found = new Map<string, string>()
+  for (const item of parts) if (item.kind === "tag" && !found.has(item.tag)) found.set(item.tag, shownTag(item))
+  return [...found.values()].slice(0, tagsMax)
 }
 
 export const tagsOf = (text: string): ReadonlyArray<string> => tagsAmong(parse(text))

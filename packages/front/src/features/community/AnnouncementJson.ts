@@ -58,7 +58,10 @@ export const entity = (
     ...(own && { read: own.includes(null) }),
     mentions: [],
     statuses: [],
-    tags: TextTokens.tagsOf(text).map((name) => ({ name, url: TextHtml.tagUrl(publicUrl, name) })),
+    tags: TextTokens.shownTagsAmong(TextTokens.parse(text)).map((name) => ({
+      name,
+      url: TextHtml.tagUrl(publicUrl, name)
+    })),
     emojis: Emoji.of(addresses, [text], (texts) => texts),
     reactions: reactionsOf(id, board, own ?? [], addresses)
   }

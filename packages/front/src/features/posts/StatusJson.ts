@@ -140,7 +140,6 @@ interface Optional {
 /** Parsed links, mentions and hashtags of a text. */
 interface Named {
   readonly reading: Reading
-  readonly tags: ReadonlyArray<string>
   /** The keys of its optional content. Undefined if the tail has their defaults. */
   readonly optional: Optional | undefined
   readonly liveCard: CardJson.LiveCard | undefined
@@ -269,7 +268,10 @@ const prefixOf = (post: Post, username: string, named: Named, addresses: Address
   JsonBytes.bytes(pieces.mentions)
   writeList(Groups.linkedPeople(post), mentionEntity(publicUrl))
   JsonBytes.bytes(pieces.tags)
-  writeList(named.tags, (name) => ({ name, url: TextHtml.tagUrl(publicUrl, name) }))
+  writeList(TextTokens.shownTagsAmong(named.reading.tokens), (name) => ({
+    name,
+    url: TextHtml.tagUrl(publicUrl, name)
+  }))
   JsonBytes.bytes(pieces.media)
   writeMedia(post, addresses)
   if (named.optional !== undefined) writeOptional(named.optional, named.liveCard)
@@ -355,7 +357,7 @@ export const render = (
       ...card && { card: CardJson.ofPage(card, Links.targetOf(post, card, tokens), addresses) }
     }
     : undefined
-  const { prefix, slots } = prefixOf(post, username, { reading, tags, optional, liveCard }, addresses)
+  const { prefix, slots } = prefixOf(post, username, { reading, optional, liveCard }, addresses)
   return {
     id,
     authorNo,

@@ -32,7 +32,9 @@ const nameLink = (part: TextTokens.Part, text: string, names: Names | undefined)
   if (names === undefined || part.kind === "link") return undefined
   if (part.kind === "tag") {
     const closing = HashtagScanner.isSign(text.at(-1)) ? "#" : ""
-    return `<a href="${escape(tagUrl(names.publicUrl, part.tag))}" class="mention hashtag" rel="tag">` +
+    return `<a href="${
+      escape(tagUrl(names.publicUrl, TextTokens.shownTag(part)))
+    }" class="mention hashtag" rel="tag">` +
       `#<span>${escape(text.slice(1, text.length - closing.length))}</span>${closing}</a>`
   }
   const username = TextTokens.isLocal(part, names.host) ? names.people.get(part.name.toLowerCase()) : undefined

@@ -34,6 +34,8 @@ export interface Client {
   subscribedKinds?: ReadonlyArray<OwnKind> | undefined
   /** Keys of its streams (Subscriptions.ts); most have one. */
   streams: string | ReadonlyArray<string>
+  /** For keys of its streams that differ from `StreamNames.asSpelled`: that form, by which it recognizes their events. */
+  spellings?: Map<string, string> | undefined
   /** Whether the client answered, or read what we wrote, since the last sweep. */
   alive: boolean
   /** Messages, pings and pongs of a WebSocket since the last sweep. */
@@ -84,8 +86,9 @@ export const send = (client: Client, shared: Frames.Frame, stream: string, buffe
   if (!accepts(client, bufferMax)) return
   const frame = client.quirks === undefined ? shared : Frames.withQuirks(shared, client.quirks)
   const { connection, socket } = client
-  if (connection !== undefined) connection.write(Frames.wireMessage(frame, stream))
-  else if (isWebSocket(socket)) socket.send(Frames.message(frame, stream), text)
+  const spelled = client.spellings?.get(stream) ?? stream
+  if (connection !== undefined) connection.write(Frames.wireMessage(frame, spelled))
+  else if (isWebSocket(socket)) socket.send(Frames.message(frame, spelled), text)
   else socket.write(Frames.serverSent(frame))
 }
 

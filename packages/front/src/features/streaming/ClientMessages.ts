@@ -33,9 +33,17 @@ const covers = (client: Client, key: string): boolean =>
   StreamNames.scopeOf(key) === "read:notifications" ? client.mayReadNotifications : client.mayReadStatuses
 
 /** Starts a stream. Returns an error message if the client may not have it. */
-export const start = ({ lists, subscriptions }: Needs, client: Client, key: string): string | undefined => {
+export const start = (
+  { lists, subscriptions }: Needs,
+  client: Client,
+  key: string,
+  tag?: string
+): string | undefined => {
   if (!covers(client, key)) return "This action is outside the authorized scopes"
   if (!Subscriptions.add(subscriptions, client, key)) return "Too many streams on one connection"
+  const spelled = tag === undefined ? key : StreamNames.asSpelled(key, tag)
+  if (spelled === key) client.spellings?.delete(key)
+  else (client.spellings ??= new Map()).set(key, spelled)
   lists.start(client, key)
   return undefined
 }
@@ -62,7 +70,7 @@ export const receive = (clients: Needs, client: Client, data: string): void => {
     (StreamNames.listOf(key) ?? StreamNames.groupOf(key) ?? StreamNames.postsOf(key)) !== undefined &&
     !countMessage(client, listWeight)
   ) return
-  const wrong = start(clients, client, key)
+  const wrong = start(clients, client, key, tag ?? undefined)
   if (wrong !== undefined) return answer(client, Frames.error(wrong), bufferMax)
   if (supported_types !== undefined) client.subscribedKinds = OwnKinds.namedIn({ supported_types })
 }

@@ -137,6 +137,10 @@ export const scopeOf = (key: string): string => {
   return personal.get(name) ?? shared.get(name) ?? "read:statuses"
 }
 
+/** Returns the key of a hashtag's stream with the variants of letters that the client sent in `tag`. Other keys stay. */
+export const asSpelled = (key: string, tag: string): string =>
+  tagged.has(nameOf(key)) ? `${nameOf(key)}:#${TextTokens.tagNameOf(tag)}` : key
+
 /** Returns the stream's name in the client API, followed by its tag or id if it has one. */
 export const wireName = (key: string): ReadonlyArray<string> => {
   const name = nameOf(key)

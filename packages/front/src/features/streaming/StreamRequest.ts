@@ -24,6 +24,8 @@ export interface Admitted {
   readonly identity: Identity
   /** The stream named in the address, if any. */
   readonly stream: string | undefined
+  /** The hashtag in the address as it was sent, or "". */
+  readonly tag: string
   readonly ownKinds?: ReadonlyArray<OwnKind> | undefined
 }
 
@@ -124,7 +126,7 @@ export const admit = (
         const key = stream && StreamNames.forApp(stream, identity.key?.app.id)
         return stream !== undefined && key === undefined
           ? Effect.fail(forbidden(FeedInput.onlyForApps))
-          : Effect.succeed({ identity, stream: key, ownKinds: OwnKinds.ofStream(identity, address.fields) })
+          : Effect.succeed({ identity, stream: key, tag, ownKinds: OwnKinds.ofStream(identity, address.fields) })
       })
     )
   })

@@ -44,6 +44,7 @@ const forget = (table: Subscriptions, client: Client, key: string): void => {
 
 export const remove = (table: Subscriptions, client: Client, key: string): void => {
   set(client, streamsOf(client).filter((other) => other !== key))
+  client.spellings?.delete(key)
   forget(table, client, key)
 }
 

@@ -103,7 +103,7 @@ export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: W
     socket: WebSocket,
     connection: Duplex,
     person: People.Person,
-    { identity, ownKinds, stream }: StreamRequest.Admitted
+    { identity, ownKinds, stream, tag }: StreamRequest.Admitted
   ): void => {
     const client = Streams.enter(clients, socket, person, identity, undefined, connection, ownKinds)
     socket.on("message", onMessage)
@@ -113,7 +113,7 @@ export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: W
     socket.on("error", onError)
     // `ws` would close the connection at once. It cleans up after `close` just as well.
     connection.removeAllListeners("end").on("end", onEnd)
-    if (stream !== undefined) ClientMessages.start(clients, client, stream)
+    if (stream !== undefined) ClientMessages.start(clients, client, stream, tag)
   }
 
   /** Opens the stream once the person's shard knows that they are connected, so that no later event is missed. */

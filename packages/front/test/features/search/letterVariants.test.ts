@@ -3,6 +3,7 @@ import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import { index, limits } from "../../fixtures/SearchAndTrends.ts"
+import * as Streams from "../../fixtures/Streams.ts"
 
 const pairs = [
   ["\u06a9تاب", "\u0643تاب"],
@@ -46,3 +47,27 @@ it.live("variants of a letter match in search, hashtags and filters", () =>
     }),
     { limits }
   ))
+
+it.live("a post and a stream name a hashtag with the letters that were written", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const ann = yield* client.signUp("ann")
+    const [[persian, arabic]] = pairs
+    const readers = [
+      yield* Streams.socket(client.base, `/api/v1/streaming?stream=hashtag&tag=${encodeURIComponent(persian)}`, ann)
+    ]
+    for (const tag of [persian, arabic]) {
+      const reader = yield* Streams.socket(client.base, "/api/v1/streaming", ann)
+      reader.send({ type: "subscribe", stream: "hashtag", tag })
+      reader.send({ type: "ping" })
+      yield* Streams.events(reader, "pong", 1)
+      readers.push(reader)
+    }
+    const post = yield* client.post(ann, `#${persian} #${arabic}`)
+    const updates = yield* Effect.forEach(readers, (reader) => Streams.events(reader, "update", 1))
+    assert.deepStrictEqual(
+      [post.tags.map(({ name }) => name), updates.map(([{ stream }]) => stream[1])],
+      [[persian], [persian, persian, arabic]]
+    )
+    assert.include(post.tags[0].url, encodeURIComponent(persian))
+    assert.include(post.content, `href="${post.tags[0].url}"`)
+  })))
