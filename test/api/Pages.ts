@@ -1,7 +1,7 @@
 /** What a reader does with each page of docs/api. All use one server, and later pages need what earlier ones made. */
 import { assert } from "@effect/vitest"
 import { Effect } from "effect"
-import { readFileSync, writeFileSync } from "node:fs"
+import { cpSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { gunzipSync, gzipSync } from "node:zlib"
 import { call, until } from "../datacenters/People.ts"
@@ -78,6 +78,11 @@ export const apps = Effect.fnUntraced(function*(page: Page, reader: Reader) {
   assert.deepStrictEqual([message.type, message.account.id], [page.inline("app.message"), post.account.id])
   assert.containsAllKeys(message.app_message, ["app_name", "text", "url", "custom"])
 
+  const [renamed] = yield* terminal.type(page.take("Change a username"))
+  assert.strictEqual(JSON.parse(renamed).account.username, "Alan_T")
+  const [suspended, lifted, reports] = (yield* terminal.type(page.take("Moderate your users"))).slice(1)
+  assert.deepStrictEqual([JSON.parse(suspended).suspended, JSON.parse(lifted).suspended, reports], [true, false, "[]"])
+
   const [, id] = /signing key (\S+):/.exec(listed)
   assert.include(yield* terminal.run(page.inline("keys revoke").replace("ID", id)), "revoked")
 })
@@ -128,6 +133,14 @@ export const importing = Effect.fnUntraced(function*(page: Page, reader: Reader)
   const post = (yield* awaitInHome(reader, token, "Lentil soup")).find((one) => one.external_id === id)
   assert.deepInclude(post, { created_at: new Date(created_at).toISOString(), custom, favourited: true })
   assert.include(gunzipSync(readFileSync(join(folder, "data.csv.gz"))).toString(), "Lentil soup #dinner")
+
+  writeFileSync(join(folder, "people-and-posts.jsonl"), `${page.take("Pictures", "json")}\n`)
+  for (const file of ["people/19.png", "2/soup.jpg", "2/bread.jpg"]) {
+    cpSync(join(checkout, "packages/web/public/icon-192.png"), join(folder, "photos", file))
+  }
+  yield* terminal.type(page.take("Pictures"))
+  const [withPictures] = yield* send(reader, yield* keyOf(reader), "GET /api/v1/accounts/ext:19/statuses")
+  assert.deepStrictEqual(withPictures.media_attachments.map(({ description }) => description), ["A bowl of soup", null])
 })
 
 /** Needs `psql`, with a database that it may change. */
