@@ -160,7 +160,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
 
     const waiting = features.map(yield* Arrivals.make(deps))
     const { pages, routes } = OpenApiFeature.make(deps, yield* AppPostFeature.addTo(deps, waiting))
-    const announcing = routes.map(NotificationChanges.afterOwnWrites(notifications.shared.unreadCounts.announce))
+    const announcing = routes.map(NotificationChanges.afterOwnWrites(notifications.shared.unreadCounts.outdate))
     const withIds = announcing.map(ExternalIds.wrap({ ...deps, apps: yield* AppStore }))
     const all: AllFeatures = {
       routes: MembersOnlyFeature.make(deps, instance, AppAccess.guard(withIds.map(QuirkResponses.wrap))),

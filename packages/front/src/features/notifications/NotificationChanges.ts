@@ -12,7 +12,7 @@ interface Counts {
   readonly clear: () => void
 }
 
-export const announce = (deps: Needs, counts: Counts, accounts: ReadonlyArray<AccountId>): Effect.Effect<void> =>
+export const outdate = (deps: Needs, counts: Counts, accounts: ReadonlyArray<AccountId>): Effect.Effect<void> =>
   Effect.suspend(() => {
     // This front must show the change also while the bus is unavailable.
     accounts.forEach((account) => counts.invalidate(account))

@@ -19,7 +19,7 @@ import * as UnreadCounting from "./UnreadCounting.ts"
 export interface UnreadCounts {
   readonly of: (me: Account, query: UnreadCounting.Query) => Effect.Effect<number, StoreError>
   /** Ends when no front has an older count of these people. */
-  readonly announce: (accounts: ReadonlyArray<AccountId>) => Effect.Effect<void>
+  readonly outdate: (accounts: ReadonlyArray<AccountId>) => Effect.Effect<void>
   readonly listener: Invalidations.Listener
 }
 
@@ -137,7 +137,7 @@ export const make = Effect.fnUntraced(function*(
         return allDo ? cached(me, query) : uncached(me, query)
       })
     },
-    announce: (accounts) => NotificationChanges.announce(deps, cache, accounts),
+    outdate: (accounts) => NotificationChanges.outdate(deps, cache, accounts),
     listener: NotificationChanges.listener(cache)
   }
 })

@@ -18,7 +18,7 @@ export interface Needs extends Notifications.NotificationDeps {
   readonly notificationLoader: NotificationLoader.NotificationLoader
   readonly people: People.People
   readonly retries: EventRetries.EventRetries
-  readonly unreadCounts: Pick<UnreadCounts, "announce">
+  readonly unreadCounts: Pick<UnreadCounts, "outdate">
   readonly bufferMax: number
 }
 
@@ -63,7 +63,7 @@ const sendLate = Effect.fnUntraced(function*(
     const [item] = yield* deps.hydration.posts([post])
     if (item === undefined) return EventRetries.ofMissing(deps.hydration, post)
   }
-  yield* deps.unreadCounts.announce([delivery.account])
+  yield* deps.unreadCounts.outdate([delivery.account])
   const [notification] = yield* Notifications.show(deps, delivery.person.account, [row])
   if (notification === undefined) return post === undefined ? "done" : EventRetries.ofMissing(deps.hydration, post)
   const versions = versionsOf(notification.item)
@@ -85,7 +85,7 @@ const sendAll = Effect.fnUntraced(function*(deps: Needs, unsent: Map<bigint, Del
   // Whoever has got a notification must get a count that has it, at any front.
   const [rows] = yield* Effect.all([
     NotificationLoader.loadAll(deps.notificationLoader, pairs),
-    deps.unreadCounts.announce([...new Set(pairs.map(({ account }) => account))])
+    deps.unreadCounts.outdate([...new Set(pairs.map(({ account }) => account))])
   ], { concurrency: 2 })
   const stored = new Set(rows.map(({ id }) => id))
   for (const id of unsent.keys()) if (!stored.has(id)) unsent.delete(id)

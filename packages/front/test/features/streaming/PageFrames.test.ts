@@ -46,7 +46,7 @@ const showPage = Effect.fnUntraced(function*(names, isEdited) {
     return new Map([[quote.id, { ...emptyState, quote: { json: Presentation.one(quoted, new Map()) } }]])
   })
   const deps = {
-    unreadCounts: { announce: () => Effect.void },
+    unreadCounts: { outdate: () => Effect.void },
     hydration,
     notificationSubjects: NotificationSubjects.make({ publicUrl: "https://rookery.example" }),
     notifications: { byIds: () => Effect.as(Effect.sync(() => notificationReads++), [mention]) },

@@ -42,7 +42,7 @@ const homeStream = Effect.gen(function*() {
     hydration,
     retries: yield* EventRetries.make,
     notificationSubjects: NotificationSubjects.make({ publicUrl: "https://rookery.example" }),
-    unreadCounts: { announce: () => Effect.void },
+    unreadCounts: { outdate: () => Effect.void },
     notificationLoader: { request: () => Effect.succeed(mention) },
     reader: {
       isRepeat: () => Effect.succeed(false),

@@ -22,7 +22,7 @@ export interface Needs extends HomeEvents.HomeEventDeps {
   readonly notificationSubjects: Notifications.NotificationDeps["notificationSubjects"]
   readonly posts: PostStore["Service"]
   readonly hydration: Hydration
-  readonly unreadCounts: Pick<UnreadCounts, "announce">
+  readonly unreadCounts: Pick<UnreadCounts, "outdate">
   readonly viewerStates: ViewerStates
 }
 
@@ -95,7 +95,7 @@ const notifications = (
   Effect.gen(function*() {
     const wanted = events.filter(({ kind }) => kind === streamEventKinds.notification)
     if (wanted.length === 0) return nothing
-    yield* deps.unreadCounts.announce([viewer.id])
+    yield* deps.unreadCounts.outdate([viewer.id])
     const rows = yield* deps.notifications.byIds(wanted.map(({ id }) => ({ account: viewer.id, id })))
     const shown = yield* Notifications.show(deps, viewer, rows.filter(({ kind }) => OwnKinds.isWanted(kind, ownKinds)))
     const byId = new Map(shown.map((notification) => [notification.row.id, notification]))

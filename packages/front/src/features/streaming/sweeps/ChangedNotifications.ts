@@ -46,7 +46,7 @@ export const start = Effect.fnUntraced(function*(
   const round = Effect.gen(function*() {
     const accounts = [...new Set([...take(named, namedMax), ...take(unnamed, unnamedMax)])]
       .filter((account) => clientsOf(deps, account).length > 0)
-    if (accounts.length > 0) yield* deps.unreadCounts.announce(accounts)
+    if (accounts.length > 0) yield* deps.unreadCounts.outdate(accounts)
     for (const [client, stream] of accounts.flatMap((account) => clientsOf(deps, account))) {
       Client.send(client, Frames.notificationsChanged, stream, deps.bufferMax)
     }
