@@ -9,6 +9,7 @@ import { notificationsQuery } from "../src/api/NotificationQueries.ts"
 import { itemsOf } from "../src/api/Pages.ts"
 import { home, relationshipQuery, timelineQuery } from "../src/api/Queries.ts"
 import { keepFresh } from "../src/api/Reloading.ts"
+import { historyQuery } from "../src/conversations/History.ts"
 import { track } from "../src/reactions/OnScreen.ts"
 import { keptRows } from "../src/relations/KeptRows.ts"
 import { peopleQuery } from "../src/relations/PeopleLists.ts"
@@ -227,5 +228,49 @@ test("the row of a person whom the viewer has unmuted keeps its place, and other
     server.answers["/api/v1/mutes"] = rows
     await readsOf(() => unknownWrite(api))
     expect(itemsOf(data())).toEqual([{ id: "1" }, { id: "2", muteExpiresAt: null }])
+  }
+})
+
+test.each(["measures", "retention"])("the chart of %s, which reads with POST, does not reload itself", async (name) => {
+  const { api, readsOf, show } = await openTab([12_001])
+  const queryFn = vi.fn<() => unknown>(() => api.v1.admin[name].create({}))
+  expect(await readsOf(() => show({ queryKey: ["admin", name], queryFn }))).toEqual([])
+  expect(queryFn).toHaveBeenCalledOnce()
+})
+
+test("a failure to mark a chat as read does not reload the chat, which would mark it again", async () => {
+  const { api, readsOf, server, show } = await openTab([13_001])
+  await show(historyQuery(api, [{ id: "7", acct: "ada" }]))
+  server.status = 500
+  expect(await readsOf(() => api.v1.conversations.$select("1").read().catch(() => {}))).toEqual([])
+})
+
+test.each([
+  ["bookmarks", (api) => timelineQuery(api, { kind: "bookmarks" })],
+  ["accounts/1/following", (api) => peopleQuery(api, { kind: "following", id: "1" })]
+])("%s is not read again once the reader has loaded many of its pages", async (path, queryOf) => {
+  const { api, readsOf, server, show } = await openTab([14_001])
+  let next = 14_000
+  Object.defineProperty(server.headers, "link", {
+    enumerable: true,
+    get: () => `<http://localhost/?max_id=${next--}>; rel="next"`
+  })
+  const { observer } = await show(queryOf(api))
+  const reloads = async () => (await readsOf(() => unknownWrite(api))).filter((read) => read === path).length
+  for (let page = 1; page < 3; page++) await observer.fetchNextPage()
+  expect(await reloads()).toBe(3)
+  await observer.fetchNextPage()
+  expect(await reloads()).toBe(0)
+})
+
+test("a partial response takes no post out of the bookmarks", async () => {
+  const { api, readsOf, server, show } = await openTab([15_001])
+  server.answers["/api/v1/bookmarks"] = [post(2), post(1)]
+  const { data } = await show(timelineQuery(api, { kind: "bookmarks" }))
+  server.answers["/api/v1/bookmarks"] = [post(1)]
+  for (const [headers, ids] of [[{ "x-rookery-partial": "true" }, [2, 1]], [{}, [1]]]) {
+    server.headers = headers
+    await readsOf(() => unknownWrite(api))
+    expect(idsOf(itemsOf(data()))).toEqual(ids)
   }
 })

@@ -3,8 +3,9 @@ import type { Query, QueryClient } from "@tanstack/react-query"
 import { isOnline, onNetworkChange } from "../offline/Network.ts"
 import { causes, type Live, type Write } from "./Causes.ts"
 import { type Change, postContents } from "./Changes.ts"
+import { isComplete } from "./Pages.ts"
 import { isRateLimitNear, isWriting } from "./Requests.ts"
-import { markStale, staleOf } from "./Staleness.ts"
+import { collectedPages, markStale, staleOf } from "./Staleness.ts"
 import { changeOf } from "./WriteChanges.ts"
 
 /** Changes within this time share their reads. The writer can also leave the page of what it has deleted. */
@@ -26,8 +27,11 @@ const reload = async (queries: QueryClient, query: Query): Promise<void> => {
   // A first read may lack the change, but something may wait for it. Any later read is replaced.
   if (query.state.data === undefined) await query.promise?.catch(() => {})
   const before = query.state.data
+  const wasComplete = before !== undefined && isComplete(collectedPages(query))
   if (staleOf(queries).queries.delete(query)) {
     await queries.refetchQueries({ type: "active", predicate: (one) => one === query })
+    // An outage must not take rows off the screen.
+    if (wasComplete && !isComplete(collectedPages(query))) query.setState({ data: before })
   } else await query.promise?.catch(() => {})
   unchangedAt.set(query, query.state.data === before ? Date.now() : 0)
 }

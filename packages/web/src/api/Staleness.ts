@@ -1,5 +1,5 @@
 /** Knows which loaded data is stale. `Reloading.ts` and `streaming/Revalidation.ts` read it again when it is shown. */
-import { partialMatchKey, type Query, type QueryClient, type QueryKey } from "@tanstack/react-query"
+import { type InfiniteData, partialMatchKey, type Query, type QueryClient, type QueryKey } from "@tanstack/react-query"
 import { makePace } from "../streaming/Pace.ts"
 import { forgetUnavailable, postsOf } from "./Cache.ts"
 import { type Change, only, postContents, timelines } from "./Changes.ts"
@@ -50,6 +50,19 @@ const correctedInPlace = [
 /** They hold still on the screen, so that a person can follow one suggestion after the other. */
 const reloadedAtNextVisit = [["suggestions"]]
 
+/** Lists of any length whose rows stay usable when they are old. The next visit reads them anew. */
+const collections = [
+  ...timelines("bookmarks", "favourites"),
+  ...["followers", "following", "likes", "reposts", "blocks", "requests"].map((kind) => ["people", { kind }])
+]
+
+/** A reload takes a request for each loaded page. With more pages, a few taps would use up the rate limit. */
+const reloadedPagesMax = 3
+
+/** The loaded pages of a collection. Empty for any other query. */
+export const collectedPages = ({ queryKey, state }: Query): ReadonlyArray<Page<unknown>> =>
+  isAmong(queryKey, collections) && (state.data as InfiniteData<Page<unknown>> | undefined)?.pages || []
+
 const paces = new WeakMap<object, ReturnType<typeof makePace>>()
 
 /**
@@ -70,7 +83,7 @@ export const markStale = (queries: QueryClient, change: Change, isPaced = false)
   const cache = queries.getQueryCache()
   for (const query of cache.getAll()) {
     const key = query.queryKey
-    if (!affects(change, key) || isAmong(key, neverStale)) continue
+    if (!affects(change, key) || isAmong(key, neverStale) || collectedPages(query).length > reloadedPagesMax) continue
     if (isAmong(key, correctedInPlace)) {
       mark(query, query.isActive(), () => stale.lists.add(query))
       continue

@@ -34,8 +34,10 @@ const declared: Readonly<Record<string, Change | null>> = {
   "v1/markers": null,
   "for-you/seen": null,
   "v1/media/*": null,
-  // A query sends this write, and would send it again for ever.
-  "admin/preview": null
+  // Queries read with these writes, and would send them again for ever.
+  "admin/preview": null,
+  "admin/measures": null,
+  "admin/retention": null
 }
 
 const declaredFor = (path: string, body: unknown): Change | null => {
@@ -56,6 +58,8 @@ export const changeOf = ({ body, failure, path }: Write): Change | null => {
   if (change === null || failure === undefined) return change
   // The server has found the input invalid, or has turned the request away unread.
   if ([422, 429, 503].includes(responseOf(failure)?.status ?? 0)) return null
+  // An open chat marks itself as read after each reload, so reloading it would repeat the failure for ever.
+  if (path.endsWith("/read")) return change
   // Any other refusal suggests that the screen is out of date, and a write without a response may have been applied.
   return everything
 }

@@ -27,6 +27,8 @@ const Choices = ({ controls }: { readonly controls: Controls }): ReactNode => {
   /** Changes are sent one after the other, so that the last one wins. */
   const sent = useRef<Promise<unknown>>(undefined)
   const save = (change: Partial<Controls>, send = () => routesOf(api).controls.update(change)): void => {
+    // The reload after the previous change would undo this one.
+    void queries.cancelQueries({ queryKey })
     queries.setQueryData(queryKey, { ...controls, ...change })
     sent.current = Promise.resolve(sent.current).then(send).then(
       () => queries.resetQueries({ queryKey: timelineKey }),
