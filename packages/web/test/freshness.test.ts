@@ -274,3 +274,9 @@ test("a partial response takes no post out of the bookmarks", async () => {
     expect(idsOf(itemsOf(data()))).toEqual(ids)
   }
 })
+
+test("a new mail server reloads the viewer's account, which says whether there is mail", async () => {
+  const { api, readsOf, show } = await openTab([16_001])
+  await show({ queryKey: ["own account"], queryFn: () => api.v1.ownAccount.fetch() })
+  expect(await readsOf(() => api.x.admin.mail.update({}))).toContain("own_account")
+})

@@ -31,6 +31,8 @@ const declared: Readonly<Record<string, Change | null>> = {
   "accounts/*/unfollow": personalBut(["notifications"], ["directory"]),
   "conversations/*/read": only(conversations),
   "groups/*/read": only(["groups", "mine"]),
+  // The account of the viewer says whether the server sends mail.
+  "admin/mail": everything,
   "v1/markers": null,
   "for-you/seen": null,
   "v1/media/*": null,
