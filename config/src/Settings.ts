@@ -188,11 +188,14 @@ const product = {
     }),
     "true once the server has an owner"
   ),
-  backendOnly: boolean("BACKEND_ONLY", {
-    fallback: false,
-    doc:
-      "Whether the server is only an app's back end: nothing can be read without a token, nobody signs up, and only the staff logs in"
-  }),
+  backendOnly: optional(
+    boolean("BACKEND_ONLY", {
+      fallback: false,
+      doc:
+        "Whether the server is only an app's back end: nothing can be read without a token, nobody signs up, and only the staff logs in. If true in one cell or datacenter, it holds in all"
+    }),
+    "as it was last set, at first false"
+  ),
   webApp: boolean("WEB_APP", {
     fallback: true,
     doc: "Whether browsers get the web app. Otherwise they see a page that recommends a client"
@@ -358,7 +361,7 @@ const outgoing = {
   }),
   pushTokenSecret: secret(
     "PUSH_TOKEN_SECRET",
-    "A long random text, the same on all fronts. It encrypts the access tokens that apps expect in Web Push messages. A single process makes one in DATA_DIR"
+    "A long random text, the same on all fronts. It encrypts the access tokens that apps expect in Web Push messages. A single process makes one in DATA_DIR when it first needs it"
   )
 }
 

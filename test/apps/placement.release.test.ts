@@ -42,7 +42,8 @@ const choosing = Effect.fnUntraced(function*({ all, app, as, create, east, serve
   yield* create("ann")
   const { account: bob } = (yield* create("bob", "west")).body
   for (const at of [east, west]) assert.strictEqual((yield* at.ok("GET", Apps.mePath, as("bob"))).id, bob.id)
-  assert.strictEqual((yield* create("bob", "east")).body.account.id, bob.id)
+  assert.strictEqual((yield* create("bob", "west")).body.account.id, bob.id)
+  assert.include((yield* create("bob", "east")).body.error, "must be west")
   yield* west.ok("GET", Apps.mePath, {
     token: yield* app.sign("cat", { datacenter: "west", preferred_username: "cat" })
   })

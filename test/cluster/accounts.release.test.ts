@@ -209,7 +209,11 @@ describe("accounts", () => {
         for (const post of ["ext:42:s:1", "ext::s:1"]) {
           yield* rookery(["timeline", "explain", "ext:42", post], 0, /The home timeline has the post/)
         }
-        yield* rookery(["timeline", "explain", "ext:42", "ext:42:none"], 1, /no app has the post ext:42:none/)
+        yield* rookery(
+          ["timeline", "explain", "ext:42", "ext:42:none"],
+          1,
+          /no app has the post ext:42:none.*in that cell/
+        )
         yield* rookery(["timeline", "explain", "ext:43", "1"], 1, /no app has the user ext:43/)
         yield* rookery(["apps", "spread", "Recipes"], 0, /are spread over the cells/)
         yield* rookery(

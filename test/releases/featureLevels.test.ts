@@ -67,14 +67,16 @@ const abilities = SqlClient.SqlClient.use((sql) =>
   sql`SELECT name FROM gossip_datacenters WHERE reads_references OR answers_reads`
 )
 
-it.live("another datacenter counts as 0.10 until it answers, and may go back", () =>
+it.live("another datacenter counts once it has answered, and may go back", () =>
   onDatabase(Effect.gen(function*() {
     const levels = yield* FeatureLevelStore.make
     const everywhere = Effect.map(levels.read, (read) => read.everywhere)
     yield* addDatacenters
-    assert.strictEqual(yield* everywhere, oldest)
+    assert.strictEqual(yield* everywhere, current)
+    assert.lengthOf(LevelReport.describe(yield* levels.read), 1)
+    assert.include(yield* UpgradeChecks.featureLevel, { status: "ok" })
     assert.deepStrictEqual(yield* abilities, [{ name: "b" }])
-    assert.deepStrictEqual(yield* answers, [true, true, false])
+    assert.deepStrictEqual(yield* answers, [true, true, true])
     for (const said of [current + 1, current, current, oldest, oldest - 1]) {
       yield* levels.saveOther(1, said)
       assert.strictEqual(yield* everywhere, Math.min(said, current))
@@ -142,7 +144,7 @@ describe.concurrent("the migration", () => {
         yield* Effect.andThen(addDatacenters, sql`INSERT INTO datacenter_levels VALUES (1, 5)`)
         yield* migrate
         assert.deepStrictEqual(yield* abilities, [{ name: "b" }])
-        assert.strictEqual((yield* LevelReport.read).everywhere, oldest)
+        assert.isEmpty((yield* LevelReport.read).others)
       })
     ))
 })

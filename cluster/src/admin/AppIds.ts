@@ -37,6 +37,6 @@ export const postOf = Effect.fnUntraced(function*(reference: string, self: Accou
   return yield* only(
     reference,
     found,
-    `no app has the post ${reference}. If its author is in another cell, give Rookery's id`
+    `no app has the post ${reference}. If its author is in another cell, run the command in that cell, or give Rookery's id`
   )
 })

@@ -35,7 +35,8 @@ const makeParts = Effect.fnUntraced(function*(publicUrl: string) {
     blocksAndMutes
   )
   const reader = Reader.make(hydration, viewerStates, { follows, blocksAndMutes })
-  return { blocksAndMutes, follows, homePage: (yield* TimelineStore).homePage, hydration, reader }
+  const { followedReposts, homePage } = yield* TimelineStore
+  return { blocksAndMutes, followedReposts, follows, homePage, hydration, reader }
 })
 
 /** Returns the id at the end of a post's address, or the id itself. */
@@ -51,6 +52,7 @@ export const explain = Effect.fnUntraced(function*(username: string, post: strin
   const account = yield* accounts.find(username)
   const id = yield* AppIds.isReference(post) ? AppIds.postOf(post, account.id) : idOf(post)
   const parts = yield* makeParts(publicUrl)
-  const explanation = yield* HomeExplanation.explain(parts, account, id, HomeTimeline.idsFromDatabase(parts, account))
+  const skeleton = HomeTimeline.idsFromDatabase(parts, account)
+  const explanation = yield* HomeExplanation.explainWithReposts(parts, account, id, skeleton)
   return { isShown: explanation.isShown, sentence: HomeExplanation.sentenceOf(explanation, `@${account.username}`) }
 })

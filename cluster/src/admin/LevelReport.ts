@@ -5,14 +5,11 @@ import { Effect } from "effect"
 
 export const read = Effect.flatMap(FeatureLevelStore.make, (store) => store.read)
 
-const ofOther = (level: number | null): string =>
-  level === null ? "not reported its level yet" : FeatureLevels.describe(level)
-
 /** One text for each process and each other datacenter that is behind this program. */
 export const laggards = ({ behind, others }: Levels): ReadonlyArray<string> => [
   ...behind.map(({ level, name }) => `${name} has ${FeatureLevels.describe(level)}`),
-  ...others.filter(({ level }) => (level ?? FeatureLevels.oldest) < FeatureLevels.current)
-    .map(({ level, name }) => `datacenter ${name} has ${ofOther(level)}`)
+  ...others.filter(({ level }) => level < FeatureLevels.current)
+    .map(({ level, name }) => `datacenter ${name} has ${FeatureLevels.describe(level)}`)
 ]
 
 export const describe = (levels: Levels): ReadonlyArray<string> => {

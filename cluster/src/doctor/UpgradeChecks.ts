@@ -13,14 +13,10 @@ const isMigrated = SqlClient.SqlClient.use((sql) =>
 export const featureLevel = Effect.gen(function*() {
   const own = FeatureLevels.describe(FeatureLevels.current)
   if (!(yield* isMigrated)) return skipped(`this program has ${own}; the database is not migrated yet`)
-  const levels = yield* LevelReport.read
-  const laggards = LevelReport.laggards(levels)
-  const isOnlyUnknown = laggards.length === levels.others.filter(({ level }) => level === null).length
+  const laggards = LevelReport.laggards(yield* LevelReport.read)
   return laggards.length === 0 ? ok(own) : warning(
     `this program has ${own}, but ${laggards.join(", ")}`,
-    isOnlyUnknown
-      ? 'the newest features stay off until it answers: start it, and follow the checks "Topology" and "Link"'
-      : "finish the upgrade: what they do not understand stays off until then"
+    "finish the upgrade: what they do not understand stays off until then"
   )
 })
 

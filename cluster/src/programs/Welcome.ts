@@ -7,7 +7,7 @@ import * as NodeBuild from "./NodeBuild.ts"
 
 const { quote } = CommandLine
 
-type Serving = Partial<Pick<Configuration, "publicUrl" | "webApp">>
+type Serving = Partial<Pick<Configuration, "backendOnly" | "publicUrl" | "webApp">>
 
 const hiddenPassword = ({ databaseUrl }: Where): string =>
   databaseUrl === undefined || withoutPassword(databaseUrl) === databaseUrl
@@ -45,6 +45,28 @@ This server has no owner yet. Open this link to become its owner and name it. It
 Or give an existing account that role: ${rookery} accounts role NAME owner
 `
 
+const forPeople = (url: string, where: Where & Serving): string => {
+  const prefix = prefixOf(where)
+  const at = (path: string) => quote(`${url}${path}`)
+  return `${waysIn(url, where)}
+
+For scripts, in another terminal${hiddenPassword(where)}:
+  ${prefix}${CommandLine.rookery} accounts create ada --email ada@example.org --password correct-horse
+  TOKEN=$(${prefix}${CommandLine.quietRookery} accounts token ada)
+  curl ${at("/api/v1/statuses")} -H "Authorization: Bearer $TOKEN" -d status="Hello, Rookery"
+  curl ${at("/api/v1/timelines/home")} -H "Authorization: Bearer $TOKEN"`
+}
+
+const forApps = (url: string, where: Where): string => {
+  const prefix = prefixOf(where)
+  return `It is only a back end: reading needs a token, and only the staff can log in.
+
+To add an app and its first user, in another terminal${hiddenPassword(where)}:
+  ${prefix}${CommandLine.rookery} apps add Recipes
+  KEY=$(${prefix}${CommandLine.quietRookery} apps keys create Recipes | tail -n 1)
+  curl ${quote(`${url}/api/x/app/accounts`)} -H "Authorization: Bearer $KEY" -d external_id=42 -d username=grace`
+}
+
 /** The text at the start of the one-process program. */
 export const welcome = (
   version: string,
@@ -52,16 +74,9 @@ export const welcome = (
   where: Where & Serving
 ): string => {
   const prefix = prefixOf(where)
-  const at = (path: string) => quote(`${url}${path}`)
   return `${setup(setupLink, prefix + CommandLine.rookery)}
 Rookery ${version} is running at ${url}
-${waysIn(url, where)}
-
-For scripts, in another terminal${hiddenPassword(where)}:
-  ${prefix}${CommandLine.rookery} accounts create ada --email ada@example.org --password correct-horse
-  TOKEN=$(${prefix}${CommandLine.quietRookery} accounts token ada)
-  curl ${at("/api/v1/statuses")} -H "Authorization: Bearer $TOKEN" -d status="Hello, Rookery"
-  curl ${at("/api/v1/timelines/home")} -H "Authorization: Bearer $TOKEN"
+${where.backendOnly === true ? forApps(url, where) : forPeople(url, where)}
 
 Metrics, for operators: ${opsUrl}/metrics${
   frontOpsUrls.map((one, i) => `\n  of front ${i + 1}: ${one}/metrics`).join("")

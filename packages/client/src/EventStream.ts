@@ -15,6 +15,11 @@ const silenceMillisMax = 75_000
 /** Far above the size of any post. */
 const eventLengthMax = 4_000_000
 
+const closed = new Error("the server has closed it")
+
+/** Whether the server has ended the stream in an orderly way, as it does when the token expires. */
+export const wasClosed = (error: unknown): boolean => error instanceof RookeryError && error.cause === closed
+
 /**
  * Returns a function that waits for the next batch. It rejects when the connection has ended. Nothing is read between
  * two calls, so a busy reader slows the server down instead of filling its own memory.
@@ -37,7 +42,7 @@ export const readerOf = (response: Response, signal: AbortSignal): () => Promise
     const timer = setTimeout(() => silence.abort(new Error("it is silent")), silenceMillisMax)
     try {
       const { done, value } = await orAborted(reader.read(), silence.signal)
-      if (done) throw new Error("the server has closed it")
+      if (done) throw closed
       parser.feed(value)
       return { events: events.splice(0), cursor }
     } catch (cause) {

@@ -148,7 +148,11 @@ export const make = (send: Send, watchers: Set<OnWrite>, feed: LiveList.Feed | u
       const hasLostCursor = cursor !== undefined && error instanceof RookeryError && error.status === 410
       if (hasLostCursor) cursor = undefined
       else if (!isTemporary(error) || failures > reconnectsMax) throw error
-      publish({ state: snapshot.state === "loading" ? "loading" : "reconnecting", error })
+      // Each token's expiry closes the stream. That is a failure only if the next connection fails too.
+      if (failures > 1 || !EventStream.wasClosed(error)) {
+        const state = snapshot.state === "loading" ? "loading" : "reconnecting"
+        publish({ state, error: hasLostCursor ? undefined : error })
+      }
       await sleep(Math.min(pauseAfter(failures, error), pauseMillisMax), signal)
     }
   }

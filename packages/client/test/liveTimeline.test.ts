@@ -144,3 +144,18 @@ it.each([[503, 4], [403, 2]])("gives up after %i, until it is reloaded", async (
   assert.deepInclude(home.getSnapshot(), { state: "live", error: undefined })
   shows(10)
 })
+
+it("stays live when the server ends a stream, as for an expired token, and shows no error for a lost cursor", async () => {
+  const { home, server } = await setUp([9])
+  const seen = []
+  onTestFinished(home.subscribe(({ error, state }) => void seen.push([state, error])))
+  for (const refusal of [undefined, (cursor) => cursor && 410]) {
+    assert.isEmpty(seen)
+    await pass(20_000)
+    server.refusal = refusal
+    server.stream.close()
+    await pass(10_000)
+  }
+  assert.deepStrictEqual(server.cursors, [null, "first", "first", null])
+  assert.deepStrictEqual(seen, [["reconnecting", undefined], ["live", undefined]])
+})

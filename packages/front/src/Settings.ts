@@ -63,8 +63,11 @@ export interface FrontSettings extends Addresses {
   /** Returns what names the logo in URLs, or undefined if there is none. */
   readonly logoKey?: () => string | undefined
   readonly registrationsOpen: boolean
-  /** `BACKEND_ONLY`. It fixes the options `members_only` and `sign_up`, and lets only the staff log in. */
-  readonly isBackendOnly?: boolean
+  /**
+   * `BACKEND_ONLY`. It fixes the options `members_only` and `sign_up`, and lets only the staff log in. Read it for each
+   * use, since another front or datacenter can turn it on.
+   */
+  readonly isBackendOnly?: boolean | undefined
   /** Whether only private webhooks get events. The owner's `members_only` has this effect, but `isBackendOnly` has not. */
   readonly withholdsFromHooks?: () => boolean
   /** Whether people may sign up before the server has had an owner. */

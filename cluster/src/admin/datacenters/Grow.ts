@@ -77,7 +77,10 @@ const firstCell = Effect.fnUntraced(function*(configuration: Configuration, want
   const { dataDir, databaseUrl, given, mediaBaseUrl: media, natsUrl, redisUrl } = configuration
   const name = given.has("datacenter") ? configuration.datacenter : "a"
   if (databaseUrl !== undefined && !given.has("dataDir") && existsSync(embeddedFolder(dataDir))) {
-    return yield* refuse(`${dataDir} has another database than DATABASE_URL: set DATA_DIR to a folder for this server`)
+    return yield* refuse(
+      `${dataDir} has another database than DATABASE_URL. If you have moved that database to DATABASE_URL, delete ` +
+        `${embeddedFolder(dataDir)}. Otherwise set DATA_DIR to a folder for this server`
+    )
   }
   const runsNats = wanted.elsewhere?.leaf.includes("{name}") !== true
   if (runsNats && ![databaseUrl, redisUrl, natsUrl].includes(undefined)) {

@@ -11,7 +11,7 @@ import { Cause, Effect, Schedule, type Scope, Semaphore } from "effect"
 const checkMillis = 1_000
 
 /** A front must not serve without these values: the default of an option may be more open than the owner's choice. */
-const atStart = <A>(load: Effect.Effect<A, StoreError>): Effect.Effect<A> =>
+export const atStart = <A>(load: Effect.Effect<A, StoreError>): Effect.Effect<A> =>
   Effect.orDie(Effect.retry(load, { times: 30, schedule: Schedule.spaced(checkMillis) }))
 
 export interface Watched<A> {

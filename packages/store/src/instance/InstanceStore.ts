@@ -31,6 +31,13 @@ export type Reservation = "Reserved" | "Busy" | "Invalid"
 
 export type SetupChoices = Partial<InstanceSettings & Pick<Options, "members_only" | "sign_up">>
 
+/** Each datacenter has its own row of `server_options` for `BACKEND_ONLY`, so that none can turn off that of another. */
+const backendOnlyPrefix = "backend_only_in_"
+
+/** Whether any datacenter has `BACKEND_ONLY`. Takes the result of `options`. */
+export const hasBackendOnly = (storedOptions: Readonly<Record<string, unknown>>): boolean =>
+  Object.keys(storedOptions).some((name) => name.startsWith(backendOnlyPrefix))
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const isFound = (rows: ReadonlyArray<unknown>): boolean => rows.length > 0
   const fromNow = (millis: number) => sql`clock_timestamp() + ${millis}::int * interval '1 millisecond'`
@@ -70,6 +77,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       INSERT INTO server_options AS o SELECT * FROM jsonb_each(${JSON.stringify(chosen)}::text::jsonb)
       ON CONFLICT (name) DO UPDATE SET value = excluded.value WHERE o.value <> excluded.value
       RETURNING name || ' = ' || value::text AS text`
+
+  const saveBackendOnly = (isOn: boolean) => {
+    const name = sql`${backendOnlyPrefix}::text || own_datacenter()::text`
+    return Effect.asVoid(
+      isOn
+        ? sql`INSERT INTO server_options VALUES (${name}, 'true') ON CONFLICT DO NOTHING`
+        : sql`DELETE FROM server_options WHERE name = ${name}`
+    )
+  }
 
   /** Turning on `members_only` ends open sign-up, with which any visitor could read on. A mode in `chosen` wins. */
   const withApproval = (chosen: Partial<Options>): Sql<Partial<Options>> =>
@@ -167,6 +183,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     ...operations("InstanceStore", {
       settings,
       options,
+      /** Saves the `BACKEND_ONLY` of this datacenter. */
+      saveBackendOnly,
       /** Saves an owner's changes and logs them, in one transaction. Missing values stay as they are. */
       change: (texts: Partial<InstanceSettings>, chosen: Partial<Options>, audit: AuditInfo) =>
         sql.withTransaction(saveChanges(texts, chosen, audit)),

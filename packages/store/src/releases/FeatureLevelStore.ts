@@ -7,15 +7,15 @@ import { operations, type Stored } from "../db/Statement.ts"
 export interface Levels {
   /** The lowest level of this datacenter's running processes, and of this program. */
   readonly here: number
-  /** The lowest level of all datacenters. */
+  /** The lowest level of this datacenter and of `others`. */
   readonly everywhere: number
   /** Names of the running processes whose level is below this program's. */
   readonly behind: ReadonlyArray<{ readonly name: string; readonly level: number }>
-  /** The level that each other datacenter said last. Null if it never has, which counts as the oldest level. */
-  readonly others: ReadonlyArray<{ readonly name: string; readonly level: number | null }>
+  /** The level that each other datacenter said last. One that has never answered is left out, so that adding a cell turns nothing off. */
+  readonly others: ReadonlyArray<{ readonly name: string; readonly level: number }>
 }
 
-/** How old the answers of `allHere`, `allEverywhere` and `allKnown` may be. */
+/** How old the answers of `allHere` and `allEverywhere` may be. */
 export const freshMillis = 1_000
 
 /** The condition that every running process of this datacenter has the feature, for a statement that depends on it. */
@@ -28,11 +28,11 @@ const read = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
     SELECT regexp_replace(holder, '/[^/]*$', '') AS name, level FROM process_levels()
     WHERE level < ${FeatureLevels.current}::int ORDER BY level, holder`
   const others = yield* sql<Levels["others"][number]>`
-    SELECT name, level FROM gossip_datacenters LEFT JOIN datacenter_levels USING (number) WHERE NOT own ORDER BY number`
+    SELECT name, level FROM gossip_datacenters JOIN datacenter_levels USING (number) WHERE NOT own ORDER BY number`
   const here = behind[0]?.level ?? FeatureLevels.current
   const levels: Levels = {
     here,
-    everywhere: Math.min(here, ...others.map(({ level }) => level ?? FeatureLevels.oldest)),
+    everywhere: Math.min(here, ...others.map(({ level }) => level)),
     behind,
     others
   }
@@ -59,10 +59,8 @@ export const make = Effect.gen(function*() {
     ...store,
     /** Whether every running process of this datacenter has the feature. */
     allHere: all(({ here }) => here),
-    /** Whether every running process of every datacenter has the feature. */
-    allEverywhere: all(({ everywhere }) => everywhere),
-    /** The same without the datacenters that have never answered, so that adding a cell does not turn off a protection. */
-    allKnown: all(({ here, others }) => Math.min(here, ...others.flatMap(({ level }) => level ?? [])))
+    /** Whether every running process of every datacenter that has ever answered has the feature. */
+    allEverywhere: all(({ everywhere }) => everywhere)
   }
 })
 

@@ -241,6 +241,23 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
      */
     homePage: (reader: AccountId, query: HomeQuery): Stored<ReadonlyArray<Entry>> =>
       heavyRead(sql, "TimelineStore.homePage", homePage(reader, query)),
+    /**
+     * Returns the oldest reposts of a post by the reader, and by the people whose reposts the reader follows. It starts from
+     * the follows, since a post can have any number of reposts.
+     */
+    followedReposts: (reader: AccountId, post: bigint, limit: number): Stored<ReadonlyArray<PostId>> =>
+      heavyRead(
+        sql,
+        "TimelineStore.followedReposts",
+        Effect.map(
+          sql<{ id: PostId }>`
+            SELECT r.wrapper AS id FROM (
+              SELECT followee FROM follows WHERE follower = ${reader} AND active AND reblogs UNION ALL SELECT ${reader}
+            ) f, LATERAL (SELECT wrapper FROM reposts WHERE account = f.followee AND post_id = ${post} OFFSET 0) r
+            ORDER BY r.wrapper LIMIT ${limit}`,
+          (rows) => rows.map(({ id }) => id)
+        )
+      ),
     /** Returns a page of an author's timeline, newest first. */
     authorPage: (author: AccountId, query: AuthorQuery): Stored<ReadonlyArray<PostId>> =>
       heavyRead(

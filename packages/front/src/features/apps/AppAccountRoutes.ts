@@ -207,7 +207,9 @@ export const routes = (deps: Needs & Renaming.Needs): ReadonlyArray<Route> => {
             request.fields
           )
         const custom = given ? yield* CustomInput.textOf(given) : undefined
-        const id = (yield* lastingIdOf(deps, app, externalId)) ??
+        const existing = yield* lastingIdOf(deps, app, externalId)
+        if (existing !== undefined) yield* NewAccounts.requireChosenHere(deps, datacenter || undefined)
+        const id = existing ??
           (yield* newAccounts.exactly(app, externalId, {
             custom: CustomFields.hasAny(custom) ? custom : undefined,
             datacenter: datacenter || undefined,

@@ -44,6 +44,18 @@ export const isHere = ({ registry: { appCells } }: Pick<Deps, "registry">, accou
 export const requireHere = (deps: Pick<Deps, "registry">, account: AccountId): Effect.Effect<void, ApiError> =>
   isHere(deps, account) ? Effect.void : Effect.fail(elsewhere)
 
+/** For an id that belongs to this datacenter. Refuses the choice of any other. */
+export const requireChosenHere = (
+  { registry: { appCells } }: Pick<Deps, "registry">,
+  chosen: string | undefined
+): Effect.Effect<void, ApiError> => {
+  const own = appCells?.names[appCells.own]
+  if (chosen === undefined || chosen === own) return Effect.void
+  return own === undefined
+    ? refuse("Datacenter", "cannot be chosen, since this server has only one")
+    : refuse("Datacenter", `must be ${own}, where this id was first used`)
+}
+
 /** Explains why a new id has got no cell. */
 const refusePlace = Effect.fnUntraced(function*(cells: AppCells, chosen: string | undefined) {
   if (chosen === undefined) return yield* Effect.fail(Cells.noOpenCell)
@@ -59,21 +71,20 @@ const refusePlace = Effect.fnUntraced(function*(cells: AppCells, chosen: string 
 const atOnceInCell = 16
 
 /** With several datacenters, creates only accounts whose id the app's datacenter has given to this one. */
-const makeGuard = ({ registry: { appCells } }: Needs) => {
+const makeGuard = (deps: Needs) => {
+  const { appCells } = deps.registry
   const permits = Semaphore.makeUnsafe(atOnceInCell)
   return (create: Create): Create =>
     Effect.fnUntraced(function*(app, externalId, profile) {
       const { datacenter: chosen } = profile
       if (appCells === undefined) {
-        if (chosen !== undefined) return yield* refuse("Datacenter", "cannot be chosen, since this server has only one")
+        yield* requireChosenHere(deps, chosen)
         return yield* create(app, externalId, profile)
       }
       const cell = yield* orUnavailable(appCells.find(app, externalId, true, chosen))
       if (cell === undefined) return yield* refusePlace(appCells, chosen)
       if (cell !== appCells.own) return yield* Effect.fail(elsewhere)
-      if (chosen !== undefined && chosen !== appCells.names[cell]) {
-        return yield* refuse("Datacenter", `must be ${appCells.names[cell]}, where this id was first used`)
-      }
+      yield* requireChosenHere(deps, chosen)
       return yield* permits.withPermit(create(app, externalId, profile))
     })
 }

@@ -7,12 +7,12 @@ import type * as InstanceSettings from "@rookery/domain/instance/InstanceSetting
 import * as Options from "@rookery/domain/instance/Options"
 import * as SignUp from "@rookery/domain/signUp/SignUp"
 import * as Jobs from "@rookery/observe/Jobs"
-import type { InstanceStore, SavedSettings } from "@rookery/store/instance/InstanceStore"
+import { hasBackendOnly, type InstanceStore, type SavedSettings } from "@rookery/store/instance/InstanceStore"
 import * as PendingWork from "@rookery/store/PendingWork"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import { isDeepStrictEqual } from "node:util"
-import type { WatchedTables } from "../../cache/WatchedTables.ts"
+import { atStart, type WatchedTables } from "../../cache/WatchedTables.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import * as OwnersServer from "../mail/OwnersServer.ts"
 import * as BackendOnly from "../membersOnly/BackendOnly.ts"
@@ -29,8 +29,8 @@ const ownerMillisMax = 500
 
 export interface Instance {
   /**
-   * The front's settings. `title`, `description`, `contactEmail`, `mail`, `postCharactersMax` and `registrationsOpen`
-   * are getters: a copy of the object would not follow changes.
+   * The front's settings. `title`, `description`, `contactEmail`, `mail`, `postCharactersMax`, `registrationsOpen`
+   * and `isBackendOnly` are getters: a copy of the object would not follow changes.
    */
   readonly settings: FrontSettings
   /** When the owner last saved the settings, in milliseconds since 1970. */
@@ -61,12 +61,14 @@ export const start = (
 ): Effect.Effect<Instance, never, Scope.Scope> =>
   Effect.gen(function*() {
     const listeners: Array<() => void> = []
+    if (configured.isBackendOnly !== undefined) yield* atStart(store.saveBackendOnly(configured.isBackendOnly))
     const stored = yield* tables.watch(
       ["server_options"],
       Effect.map(store.options, (rows) => {
         const chosen = Options.ofStored(rows)
-        const options = configured.isBackendOnly === true ? { ...chosen, ...BackendOnly.options } : chosen
-        return { chosen, options, hasStarted: SignUp.hasStarted(rows) }
+        const isBackendOnly = configured.isBackendOnly === true || hasBackendOnly(rows)
+        const options = isBackendOnly ? { ...chosen, ...BackendOnly.options } : chosen
+        return { chosen, options, isBackendOnly, hasStarted: SignUp.hasStarted(rows) }
       }),
       (now, before) => {
         if (now.options.members_only !== before.options.members_only) {
@@ -93,6 +95,9 @@ export const start = (
       mediaLinks,
       fileLinks: mediaLinks,
       vapidKey: () => ServerKeys.announced(pushKeys()[0]!.publicKey),
+      get isBackendOnly() {
+        return stored.current().isBackendOnly
+      },
       get registrationsOpen() {
         return !isBeforeOwner() &&
           SignUp.admitsStrangers(SignUp.modeOf(options().sign_up, configured.registrationsOpen))

@@ -34,9 +34,9 @@ const header =
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const { activity, holdsAllSignUps, instance, settings, totals } = deps
   // These routes read no token.
-  const publicTotals = settings.isBackendOnly === true
-    ? Effect.succeed({ accounts: 0, posts: 0, activeMonth: 0 })
-    : totals
+  const publicTotals = Effect.suspend(() =>
+    settings.isBackendOnly === true ? Effect.succeed({ accounts: 0, posts: 0, activeMonth: 0 }) : totals
+  )
   const withTotals = (pattern: string, render: (totals: InstanceJson.Totals) => unknown) =>
     route("GET", pattern, open, () => Effect.map(publicTotals, (now) => Answer.json(render(now))))
   const nodeinfo = (now: InstanceJson.Totals | undefined) =>

@@ -39,7 +39,7 @@ export const make = (
       const [item] = yield* deps.hydration.posts([found.archivedPost])
       return item?.rendered.post.media.some((one) => one.id === id) === true ? found : undefined
     })
-    const areAllLinksSigned = (yield* FeatureLevelStore).allKnown("signedPictures")
+    const areAllLinksSigned = (yield* FeatureLevelStore).allEverywhere("signedPictures")
     return {
       listener: mediaAccess.listener!,
       routes: [

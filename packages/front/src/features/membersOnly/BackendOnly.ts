@@ -35,9 +35,10 @@ export const withoutEarlierLogins = <Args extends ReadonlyArray<unknown>>(
   deps: Needs & { readonly oauth: Pick<OAuthStore["Service"], "appByClientId"> },
   load: Load<Args>
 ): Load<Args> =>
-  deps.settings?.isBackendOnly !== true ? load : Effect.fnUntraced(function*(...args: Args) {
+  Effect.fnUntraced(function*(...args: Args) {
     const tokens = yield* load(...args)
-    const webApp = tokens.length === 0 ? undefined : yield* deps.oauth.appByClientId(webAppClientId)
+    if (deps.settings?.isBackendOnly !== true || tokens.length === 0) return tokens
+    const webApp = yield* deps.oauth.appByClientId(webAppClientId)
     return yield* Effect.filter(
       tokens,
       ({ account, appId }) => account === null || appId !== webApp?.id ? Effect.succeed(true) : mayLogIn(deps, account)

@@ -86,12 +86,14 @@ const files: ReadonlySet<string> = new Set([MediaJson.path, "/emoji/:name"])
  * The fields of `access` are read for each request, so a change of the option needs no new router. A getter of the route
  * itself would be lost when a wrapper copies the route.
  */
-const forMembers = (route: Route, isOn: () => boolean, admitsKeys: boolean): Route => {
+const forMembers = (route: Route, isOn: () => boolean, admitsKeys: () => boolean): Route => {
   const usual = route.access.kind === "open" ? undefined : route.access
   const kindWhileOn = route.pattern === partlyForVisitors ? "optional" : "person"
   const access = {
     scope: usual?.scope,
-    admitsKeys,
+    get admitsKeys() {
+      return admitsKeys()
+    },
     get kind() {
       return isOn() ? kindWhileOn : route.access.kind
     },
@@ -126,7 +128,7 @@ export const guard = (
   routes: ReadonlyArray<Route>,
   isOn: () => boolean,
   links: MediaLinks,
-  admitsKeys: boolean
+  admitsKeys: () => boolean
 ): ReadonlyArray<Route> =>
   routes.map((route) => {
     if (route.access.kind === "person" || isForVisitors(route) || isForApps(route)) return route

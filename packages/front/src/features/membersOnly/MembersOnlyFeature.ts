@@ -12,6 +12,6 @@ export const make = (deps: Deps, instance: Instance, routes: ReadonlyArray<Route
     routes,
     () => optionsOf(deps.settings).members_only,
     instance.mediaLinks,
-    deps.settings.isBackendOnly === true
+    () => deps.settings.isBackendOnly === true
   )
 }

@@ -4,6 +4,7 @@ import * as Filters from "@rookery/domain/filters/Filters"
 import type { HidingRule } from "@rookery/domain/posts/VisibilityRules"
 import * as TerminalText from "@rookery/domain/text/TerminalText"
 import type { StoreError } from "@rookery/store/StoreError"
+import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
@@ -93,6 +94,25 @@ export const explain = <E>(
     if (arrived.length === 0) return hidden("not_delivered")
     return (yield* deps.reader.isRepeat(me, item, skeleton)) ? hidden("repeated") : { isShown: true, author, ...source }
   })
+
+/** Later reposts of the same post are not tried. */
+const repostsMax = 20
+
+/** Like `explain`, but a post that the timeline has only as a repost gets the explanation of that repost. */
+export const explainWithReposts = Effect.fnUntraced(function*<E>(
+  deps: Needs & Pick<TimelineStore["Service"], "followedReposts">,
+  me: Account,
+  id: bigint,
+  skeleton: SkeletonRead<E>
+): Effect.fn.Return<Explanation, E | StoreError> {
+  const ofPost = yield* explain(deps, me, id, skeleton)
+  if (ofPost.isShown || ofPost.author === undefined) return ofPost
+  for (const repost of yield* deps.followedReposts(me.id, id, repostsMax)) {
+    const ofRepost = yield* explain(deps, me, repost, skeleton)
+    if (ofRepost.isShown) return ofRepost
+  }
+  return ofPost
+})
 
 /** Returns one sentence in English. `reader` and `author` are names. */
 export const sentenceOf = ({ author, feed, filter, hashtag, reason }: Explanation, reader: string): string => {

@@ -36,6 +36,7 @@ export const make = (
     const markers = yield* CachedMarkers.make(deps, yield* NotificationPolicyStore)
     const needs = {
       ...home,
+      followedReposts: timelines.followedReposts,
       featuredTags: yield* FeaturedTagStore,
       publicTimelines: yield* PublicTimelineStore,
       savedPosts: yield* SavedPostStore,

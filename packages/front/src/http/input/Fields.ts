@@ -67,16 +67,13 @@ export const without = (fields: Fields, values: ReadonlyArray<unknown>): Fields 
   return kept
 }
 
-/** Returns those of the named fields that are texts with this prefix. For a hot path, where a decoder costs too much. */
-export const startingWith = (
-  fields: Fields,
-  names: ReadonlyArray<string>,
-  prefix: string
-): ReadonlyArray<readonly [name: string, text: string]> =>
-  names.flatMap((name) => {
-    const value = fields[name]
-    return typeof value === "string" && value.startsWith(prefix) ? [[name, value] as const] : []
-  })
+/** Replaces the values of the named fields, and the items of those that are lists, if `texts` has a replacement. */
+export const replaced = (fields: Fields, names: ReadonlyArray<string>, texts: ReadonlyMap<unknown, string>): Fields => {
+  const replace = (value: unknown): unknown => texts.get(value) ?? value
+  const named = Object.entries(fields).filter(([name]) => names.includes(name))
+  const changed = named.map(([name, value]) => [name, Array.isArray(value) ? value.map(replace) : replace(value)])
+  return { ...fields, ...Object.fromEntries(changed) }
+}
 
 /** Returns the values of the named fields, and the items of those that are lists. For a check before any route's decoder. */
 export const valuesOf = (fields: Fields, names: ReadonlyArray<string>): ReadonlyArray<unknown> =>

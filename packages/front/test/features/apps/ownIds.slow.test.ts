@@ -211,3 +211,31 @@ it.live("only its app sets an account's custom fields, and whoever sees the prof
     assert.strictEqual(yield* owner.act(cleo, "action", { type: "suspend" }), 200)
     assert.notProperty(yield* client.ok("GET", `/api/v1/accounts/${cleo.id}`), "custom")
   })))
+
+it.live("an app's ids name accounts in fields and lists", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const { ann, app, bob, owner, server } = yield* setUp(client)
+    const report = yield* client.ok("POST", "/api/v1/reports", { ...ann, json: { account_id: "ext:2" } })
+    assert.strictEqual(report.target_account.id, bob.id)
+    const path = `/api/v1/accounts/relationships?id[]=ext:2&id[]=${owner.id}`
+    assert.sameMembers((yield* client.ok("GET", path, ann)).map(({ id }) => id), [bob.id, owner.id])
+    yield* client.ok("POST", `/api/v1/accounts/${bob.id}/follow`, ann)
+    const list = yield* client.ok("POST", "/api/v1/lists", { ...ann, json: { title: "Runners" } })
+    yield* client.ok("POST", `/api/v1/lists/${list.id}/accounts`, { ...ann, json: { account_ids: ["ext:2"] } })
+    assert.strictEqual((yield* client.ok("GET", `/api/v1/lists/${list.id}/accounts`, ann))[0].id, bob.id)
+    for (
+      const [query, who, status] of [
+        ["id[]=ext:2", server, 200],
+        ["id[]=ext:nobody", server, 404],
+        ["id[]=ext:2&".repeat(101), server, 422],
+        ["id[]=ext:2", { token: yield* Apps.sign(app.signing, "2") }, 403]
+      ] as const
+    ) assert.strictEqual((yield* client.call("GET", `/api/v1/accounts?${query}`, who)).status, status, query)
+  })))
+
+it.live("creating an account again refuses a datacenter that does not have it", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const { server } = yield* setUp(client)
+    const json = { external_id: "2", datacenter: "west" }
+    assert.strictEqual((yield* client.call("POST", Apps.accountsPath, { ...server, json })).status, 422)
+  })))

@@ -135,6 +135,23 @@ it.live("a server key keeps the routes of its app if the owner has chosen member
     assert.strictEqual((yield* client.call("GET", `/api/v1/accounts/${id}`, { token })).status, 422)
   })))
 
+it.live("a running front without the setting follows one that has it", () =>
+  withFront(
+    Effect.fnUntraced(function*(open) {
+      const owner = yield* Staff.member(open, yield* SqlClient.SqlClient, "olga", "owner")
+      const app = yield* Apps.add(open, owner, "Recipes")
+      const path = `/api/v1/statuses/${(yield* open.post(yield* app.person("1"), "Soup")).id}`
+      yield* open.signUp("ann")
+      const { access_token: token } = (yield* (yield* logInToWebApp(open, "ann")).exchange(open)).body
+      yield* startBackend(settings)
+      yield* eventually(open.call("GET", path), ({ status }) => status === 401)
+      yield* open.ok("GET", path, { token: app.server.secret })
+      assert.strictEqual((yield* open.call("GET", path, { token })).status, 401)
+      assert.strictEqual((yield* open.ok("GET", "/api/v1/instance")).stats.user_count, 0)
+    }, Effect.scoped),
+    options
+  ))
+
 /** Logs in on the web app's page. `exchange` gets the token for that login. */
 const logInToWebApp = Effect.fnUntraced(function*(client: Client, username: string) {
   const browser = makeBrowser(client.base)

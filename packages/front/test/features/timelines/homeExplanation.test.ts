@@ -57,7 +57,7 @@ describe("the explanation of a home timeline", () => {
           [yield* post("me", "mine"), "own"],
           [yield* post("friend", "a friend's"), "followed_account", { account: "friend" }],
           [yield* post("stranger", "I saw #birds"), "followed_hashtag", { hashtag: "birds" }],
-          [unknown, "not_followed", { account: "stranger" }],
+          [yield* post("stranger", "hello again"), "not_followed", { account: "stranger" }],
           [yield* repost("friend", unknown), "followed_account", { account: "friend" }],
           [yield* repost("quiet", unknown), "reposts_off"],
           [yield* post("foreign", "in English", { language: "en" }), "language"],
@@ -84,6 +84,15 @@ describe("the explanation of a home timeline", () => {
           homeOf(client, me),
           (ids) => ids.length === visible.length && visible.every((id) => ids.includes(id))
         )
+
+        assert.deepNestedInclude((yield* explain(client, me, unknown)).body, {
+          "shown": true,
+          "reason": "followed_account",
+          "account.username": "friend"
+        })
+        const unwanted = yield* post("stranger", "only reposted by people whose reposts are hidden")
+        for (const name of ["quiet", "muted"] as const) yield* repost(name, unwanted)
+        assert.include((yield* explain(client, me, unwanted)).body, { shown: false, reason: "not_followed" })
 
         // Nobody learns about posts that they may not see.
         const secret = yield* post("stranger", "for followers", { visibility: "private" })

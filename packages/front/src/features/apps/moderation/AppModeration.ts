@@ -25,7 +25,7 @@ const notUpgraded = invalid("An app can moderate once every process and datacent
 
 /** Returns who acts and why. The route names `decodeReason` as its `input`. */
 export const actOf = Effect.fnUntraced(function*({ levels }: Needs, request: Request, { id, name }: App) {
-  if (!(yield* levels.allKnown("appModeration"))) return yield* Effect.fail(notUpgraded)
+  if (!(yield* levels.allEverywhere("appModeration"))) return yield* Effect.fail(notUpgraded)
   const audit: AppAudit = { by: null, reason: yield* reasonIn(request), app: { id, name } }
   return audit
 })

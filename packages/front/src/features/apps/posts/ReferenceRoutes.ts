@@ -61,22 +61,41 @@ const ofAccount: Resolve = Effect.fnUntraced(function*({ apps, registry: { appCe
   return yield* found(yield* read)
 })
 
-const aboutPost = "A post's id, or `ext:AUTHOR:POST` with the app's own ids. `ext::POST` is the caller's post"
-const aboutAccount = "An account's id, or with a server key `ext:` and the app's own id"
+type Kind = readonly [Resolve, description: string]
+
+const postKind: Kind = [
+  ofPost,
+  "A post's id, or `ext:AUTHOR:POST` with the app's own ids. `ext::POST` is the caller's post"
+]
+const accountKind: Kind = [ofAccount, "An account's id, or with a server key `ext:` and the app's own id"]
 
 /** By the segment of the path before `:id`. */
-const kinds: ReadonlyMap<string, readonly [Resolve, description: string]> = new Map([
-  ["statuses", [ofPost, aboutPost]],
-  ["posts", [ofPost, aboutPost]],
-  ["polls", [ofPost, aboutPost]],
-  ["accounts", [ofAccount, aboutAccount]]
+const kinds: ReadonlyMap<string, Kind> = new Map([
+  ["statuses", postKind],
+  ["posts", postKind],
+  ["polls", postKind],
+  ["accounts", accountKind]
 ])
 
-/** The fields that name a post, by route. */
-const postFields: ReadonlyMap<string, ReadonlyArray<string>> = new Map([
-  ["POST /api/v1/statuses", ["in_reply_to_id", "quoted_status_id"]],
-  ["GET /api/x/timelines/home/explain", ["status_id"]]
+/** The fields that name posts or accounts, by route. */
+const fieldsByRoute: ReadonlyMap<string, readonly [Kind, ...names: Array<string>]> = new Map([
+  ["POST /api/v1/statuses", [postKind, "in_reply_to_id", "quoted_status_id"]],
+  ["GET /api/x/timelines/home/explain", [postKind, "status_id"]],
+  ["GET /api/v1/accounts", [accountKind, "id"]],
+  ["GET /api/v1/accounts/relationships", [accountKind, "id"]],
+  ["GET /api/v1/accounts/familiar_followers", [accountKind, "id"]],
+  ["POST /api/v1/lists/:id/accounts", [accountKind, "account_ids"]],
+  ["DELETE /api/v1/lists/:id/accounts", [accountKind, "account_ids"]],
+  ["POST /api/v1/reports", [accountKind, "account_id"]]
 ])
+
+/** For each request. Each reference costs a query. */
+const referencesMax = 100
+
+const tooMany = invalid(`Validation failed: A request can have at most ${referencesMax} of the app's own ids`)
+
+const isReference = (value: unknown): value is string =>
+  typeof value === "string" && value.startsWith(References.prefix)
 
 const inPath = (deps: Needs, resolve: Resolve, handle: Handler): Handler => (request) =>
   request.params[0]!.startsWith(References.prefix)
@@ -86,13 +105,19 @@ const inPath = (deps: Needs, resolve: Resolve, handle: Handler): Handler => (req
     )
     : handle(request)
 
-const inFields = (deps: Needs, names: ReadonlyArray<string>, handle: Handler): Handler => (request) => {
-  const references = Fields.startingWith(request.fields, names, References.prefix)
-  return references.length === 0 ? handle(request) : Effect.flatMap(
-    Effect.forEach(references, ([name, text]) => Effect.map(ofPost(deps, request, text), (id) => [name, String(id)])),
-    (ids) => handle({ ...request, fields: { ...request.fields, ...Object.fromEntries(ids) } })
-  )
-}
+const inFields =
+  (deps: Needs, resolve: Resolve, names: ReadonlyArray<string>, handle: Handler): Handler => (request) => {
+    const references = Fields.valuesOf(request.fields, names).filter(isReference)
+    if (references.length === 0) return handle(request)
+    if (references.length > referencesMax) return Effect.fail(tooMany)
+    return Effect.flatMap(
+      Effect.forEach(
+        references,
+        (text) => Effect.map(resolve(deps, request, text), (id) => [text, String(id)] as const)
+      ),
+      (ids) => handle({ ...request, fields: Fields.replaced(request.fields, names, new Map(ids)) })
+    )
+  }
 
 const described = (route: Route, handle: Handler, names: ReadonlyArray<string>, sentence: string): Route => ({
   ...route,
@@ -104,8 +129,11 @@ const described = (route: Route, handle: Handler, names: ReadonlyArray<string>, 
 
 /** Returns other routes unchanged. */
 export const addTo = (deps: Needs, route: Route): Route => {
-  const names = postFields.get(`${route.method} ${route.pattern}`)
-  if (names !== undefined) return described(route, inFields(deps, names, route.handle), names, aboutPost)
+  const fields = fieldsByRoute.get(`${route.method} ${route.pattern}`)
+  if (fields !== undefined) {
+    const [[resolve, description], ...names] = fields
+    return described(route, inFields(deps, resolve, names, route.handle), names, description)
+  }
   const [, root, , segment = "", parameter] = route.pattern.split("/")
   const kind = root === "api" && parameter === ":id" && route.access.kind !== "open" ? kinds.get(segment) : undefined
   return kind === undefined ? route : described(route, inPath(deps, kind[0], route.handle), ["id"], kind[1])
