@@ -17,12 +17,15 @@ import { SanctionCard } from "./SanctionCard.tsx"
 import { useOwnRole } from "./useOwnRole.ts"
 
 /** The buttons for a pending appeal. */
-export const Decision = ({ sanction: { appeal, id, targetAccount } }: { readonly sanction: Sanction }): ReactNode => {
+export const Decision = (
+  { sanction: { action, appeal, id, targetAccount } }: { readonly sanction: Sanction }
+): ReactNode => {
   const texts = useTexts("sanctions", sanctions)
+  const hint = action === "delete_statuses" ? texts.postStaysDeleted : texts.approveHint
   const isOwn = useMe()?.id === targetAccount.id
   return Roles.mayLift(useOwnRole(), roleOf(targetAccount.roles[0])) && !isOwn && appeal?.state === "pending" && (
     <p className="form-actions">
-      <ActionButton action={{ title: texts.approve, hint: texts.approveHint, path: `appeals/${id}/approve` }} />
+      <ActionButton action={{ title: texts.approve, hint, path: `appeals/${id}/approve` }} />
       <ActionButton action={{ title: texts.reject, path: `appeals/${id}/reject`, isDangerous: true }} />
     </p>
   )

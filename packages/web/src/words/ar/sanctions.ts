@@ -33,6 +33,7 @@ export const sanctions = {
   appealsTab: "الطعون",
   noAppeals: "لا توجد طعون مفتوحة",
   approve: "قبول الطعن",
+  postStaysDeleted: "يبقى المنشور محذوفًا.",
   approveHint: "ستُرفع العقوبة.",
   reject: "رفض الطعن",
   staff: "الأدوار",

@@ -33,6 +33,7 @@ export const sanctions = {
   appealsTab: "Einsprüche",
   noAppeals: "Keine offenen Einsprüche",
   approve: "Einspruch annehmen",
+  postStaysDeleted: "Der Beitrag bleibt gelöscht.",
   approveHint: "Die Sanktion wird aufgehoben.",
   reject: "Einspruch ablehnen",
   staff: "Rollen",

@@ -33,6 +33,7 @@ export const sanctions = {
   appealsTab: "Appeals",
   noAppeals: "No open appeals",
   approve: "Approve appeal",
+  postStaysDeleted: "The post stays deleted.",
   approveHint: "The sanction will be lifted.",
   reject: "Reject appeal",
   staff: "Roles",

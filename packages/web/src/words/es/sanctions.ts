@@ -33,6 +33,7 @@ export const sanctions = {
   appealsTab: "Apelaciones",
   noAppeals: "No hay apelaciones pendientes",
   approve: "Aceptar la apelación",
+  postStaysDeleted: "La publicación sigue eliminada.",
   approveHint: "Se levantará la sanción.",
   reject: "Rechazar la apelación",
   staff: "Roles",

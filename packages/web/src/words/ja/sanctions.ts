@@ -33,6 +33,7 @@ export const sanctions = {
   appealsTab: "異議申し立て",
   noAppeals: "未処理の異議申し立てはありません",
   approve: "申し立てを認める",
+  postStaysDeleted: "投稿は削除されたままです。",
   approveHint: "処分は解除されます。",
   reject: "申し立てを却下する",
   staff: "ロール",

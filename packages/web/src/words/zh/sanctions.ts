@@ -33,6 +33,7 @@ export const sanctions = {
   appealsTab: "申诉",
   noAppeals: "没有待处理的申诉",
   approve: "通过申诉",
+  postStaysDeleted: "帖子仍保持删除状态。",
   approveHint: "该处罚将被解除。",
   reject: "驳回申诉",
   staff: "角色",
