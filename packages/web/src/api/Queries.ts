@@ -40,7 +40,8 @@ export interface WithWordForms {
 /** Only a search with days sends the time zone, so that a zone that the server does not know fails no other search. */
 const searchOptions = (text: string): object => ({
   wordForms: true,
-  ...(/(?:before|after|during)[:：]/i.test(text) && { timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone })
+  ...(/(?:before|after|during)[:\uff1a]/i.test(text) &&
+    { timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone })
 })
 
 const readSearch = async (

@@ -38,5 +38,5 @@ export const givenBy = (
   sql: SqlClient.SqlClient,
   entries: ReadonlyArray<bigint>
 ): Sql<ReadonlyArray<{ readonly id: bigint; readonly role: Role }>> => sql`
-  SELECT id, split_part(subject, ' → ', 2) AS role FROM moderation_log
+  SELECT id, split_part(subject, ' \u2192 ', 2) AS role FROM moderation_log
   WHERE id = ANY(${int8s(entries)}) AND action = 'change_role'`
