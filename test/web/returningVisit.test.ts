@@ -90,7 +90,7 @@ it.live("a returning reader's app asks little, and saves the place when its tab 
       return { requests, statements: sent.filter((text) => !shared.has(text)).length }
     })
     yield* cost(desk)
-    for (const [width, requests, statements] of [[desk, 12, 10], [phone, 10, 7]]) {
+    for (const [width, requests, statements] of [[desk, 12, 9], [phone, 10, 6]]) {
       // The runner's caches keep the real time, so one of them can expire during a visit.
       const steady = Effect.repeat(cost(width), { times: 2, until: (one) => one.statements <= statements })
       assert.deepStrictEqual(yield* steady, { requests, statements })

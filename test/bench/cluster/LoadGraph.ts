@@ -3,11 +3,11 @@
  * result equals what the actors would write in hours.
  */
 import { PgClient } from "@effect/sql-pg"
-import { AccountId, type LocalNo, type PostId } from "@rookery/domain/ids/Ids"
+import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
 import * as Client from "@rookery/store/db/Client"
-import { int8s, texts } from "@rookery/store/db/Statement"
+import { int2s, int8s, texts } from "@rookery/store/db/Statement"
 import * as Import from "@rookery/store/graph/BulkImport"
 import type { StoreError } from "@rookery/store/StoreError"
 import { shardOf } from "@rookery/testkit/databases/AccountShard"
@@ -65,14 +65,24 @@ const range = (from: number, to: number): Array<number> => Array.from({ length: 
 /** Returns the username of the account with this index. */
 export const usernameOf = (index: number): string => `b${index}`
 
-const insertAccounts = (ids: BigInt64Array) =>
-  chunked(ids.length, (from, to) =>
-    Import.importAccounts(
-      range(from, to).map((i) => ({
-        id: AccountId.make(ids[i]!),
-        shard: shardOf(ids[i]!),
-        username: usernameOf(i)
-      }))
+/** Not with today's import, which reads tables that the database of the previous release lacks. */
+const insertAccounts = Effect.fnUntraced(function*(ids: BigInt64Array) {
+  const sql = yield* SqlClient.SqlClient
+  const nos = new Uint32Array(ids.length)
+  const chunks = yield* chunked(ids.length, (from, to) => {
+    const [own, names] = [[...ids.subarray(from, to)], range(from, to).map(usernameOf)]
+    return sql<{ no: number; username: string }>`
+      WITH made AS (
+        INSERT INTO accounts (id, shard, username, username_key)
+        SELECT * FROM unnest(${int8s(own)}, ${int2s(own.map((id) => shardOf(id)))}, ${texts(names)}, ${texts(names)})
+        RETURNING id, no, username
+      ), authors AS (INSERT INTO authors (account, no) SELECT id, no FROM made
+      ), readers AS (INSERT INTO readers (account) SELECT id FROM made)
+      SELECT no, username FROM made`
+  })
+  for (const { no, username } of chunks.flat()) nos[Number(username.slice(1))] = no
+  return nos
+})
     )).pipe(Effect.map((chunks) => {
       const nos = new Uint32Array(ids.length)
       for (const { no, username } of chunks.flat()) nos[Number(username.slice(1))] = no

@@ -6,7 +6,7 @@ import { Effect } from "effect"
 import { createECDH } from "node:crypto"
 import type { Json } from "../Answers.ts"
 import { patience } from "../Background.ts"
-import { paging, refused } from "../Stage.ts"
+import { paging, paging, refused } from "../Stage.ts"
 import { type Cast, idOf, post } from "./Cast.ts"
 import { ownIds } from "./OwnIds.ts"
 
@@ -67,14 +67,18 @@ export const apps = async ({ actor, members, olga, servers, settle }: Cast) => {
   await ownIds(server, cook)
   const report = await cook("POST v1/reports", { account_id: account.id, comment: "Too salty" })
   await settle()
-  await server("GET x/app/reports")
+  await server.vary("x/app/reports", paging, "resolved=true")
   await server(`GET x/app/reports/${report.id}`)
   await server(`POST x/app/reports/${report.id}/resolve`)
   for (const id of [42, 43]) {
     await server(`POST x/app/accounts/${id}/suspension`, { text: "Spam" })
     await server(`GET x/app/accounts/${id}/suspension`)
-    await server(`DELETE x/app/accounts/${id}/suspension`)
+    await server(`DELETE x/app/accounts/${id}/suspension?reason=Mistake`)
   }
+  await server("POST x/app/accounts/42/suspension")
+  await olga(`POST x/admin/accounts/${account.id}/suspend`)
+  await server("DELETE x/app/accounts/42/suspension")
+  await olga(`POST x/admin/accounts/${account.id}/unsuspend`)
   await settle()
   await server("POST x/app/accounts/43/rename", { username: "confectioner" })
   await members("GET v1/accounts/lookup?acct=confectioner")
