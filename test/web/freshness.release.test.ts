@@ -97,6 +97,36 @@ it("takes a list's people out of home and brings them back, around the reader's 
   await soon(async () => assert.closeTo((await reading.boundingBox()).y, 60, 2))
 }, 120_000)
 
+it("shows the bookmarks, pins, lists, unfollows and mutes of another device", async () => {
+  const own = await write("lena", "Worth keeping")
+  const others = [await write("sam", "Last train"), await write("omar", "Last coffee")]
+  await arriveInHome(site(), "lena", others.map(({ id }) => id))
+  const page = await open("lena", "/")
+  for (const [name, action, undo, text] of [
+    ["sam", "unfollow", "follow", "Last train"],
+    ["omar", "mute", "unmute", "Last coffee"]
+  ]) {
+    await sees(page, text)
+    await call("lena", "POST", `accounts/${idOf(name)}/${action}`)
+    onTestFinished(() => call("lena", "POST", `accounts/${idOf(name)}/${undo}`))
+    await lacks(page, text)
+  }
+
+  const bookmarks = await open("lena", "/bookmarks")
+  await call("lena", "POST", `statuses/${own.id}/bookmark`)
+  await sees(bookmarks, "Worth keeping")
+  await call("lena", "POST", `statuses/${own.id}/unbookmark`)
+  await lacks(bookmarks, "Worth keeping")
+
+  const profile = await open("lena", "/@lena")
+  await call("lena", "POST", `statuses/${own.id}/pin`)
+  await profile.locator(".pinned").getByText("Worth keeping").waitFor()
+
+  const lists = await open("lena", "/lists")
+  await call("lena", "POST", "lists", { title: "Made elsewhere" })
+  await soon(async () => assert.include(await lists.locator("main").innerText(), "Made elsewhere"))
+}, 120_000)
+
 it("shows an accepted message in another window, and on another device", async () => {
   const { token } = site().seeded.people.get("sam")
   await makeCall(site().url)("PATCH", "/api/v2/notifications/policy", token, { for_not_following: "filter" })

@@ -86,6 +86,13 @@ export const NotificationsChanged = Schema.Struct({
   accountIds: Schema.Array(Schema.String)
 })
 
+/** A person changed something with the token of this hash. Their web apps with other tokens must read again. */
+export const PersonWrote = Schema.Struct({
+  _tag: Schema.tag("PersonWrote"),
+  accountId: Schema.String,
+  tokenHash: Schema.String
+})
+
 export const Invalidation = Schema.Union([
   PostChanged,
   AuthorsPosted,
@@ -95,7 +102,8 @@ export const Invalidation = Schema.Union([
   FiltersChanged,
   TokenRevoked,
   MarkersSaved,
-  NotificationsChanged
+  NotificationsChanged,
+  PersonWrote
 ])
 export type Invalidation = typeof Invalidation.Type
 

@@ -111,6 +111,13 @@ export const revalidateWhenProcessesEnd = (
     Effect.asVoid
   )
 
+const send = (bus: Bus["Service"], message: Invalidation) =>
+  bus.publish(invalidationSubject, new TextEncoder().encode(JSON.stringify(message)))
+
+/** Like `announce`, for a message that the response may overtake. */
+export const publish = (deps: { readonly bus: Bus["Service"] }, message: Invalidation): Effect.Effect<void> =>
+  Effect.catchTag(send(deps.bus, message), "BusError", (error) => Effect.logWarning(Logs.names.busLost, error))
+
 /**
  * Sends an invalidation to every front, this one included. Ends when the bus has the message, so that a response cannot
  * overtake it. If the bus fails, the listeners get `onOutage` instead.
@@ -119,7 +126,7 @@ export const announce = (
   deps: { readonly bus: Bus["Service"] },
   message: Invalidation
 ): Effect.Effect<void> =>
-  deps.bus.publish(invalidationSubject, new TextEncoder().encode(JSON.stringify(message))).pipe(
+  send(deps.bus, message).pipe(
     Effect.flatMap(() => Effect.asVoid(Barrier.shared(deps.bus))),
     Effect.catchTag("BusError", (error) => Effect.logWarning(Logs.names.busLost, error))
   )

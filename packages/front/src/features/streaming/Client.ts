@@ -20,6 +20,8 @@ export interface Client {
   readonly connection?: Duplex | undefined
   readonly account: Account
   readonly tokenHash: string
+  /** The OAuth client of its token. */
+  readonly oauthApp: bigint
   /** The app whose key or signed token opened it. */
   readonly app?: bigint | undefined
   readonly quirks?: Quirks | undefined

@@ -18,13 +18,14 @@ export type EventName =
   | "conversation"
   | "filters_changed"
   | "notifications_changed"
+  | "account_changed"
   | "announcement"
   | "announcement.reaction"
   | "announcement.delete"
 
 export interface Frame {
   readonly event: EventName
-  /** JSON in one line, or only an id. Undefined for `filters_changed` and `notifications_changed`. */
+  /** JSON in one line, or only an id. Undefined for the events whose names end in `_changed`. */
   readonly payload: string | undefined
   readonly encoded: Map<string, Buffer>
 }
@@ -43,6 +44,9 @@ export const filtersChanged: Frame = make("filters_changed", undefined)
 
 /** Says that the person's notifications changed in another way than by a new one. It has no content. */
 export const notificationsChanged: Frame = make("notifications_changed", undefined)
+
+/** Tells the web app that the person changed something on another device. It has no content. */
+export const accountChanged: Frame = make("account_changed", undefined)
 
 const variants = new WeakMap<Frame, Map<Quirks, Frame>>()
 

@@ -3,9 +3,9 @@ import type { Listener } from "../../cache/Invalidations.ts"
 import type { StreamingServer } from "./StreamingServer.ts"
 
 export const listener = (
-  { check, lists, reactions, sendFiltersChanged, sendNotificationsChanged }: Pick<
+  { check, lists, reactions, sendAccountChanged, sendFiltersChanged, sendNotificationsChanged }: Pick<
     StreamingServer,
-    "check" | "lists" | "reactions" | "sendFiltersChanged" | "sendNotificationsChanged"
+    "check" | "lists" | "reactions" | "sendAccountChanged" | "sendFiltersChanged" | "sendNotificationsChanged"
   >
 ): Listener => ({
   PostChanged: ({ event, postIds }) => {
@@ -19,6 +19,7 @@ export const listener = (
     if (listId !== undefined) lists.reload(BigInt(listId))
   },
   FiltersChanged: ({ accountIds }) => accountIds.forEach((id) => sendFiltersChanged(BigInt(id))),
+  PersonWrote: sendAccountChanged,
   onNotifications: sendNotificationsChanged,
   TokenRevoked: ({ tokenHash }) => check.ofToken(tokenHash),
   onOutage: () => check.all(),

@@ -2,6 +2,7 @@
 import * as Slices from "@rookery/domain/structures/Slices"
 import * as Counters from "@rookery/observe/Counters"
 import * as Metrics from "@rookery/observe/Metrics"
+import type { PersonWrote } from "@rookery/protocol/BusMessages"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { ConversationStore } from "@rookery/store/conversations/ConversationStore"
 import type { NotificationStore } from "@rookery/store/notifications/NotificationStore"
@@ -41,6 +42,7 @@ import type * as Streams from "./Streams.ts"
 import * as Subscriptions from "./Subscriptions.ts"
 import * as AllStreams from "./sweeps/AllStreams.ts"
 import * as ChangedNotifications from "./sweeps/ChangedNotifications.ts"
+import * as OtherDevices from "./sweeps/OtherDevices.ts"
 import * as TokenRecheck from "./TokenRecheck.ts"
 import * as WebSockets from "./WebSockets.ts"
 
@@ -84,6 +86,7 @@ export interface StreamingServer {
   readonly check: TokenRecheck.StreamCheck
   /** Tells the streams of an account that its filters changed. */
   readonly sendFiltersChanged: (account: bigint) => void
+  readonly sendAccountChanged: (write: typeof PersonWrote.Type) => void
   readonly sendNotificationsChanged: (changes: NotificationChanges) => void
   /** Sends an event to the `user` streams of everybody at this front. Wait for it, so that events keep their order. */
   readonly broadcast: (frame: Frame) => Effect.Effect<void>
@@ -264,6 +267,7 @@ export const make = (
         people: clients.people,
         bufferMax: socketBufferMax
       }),
+      sendAccountChanged: yield* OtherDevices.start({ ...deps, people: clients.people, bufferMax: socketBufferMax }),
       sendFiltersChanged: (account) =>
         Dispatch.sendFiltersChanged({ people: clients.people, bufferMax: socketBufferMax }, account)
     }
