@@ -83,11 +83,6 @@ const insertAccounts = Effect.fnUntraced(function*(ids: BigInt64Array) {
   for (const { no, username } of chunks.flat()) nos[Number(username.slice(1))] = no
   return nos
 })
-    )).pipe(Effect.map((chunks) => {
-      const nos = new Uint32Array(ids.length)
-      for (const { no, username } of chunks.flat()) nos[Number(username.slice(1))] = no
-      return nos
-    }))
 
 const insertFollows = (ids: BigInt64Array, graph: FollowGraph) => {
   let follower = 0

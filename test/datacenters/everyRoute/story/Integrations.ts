@@ -6,7 +6,7 @@ import { Effect } from "effect"
 import { createECDH } from "node:crypto"
 import type { Json } from "../Answers.ts"
 import { patience } from "../Background.ts"
-import { paging, paging, refused } from "../Stage.ts"
+import { paging, refused } from "../Stage.ts"
 import { type Cast, idOf, post } from "./Cast.ts"
 import { ownIds } from "./OwnIds.ts"
 
