@@ -109,6 +109,19 @@ describe("a scheduled post with a picture", () => {
   }, millisMax)
 })
 
+it("edits a scheduled post that is due in under five minutes, and keeps its time", async () => {
+  const { id } = await callAs(site(), "kenji", "POST", "statuses", { status: "Soon 1", scheduled_at: inDays(1) })
+  const due = new Date(Date.now() + 200_000)
+  await runSql(site(), (sql) => sql`UPDATE scheduled_posts SET scheduled_at = ${due} WHERE id = ${BigInt(id)}`)
+  const { close, page } = await visitAs(site(), "kenji", `/write?scheduled=${id}`)
+  await textBox(page).fill("Soon 2")
+  assert.strictEqual(await page.getByText("at least 5 minutes").count(), 0)
+  await press(page, "Schedule")
+  await has("kenji", "Soon", [], ["Soon 2"])
+  assert.strictEqual((await read("kenji", `scheduled_statuses/${id}`)).scheduled_at, due.toISOString())
+  await close()
+}, millisMax)
+
 it("lists more scheduled posts than one response has, the next one first", async () => {
   const texts = Array.from({ length: 45 }, (_, i) => `Day ${i + 1}`)
   for (const [i, status] of texts.entries()) {

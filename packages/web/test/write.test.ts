@@ -5,6 +5,7 @@ import { MastoHttpError } from "masto"
 import { onTestFinished, vi } from "vitest"
 import { en } from "../src/words/en.ts"
 import { type Draft, empty, fieldsOf, isChanged, newPoll, visibilityOfReply } from "../src/write/drafts/Draft.ts"
+import { localTime } from "../src/write/drafts/Schedule.ts"
 import * as Drafts from "../src/write/drafts/StoredDrafts.ts"
 import { charactersLeft, isReady, limitsOf } from "../src/write/Limits.ts"
 import { problemOf } from "../src/write/Send.ts"
@@ -13,6 +14,7 @@ import { complete, typedAt } from "../src/write/suggestions/Completion.ts"
 const limits = limitsOf(undefined)
 const now = Date.parse("2026-12-18T12:00:00Z")
 const draft = (changes: Partial<Draft>): Draft => ({ ...empty, ...changes })
+const dueIn = (seconds) => ({ dueAt: now + seconds * 1_000, scheduledAt: localTime(now + seconds * 1_000) })
 
 /** Local storage with room for `max` texts. */
 const makeStore = (max = Infinity) => {
@@ -68,6 +70,10 @@ describe("the counter", () => {
       [{ text: "x", poll: poll("a", "", "b") }, true],
       [{ text: "x", scheduledAt: "2026-12-18T00:00" }, false],
       [{ text: "x", scheduledAt: "2026-12-20T00:00" }, true],
+      [{ text: "x", ...dueIn(200) }, true],
+      [{ text: "x", ...dueIn(200), scheduledAt: localTime(now + 100_000) }, false],
+      [{ text: "x", ...dueIn(200), isDetached: true }, false],
+      [{ text: "x", ...dueIn(-1) }, false],
       [{ text: "x", scheduledAt: "" }, false]
     ]
     for (const [changes, expected] of cases) {

@@ -7,7 +7,7 @@ import { useNow } from "../parts/Time.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import type { Draft, Visibility } from "./drafts/Draft.ts"
-import { isTooSoon, localTime } from "./drafts/Schedule.ts"
+import { localTime } from "./drafts/Schedule.ts"
 import { languagesFor } from "./Languages.ts"
 
 interface VisibilityChoiceProps {
@@ -65,7 +65,11 @@ export const LanguageChoice = (
 }
 
 export const TimeField = (
-  { onChange, value }: { readonly value: string; readonly onChange: (time: string) => void }
+  { isTooSoon, onChange, value }: {
+    readonly value: string
+    readonly isTooSoon: boolean
+    readonly onChange: (time: string) => void
+  }
 ): ReactNode => {
   const words = useWords().write
   const now = useNow()
@@ -80,7 +84,7 @@ export const TimeField = (
         min={localTime(now)}
         onChange={(event) => onChange(event.target.value)}
       />
-      {isTooSoon(value, now) && <span className="problem">{words.tooSoon}</span>}
+      {isTooSoon && <span className="problem">{words.tooSoon}</span>}
     </label>
   )
 }

@@ -24,6 +24,7 @@ import { AudienceChoices } from "./AudienceChoices.tsx"
 import { LanguageChoice, TimeField } from "./Choices.tsx"
 import { useDefaults, withDefaults } from "./drafts/Defaults.ts"
 import type { Draft, Part } from "./drafts/Draft.ts"
+import { needsLaterTime } from "./drafts/Schedule.ts"
 import { addPart, changePart, partsOf, removePart } from "./drafts/ThreadParts.ts"
 import { useDraft } from "./drafts/useDraft.ts"
 import { isReady, limitsOf } from "./Limits.ts"
@@ -89,7 +90,8 @@ export const Composer = (
   const mayBeGone = isRestored && !isPublished && !wasAttempted
   const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone })
   const audience = useAudience(withDefaults(draft, defaults, isTargetGone), parent, isPublished ? start : undefined)
-  const whole = useQuoteVisibility(audience.draft)
+  // The scheduled post may have been moved since a restored draft was saved.
+  const whole: Draft = { ...useQuoteVisibility(audience.draft), dueAt: start.dueAt }
   const parts = partsOf(whole)
   const [currentId, setCurrent] = useState(parts.at(-1)!.id)
   const current = parts.find(({ id }) => id === currentId) ?? parts[0]!
@@ -102,7 +104,8 @@ export const Composer = (
   })
 
   const isWritten = JSON.stringify(draft) !== JSON.stringify(start)
-  const mayPost = !isSending && pictures.uploads.length === 0 && isWritten && isReady(draft, limits, now) &&
+  const mayPost = !isSending && pictures.uploads.length === 0 && isWritten &&
+    isReady({ ...draft, dueAt: start.dueAt }, limits, now) &&
     audience.problem === undefined
   const post = (): void => {
     if (mayPost) send(whole)
@@ -208,7 +211,11 @@ export const Composer = (
           </PartFields>
         ))}
         {draft.scheduledAt !== undefined && (
-          <TimeField value={draft.scheduledAt} onChange={(scheduledAt) => change({ scheduledAt })} />
+          <TimeField
+            value={draft.scheduledAt}
+            isTooSoon={needsLaterTime(whole, now)}
+            onChange={(scheduledAt) => change({ scheduledAt })}
+          />
         )}
         {question && <ConfirmRecipients {...question} onCancel={() => (question.onCancel(), field.current?.focus())} />}
       </div>

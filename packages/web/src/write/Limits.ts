@@ -3,7 +3,7 @@ import type { Kind } from "@rookery/domain/files/FileFormats"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { Instance } from "../api/Api.ts"
 import { type Draft, hasEqualOptions, type Part, writtenOptions } from "./drafts/Draft.ts"
-import { isTooSoon } from "./drafts/Schedule.ts"
+import { needsLaterTime } from "./drafts/Schedule.ts"
 import { isBlank, partsOf } from "./drafts/ThreadParts.ts"
 
 export interface Limits {
@@ -69,7 +69,7 @@ const isPartReady = ({ pictures, poll, text, warning = "" }: Part, limits: Limit
 
 /** Whether the server would accept the draft. Blank posts of a thread are left out. */
 export const isReady = (draft: Draft, limits: Limits, now: number): boolean => {
-  if (draft.scheduledAt !== undefined && isTooSoon(draft.scheduledAt, now)) return false
+  if (needsLaterTime(draft, now)) return false
   const written = partsOf(draft).filter((part) => !isBlank(part))
   return written.length > 0 && written.every((part) => isPartReady(part, limits))
 }

@@ -132,7 +132,8 @@ export const rescheduledQuery = (api: Api, id: string) =>
         poll: poll === null
           ? undefined
           : { options: poll.options, seconds: poll.expiresIn, isMultiple: poll.multiple, hidesTotals: poll.hideTotals },
-        scheduledAt: localTime(Date.parse(scheduledAt))
+        scheduledAt: localTime(Date.parse(scheduledAt)),
+        dueAt: Date.parse(scheduledAt)
       }
     },
     staleTime: 0,

@@ -29,6 +29,7 @@ import {
   visibilities,
   writtenText
 } from "./drafts/Draft.ts"
+import { keepsTime } from "./drafts/Schedule.ts"
 
 /** What somebody writes: a new post, an answer, a new version of a post, or of a scheduled one. */
 export interface Target {
@@ -86,7 +87,9 @@ const cleared = {
 /** Replaces the content and the time of a scheduled post. */
 export const editScheduled = async (api: Api, draft: Draft, { replyTo }: Target, id: string): Promise<Scheduled> => {
   await describe(api, draft.pictures)
-  const fields = { ...cleared, ...parametersOfNew(draft, replyTo) }
+  // The server refuses a near time even if it is the post's own, and the field for the time has no seconds.
+  const sent = keepsTime(draft, Date.now()) ? { ...draft, scheduledAt: undefined } : draft
+  const fields = { ...cleared, ...parametersOfNew(sent, replyTo) }
   const saved = await api.v1.scheduledStatuses.$select(id).update(fields as never)
   // During a rolling upgrade, a front of 0.10 takes only the time.
   const { mediaAttachments, params } = saved

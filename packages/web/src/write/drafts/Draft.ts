@@ -69,6 +69,8 @@ export interface Draft extends Part {
   readonly group?: string | undefined
   /** Local time, as in a `datetime-local` field. */
   readonly scheduledAt?: string | undefined
+  /** When the scheduled post that the draft edits is due, in milliseconds since 1970. */
+  readonly dueAt?: number | undefined
   /** The draft began as an edit of a scheduled post, which is gone. So it is sent as a new post. */
   readonly isDetached?: true | undefined
 }

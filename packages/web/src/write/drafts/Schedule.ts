@@ -1,4 +1,5 @@
 /** Times of scheduled posts. */
+import type { Draft } from "./Draft.ts"
 
 /** The server refuses times that are nearer. */
 const leadMillis = 300_000
@@ -13,3 +14,10 @@ export const localTime = (time: number): string => {
 export const firstChoice = (now: number): string => localTime(Math.ceil((now + leadMillis) / 3_600_000) * 3_600_000)
 
 export const isTooSoon = (local: string, now: number): boolean => !(Date.parse(local) >= now + leadMillis)
+
+/** Whether an edit leaves a scheduled post at its time, which may then be near. A post that has failed needs a new one. */
+export const keepsTime = ({ dueAt = 0, isDetached, scheduledAt }: Draft, now: number): boolean =>
+  !isDetached && dueAt > now && scheduledAt === localTime(dueAt)
+
+export const needsLaterTime = (draft: Draft, now: number): boolean =>
+  draft.scheduledAt !== undefined && isTooSoon(draft.scheduledAt, now) && !keepsTime(draft, now)
