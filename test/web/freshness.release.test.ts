@@ -127,6 +127,39 @@ it("shows the bookmarks, pins, lists, unfollows and mutes of another device", as
   await soon(async () => assert.include(await lists.locator("main").innerText(), "Made elsewhere"))
 }, 120_000)
 
+it("applies another device's keyword filters around the reader's place", async () => {
+  await call("kenji", "POST", `accounts/${idOf("omar")}/follow`)
+  const ids = []
+  for (let i = 0; i < 24; i++) {
+    const fruit = { 16: " Banana", 18: " Banana", 20: " Cherry" }[i] ?? ""
+    ids.push((await write("omar", `Fruit ${i}.${fruit}`)).id)
+  }
+  await arriveInHome(site(), "kenji", ids.slice(-20))
+  const page = await open("kenji", "/")
+  const reading = postWith(page, "Fruit 17.")
+  await reading.evaluate((post) => scrollBy(0, post.getBoundingClientRect().top - 60))
+  const holdsStill = () => soon(async () => assert.closeTo((await reading.boundingBox()).y, 60, 2))
+  await holdsStill()
+  const send = (method, path, body?) =>
+    makeCall(site().url)(method, `/api/v2/${path}`, site().seeded.people.get("kenji").token, body)
+  const filter = (keyword, action) =>
+    send("POST", "filters", {
+      title: `No ${keyword}`,
+      context: ["home"],
+      filter_action: action,
+      keywords_attributes: [{ keyword }]
+    })
+  const filters = [await filter("banana", "hide"), await filter("cherry", "warn")]
+  await lacks(page, "Fruit 16.")
+  await lacks(page, "Fruit 18.")
+  await holdsStill()
+  await sees(page, "No cherry")
+  for (const { id } of filters) await send("DELETE", `filters/${id}`)
+  await lacks(page, "No cherry")
+  for (const text of ["Fruit 16.", "Fruit 18."]) await sees(page, text)
+  await holdsStill()
+}, 120_000)
+
 it("shows an accepted message in another window, and on another device", async () => {
   const { token } = site().seeded.people.get("sam")
   await makeCall(site().url)("PATCH", "/api/v2/notifications/policy", token, { for_not_following: "filter" })

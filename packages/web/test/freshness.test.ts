@@ -15,6 +15,8 @@ import { keptRows } from "../src/relations/KeptRows.ts"
 import { peopleQuery } from "../src/relations/PeopleLists.ts"
 import { markStaleAfter } from "../src/streaming/EventChanges.ts"
 import { revalidateScreen } from "../src/streaming/useRevalidation.ts"
+import { awayKey } from "../src/timelines/Away.ts"
+import { parentsKey, setParents } from "../src/timelines/Parents.ts"
 import { waitingOf } from "../src/timelines/Waiting.ts"
 
 const seconds = (count) => vi.advanceTimersByTimeAsync(count * 1_000)
@@ -31,7 +33,8 @@ const openTab = async (ids, shown = ids.slice(0, 3)) => {
   const server = { home: ids, hidden: [], reads: [], headers: {}, status: 200, delay: 0, answers: {} }
   const answer = ({ pathname, searchParams }) => {
     if (pathname === "/api/v1/statuses") {
-      return [searchParams.getAll("id[]").map(Number).filter((id) => !server.hidden.includes(id)).map(post)]
+      const found = searchParams.getAll("id[]").map(Number).filter((id) => !server.hidden.includes(id))
+      return [found.map((id) => ({ ...post(id), filtered: server.filtered?.[id] }))]
     }
     if (!pathname.endsWith("/home")) return [server.answers[pathname] ?? []]
     const page = server.home.filter((id) => id < Number(searchParams.get("max_id") ?? Infinity)).slice(0, 40)
@@ -156,6 +159,17 @@ test("home loses and gains posts in place as far as the reader looks, and newer 
   await readsOf(() => look([5_050]))
   await readsOf(() => look(loaded()))
   expect(loaded()).toEqual(thirds.filter((id) => id >= 5_042))
+})
+
+test("changed filters reach the posts that stand above replies in home, and the summary of a break", async () => {
+  const { queries, readsOf, receive, server } = await openTab(downFrom(5_530, 30), [5_401, 5_402, 5_403])
+  const match = (filterAction) => [{ filter: { context: ["home"], filterAction } }]
+  setParents(queries, [post(5_401), post(5_402)])
+  queries.setQueryData(awayKey, { items: [post(5_403)] })
+  server.filtered = { 5_401: match("hide"), 5_402: match("warn"), 5_403: match("hide") }
+  await readsOf(() => receive("filters_changed"))
+  expect(queries.getQueryData(parentsKey)).toMatchObject([{ id: "5402", filtered: match("warn") }])
+  expect(queries.getQueryData(awayKey).items).toMatchObject([{ filtered: match("hide") }])
 })
 
 test("a partial response takes no post out of home", async () => {

@@ -66,3 +66,13 @@ test("a follow brings its posts although home was read before it", async () => {
   await showing
   expect(shown()).toEqual(["8101"])
 })
+
+test("a follow keeps the posts of a home that the reader can have scrolled", async () => {
+  const { answer, api, queries, shown } = startOpening()
+  const ids = Array.from({ length: 37 }, (_, i) => String(8_200 - i))
+  await answer(0, ...ids)
+  queries.setQueryData(["posts", home], { pages: [{ items: ids.map(post) }], pageParams: [undefined] })
+  catchUpWithFollow(api, queries)
+  await setImmediate()
+  expect(shown()).toEqual(ids)
+})

@@ -55,8 +55,6 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     const { payload } = event
     showNotified(queries, payload)
     if (payload.type === "mention") addReply(queries, payload.status)
-  } else if (event.event === "filters_changed") {
-    reopenHome(queries)
   }
 }
 

@@ -8,7 +8,7 @@ import { dataOf } from "../api/Pages.ts"
 import { home } from "../api/Queries.ts"
 import { isForHome } from "./Rows.ts"
 
-const parentsKey = ["posts", home, "parents"]
+export const parentsKey = ["posts", home, "parents"]
 
 /** Each step up a conversation is one more request, which delays the page. */
 const stepsMax = 3
@@ -19,7 +19,7 @@ const parentsMax = 1_000
 
 const none: ReadonlyArray<Post> = []
 
-const mayShow = (post: Post): boolean =>
+export const mayShow = (post: Post): boolean =>
   isForHome(post) && !wasDeleted(post) && post.filtered?.some(({ filter }) => filter.filterAction === "hide") !== true
 
 export const readParents = async (api: Api, ids: ReadonlyArray<string>): Promise<ReadonlyArray<Post>> => {
