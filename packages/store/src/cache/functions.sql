@@ -255,6 +255,7 @@ CREATE FUNCTION cached_notified_follow()
  RETURNS trigger
  LANGUAGE plpgsql
  SET enable_seqscan TO 'off'
+ SET enable_sort TO 'off'
 AS $function$
 BEGIN
   IF NEW.active = coalesce(OLD.active, false) OR is_remote(NEW.follower) THEN RETURN NULL; END IF;

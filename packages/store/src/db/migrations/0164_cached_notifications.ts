@@ -96,7 +96,7 @@ END $$`,
   ),
   trigger("notifications_unread", "DELETE", "markers", "OLD.timeline = 1", "cached_hearer_changed('account')"),
 
-  `CREATE FUNCTION cached_notified_follow() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan = off AS $$
+  `CREATE FUNCTION cached_notified_follow() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan = off SET enable_sort = off AS $$
 BEGIN
   IF NEW.active = coalesce(OLD.active, false) OR is_remote(NEW.follower) THEN RETURN NULL; END IF;
   IF EXISTS (SELECT FROM groups WHERE account = NEW.followee) OR EXISTS (
