@@ -6,7 +6,7 @@ import * as OthersAct from "./OthersAct.ts"
 import { play } from "./Run.ts"
 import * as ViewerActs from "./ViewerActs.ts"
 
-const { loginEnds, ...stories } = { ...OthersAct, ...ViewerActs }
+const { loginEnds, ...stories } = Object.fromEntries([...Object.entries(OthersAct), ...Object.entries(ViewerActs)])
 
 /** Each round has every story once, in one of its parts. More stories in a part would make pages too long. */
 const [rounds, parts] = [[1, 2], [1, 2, 3]]

@@ -69,7 +69,7 @@ describe("replication of posts", () => {
       const heard = (since: typeof from) =>
         south!.run(Effect.gen(function*() {
           const page = yield* (yield* StreamEventStore).after(bob.id, since, 100)
-          return page!.events.filter(({ kind }) => kind === streamEventKinds.update).map(({ id }) => id)
+          return page.events.filter(({ kind }) => kind === streamEventKinds.update).map(({ id }) => id)
         }))
       const both = yield* Effect.repeat(heard(from), {
         until: (ids) => ids.length >= 2,

@@ -129,9 +129,9 @@ const described = (route: Route, handle: Handler, names: ReadonlyArray<string>, 
 
 /** Returns other routes unchanged. */
 export const addTo = (deps: Needs, route: Route): Route => {
-  const fields = fieldsByRoute.get(`${route.method} ${route.pattern}`)
-  if (fields !== undefined) {
-    const [[resolve, description], ...names] = fields
+  const named = fieldsByRoute.get(`${route.method} ${route.pattern}`)
+  if (named !== undefined) {
+    const [[resolve, description], ...names] = named
     return described(route, inFields(deps, resolve, names, route.handle), names, description)
   }
   const [, root, , segment = "", parameter] = route.pattern.split("/")
