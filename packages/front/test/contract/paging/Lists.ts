@@ -80,6 +80,17 @@ const ofFeeds = Effect.fnUntraced(function*(client, owner) {
   }
 })
 
+const ofAppReports = Effect.fnUntraced(function*(client, owner) {
+  const app = yield* Apps.add(client, owner, "Reported")
+  const { token } = yield* app.person("reporter")
+  for (const n of five) {
+    const { id } = yield* client.ok("GET", Apps.mePath, yield* app.person(`reported${n}`))
+    yield* client.ok("POST", "/api/v1/reports", { token, json: { account_id: id } })
+  }
+  const { secret } = yield* app.key("server", { scopes: "moderate" })
+  return { "GET /api/x/app/reports": { path: "/api/x/app/reports", token: secret } }
+})
+
 const ofOwner = Effect.fnUntraced(function*(client) {
   const { token } = yield* Staff.member(client, yield* SqlClient.SqlClient, "olga", "owner")
   const feeds = yield* ofFeeds(client, { token })
@@ -105,7 +116,7 @@ const ofOwner = Effect.fnUntraced(function*(client) {
       path
     ) => [`GET /api/x/${path}`, { path: `/api/x/${path.replace(":id", hook.id)}`, token }])
   )
-  return { ...feeds, ...own }
+  return { ...feeds, ...own, ...yield* ofAppReports(client, { token }) }
 })
 
 /** Fills all lists. Returns them by the name of their operation. */
