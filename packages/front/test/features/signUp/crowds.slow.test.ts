@@ -236,12 +236,16 @@ test("a suspended account uses up no allowance", function*({ ann, joinMany, olga
   assert.include(yield* ann.inbox, { held: "", messages: "new1" })
 })
 
-test("the group link of a member who may not invite brings ordinary newcomers", function*({ ann, client, join, olga }) {
+test("the group link of a member who may not invite brings ordinary newcomers", function*(parts) {
+  const { ann, client, join, olga, sql } = parts
   const group = yield* Groups.make(client, ann, "club")
   const { body } = yield* eventually(group.call(ann, "POST", "/link"), ({ status }) => status === 200)
   const link = { invite_code: body.link.code }
   for (let n = 0; n < 60; n++) yield* join(`guest${n}`, link)
-  const newcomers = Effect.map(olga.send("GET", "x/admin/accounts/selection"), (found) => found.account_ids.length)
+  const newcomers = Effect.map(
+    sql`SELECT FROM sign_ups WHERE NOT pending AND is_newcomer(account)`,
+    ({ length }) => length
+  )
   assert.strictEqual(yield* newcomers, 49, "with the owner's sign-up, they are a surge")
   yield* olga.send("PUT", "x/admin/sign_up_hold", { hours: 1 })
   assert.isUndefined(yield* join("held", link))

@@ -123,12 +123,13 @@ const conditionsOf = (sql: SqlClient.SqlClient, filter: Filter): ReadonlyArray<S
 const establishedAge = "now() - interval '72 hours'"
 
 /**
- * Only age and roles count, unlike in `is_newcomer`: a wave can also come through an invitation, or be approved by
- * mistake. An applicant does not become established by waiting.
+ * Only age, roles and the staff's vouching count, unlike in `is_newcomer`: a wave can also come through an invitation, or
+ * be approved by mistake. Vouching is an approval without a mail. An applicant does not become established by waiting.
  */
 const isEstablished = `NOT ${hasRow("sign_ups", "account = who AND NOT approved")}
   AND (to_timestamp(((who >> 22) + ${Snowflake.epochMillis}) / 1000.0) <= ${establishedAge}
     OR ${hasRow("sign_ups", `account = who AND created_at <= ${establishedAge}`)}
+    OR ${hasRow("sign_up_decisions", "account = who AND approved AND NOT mail")}
     OR ${hasRow("account_roles", "account = who")})`
 
 export const make = (sql: SqlClient.SqlClient) => operations("AccountSearch", {

@@ -6,7 +6,7 @@ import * as ModerationSchemas from "../ModerationSchemas.ts"
 export const FoundAccount = entity("FoundAccount", "An account in the staff's search", () => ({
   ...ModerationSchemas.AdminAccount.fields(),
   open_reports: Count,
-  established: about(Flag, "Older than three days, or on the staff. False for an applicant"),
+  established: about(Flag, "Older than three days, vouched for, or on the staff. False for an applicant"),
   owns_group: Flag,
   may_act: about(Flag, "Whether it is a person of a lower role than yours"),
   post: about(
