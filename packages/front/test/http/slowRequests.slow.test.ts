@@ -1,6 +1,7 @@
 /** Tests the log of slow requests, and the slowest routes on the page for the cluster. */
 import { assert, it } from "@effect/vitest"
 import * as Logs from "@rookery/observe/Logs"
+import * as SlowRoutes from "@rookery/observe/slow/SlowRoutes"
 import * as Waits from "@rookery/observe/slow/Waits"
 import { Effect, Fiber } from "effect"
 import { SqlClient } from "effect/sql"
@@ -38,6 +39,9 @@ it.live(
             )
           })
 
+          // The process keeps its last 1,000 slow requests, also those of other test files.
+          const spent = Object.fromEntries(Waits.places.map((place) => [place, 0]))
+          for (let n = 0; n < 1_000; n++) SlowRoutes.add({ route: "earlier", millis: 0, spent })
           const lists = yield* whileLocked("lists", "/api/v1/lists", client.call("GET", "/api/v1/lists", ann))
           assert.deepInclude(lists, { method: "GET", status: 200 })
           assert.deepStrictEqual(waitsOf(lists), ["postgres"])
