@@ -33,7 +33,7 @@ export const sanctions = async ({ fan, moderator, names, otherFan, runJobs, star
     await moderator(`POST x/admin/accounts/${otherFan(9).id}/${verb}`)
     await runJobs("sanctions")
   }
-  for (const username of ["former_star", star.username]) {
+  for (const username of ["former_star", names.cast.star.username]) {
     await moderator(`POST x/admin/accounts/${star.id}/rename`, { username })
   }
   await moderator.reads(`x/admin/accounts/${star.id}/sanctions`, "x/admin/log", "v2/admin/accounts")
