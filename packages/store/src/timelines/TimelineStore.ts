@@ -6,6 +6,7 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Entry } from "@rookery/domain/timelines/TimelinePage"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
+import { uniqueLookup } from "../db/Lookups.ts"
 import { boundsOf, idMax } from "../db/Paging.ts"
 import { bools, int4s, int8s, type Stored, texts } from "../db/Statement.ts"
 import { deliveredBy } from "../groups/GroupSql.ts"
@@ -253,7 +254,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           sql<{ id: PostId }>`
             SELECT r.wrapper AS id FROM (
               SELECT followee FROM follows WHERE follower = ${reader} AND active AND reblogs UNION ALL SELECT ${reader}
-            ) f, LATERAL (SELECT wrapper FROM reposts WHERE account = f.followee AND post_id = ${post} OFFSET 0) r
+            ) f, (SELECT ${post}::bigint AS id) p,
+              LATERAL ${sql.literal(uniqueLookup("reposts", { account: "f.followee", post_id: "p.id" }))} r
             ORDER BY r.wrapper LIMIT ${limit}`,
           (rows) => rows.map(({ id }) => id)
         )
