@@ -132,7 +132,8 @@ it.live("who may rename whom, and to what", () =>
     const chosen = { token: app.server.secret, json: { external_id: "8", datacenter: "west" } }
     assert.include((yield* client.call("POST", Apps.accountsPath, chosen)).body.error, "only one")
 
-    // A datacenter that has never answered counts as one of the previous release.
+    // Another datacenter runs the previous release.
     yield* sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (1, 'west', false, '{}')`
+    yield* sql`INSERT INTO datacenter_levels VALUES (1, 6)`
     yield* eventually(rename(cook, "cook"), ({ headers }) => headers.get("x-rookery-error") === "upgrading")
   })))
