@@ -1,9 +1,14 @@
 /** The posts of a live timeline: reads its pages, and applies its events. Call one method at a time. */
-import type { EventSourceMessage } from "eventsource-parser"
 import type { Status } from "./Api.ts"
 import * as PostList from "./PostList.ts"
 import { RookeryError } from "./RookeryError.ts"
 import * as Transport from "./Transport.ts"
+
+/** Not the parser's own type, since the package installs without that library. */
+interface ServerEvent {
+  readonly event?: string | undefined
+  readonly data: string
+}
 
 export interface Sizes {
   readonly pageSize: number
@@ -99,13 +104,13 @@ export const make = (send: Transport.Send, feed: Feed | undefined, { pageSize, p
       }
     },
     /** Ignores events of other names. */
-    apply: ({ data, event }: EventSourceMessage): void => {
+    apply: ({ data, event }: ServerEvent): void => {
       if (event === "update") list = PostList.add(list, [JSON.parse(data) as Status].filter(isAlive), postsMax)
       else if (event === "status.update") replace(JSON.parse(data))
       else if (event === "delete") remove(data)
     },
     /** Call it after `apply`. A post that is gone stays until the event of its deletion. */
-    reread: async (events: ReadonlyArray<EventSourceMessage>, signal: AbortSignal): Promise<void> => {
+    reread: async (events: ReadonlyArray<ServerEvent>, signal: AbortSignal): Promise<void> => {
       if (feed?.rereadsPosts !== true) return
       for (const { data } of events.filter(({ event }) => event === "update" || event === "status.update")) {
         const { id } = JSON.parse(data) as Status
