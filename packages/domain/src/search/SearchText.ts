@@ -46,12 +46,9 @@ const spacedRun = `(?:(?![${Scripts.continuous}])[\\p{L}\\p{N}\\p{M}])+`
  */
 const run = new RegExp(`(${pairedRun})|(${emoji})|${spacedRun}`, "gu")
 
-/** No invisible character ends a word of these scripts, as the non-joiner does in Persian. */
-const unjoined = `0-9\\p{Script=Latin}\\p{Script=Greek}\\p{Script=Cyrillic}${Scripts.continuous}`
-
 /** Skin tones, and invisible characters inside words. */
 const skipped = new RegExp(
-  `\\p{Emoji_Modifier}|(?<=[${unjoined}])[${Invisible.characters}]+|(?<=[\\p{L}\\p{M}])[\\ufeff\\u200d]`,
+  `\\p{Emoji_Modifier}|(?<=[\\p{L}\\p{N}\\p{M}${Scripts.continuous}])[${Invisible.characters}]+`,
   "gu"
 )
 
@@ -124,8 +121,8 @@ export const separatedWordsOf = (text: string, start = 1): ReadonlyArray<Word> =
 /** Returns the words of a query. OutdatedText.ts has their forms in older rows of the index. */
 export const queryWordsOf = (text: string): ReadonlyArray<Word> => wordsOf(text)
 
-/** Finds words of names, and each picture or flag in them. */
-const nameWord = /[\p{L}\p{N}][\p{L}\p{N}\p{M}]*|\p{Regional_Indicator}{2}|\p{Extended_Pictographic}/gu
+/** Finds words of names, and each picture or flag in them. A word keeps its zero-width joiners and non-joiners. */
+const nameWord = /[\p{L}\p{N}][\p{L}\p{N}\p{M}\p{Join_Control}]*|\p{Regional_Indicator}{2}|\p{Extended_Pictographic}/gu
 
 /** Splits a display name into words, for a search by their beginnings. Returns at most eight. */
 export const namesOf = (text: string): ReadonlyArray<string> =>

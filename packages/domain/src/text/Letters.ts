@@ -1,8 +1,9 @@
 /**
  * Gives one form to spellings that people treat as the same, such as "Łódź" and "lodz".
  * docs/community/text-and-search.md has the rules. The database has them in the functions `search_form` and `tag_key`,
- * the second without `merged`. A test compares them.
+ * the second without `mergedTag`. A test compares them.
  */
+import * as Invisible from "./Invisible.ts"
 
 /** Letters that Unicode does not split into a letter and an accent, and the letters that people type instead. */
 const replacements: Readonly<Record<string, string>> = {
@@ -85,8 +86,8 @@ const variants: Readonly<Record<string, string>> = {
   )
 }
 
-/** Finds the variants, and the letters that contain one. Postgres can use its source too. */
-export const variant = /[\u0326\u0219\u021b\u0629\u0649\u0660-\u0669\u0671\u06a9\u06c0-\u06c3\u06cc\u06d5\u06f0-\u06f9]/
+/** Finds the variants, and the letters that contain one. */
+const variant = /[\u0326\u0219\u021b\u0629\u0649\u0660-\u0669\u0671\u06a9\u06c0-\u06c3\u06cc\u06d5\u06f0-\u06f9]/
 
 /** Replaces the variants of letters in a text that has one of the forms below. */
 export const merged = (text: string): string =>
@@ -156,8 +157,24 @@ export const tagName = (tag: string): string => {
   return replace(letters, replacedExceptOwn).replaceAll(accentsOfTags, "$1").normalize("NFKC")
 }
 
+/** Invisible characters, such as the non-joiner of Persian, and the Arabic lengthening stroke. Writers often omit them. */
+const optional = new RegExp(`[\u0640${Invisible.characters}]`, "gu")
+
+/** Turns a `tagName` into its key. If the name has only optional letters, they stay. */
+export const mergedTag = (name: string): string => {
+  if (isAscii(name)) return name
+  const joined = name.replaceAll(optional, "")
+  return merged(joined !== name && /\p{L}/u.test(joined) ? tagName(joined) : name)
+}
+
+/** Whether the key of a hashtag may differ from its name. */
+export const mayMerge = (tag: string): boolean => variant.test(tag) || tag.search(optional) >= 0
+
+/** The same test, as a pattern for Postgres. */
+export const mayMergeInPostgres = `${variant.source}|[\u0640${Invisible.postgresClass}]`
+
 /** Normalizes a hashtag, to store and compare it. */
-export const tagKey = (tag: string): string => merged(tagName(tag))
+export const tagKey = (tag: string): string => mergedTag(tagName(tag))
 
 /** Returns the key that a hashtag had before migration 0054, when own letters lost their marks too. */
 export const outdatedTagKey = (key: string): string => key.replaceAll(/[ñäåöø]/g, searchForm)

@@ -3,7 +3,7 @@
  * contains a mention or a hashtag.
  */
 import * as HashtagScanner from "./HashtagScanner.ts"
-import { tagKey, tagName, variant } from "./Letters.ts"
+import { mayMerge, tagKey, tagName } from "./Letters.ts"
 import * as LinkScanner from "./LinkScanner.ts"
 import * as Scripts from "./Scripts.ts"
 
@@ -151,7 +151,7 @@ export const tagsAmong = (parts: ReadonlyArray<Part>): ReadonlyArray<string> => 
 
 /** Returns the name to show for a hashtag in a text. Its key would look misspelled where it merges variants of letters. */
 export const shownTag = ({ tag, written }: HashtagScanner.ScannedTag): string =>
-  variant.test(written) ? tagName(written) : tag
+  mayMerge(written) ? tagName(written) : tag
 
 /** Like `tagsAmong`, with the name to show for the first use of each hashtag. */
 export const shownTagsAmong = (parts: ReadonlyArray<Part>): ReadonlyArray<string> => {

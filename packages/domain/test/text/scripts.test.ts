@@ -123,10 +123,10 @@ describe("a hashtag", () => {
       "北京 马拉松"
     ]
     for (const word of words) {
-      assert.deepStrictEqual(
-        [TextTokens.tagsOf(`(#${word}#)`), TextTokens.tagNamed(word), TextTokens.tagNamed(`#${word}#`)],
-        [[word], word, word]
-      )
+      const key = word.replaceAll(/\p{Join_Control}/gu, "")
+      const parts = TextTokens.parse(`(#${word}#)`)
+      assert.deepStrictEqual([TextTokens.shownTagsAmong(parts), TextTokens.tagsAmong(parts)], [[word], [key]])
+      assert.deepStrictEqual([TextTokens.tagNamed(word), TextTokens.tagNamed(`#${word}#`)], [key, key])
     }
     assert.deepStrictEqual(
       wrong(TextTokens.tagsOf, [
@@ -134,7 +134,9 @@ describe("a hashtag", () => {
         ['#צה"ל', ["צה״ל"]],
         ["#すご～い～", ["すご〜い"]],
         ["#ada's '#мир'", ["ada", "мир"]],
-        ["#a\u200d", ["a"]]
+        ["#a\u200d", ["a"]],
+        ["#ca\u200cfe\u200d\u0301 #cafe\ufe0f", ["cafe"]],
+        ["#\u0640\u0640", ["\u0640\u0640"]]
       ]),
       []
     )

@@ -1,7 +1,7 @@
 -- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
 -- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
 
--- Normalises a hashtag, by the rules of domain/text/Letters.ts without `merged`.
+-- Normalises a hashtag, by the rules of domain/text/Letters.ts without `mergedTag`.
 CREATE FUNCTION tag_key(tag text)
  RETURNS text
  LANGUAGE sql

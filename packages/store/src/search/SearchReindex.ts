@@ -5,16 +5,15 @@
  */
 import * as PostText from "@rookery/domain/formatting/PostText"
 import * as IndexTerms from "@rookery/domain/search/IndexTerms"
-import * as SearchText from "@rookery/domain/search/SearchText"
 import { tagsMax } from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
 import { int2s, int8s, texts } from "../db/Statement.ts"
 import { followSplitTag } from "./SearchRetag.ts"
-import { replace, rowsOf, searched } from "./SearchRows.ts"
+import { addReadings, replace, rowsOf } from "./SearchRows.ts"
 import { hasVariants, mergeVariants } from "./SearchVariants.ts"
-import { isCurrent, languageIn, textsOf, vectorOfTerms } from "./SearchWords.ts"
+import { isCurrent, languageIn, vectorOfTerms } from "./SearchWords.ts"
 import * as Stemmers from "./Stemmers.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
@@ -110,19 +109,13 @@ const addStems = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   return true
 })
 
-const hasSeparatedWords = (text: string): boolean => SearchText.separatedWordsOf(text).length > 0
-
 /** Rewrites only the posts with two readings. A row whose text is not here keeps its words. Returns false if none was left. */
 const addSeparatedWords = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   const [range] = yield* sql<Pick<Range, "below">>`SELECT below FROM search_unseparated`
   if (range === undefined) return false
   const part = yield* sql<{ id: bigint }>`
     SELECT post_id AS id FROM post_search WHERE post_id < ${range.below} ORDER BY post_id DESC LIMIT ${stepMax}`
-  const rows = yield* rowsOf(sql, part.map(({ id }) => id))
-  yield* replace(
-    sql,
-    rows.filter((row) => row.content !== textLocations.remote && textsOf(searched(row)).some(hasSeparatedWords))
-  )
+  yield* addReadings(sql, part.map(({ id }) => id))
   yield* part.length < stepMax
     ? sql`DELETE FROM search_unseparated`
     : sql`UPDATE search_unseparated SET below = ${part.at(-1)!.id}`

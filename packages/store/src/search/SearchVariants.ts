@@ -1,6 +1,6 @@
 /**
- * Converts stored hashtags and search words to `Letters.merged` (db/migrations/0170_letter_variants.ts). It needs no
- * texts, so it also covers archived and remote posts.
+ * Converts stored hashtags to `Letters.mergedTag`, and search words to `Letters.merged` (db/migrations/0170_letter_variants.ts).
+ * Only the last step needs texts, so the others also cover remote posts.
  */
 import * as Feeds from "@rookery/domain/feeds/Feeds"
 import type { AccountId } from "@rookery/domain/ids/Ids"
@@ -12,6 +12,7 @@ import type { SqlClient, Statement } from "effect/sql"
 import { int8s, type Sql, texts } from "../db/Statement.ts"
 import { stored } from "../posts/AudienceSql.ts"
 import { reloadWindow } from "../timelines/WindowReload.ts"
+import { addReadings } from "./SearchRows.ts"
 import { moveCounts } from "./SearchTags.ts"
 import { isCurrent, languageIn, vectorOfTerms } from "./SearchWords.ts"
 import * as Stemmers from "./Stemmers.ts"
@@ -19,15 +20,15 @@ import * as Stemmers from "./Stemmers.ts"
 /** Converts the rows with ids from `from` on and below `below`. */
 type Convert = (sql: SqlClient.SqlClient, from: bigint, below: bigint) => Sql<void>
 
-const variant = Letters.variant.source
+const variant = Letters.mayMergeInPostgres
 
 /** Selects the hashtags in the column `tag` of `rows` that change. Returns them as the table `k (former, tag)`. */
 const renamesIn = (sql: SqlClient.SqlClient, rows: Statement.Fragment) =>
   Effect.map(sql<{ tag: string }>`SELECT DISTINCT tag FROM ${rows} AND tag ~ ${variant}`, (found) => {
-    const former = found.map(({ tag }) => tag).filter((tag) => !Feeds.isTag(tag) && Letters.merged(tag) !== tag)
+    const former = found.map(({ tag }) => tag).filter((tag) => !Feeds.isTag(tag) && Letters.mergedTag(tag) !== tag)
     return former.length === 0
       ? undefined
-      : sql`unnest(${texts(former)}, ${texts(former.map(Letters.merged))}) AS k (former, tag)`
+      : sql`unnest(${texts(former)}, ${texts(former.map(Letters.mergedTag))}) AS k (former, tag)`
   })
 
 const convertPostTags: Convert = Effect.fnUntraced(function*(sql, from, below) {
@@ -74,7 +75,7 @@ const convertAccounts: Convert = Effect.fnUntraced(function*(sql, from, below) {
 interface IndexRow {
   readonly id: bigint
   readonly visibility: number
-  /** Without stems, which differ for the merged words. */
+  /** Without hashtags and stems, which are converted in other ways. */
   readonly vector: string
   readonly words: ReadonlyArray<string>
 }
@@ -82,24 +83,37 @@ interface IndexRow {
 const tagsAmong = (words: ReadonlyArray<string>): ReadonlyArray<string> =>
   words.filter((word) => word.startsWith(IndexTerms.tag(""))).map((word) => word.slice(1))
 
+const without = (sql: SqlClient.SqlClient, vector: string, sign: string): Statement.Fragment =>
+  sql`ts_delete(${sql(vector)}, ARRAY(SELECT lexeme FROM unnest(${sql(vector)}) WHERE starts_with(lexeme, ${sign})))`
+
 /** Rows from before migration 0054 are left to SearchReindex.ts. */
 const convertWords: Convert = Effect.fnUntraced(function*(sql, from, below) {
   const rows = yield* sql<IndexRow>`
-    SELECT post_id AS id, visibility, plain::text AS vector, tsvector_to_array(plain) AS words
-    FROM post_search, ts_delete(words, ARRAY(
-      SELECT lexeme FROM unnest(words) WHERE starts_with(lexeme, ${IndexTerms.stemSign}))) plain
+    SELECT post_id AS id, visibility, ${without(sql, "plain", IndexTerms.tag(""))}::text AS vector,
+      tsvector_to_array(plain) AS words
+    FROM post_search, ${without(sql, "words", IndexTerms.stemSign)} plain
     WHERE post_id >= ${from} AND post_id < ${below} AND ${isCurrent(sql)} AND words::text ~ ${variant}`
   if (rows.length === 0) return
   const stems = yield* Stemmers.termsOf(
     sql,
     rows.map(({ words }) => ({ words: words.map(Letters.merged), language: languageIn(words) }))
   )
-  const vectors = rows.map(({ vector }, i) => `${Letters.merged(vector)} ${vectorOfTerms(stems[i]!)}`)
+  const vectors = rows.map(({ vector, words }, i) => {
+    const tags = tagsAmong(words).map((tag) => IndexTerms.tag(Letters.mergedTag(tag)))
+    return `${Letters.merged(vector)} ${vectorOfTerms([...tags, ...stems[i]!])}`
+  })
   yield* sql`
     UPDATE post_search s SET words = r.words::tsvector
     FROM unnest(${int8s(rows.map(({ id }) => id))}, ${texts(vectors)}) AS r (id, words) WHERE s.post_id = r.id`
   const counted = rows.filter(({ visibility }) => visibility === stored.public).map(({ words }) => tagsAmong(words))
-  yield* moveCounts(sql, counted, Letters.merged)
+  yield* moveCounts(sql, counted, Letters.mergedTag)
+})
+
+/** In scripts such as Persian, 0.10 took each invisible character for the end of a word. Only the text shows where. */
+const joinWords: Convert = Effect.fnUntraced(function*(sql, from, below) {
+  const rows = yield* sql<{ id: bigint }>`
+    SELECT post_id AS id FROM post_search WHERE post_id >= ${from} AND post_id < ${below} AND words::text ~ '[^ -~]'`
+  yield* addReadings(sql, rows.map(({ id }) => id))
 })
 
 /**
@@ -109,7 +123,8 @@ const convertWords: Convert = Effect.fnUntraced(function*(sql, from, below) {
 const steps = [
   { table: "post_tags", id: "post_id", size: 5_000, convert: convertPostTags },
   { table: "accounts", id: "id", size: 500, convert: convertAccounts },
-  { table: "post_search", id: "post_id", size: 500, convert: convertWords }
+  { table: "post_search", id: "post_id", size: 500, convert: convertWords },
+  { table: "post_search", id: "post_id", size: 500, convert: joinWords }
 ]
 
 /** Condition: there is work, and no process writes variants any more. */

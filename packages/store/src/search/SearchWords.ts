@@ -182,10 +182,17 @@ const nameWord = (word: string, ending: string): string => {
   return `(${orUnless(quoted(nameSign + word) + ending, outdated, [nameSign])})`
 }
 
+/** A name can have the parts of a word with a zero-width non-joiner as one word, or as several. */
+const anyReading = (word: string, ending: string): string => {
+  const parts = word.split(/\p{Join_Control}/u).filter((part) => part !== "")
+  const joined = nameWord(parts.join(""), ending)
+  return parts.length === 1 ? joined : `(${joined} | ${parts.map((part) => nameWord(part, ending)).join(" & ")})`
+}
+
 /** Each word must match the beginning of a word in a name. */
 export const beginningsOf = (words: ReadonlyArray<string>): string =>
-  words.map((word) => nameWord(word, ":*")).join(" & ")
+  words.map((word) => anyReading(word, ":*")).join(" & ")
 
 /** Each word must be a word in a name. */
 export const wholeWordsOf = (words: ReadonlyArray<string>): string =>
-  words.map((word) => nameWord(word, "")).join(" & ")
+  words.map((word) => anyReading(word, "")).join(" & ")

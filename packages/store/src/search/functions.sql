@@ -28,6 +28,8 @@ BEGIN
     SELECT CASE WHEN w ~ '^[a-z0-9]+$' THEN w ELSE '=' || w END
     FROM (SELECT left(normalize(replace(translate(replace(replace(replace(replace(regexp_replace(regexp_replace(lower(normalize(regexp_replace(display_name, '[\u00ad\u0640\u2060\ufe00-\ufe0f\U000e0100-\U000e01ef]', '', 'g'), NFKD) COLLATE pg_c_utf8), '[\u0591-\u05bd\u05bf\u05c1\u05c2\u05c4\u05c5\u05c7\u0610-\u061a\u0640\u064b-\u065f\u0670]', '', 'g'), '(?<![\u0400-\u052f])[\u0300-\u036f]|\u0300|(?<![гк])\u0301|(?<=е)\u0308', '', 'g'), 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'), 'đðłħıŋŧς', 'ddlhintσ'), 'ø', 'o'), NFC), 200) AS written WHERE display_name ~ '[^ -~]' OFFSET 0) n,
     LATERAL (SELECT written UNION SELECT translate(written, 'کیىةہۃەٱ̦٠١٢٣٤٥٦٧٨٩۰۱۲۳۴۵۶۷۸۹',
+    'كييهههها̧01234567890123456789')
+      UNION SELECT translate(regexp_replace(written, '[\u034f\u061c\u180b-\u180f\u200b-\u200f\u202a-\u202e\u2061-\u2069\ufeff]', '', 'g'), 'کیىةہۃەٱ̦٠١٢٣٤٥٦٧٨٩۰۱۲۳۴۵۶۷۸۹',
     'كييهههها̧01234567890123456789')) AS spellings (name), LATERAL (
       SELECT ''
       UNION ALL

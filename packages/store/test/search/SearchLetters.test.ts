@@ -59,7 +59,7 @@ layer(Database.layer, { excludeTestServices: true })("letters with and without a
         }::jsonb) AS t (text)`
       assert.isAbove(rows.length, 20_000)
       const differing = rows.filter(({ searched, tag, text }) =>
-        searched !== Letters.searchForm(text) || Letters.merged(tag) !== Letters.tagKey(text)
+        searched !== Letters.searchForm(text) || Letters.mergedTag(tag) !== Letters.tagKey(text)
       )
       assert.deepStrictEqual(differing.slice(0, 10), [])
     }))

@@ -15,10 +15,17 @@ layer(Database.layer, { excludeTestServices: true })("invisible characters in se
       for (const sign of "\u200b\u200c\u200e\u200f\u061c\u202c\u2063\u2069\ufeff\u0085") {
         ids.unshift((yield* postAt(ann, Date.now(), `ripe plums${sign}pears today, мир${sign}труд`)).id)
       }
+      const persian = []
+      for (const sign of "\u200b\u200c\u200d\u200f\u061c\u2060\u2063\u00ad\u0640") {
+        persian.unshift((yield* postAt(ann, Date.now(), `من می${sign}روم خانه`)).id)
+      }
       const spaced = yield* postAt(ann, Date.now(), "red wine")
       yield* catchUp
       for (const query of ["plums", "pears", "труд", '"ripe plums pears today"', '"ripe plumspears today"']) {
         assert.deepStrictEqual(yield* findAll(ann.id, query), ids, query)
+      }
+      for (const query of ["ميروم", "می\u200cروم", '"من میروم خانه"']) {
+        assert.deepStrictEqual(yield* findAll(ann.id, query), persian, query)
       }
       assert.isEmpty(yield* findAll(ann.id, '"миртруд ripe"'))
       assert.deepStrictEqual(yield* findAll(ann.id, "red\u200bwine"), [spaced.id])

@@ -8,7 +8,7 @@ import { SearchStore } from "../../src/search/SearchStore.ts"
 import * as Database from "../Database.ts"
 import { catchUp, findAll, postAt } from "./SearchFixture.ts"
 
-const [arabic, persian, mixed] = ["\u0643تاب\u064a", "\u06a9تاب\u06cc", "\u06a9تاب\u064a"]
+const [arabic, persian, mixed] = ["\u0643تاب\u064a", "\u06a9تاب\u06cc", "\u06a9ت\u0640اب\u200c\u064a"]
 
 layer(Database.layer, { excludeTestServices: true })("variants of letters", (it) => {
   it.effect("are merged in what 0.10 has stored, once it has stopped", () =>
@@ -20,12 +20,17 @@ layer(Database.layer, { excludeTestServices: true })("variants of letters", (it)
         yield* catchUp
         for (const tag of tags) {
           yield* sql`INSERT INTO post_tags VALUES (${id}, ${tag}, ${ann.id}, 0)`
-          yield* sql`UPDATE post_search SET words = words || ${`${tag}:1 #${tag}`}::text::tsvector WHERE post_id = ${id}`
+          yield* sql`UPDATE post_search SET words = words || ${`${
+            tag === mixed ? "" : `${tag}:1`
+          } #${tag}`}::text::tsvector WHERE post_id = ${id}`
           yield* sql`INSERT INTO tags AS t VALUES (${tag}, 1, ${tag}, ${id}) ON CONFLICT (tag) DO UPDATE SET posts = t.posts + 1`
         }
         return id
       })
       const ids = [yield* asIn010(persian), yield* asIn010(persian, arabic, mixed), yield* asIn010(arabic)].toReversed()
+      const parted = yield* postAt(ann, Date.now(), "مي روم")
+      yield* catchUp
+      yield* sql`UPDATE posts SET text = ${"می\u200cروم"} WHERE id = ${parted.id}`
       // More than one step takes.
       yield* sql`
         INSERT INTO post_search (post_id, author, visibility, version, words)
@@ -38,7 +43,7 @@ layer(Database.layer, { excludeTestServices: true })("variants of letters", (it)
       yield* sql`INSERT INTO for_you_less (account, post_id, author, tags) VALUES (${bob.id}, ${
         ids[0]
       }, ${ann.id}, ARRAY[${persian}::text])`
-      yield* sql`INSERT INTO trend_reviews VALUES ('tag', ${persian}, false), ('tag', ${arabic}, true)`
+      yield* sql`INSERT INTO trend_reviews VALUES ('tag', ${mixed}, false), ('tag', ${arabic}, true)`
       yield* sql`CREATE OR REPLACE FUNCTION name_words(username text, display_name text) RETURNS tsvector
         LANGUAGE sql IMMUTABLE AS $$ SELECT array_to_tsvector(ARRAY['=', '=' || display_name]) $$`
       yield* sql`UPDATE accounts SET display_name = ${persian} WHERE id = ${bob.id}`
@@ -61,6 +66,9 @@ layer(Database.layer, { excludeTestServices: true })("variants of letters", (it)
       for (const query of [arabic, persian, `#${arabic}`, `#${mixed}`, `"old ${arabic}"`]) {
         assert.deepStrictEqual(yield* findAll(ann.id, query), ids, query)
       }
+      for (const query of ["ميروم", "می\u200cروم", "روم"]) {
+        assert.deepStrictEqual(yield* findAll(ann.id, query), [parted.id], query)
+      }
       for (const [table, count] of [["post_tags", 3], ["followed_tags", 2], ["featured_tags", 2]] as const) {
         assert.deepStrictEqual(yield* sql`SELECT tag, count(*)::int FROM ${sql(table)} GROUP BY 1`, [{
           tag: arabic,
@@ -72,7 +80,8 @@ layer(Database.layer, { excludeTestServices: true })("variants of letters", (it)
         yield* sql`SELECT tag, posts, spelling FROM tags WHERE posts <> 0`,
         [{ tag: arabic, posts: 3n, spelling: persian }]
       )
-      assert.lengthOf(yield* sql`SELECT FROM post_search WHERE words @@ '~ar'::tsquery`, 2, "converted rows get stems")
+      const stemmed = yield* sql`SELECT FROM post_search WHERE words @@ '~ar'::tsquery AND post_id <> ${parted.id}`
+      assert.lengthOf(stemmed, 2, "converted rows get stems")
       assert.deepStrictEqual(yield* sql`SELECT ${sql.literal(hasBacklog)} AS busy`, [{ busy: false }])
     }))
 })

@@ -13,7 +13,12 @@ const pairs = [
   ["خان\u06c0", "خان\u0647\u0654"],
   ["سال\u06f1\u06f4", "سال\u0661\u0664"],
   ["روز\u06f2\u06f5", "روز25"],
-  ["\u0219tiin\u021be", "\u015ftiin\u0163e"]
+  ["\u0219tiin\u021be", "\u015ftiin\u0163e"],
+  ["می\u200cروم", "ميروم"],
+  ["نامه\u200cها", "نامهها"],
+  ["جم\u0640\u0640يل", "جميل"],
+  ["ශ්\u200dරී", "ශ්රී"],
+  ["葛\u{e0100}城", "葛城"]
 ].flatMap(([one, other], i) => [i % 2 === 0 ? [one, other] : [other, one]])
 
 it.live("variants of a letter match in search, hashtags and filters", () =>

@@ -1,6 +1,6 @@
 /**
- * One letter for its variants, such as the Persian and the Arabic kaf (`merged` in domain/text/Letters.ts). Large tables
- * are converted in the background: names by search/SearchReindex.ts, hashtags and words by search/SearchVariants.ts.
+ * One letter for its variants, such as the Persian and the Arabic kaf (`merged` in domain/text/Letters.ts), and words
+ * with and without invisible characters. Large tables are converted in the background: names by search/SearchReindex.ts, hashtags and words by search/SearchVariants.ts.
  * `tag_key` stays as it is, since it must give the key under which an unconverted row was counted.
  */
 import { Effect } from "effect"
@@ -45,9 +45,13 @@ const continuous = "[\\u0e00-\\u0eff\\u1000-\\u109f\\u1100-\\u11ff\\u1780-\\u17f
   "\\u3040-\\u30ff\\u31f0-\\u31ff\\u3400-\\u9fff\\uac00-\\ud7ff\\uf900-\\ufaff\\U00020000-\\U0003ffff]"
 const flag = "[\\U0001f1e6-\\U0001f1ff]{2}"
 const picture = "[\\u00a9\\u00ae\\u2190-\\u2bff\\u3030\\u303d\\U0001f000-\\U0001faff]"
+const invisible = "[\\u034f\\u061c\\u180b-\\u180f\\u200b-\\u200f\\u202a-\\u202e\\u2061-\\u2069\\ufeff]"
 const separator = `[[:space:][:punct:]\\u200b-\\u200f\\u202a-\\u202e\\u2066-\\u2069]|${picture}`
 
-/** As in migration 0054, with the words of a display name both merged and, for processes of 0.10, as they are written. */
+/**
+ * As in migration 0054, with the words of a display name merged, also across invisible characters. For processes of 0.10,
+ * they are there as they are written too.
+ */
 const nameWords = `
 CREATE OR REPLACE FUNCTION name_words(username text, display_name text) RETURNS tsvector LANGUAGE plpgsql IMMUTABLE AS $$
 BEGIN
@@ -62,7 +66,8 @@ BEGIN
     UNION
     SELECT CASE WHEN w ~ '^[a-z0-9]+$' THEN w ELSE '=' || w END
     FROM (SELECT left(${thirdForm("display_name")}, 200) AS written WHERE display_name ~ '[^ -~]' OFFSET 0) n,
-    LATERAL (SELECT written UNION SELECT ${merged("written")}) AS spellings (name), LATERAL (
+    LATERAL (SELECT written UNION SELECT ${merged("written")}
+      UNION SELECT ${merged(without("written", invisible))}) AS spellings (name), LATERAL (
       SELECT ''
       UNION ALL
       SELECT emoji[1] FROM regexp_matches(name, '${flag}|${picture}', 'g') AS emoji
@@ -74,7 +79,8 @@ BEGIN
   ));
 END $$`
 
-const key = `normalize(${merged("normalize(key, NFD)")}, NFC)`
+const joinedKey = without(without("key", ignorable), invisible)
+const key = `normalize(${merged(`normalize(${joinedKey}, NFD)`)}, NFC)`
 
 /** A rejection of any spelling wins. The rows of the variants stay for processes of 0.10. */
 const trendReviews = `
@@ -87,7 +93,7 @@ const progress = [
    ON CONFLICT (subject) DO UPDATE SET above = 0, below = excluded.below`,
   "CREATE TABLE search_variants (step smallint PRIMARY KEY, below bigint NOT NULL)",
   // The largest id, since 0.10 goes on writing during the upgrade.
-  "INSERT INTO search_variants SELECT step, 9223372036854775807 FROM generate_series(0, 2) step WHERE EXISTS (SELECT FROM accounts)"
+  "INSERT INTO search_variants SELECT step, 9223372036854775807 FROM generate_series(0, 3) step WHERE EXISTS (SELECT FROM accounts)"
 ]
 
 export default Effect.gen(function*() {
