@@ -27,7 +27,7 @@ export const defaults = {
   // Mastodon allows 25 log-ins. Each takes three requests here: log in, allow, get the token.
   "log-in": perWindow(75, 5 * minutes),
   "new-app": perWindow(5, 10 * minutes),
-  // For each token, which belongs to one app of one person.
+  // For each token, which belongs to one app of one person. By default, not for those of the web app.
   app: perWindow(300, 5 * minutes),
   // For each account.
   read: perWindow(1_500, 5 * minutes),

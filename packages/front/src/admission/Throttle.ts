@@ -268,6 +268,10 @@ export const make = (
   const { countKey, serverKeyIn } = makeKeyLimits(rateLimits, tokens)
   let wasReported = false
 
+  /** All tabs of the web app share one token, and each page load takes about 15 requests. The account's limits remain. */
+  const tokenRuleOf = ({ isWebApp, key }: Identity): Rule | undefined =>
+    key?.kind === "server" || (isWebApp === true && isDefault(limits, "app")) ? undefined : rules.app
+
   const refusalOfAddress = (
     client: Client,
     rateClass: RouteClass,
@@ -310,7 +314,7 @@ export const make = (
     if (!counted.client.isLimited || !identity!.isLimited) return Effect.void
     if (identity!.key?.kind !== "server") crowds.see(counted.client.address, account.no)
     return andThen(
-      count(counted, identity!.key?.kind === "server" ? undefined : rules.app, identity!.tokenHash),
+      count(counted, tokenRuleOf(identity!), identity!.tokenHash),
       () => count(counted, classes[counted.rateClass].byAccount, String(account.no))
     )
   }

@@ -5,7 +5,8 @@ import * as Logs from "@rookery/observe/Logs"
 import * as RateLimitsRedis from "@rookery/store/admission/RateLimitsRedis"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Effect, Fiber, Logger, Redacted } from "effect"
-import { randomBytes } from "node:crypto"
+import { SqlClient } from "effect/sql"
+import { hash, randomBytes } from "node:crypto"
 import { request } from "node:http"
 import { inject, vi } from "vitest"
 import { withDatacenters } from "../fixtures/DatacentersFixture.ts"
@@ -181,6 +182,26 @@ describe("requests without a person's token", () => {
           assert.strictEqual(yield* statusBeforeBody(client, path, headers), 429, path)
         }
       }), { settings: only({ "sign-up": 1, "log-in": 1, "new-app": 1 }) }))
+
+  it.live.each([[RequestLimits.defaults.app, "1500"], [{ ...RequestLimits.defaults.app }, "300"]])(
+    "of the web app count for the limit of a token only if the operator has set it",
+    ([app, limit]) =>
+      withFront(
+        Effect.fnUntraced(function*(client) {
+          const [oauth, ann] = [yield* OAuthStore, yield* client.signUp("ann")]
+          const sql = yield* SqlClient.SqlClient
+          const token = "w".repeat(ann.token.length)
+          yield* sql`
+            INSERT INTO oauth_tokens (token_hash, app_id, account, scopes, created_at)
+            VALUES (${hash("sha256", token, "hex")}, ${(yield* oauth.appByClientId("web"))!.id}, ${
+              BigInt(ann.id)
+            }, 'read', now())`
+          const replies = [yield* me(client, token), yield* me(client, ann.token)]
+          assert.deepStrictEqual(replies.map(({ headers }) => headers.get("x-ratelimit-limit")), [limit, "300"])
+        }),
+        { settings: { rateLimits: { ...RequestLimits.defaults, app } } }
+      )
+  )
 
   it.live("get no rate limit headers in answers that shared caches may store", () =>
     withFront((client) =>

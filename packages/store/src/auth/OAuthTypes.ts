@@ -29,6 +29,7 @@ export interface TokenInUse extends OAuthToken {
   readonly usedAt: number | null
   /** As the token's app registered them. */
   readonly redirectUris?: ReadonlyArray<string> | undefined
+  readonly isWebApp?: boolean | undefined
   /** Null for a token of the app itself, and if the account is gone. */
   readonly owner: {
     readonly no: LocalNo

@@ -11,7 +11,7 @@ import * as RecentInteractions from "../posts/RecentInteractions.ts"
 import type { BlocksAndMutesRow } from "../relations/RelationTypes.ts"
 import * as ViewerRelations from "../relations/ViewerRelations.ts"
 import { waitsForSql } from "../signUp/Applications.ts"
-import type { TokenInUse } from "./OAuthTypes.ts"
+import { type TokenInUse, webAppClientId } from "./OAuthTypes.ts"
 
 interface TokenRow extends Omit<TokenInUse, "createdAt" | "usedAt"> {
   readonly createdAt: Date
@@ -21,6 +21,7 @@ interface TokenRow extends Omit<TokenInUse, "createdAt" | "usedAt"> {
 const tokenColumns = `
   t.token_hash AS "tokenHash", t.app_id AS "appId", t.account, t.scopes, t.created_at AS "createdAt", t.used_at AS "usedAt",
   (SELECT redirect_uris FROM oauth_apps WHERE id = t.app_id) AS "redirectUris",
+  t.app_id IS NOT DISTINCT FROM (SELECT id FROM oauth_apps WHERE client_id = '${webAppClientId}') AS "isWebApp",
   (SELECT json_build_object('no', no, 'shard', shard, 'username', username,
     'waitsFor', CASE WHEN disabled_at IS NOT NULL THEN ${waitsForSql("accounts.id")} END,
     'isSuspended', disabled_at IS NOT NULL OR ${isFrozen("t.account")}) FROM accounts WHERE id = t.account) AS owner`
@@ -97,8 +98,8 @@ const callersOf = (rows: ReadonlyArray<CallerRow | RareCallerRow>): Callers => {
   const followed = new Map<AccountId, Uint8Array>()
   const interactions: Array<RecentInteractionsRow> = []
   for (const row of rows) {
-    const { account, appId, createdAt, owner, reasons, redirectUris, scopes, tokenHash, usedAt } = row
-    found.push(tokenOf({ tokenHash, appId, account, scopes, createdAt, usedAt, owner, redirectUris }))
+    const { account, appId, createdAt, isWebApp, owner, reasons, redirectUris, scopes, tokenHash, usedAt } = row
+    found.push(tokenOf({ tokenHash, appId, account, scopes, createdAt, usedAt, owner, redirectUris, isWebApp }))
     if (account === null || row.id !== account || accounts.has(account)) continue
     accounts.set(account, AccountRows.accountOf(row))
     if (reasons === null || reasons.length <= relationsMax) relations.push(relationsOf(account, reasons ?? []))

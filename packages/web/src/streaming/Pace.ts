@@ -1,7 +1,7 @@
-/** Spaces out the reloads that live events cause. A teacher's notifications alone could use up the token's rate limit. */
+/** Spaces out the reloads that live events cause. A teacher's notifications alone could use up the rate limit. */
 
 const burstMax = 20
-/** A reload takes up to a few requests, several kinds can flood at once, and a token has 300 requests in 5 minutes. */
+/** A reload takes up to a few requests, several kinds can flood at once, and all tabs share the rate limit. */
 const everyMillis = 15_000
 
 /** Returns a function that runs a reload at once, or after a burst once for all calls of the next seconds. */

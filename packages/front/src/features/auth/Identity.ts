@@ -22,6 +22,8 @@ export interface Identity {
   /** For an app: its key's id and, after a colon, its id of the account. */
   readonly tokenHash: string
   readonly appId: bigint
+  /** Whether the token is a login of the web app. */
+  readonly isWebApp?: boolean | undefined
   /** Set for some phone apps. */
   readonly quirks?: Quirks | undefined
   readonly scopes: ReadonlySet<string>

@@ -181,12 +181,13 @@ export const make = (
 }
 
 const identityOf = (
-  { account: id, appId, owner, redirectUris, scopes, tokenHash }: TokenInUse,
+  { account: id, appId, isWebApp, owner, redirectUris, scopes, tokenHash }: TokenInUse,
   isLimited: IsLimited
 ): Identity | undefined => {
   const ofApp: Identity = {
     tokenHash,
     appId,
+    isWebApp,
     quirks: Quirks.ofApp(redirectUris ?? []),
     scopes: new Set(scopes.split(" ")),
     account: undefined,
