@@ -19,12 +19,13 @@ export const emojiIn = (query: URLSearchParams, post: Post, kind: string): strin
 export const reactionsQuery = (api: Api, id: string, kind: Reaction, emoji?: string) => {
   const post = api.v1.statuses.$select(id)
   // The types of the client lack the parameters for pages.
-  const list: ReadPeople = emoji === undefined
-    ? (kind === "likes" ? post.favouritedBy : post.rebloggedBy).list.$raw as unknown as ReadPeople
-    : (params) => api.x.statuses.$select(id).reactedBy.list.$raw({ ...params, ...{ emoji } })
+  const list = (): ReadPeople =>
+    emoji === undefined
+      ? (kind === "likes" ? post.favouritedBy : post.rebloggedBy).list.$raw as unknown as ReadPeople
+      : (params) => api.x.statuses.$select(id).reactedBy.list.$raw({ ...params, ...{ emoji } })
   return infiniteQueryOptions({
     queryKey: ["people", { kind, id, ...emoji && { emoji } }],
-    queryFn: ({ pageParam }) => readPage(list, pageParam, pageSize),
+    queryFn: ({ pageParam }) => readPage(list(), pageParam, pageSize),
     initialPageParam: undefined as Cursor | undefined,
     getNextPageParam: (page) => page.next,
     // The reader may have liked the post a moment ago.

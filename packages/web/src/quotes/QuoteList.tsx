@@ -19,11 +19,12 @@ export const QuoteList = ({ post: { account, id, quotesCount } }: { readonly pos
   const words = useWords()
   const texts = useTexts("quotes", quotes)
   const isOwn = useMe()?.id === account.id
-  // The types of the client lack the parameters for pages.
-  const list = useApi().v1.statuses.$select(id).quotes.list.$raw as unknown as ReadPosts
+  const api = useApi()
   const query = useInfiniteQuery({
     queryKey: ["posts", "quotes", id],
-    queryFn: ({ pageParam }) => readPage(list, pageParam),
+    // The types of the client lack the parameters for pages.
+    queryFn: ({ pageParam }) =>
+      readPage(api.v1.statuses.$select(id).quotes.list.$raw as unknown as ReadPosts, pageParam),
     initialPageParam: undefined as Cursor | undefined,
     getNextPageParam: (page) => page.next,
     staleTime: 0
