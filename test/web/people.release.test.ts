@@ -239,11 +239,13 @@ describe("the staff", () => {
     await sam.page.locator("[name=username]").fill("sam")
     await sam.page.locator("[name=password]").fill(password)
     await sam.page.keyboard.press("Enter")
-    await sam.page.getByLabel("Why should this be lifted?").fill("They are free")
+    // A post that the staff has deleted has its own form.
+    const suspension = sam.page.locator("section", { hasText: "Account suspended" })
+    await suspension.getByLabel("Why should this be lifted?").fill("They are free")
     await sam.page.getByText("No advertising").waitFor()
     await sam.page.getByText("Buy my seeds").waitFor()
     assert.deepStrictEqual(await seriousProblems(sam.page), [])
-    await sam.page.getByRole("button", { name: "Send appeal" }).click()
+    await suspension.getByRole("button", { name: "Send appeal" }).click()
     await sam.page.getByText("The appeal is waiting").waitFor()
     await sam.close()
 
