@@ -97,8 +97,7 @@ it("takes a list's people out of home and brings them back, around the reader's 
   await soon(async () => assert.closeTo((await reading.boundingBox()).y, 60, 2))
 }, 120_000)
 
-it("shows the bookmarks, pins, lists, unfollows and mutes of another device", async () => {
-  const own = await write("lena", "Worth keeping")
+it("shows the unfollows, mutes and lists of another device", async () => {
   const others = [await write("sam", "Last train"), await write("omar", "Last coffee")]
   await arriveInHome(site(), "lena", others.map(({ id }) => id))
   const page = await open("lena", "/")
@@ -112,6 +111,13 @@ it("shows the bookmarks, pins, lists, unfollows and mutes of another device", as
     await lacks(page, text)
   }
 
+  const lists = await open("lena", "/lists")
+  await call("lena", "POST", "lists", { title: "Made elsewhere" })
+  await soon(async () => assert.include(await lists.locator("main").innerText(), "Made elsewhere"))
+}, 120_000)
+
+it("shows the bookmarks and pins of another device", async () => {
+  const own = await write("lena", "Worth keeping")
   const bookmarks = await open("lena", "/bookmarks")
   await call("lena", "POST", `statuses/${own.id}/bookmark`)
   await sees(bookmarks, "Worth keeping")
@@ -120,11 +126,38 @@ it("shows the bookmarks, pins, lists, unfollows and mutes of another device", as
 
   const profile = await open("lena", "/@lena")
   await call("lena", "POST", `statuses/${own.id}/pin`)
-  await profile.locator(".pinned").getByText("Worth keeping").waitFor()
+  await soon(async () => assert.include(await profile.locator(".pinned").innerText(), "Worth keeping"))
+}, 120_000)
 
-  const lists = await open("lena", "/lists")
-  await call("lena", "POST", "lists", { title: "Made elsewhere" })
-  await soon(async () => assert.include(await lists.locator("main").innerText(), "Made elsewhere"))
+it("shows the likes and scheduled posts of another device", async () => {
+  const { id } = await write("omar", "Liked on the train")
+  const [profile, likes, drafts] = [
+    await open("lena", "/@omar"),
+    await open("lena", "/favourites"),
+    await open("lena", "/drafts")
+  ]
+  await call("lena", "POST", `statuses/${id}/favourite`)
+  await hasCount(postWith(profile, "Liked on the train"), "like", 1)
+  await sees(likes, "Liked on the train")
+  await write("lena", "Planned on the train", { scheduled_at: new Date(Date.now() + 3_600_000).toISOString() })
+  await soon(async () => assert.include(await drafts.locator("main").innerText(), "Planned on the train"))
+}, 120_000)
+
+it("shows somebody else's new bio and pins, and those of a group", async () => {
+  const { token } = site().seeded.people.get("omar")
+  const send = (method, path, body?) => makeCall(site().url)(method, `/api/x/groups${path}`, token, body)
+  const own = await write("omar", "My best post")
+  const profile = await open("lena", "/@omar")
+  await call("omar", "PATCH", "accounts/update_credentials", { note: "Now in Lisbon" })
+  await sees(profile, "Now in Lisbon")
+  await call("omar", "POST", `statuses/${own.id}/pin`)
+  await profile.locator(".pinned").getByText("My best post").waitFor()
+
+  const group = await send("POST", "", { username: "lisbon", visibility: "public" })
+  const rules = await write("omar", "Be on time", { group_id: group.id })
+  const page = await open("lena", "/groups/@lisbon")
+  await send("PUT", `/${group.id}/pins/${rules.id}`)
+  await soon(async () => assert.include(await page.locator(".pinned").innerText(), "Be on time"))
 }, 120_000)
 
 it("applies another device's keyword filters around the reader's place", async () => {

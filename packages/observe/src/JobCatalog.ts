@@ -45,6 +45,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "stream-retries": "sends live events that could not be loaded at first",
     "changed-notifications": "tells streams that notifications have changed",
     "other-devices": "tells web apps of writes on other devices",
+    "edited-profiles": "tells web apps that the profile on their screen has changed",
     "stream-gaps": "closes streams that have missed events",
     "stream-handovers": "takes over streams of stopping fronts",
     "stream-handover-sweep": "announces resumed streams",

@@ -90,7 +90,17 @@ export const NotificationsChanged = Schema.Struct({
 export const PersonWrote = Schema.Struct({
   _tag: Schema.tag("PersonWrote"),
   accountId: Schema.String,
-  tokenHash: Schema.String
+  tokenHash: Schema.String,
+  /** Whether it was only a like, a repost or a vote. */
+  isInteraction: Schema.Boolean
+})
+
+/** The account `by` edited the profile or the pins of this person or group. Web apps that show them must read again. */
+export const ProfileEdited = Schema.Struct({
+  _tag: Schema.tag("ProfileEdited"),
+  accountId: Schema.String,
+  isGroup: Schema.Boolean,
+  by: Schema.String
 })
 
 export const Invalidation = Schema.Union([
@@ -103,7 +113,8 @@ export const Invalidation = Schema.Union([
   TokenRevoked,
   MarkersSaved,
   NotificationsChanged,
-  PersonWrote
+  PersonWrote,
+  ProfileEdited
 ])
 export type Invalidation = typeof Invalidation.Type
 

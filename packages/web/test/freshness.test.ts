@@ -5,11 +5,12 @@ import { makeApi } from "../src/api/ApiContext.ts"
 import { loadedPosts } from "../src/api/Cache.ts"
 import { report } from "../src/api/Causes.ts"
 import { listsQuery } from "../src/api/ListQueries.ts"
-import { notificationsQuery } from "../src/api/NotificationQueries.ts"
+import { newestNotificationsQuery, notificationsQuery } from "../src/api/NotificationQueries.ts"
 import { itemsOf } from "../src/api/Pages.ts"
 import { home, relationshipQuery, timelineQuery } from "../src/api/Queries.ts"
 import { keepFresh } from "../src/api/Reloading.ts"
 import { historyQuery } from "../src/conversations/History.ts"
+import { reactionsQuery } from "../src/posts/Reactions.ts"
 import { track } from "../src/reactions/OnScreen.ts"
 import { keptRows } from "../src/relations/KeptRows.ts"
 import { peopleQuery } from "../src/relations/PeopleLists.ts"
@@ -172,6 +173,21 @@ test("changed filters reach the posts that stand above replies in home, and the 
   expect(queries.getQueryData(awayKey).items).toMatchObject([{ filtered: match("hide") }])
 })
 
+test("a filter that hides a quoted post does not make it look deleted above a reply", async () => {
+  const { queries, readsOf, receive, server } = await openTab([5_602, 5_601])
+  setParents(queries, [{ ...post(5_590), quote: { state: "accepted", quotedStatus: post(5_601) } }])
+  server.filtered = { 5_601: [{ filter: { context: ["home"], filterAction: "hide" } }] }
+  await readsOf(() => receive("filters_changed"))
+  expect(queries.getQueryData(parentsKey)[0].quote).toMatchObject({
+    quotedStatus: { filtered: server.filtered[5_601] }
+  })
+})
+
+test("a like on another device reads the posts again, but not home", async () => {
+  const { readsOf, receive } = await openTab([5_701])
+  expect(await readsOf(() => receive("interactions_changed"))).toEqual(["statuses"])
+})
+
 test("a partial response takes no post out of home", async () => {
   const { api, loaded, readsOf, server } = await openTab([6_002, 6_001])
   Object.assign(server, { home: [6_001], headers: { "x-rookery-partial": "true" } })
@@ -215,7 +231,7 @@ test("near the rate limit, what does not change is read less often", async () =>
 })
 
 test("an undone notification leaves the list, and a new one stays out of it", async () => {
-  const { api, receive, server, show } = await openTab([10_001])
+  const { api, readsOf, receive, server, show } = await openTab([10_001])
   const answer = (...groups) =>
     server.answers["/api/v2/notifications"] = {
       accounts: [{ id: "7" }],
@@ -230,6 +246,11 @@ test("an undone notification leaves the list, and a new one stays out of it", as
   receive("notifications_changed")
   await seconds(2)
   expect(itemsOf(data()).map(({ id }) => id)).toEqual(["c", "a"])
+
+  await show(newestNotificationsQuery(api, "all"))
+  answer(["new", "10"], ["a", "6"])
+  expect(await readsOf(() => receive("notifications_changed"))).toEqual(["notifications", "statuses"])
+  expect(itemsOf(data()).map(({ id }) => id)).toEqual(["a"])
 })
 
 test("the row of a person whom the viewer has unmuted keeps its place, and other rows follow the server", async () => {
@@ -275,6 +296,12 @@ test.each([
   expect(await reloads()).toBe(3)
   await observer.fetchNextPage()
   expect(await reloads()).toBe(0)
+})
+
+test("the people who liked a post are read from the same path each time", async () => {
+  const { api, readsOf, show } = await openTab([16_001])
+  await show(reactionsQuery(api, "16001", "likes"))
+  expect(await readsOf(() => unknownWrite(api))).toContain("statuses/16001/favourited_by")
 })
 
 test("a partial response takes no post out of the bookmarks", async () => {

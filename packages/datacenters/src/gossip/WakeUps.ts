@@ -13,10 +13,10 @@ interface Latches {
   readonly backfill: Latch.Latch
 }
 
-/** Posts and likes that arrive from other datacenters are announced too, but leave nothing to send. Nor do markers. */
+/** Posts and likes that arrive from other datacenters are announced too, but leave nothing to send. Nor do markers. Messages for web apps repeat a write's own. */
 const mayHaveQueued = (datacenters: Datacenters.Datacenters, json: string): boolean => {
   const message = Result.getOrUndefined(BusMessages.parseInvalidation(json))
-  if (message?._tag === "MarkersSaved") return false
+  if (["MarkersSaved", "PersonWrote", "ProfileEdited"].includes(message?._tag ?? "")) return false
   if (message?._tag === "PostChanged") return message.event !== undefined || message.by?.length !== 0
   if (message?._tag !== "AuthorsPosted") return true
   return message.accountIds.some((id) => /^\d+$/.test(id) && Datacenters.isOwn(datacenters, BigInt(id)))

@@ -58,6 +58,7 @@ import * as SearchFeature from "./search/SearchFeature.ts"
 import type { NetworkAccess } from "./signUp/NetworkAccess.ts"
 import * as SignUpFeature from "./signUp/SignUpFeature.ts"
 import * as StreamingFeature from "./streaming/StreamingFeature.ts"
+import * as EditedProfiles from "./streaming/sweeps/EditedProfiles.ts"
 import * as OtherDevices from "./streaming/sweeps/OtherDevices.ts"
 import * as TimelineFeature from "./timelines/TimelineFeature.ts"
 import * as TransferFeature from "./transfer/TransferFeature.ts"
@@ -162,7 +163,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
     const waiting = features.map(yield* Arrivals.make(deps))
     const { pages, routes } = OpenApiFeature.make(deps, yield* AppPostFeature.addTo(deps, waiting))
     const announcing = routes.map(NotificationChanges.afterOwnWrites(notifications.shared.unreadCounts.outdate))
-      .map(OtherDevices.announceWrites(deps))
+      .map(OtherDevices.announceWrites(deps)).map(EditedProfiles.announceEdits(deps))
     const withIds = announcing.map(ExternalIds.wrap({ ...deps, apps: yield* AppStore }))
     const all: AllFeatures = {
       routes: MembersOnlyFeature.make(deps, instance, AppAccess.guard(withIds.map(QuirkResponses.wrap))),

@@ -1,6 +1,6 @@
 /** A person's profile and posts. */
 import { useQuery } from "@tanstack/react-query"
-import { lazy, type ReactNode } from "react"
+import { lazy, type ReactNode, useEffect } from "react"
 import type { Account, Relationship } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isMissing } from "../api/Errors.ts"
@@ -25,6 +25,7 @@ import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
 import { directionOfHtml } from "../posts/Direction.ts"
 import { FollowButton } from "../relations/FollowButton.tsx"
+import { subscribe } from "../streaming/Stream.ts"
 import { Timeline } from "../timelines/Timeline.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
@@ -104,9 +105,16 @@ const Note = ({ account }: { readonly account: Account }): ReactNode => {
     : null
 }
 
+/** Asks for the event `profile_changed` of a person, until the returned function is called. */
+const watchProfile = (profile: string): () => void => {
+  subscribe("user", { profile })
+  return () => subscribe("user", { profile: "" })
+}
+
 const Card = ({ account }: { readonly account: Account }): ReactNode => {
   const me = useMe()
   const { code, words } = useLocale()
+  useEffect(() => watchProfile(account.id), [account.id])
   const hasHeader = !account.header.endsWith("/missing.svg")
   return (
     <section className="profile">

@@ -2,12 +2,20 @@
 import type { Query, QueryClient } from "@tanstack/react-query"
 import type { Api } from "../api/Api.ts"
 import { isNewer } from "../api/Ids.ts"
-import { readGroups, type Show } from "../api/NotificationQueries.ts"
+import { newestNotificationsQuery, readGroups, type Show } from "../api/NotificationQueries.ts"
 import { type Cursor, itemsOf, type Page } from "../api/Pages.ts"
 import type { Group, GroupPages } from "./Groups.ts"
 
 /** Rows below these pages stay as they are until the next visit. */
 const pagesMax = 5
+
+/** The button for new notifications reads the first page after the same events. So young a copy saves a request. */
+const sharedMillisMax = 1_000
+
+const justRead = (api: Api, queries: QueryClient, { queryKey: [, show, visit] }: Query): Page<Group> | undefined => {
+  const state = queries.getQueryState(newestNotificationsQuery(api, show as Show, visit as string).queryKey)
+  return state?.isInvalidated === false && Date.now() - state.dataUpdatedAt < sharedMillisMax ? state.data : undefined
+}
 
 /** `list` is a `notificationsQuery`. Returns whether a response was partial. */
 export const refreshNotifications = async (api: Api, queries: QueryClient, list: Query): Promise<boolean> => {
@@ -17,7 +25,8 @@ export const refreshNotifications = async (api: Api, queries: QueryClient, list:
   const isRead = ({ newestId }: Group): boolean =>
     cursor === undefined || (pages.length > 0 && !isNewer(cursor["max_id"]!, newestId))
   while (pages.length < pagesMax && !known.every(isRead)) {
-    const page: Page<Group> = await readGroups(api, queries, list.queryKey[1] as Show, cursor)
+    const shared = pages.length === 0 ? justRead(api, queries, list) : undefined
+    const page: Page<Group> = shared ?? await readGroups(api, queries, list.queryKey[1] as Show, cursor)
     if (page.isPartial) return true
     pages.push(page)
     cursor = page.next

@@ -1,6 +1,6 @@
 /** Keeps track of the posts on the screen, so that the stream reports their reactions, and stale ones are read again. */
 import { watchedMax } from "@rookery/domain/reactions/Reactions"
-import { watchPosts } from "../streaming/Stream.ts"
+import { subscribe } from "../streaming/Stream.ts"
 
 /** Scrolling causes one message in this time, in milliseconds. The server ends a stream that gets many more. */
 const pauseMillis = 1_500
@@ -27,7 +27,7 @@ export const screenListeners = new Set<() => void>()
 const reportSoon = (): void => {
   timer ??= setTimeout(() => {
     timer = undefined
-    watchPosts([...shownIds()].slice(0, watchedMax).sort())
+    subscribe("reactions", { posts: [...shownIds()].slice(0, watchedMax).sort().join() })
   }, pauseMillis)
 }
 

@@ -1,6 +1,7 @@
 /** Says which loaded data a live event makes stale. An event that is not listed here makes everything stale. */
 import type { QueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
+import type { Account } from "../api/Api.ts"
 import { findPost } from "../api/Cache.ts"
 import type { Live, Signal } from "../api/Causes.ts"
 import {
@@ -21,6 +22,9 @@ import { keyOf } from "../conversations/Chats.ts"
 const inbox = ["unread", "newest", "policy", "requests"].map((name) => ["notifications", name])
 
 const followers = [["relationship"], ["account"], ["own-account"], ["people"], ["directory"]]
+
+/** A post of the viewer may have been scheduled until now. */
+const scheduled = ["scheduled"]
 
 const afterNotification = (notification: mastodon.v1.Notification): Change => {
   if ("important" in notification) return only(...inbox, ["groups"], ["posts", "important"])
@@ -59,9 +63,10 @@ const changeAfter = (queries: QueryClient, event: mastodon.streaming.Event): Cha
   if (event.event === "notification") return afterNotification(event.payload)
   if (event.event === "update") {
     const { acct, id } = event.payload.account
-    return only(["account", acct.toLowerCase()], ["posts", { kind: "account", id }])
+    const isOwn = queries.getQueryData<Account>(["own-account"])?.id === id
+    return only(["account", acct.toLowerCase()], ["posts", { kind: "account", id }], ...isOwn ? [scheduled] : [])
   }
-  if (event.stream.includes("direct")) return only(conversations, chats)
+  if (event.stream.includes("direct")) return only(conversations, chats, scheduled)
   if (event.event === "status.update") return only(["edits", event.payload.id])
   if (event.event === "delete") {
     const author = findPost(queries, event.payload)?.account
@@ -77,6 +82,10 @@ const changeAfter = (queries: QueryClient, event: mastodon.streaming.Event): Cha
       return only(["instance", "announcements"])
     case "notifications_changed":
       return afterUndo
+    case "interactions_changed":
+      return only(postContents, ...timelines("favourites", "account"), ["people"])
+    case "profile_changed":
+      return only(["account"], ["groups", "one"], ["posts", "pinned"], ["posts", "important"])
     default:
       return everything
   }

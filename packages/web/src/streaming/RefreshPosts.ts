@@ -25,7 +25,9 @@ const show = (queries: QueryClient, post: Post): void => {
   showRules(queries, post)
   changePost(queries, post.id, (copy) => withFresh(copy, fresh))
   // Home shows these posts beside its own, so no page of home corrects them.
-  changeIn(queries, parentsKey, post.id, (copy) => mayShow(post) ? { ...copy, filtered } : undefined)
+  changeIn(queries, parentsKey, post.id, (copy) => ({ ...copy, filtered }))
+  // Quotes of a hidden post stay, and say why it is hidden.
+  if (!mayShow(post)) queries.setQueryData<Array<Post>>(parentsKey, (all) => all?.filter(({ id }) => id !== post.id))
   const inHome = filtered.filter(({ filter }) => filter.context.includes("home"))
   changeIn(queries, awayKey, post.id, (copy) => ({ ...copy, filtered: inHome }))
 }

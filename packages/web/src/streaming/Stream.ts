@@ -63,19 +63,15 @@ export const watchGroup = (next: Watcher): () => void => {
   }
 }
 
-/** Ids with commas. */
-let watchedPosts = ""
+/** The last message for each stream. A new connection sends them all. */
+const subscriptions = new Map<string, string>()
 
-const tellPosts = (): void => {
-  if (current?.readyState !== WebSocket.OPEN) return
-  current.send(JSON.stringify({ type: "subscribe", stream: "reactions", posts: watchedPosts }))
-}
-
-/** Asks for the reactions of these posts, in place of the ones before. */
-export const watchPosts = (ids: ReadonlyArray<string>): void => {
-  if (ids.join() === watchedPosts) return
-  watchedPosts = ids.join()
-  tellPosts()
+/** Subscribes to a stream with these fields, in place of the fields before. */
+export const subscribe = (stream: string, fields: object): void => {
+  const message = JSON.stringify({ type: "subscribe", stream, ...fields })
+  if (subscriptions.get(stream) === message) return
+  subscriptions.set(stream, message)
+  if (current?.readyState === WebSocket.OPEN) current.send(message)
 }
 
 /** The code with which the server closes the socket of an ended login. */
@@ -149,7 +145,7 @@ export const listen = (
       // Messages also come without a notification: from muted conversations, and from the person's other devices.
       socket.send(JSON.stringify({ type: "subscribe", stream: "direct" }))
       tellWatched("subscribe")
-      if (watchedPosts !== "") tellPosts()
+      for (const message of subscriptions.values()) socket.send(message)
       clearTimeout(openTimer)
       catchUp(0)
     }, { signal })

@@ -17,7 +17,8 @@ const addFollowee = (api: Api, queries: QueryClient): Promise<unknown> => {
 
 /**
  * Brings the posts of a new followee into home. A nearly empty home loads again, so that a new person also sees earlier
- * posts. A longer one is corrected in place, which keeps the reader's place. Home may be opening with posts from before the follow.
+ * posts. A longer one is corrected in place, which keeps the reader's place. Home may be opening with posts from
+ * before the follow.
  */
 export const catchUpWithFollow = (api: Api, queries: QueryClient): void =>
   void whenOpened(queries).then(() => addFollowee(api, queries))

@@ -20,8 +20,9 @@ export interface Client {
   readonly connection?: Duplex | undefined
   readonly account: Account
   readonly tokenHash: string
-  /** The OAuth client of its token. */
-  readonly oauthApp: bigint
+  readonly isWebApp: boolean
+  /** The id of the person whose profile the web app shows. */
+  profile?: string | undefined
   /** The app whose key or signed token opened it. */
   readonly app?: bigint | undefined
   readonly quirks?: Quirks | undefined

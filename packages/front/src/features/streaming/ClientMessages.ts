@@ -1,4 +1,5 @@
 /** Handles messages from clients on an open stream, which start and stop streams. */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Exit, Schema } from "effect"
 import * as FeedInput from "../feeds/FeedInput.ts"
 import * as OwnKinds from "../notifications/OwnKinds.ts"
@@ -18,6 +19,8 @@ const Change = Schema.Struct({
   feed: Schema.optionalKey(Schema.NullOr(Schema.Union([Schema.String, Schema.Int]))),
   group: Schema.optionalKey(Schema.NullOr(Schema.String)),
   posts: Schema.optionalKey(Schema.String),
+  /** Only the web app sends it (sweeps/EditedProfiles.ts). Empty for no profile. */
+  profile: Schema.optionalKey(Schema.String),
   supported_types: Schema.optionalKey(Schema.Unknown)
 })
 
@@ -54,7 +57,7 @@ export const receive = (clients: Needs, client: Client, data: string): void => {
   const message = decode(data)
   if (!Exit.isSuccess(message)) return answer(client, Frames.error("The message is invalid"), bufferMax)
   if (message.value.type === "ping") return answer(client, Frames.pong, bufferMax)
-  const { feed, group, list, posts, stream, supported_types, tag, type } = message.value
+  const { feed, group, list, posts, profile, stream, supported_types, tag, type } = message.value
   const parsed = StreamNames.parse(stream, {
     tag: tag ?? undefined,
     list: list?.toString(),
@@ -72,5 +75,6 @@ export const receive = (clients: Needs, client: Client, data: string): void => {
   ) return
   const wrong = start(clients, client, key, tag ?? undefined)
   if (wrong !== undefined) return answer(client, Frames.error(wrong), bufferMax)
+  if (profile !== undefined) client.profile = Snowflake.parse(profile)?.toString()
   if (supported_types !== undefined) client.subscribedKinds = OwnKinds.namedIn({ supported_types })
 }

@@ -19,6 +19,8 @@ export type EventName =
   | "filters_changed"
   | "notifications_changed"
   | "account_changed"
+  | "interactions_changed"
+  | "profile_changed"
   | "announcement"
   | "announcement.reaction"
   | "announcement.delete"
@@ -47,6 +49,12 @@ export const notificationsChanged: Frame = make("notifications_changed", undefin
 
 /** Tells the web app that the person changed something on another device. It has no content. */
 export const accountChanged: Frame = make("account_changed", undefined)
+
+/** Takes the place of `accountChanged` after a like, a repost or a vote, which change little. */
+export const interactionsChanged: Frame = make("interactions_changed", undefined)
+
+/** Tells the web app that somebody has edited the profile or the pins that it shows. It has no content. */
+export const profileChanged: Frame = make("profile_changed", undefined)
 
 const variants = new WeakMap<Frame, Map<Quirks, Frame>>()
 

@@ -3,10 +3,17 @@ import type { Listener } from "../../cache/Invalidations.ts"
 import type { StreamingServer } from "./StreamingServer.ts"
 
 export const listener = (
-  { check, lists, reactions, sendAccountChanged, sendFiltersChanged, sendNotificationsChanged }: Pick<
-    StreamingServer,
-    "check" | "lists" | "reactions" | "sendAccountChanged" | "sendFiltersChanged" | "sendNotificationsChanged"
-  >
+  { check, lists, reactions, sendAccountChanged, sendFiltersChanged, sendNotificationsChanged, sendProfileChanged }:
+    Pick<
+      StreamingServer,
+      | "check"
+      | "lists"
+      | "reactions"
+      | "sendAccountChanged"
+      | "sendFiltersChanged"
+      | "sendNotificationsChanged"
+      | "sendProfileChanged"
+    >
 ): Listener => ({
   PostChanged: ({ event, postIds }) => {
     reactions.changed(postIds)
@@ -20,6 +27,7 @@ export const listener = (
   },
   FiltersChanged: ({ accountIds }) => accountIds.forEach((id) => sendFiltersChanged(BigInt(id))),
   PersonWrote: sendAccountChanged,
+  ProfileEdited: sendProfileChanged,
   onNotifications: sendNotificationsChanged,
   TokenRevoked: ({ tokenHash }) => check.ofToken(tokenHash),
   onOutage: () => check.all(),

@@ -2,7 +2,7 @@
 import * as Slices from "@rookery/domain/structures/Slices"
 import * as Counters from "@rookery/observe/Counters"
 import * as Metrics from "@rookery/observe/Metrics"
-import type { PersonWrote } from "@rookery/protocol/BusMessages"
+import type { PersonWrote, ProfileEdited } from "@rookery/protocol/BusMessages"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { ConversationStore } from "@rookery/store/conversations/ConversationStore"
 import type { NotificationStore } from "@rookery/store/notifications/NotificationStore"
@@ -42,6 +42,7 @@ import type * as Streams from "./Streams.ts"
 import * as Subscriptions from "./Subscriptions.ts"
 import * as AllStreams from "./sweeps/AllStreams.ts"
 import * as ChangedNotifications from "./sweeps/ChangedNotifications.ts"
+import * as EditedProfiles from "./sweeps/EditedProfiles.ts"
 import * as OtherDevices from "./sweeps/OtherDevices.ts"
 import * as TokenRecheck from "./TokenRecheck.ts"
 import * as WebSockets from "./WebSockets.ts"
@@ -87,6 +88,7 @@ export interface StreamingServer {
   /** Tells the streams of an account that its filters changed. */
   readonly sendFiltersChanged: (account: bigint) => void
   readonly sendAccountChanged: (write: typeof PersonWrote.Type) => void
+  readonly sendProfileChanged: (edit: typeof ProfileEdited.Type) => void
   readonly sendNotificationsChanged: (changes: NotificationChanges) => void
   /** Sends an event to the `user` streams of everybody at this front. Wait for it, so that events keep their order. */
   readonly broadcast: (frame: Frame) => Effect.Effect<void>
@@ -267,7 +269,8 @@ export const make = (
         people: clients.people,
         bufferMax: socketBufferMax
       }),
-      sendAccountChanged: yield* OtherDevices.start({ ...deps, people: clients.people, bufferMax: socketBufferMax }),
+      sendAccountChanged: yield* OtherDevices.start({ people: clients.people, bufferMax: socketBufferMax }),
+      sendProfileChanged: yield* EditedProfiles.start(clients.open, socketBufferMax),
       sendFiltersChanged: (account) =>
         Dispatch.sendFiltersChanged({ people: clients.people, bufferMax: socketBufferMax }, account)
     }

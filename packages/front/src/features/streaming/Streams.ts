@@ -57,7 +57,7 @@ export const enter = (
     connection,
     account: person.account,
     tokenHash: identity.tokenHash,
-    oauthApp: identity.appId,
+    isWebApp: identity.isWebApp === true,
     app: identity.key?.app.id,
     quirks: identity.quirks,
     hasEnded: identity.hasEnded,

@@ -15,7 +15,11 @@ const closeMillis = 1_000
 const pingPauseMillis = 10
 
 /** Leaves out streams that open meanwhile, so that the loop ends however many do. */
-const forEach = (open: Open, visit: (client: Client.Client) => void, pauseMillis?: number): Effect.Effect<void> =>
+export const forEach = (
+  open: Open,
+  visit: (client: Client.Client) => void,
+  pauseMillis?: number
+): Effect.Effect<void> =>
   Effect.suspend(() => Slices.forEach([...open], (client) => open.has(client) && visit(client), pauseMillis))
 
 /** Pings each stream every `pingMillis`, and ends connections that do not close or whose token has expired. */

@@ -1,11 +1,10 @@
-/** Sends `account_changed` to a person's web apps after a write on another device, so that they read again. */
+/** Sends `account_changed` or `interactions_changed` to a person's web apps after a write on another device, so that they read again. */
 import * as Jobs from "@rookery/observe/Jobs"
 import type { PersonWrote } from "@rookery/protocol/BusMessages"
-import { type OAuthStore, webAppClientId } from "@rookery/store/auth/OAuthStore"
 import { Effect, Latch, type Scope } from "effect"
 import * as Invalidations from "../../../cache/Invalidations.ts"
 import type { Deps } from "../../../Deps.ts"
-import type { Route } from "../../../http/Route.ts"
+import type { Request, Route } from "../../../http/Route.ts"
 import * as Client from "../Client.ts"
 import * as Frames from "../Frames.ts"
 import * as People from "../People.ts"
@@ -14,20 +13,21 @@ import * as Subscriptions from "../Subscriptions.ts"
 /** A write is not announced if its path contains one of these. */
 const quietParts = [
   // Frequent writes, and those that change no list.
-  ...["favourite", "reblog", "/reaction", "/votes", "/markers", "/groups/:id/read", "/seen"],
-  ...["/media", "/presence", "/push"],
+  ...["/markers", "/groups/:id/read", "/seen", "/media", "/presence", "/push", "/reactions/"],
   // These have their own events.
   ...["/filters", "/notifications/"],
   // Some of these only read, so two devices would make each other reload for ever.
   "/admin/"
 ]
 
-/** New, edited and deleted posts have their own events. */
-const postPatterns = ["/api/v1/statuses", "/api/v1/statuses/:id"]
+const interactionEnds = ["favourite", "reblog", "/reaction", "/votes"]
 
 const isAnnounced = ({ method, pattern }: Route): boolean =>
-  method !== "GET" && pattern.startsWith("/api/") && !postPatterns.includes(pattern) &&
-  !quietParts.some((part) => pattern.includes(part))
+  method !== "GET" && pattern.startsWith("/api/") && !quietParts.some((part) => pattern.includes(part))
+
+/** New, edited and deleted posts have their own events. Scheduled posts have none. */
+const hasPostEvent = ({ pattern }: Route, { fields }: Request): boolean =>
+  pattern === "/api/v1/statuses/:id" || (pattern === "/api/v1/statuses" && !fields["scheduled_at"])
 
 /** Tells all fronts of a successful write with a person's own token. */
 export const announceWrites = (deps: Pick<Deps, "bus">) => (route: Route): Route =>
@@ -35,20 +35,21 @@ export const announceWrites = (deps: Pick<Deps, "bus">) => (route: Route): Route
     ...route,
     handle: (request) => {
       const { identity } = request
-      if (identity?.account === undefined || (identity.key ?? identity.batchOf) !== undefined) {
+      if (
+        identity?.account === undefined || (identity.key ?? identity.batchOf) !== undefined ||
+        hasPostEvent(route, request)
+      ) {
         return route.handle(request)
       }
       const { account, tokenHash } = identity
-      return Effect.tap(
-        route.handle(request),
-        () => Invalidations.publish(deps, { _tag: "PersonWrote", accountId: String(account.id), tokenHash })
-      )
+      const isInteraction = interactionEnds.some((end) => route.pattern.endsWith(end))
+      const write = { _tag: "PersonWrote", accountId: String(account.id), tokenHash, isInteraction } as const
+      return Effect.tap(route.handle(request), () => Invalidations.publish(deps, write))
     }
   }
 
 interface Needs {
   readonly bufferMax: number
-  readonly oauth: OAuthStore["Service"]
   readonly people: People.People
 }
 
@@ -57,32 +58,32 @@ const gatherMillis = 1_000
 
 /** Returns the function that takes the announcements. */
 export const start = Effect.fnUntraced(function*(
-  { bufferMax, oauth, people }: Needs
+  { bufferMax, people }: Needs
 ): Effect.fn.Return<(write: typeof PersonWrote.Type) => void, never, Scope.Scope> {
-  const waiting = new Set<Client.Client>()
+  const waiting = new Map(
+    [Frames.accountChanged, Frames.interactionsChanged].map((frame) => [frame, new Set<Client.Client>()])
+  )
   const due = Latch.makeUnsafe(false)
-  let webApp: bigint | undefined
 
   const round = Effect.gen(function*() {
     yield* Effect.sleep(gatherMillis)
-    webApp ??= (yield* oauth.appByClientId(webAppClientId))?.id
-    for (const client of waiting) {
-      if (client.oauthApp === webApp) Client.send(client, Frames.accountChanged, "user", bufferMax)
+    for (const [frame, clients] of waiting) {
+      for (const client of clients) Client.send(client, frame, "user", bufferMax)
+      clients.clear()
     }
-    waiting.clear()
   })
   yield* Jobs.start(
-    { name: "other-devices", everyMillis: Infinity, isDelayed: true, retryMillis: "backoff", due },
+    { name: "other-devices", everyMillis: Infinity, isDelayed: true, due },
     round
   )
 
-  return ({ accountId, tokenHash }) => {
+  return ({ accountId, isInteraction, tokenHash }) => {
     const person = people.byId.get(BigInt(accountId))
     for (const client of person === undefined ? [] : People.clientsOf(person)) {
       // The tabs of one login tell each other of their writes.
       if (client.tokenHash === tokenHash || client.wake !== undefined) continue
-      if (!Subscriptions.listens(client, "user")) continue
-      waiting.add(client)
+      if (!client.isWebApp || !Subscriptions.listens(client, "user")) continue
+      waiting.get(isInteraction ? Frames.interactionsChanged : Frames.accountChanged)!.add(client)
       due.openUnsafe()
     }
   }
