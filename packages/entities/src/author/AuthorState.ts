@@ -146,6 +146,10 @@ export const row = (state: AuthorState): Effect.Effect<AuthorRow, StoreError | N
     return state.row !== undefined ? Effect.succeed(state.row) : state.loading.withPermits(1)(readRow(state))
   })
 
+/** Whether no set of followers is in memory, not even a stale one. */
+export const lacksFollowers = (state: AuthorState): boolean =>
+  state.cachedFollowers === undefined && state.source.peek(state.account) === undefined
+
 /** Returns the followers if that needs no query. */
 export const followersInMemory = (state: AuthorState): FollowerSet.FollowerSet | undefined => {
   forgetOutdated(state)

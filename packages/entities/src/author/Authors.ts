@@ -65,6 +65,7 @@ const onResult = (
     // runner meanwhile.
     if (state.entities === 0) AuthorState.forgetOlderThan(state, result.author)
     AuthorState.learn(state, result.author, generation)
+    if (result.followers !== undefined) state.source.offer(result.followers)
     return { state, post: result.post, outboxId: result.outboxId, trace, answer }
   }
   if (result._tag === "Repeated") return { state, post: result.post, outboxId: undefined, trace, answer }

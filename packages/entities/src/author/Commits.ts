@@ -61,6 +61,7 @@ export const make = (write: PostStore["Service"]["publish"], claimMillis: number
         requestKey,
         draft: Parts.dated(draft, minted[i]!, lead),
         claimMillis,
+        wantsFollowers: AuthorState.lacksFollowers(state),
         ticket
       })))
       hooks.onCommit()

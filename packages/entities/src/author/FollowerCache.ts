@@ -13,6 +13,7 @@ import { followerCacheHits, followerCacheLoads } from "@rookery/observe/Metrics"
 import * as Batcher from "@rookery/protocol/Batcher"
 import { NotFound } from "@rookery/protocol/Errors"
 import { type AuthorRow, AuthorStore } from "@rookery/store/author/AuthorStore"
+import type { FollowerRows } from "@rookery/store/author/FollowerRows"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { ReadOnly } from "../ReadOnly.ts"
@@ -32,6 +33,8 @@ export interface FollowerCache {
   readonly current: (author: AccountId, edgeSequence: number) => CachedFollowers | undefined
   /** Returns the set in memory, which may be stale. Loads nothing. */
   readonly peek: (author: AccountId) => CachedFollowers | undefined
+  /** Stores a set that a commit has read, unless the author has one: an actor may be changing that in place. */
+  readonly offer: (set: FollowerRows) => void
   /** Stores a follower set again after a change, with its new size. */
   readonly put: (author: AccountId, cached: CachedFollowers) => void
   /**
@@ -84,13 +87,17 @@ export const make = (bytesMax: number) =>
     const put = (author: AccountId, cached: CachedFollowers): void =>
       cache.set(author, cached, objectBytes + FollowerSet.byteLength(cached.followers), Number.POSITIVE_INFINITY)
 
+    const store = ({ author, edgeSequence, numbers, shards }: FollowerRows): CachedFollowers => {
+      const cached = { followers: FollowerSet.from(numbers, shards), edgeSequence }
+      put(author, cached)
+      return cached
+    }
+
     const load = (author: AccountId) =>
-      Effect.flatMap(sets.request(author), (set) => {
-        if (set === undefined) return Effect.fail(new NotFound({ what: "account" }))
-        const cached = { followers: FollowerSet.from(set.numbers, set.shards), edgeSequence: set.edgeSequence }
-        put(author, cached)
-        return Effect.succeed(cached)
-      })
+      Effect.flatMap(
+        sets.request(author),
+        (set) => set === undefined ? Effect.fail(new NotFound({ what: "account" })) : Effect.succeed(store(set))
+      )
 
     const peek = (author: AccountId): CachedFollowers | undefined => {
       const slot = cache.find(author, 0)
@@ -113,6 +120,10 @@ export const make = (bytesMax: number) =>
           const known = current(author, edgeSequence)
           return known === undefined ? load(author) : Effect.succeed(known)
         }),
+      offer: (set) => {
+        followerCacheLoads.value++
+        if (peek(set.author) === undefined) store(set)
+      },
       put,
       generation: () => generation,
       raiseGeneration: () => void generation++

@@ -1,14 +1,43 @@
 /** Holds the statements of a visit by somebody who was here three hours ago. One more needs a reason. */
 import { assert, it } from "@effect/vitest"
+import { FollowStore } from "@rookery/store/relations/FollowStore"
 import { readLog, skippingClock } from "@rookery/testkit/caches/Caches"
 import * as SentStatements from "@rookery/testkit/caches/SentStatements"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { drain } from "../fixtures/Background.ts"
 import { withFront } from "../fixtures/FrontFixture.ts"
+import { homeOf } from "../fixtures/Groups.ts"
 
 /** The runner must not take the jump of the clock for a pause of its process. */
 const entities = { pauseMaxMillis: Number.MAX_SAFE_INTEGER }
+
+it.live("an author's first post since the start takes one statement, and reaches the followers", () => {
+  const { record, sent } = SentStatements.make()
+  return withFront(Effect.fnUntraced(function*(client) {
+    const sql = yield* SqlClient.SqlClient
+    const [ann, bob] = yield* Effect.forEach(["ann", "bob"], client.signUp)
+    // Past the actors, so that no runner has Bob's followers.
+    const follows = yield* FollowStore
+    const [follower, followee] = [BigInt(ann.id), BigInt(bob.id)]
+    const { followVersion } = yield* follows.reader(follower)
+    const { outboxId } = yield* follows.set({
+      follower,
+      followee,
+      following: true,
+      followVersion,
+      claimMillis: 600_000
+    })
+    yield* sql`DELETE FROM outbox WHERE id = ${outboxId}`
+    assert.deepStrictEqual(yield* homeOf(client, ann), [])
+    sent.length = 0
+    const { id } = yield* client.post(bob, "hello")
+    yield* drain(sql, "outbox")
+    assert.lengthOf(sent.filter((text) => text.includes("follower_shard")), 1)
+    assert.include(sent.find((text) => text.includes("follower_shard")), "INSERT INTO posts")
+    assert.deepStrictEqual(yield* homeOf(client, ann), [id])
+  })).pipe(record)
+})
 
 it.live("a returning reader loads only what is new, also beside a member who changes all the time", () => {
   const { record, sent } = SentStatements.make()

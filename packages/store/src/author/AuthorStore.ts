@@ -8,47 +8,15 @@ import { int4s, int8s, operations, type Sql } from "../db/Statement.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import * as PendingWork from "../PendingWork.ts"
 import { authorColumns, authorOf, type AuthorRow, headings, type ModeRow, type StoredAuthor } from "./AuthorRows.ts"
+import * as FollowerRows from "./FollowerRows.ts"
 
 export type { AuthorRow, ModeRow } from "./AuthorRows.ts"
-
-/** The followers of an author and the matching `edgeSequence`, read in one snapshot. */
-export interface FollowerRows {
-  readonly author: AccountId
-  readonly edgeSequence: number
-  /** Local numbers of the followers, and the shard of each at the same index. In any order. */
-  readonly numbers: Uint32Array
-  readonly shards: Uint16Array
-}
-
-interface Packed {
-  readonly author: AccountId
-  readonly edgeSequence: bigint
-  readonly chunk: Uint8Array | null
-}
 
 /**
  * Range of local numbers whose followers are packed into one value. This keeps a value far below the driver's limit for
  * one message.
  */
 const followersPerChunk = 500_000
-const followerBytes = 6
-
-/** Combines all chunks of one author. */
-const unpackFollowers = (author: AccountId, rows: ReadonlyArray<Packed>): FollowerRows => {
-  const count = rows.reduce((sum, row) => sum + (row.chunk?.byteLength ?? 0), 0) / followerBytes
-  const numbers = new Uint32Array(count)
-  const shards = new Uint16Array(count)
-  let i = 0
-  for (const { chunk } of rows) {
-    if (chunk === null) continue
-    const view = new DataView(chunk.buffer, chunk.byteOffset, chunk.byteLength)
-    for (let at = 0; at < chunk.byteLength; at += followerBytes) {
-      numbers[i] = view.getUint32(at)
-      shards[i++] = view.getUint16(at + 4)
-    }
-  }
-  return { author, edgeSequence: Number(rows[0]!.edgeSequence), numbers, shards }
-}
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const author = sql.literal(authorColumns)
@@ -61,17 +29,16 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     )
 
   /** Returns the followers in this datacenter of some authors. In any order, without unknown authors. */
-  const followersOf = (accounts: ReadonlyArray<AccountId>): Sql<ReadonlyArray<FollowerRows>> =>
+  const followersOf = (accounts: ReadonlyArray<AccountId>): Sql<ReadonlyArray<FollowerRows.FollowerRows>> =>
     Effect.map(
-      sql<Packed>`
+      sql<FollowerRows.Packed & { readonly author: AccountId }>`
         SELECT a.account AS author, a.edge_sequence AS "edgeSequence", packed.chunk FROM authors a
         LEFT JOIN LATERAL (
-          SELECT string_agg(int4send(follower_no) || int2send(follower_shard), '') AS chunk
-           FROM follows WHERE followee = a.account AND active AND follower_shard <> 0
-           GROUP BY follower_no / ${followersPerChunk}::int
+          ${sql.literal(FollowerRows.select("a.account"))} GROUP BY follower_no / ${followersPerChunk}::int
         ) packed ON true
         WHERE a.account = ANY(${int8s(accounts)})`,
-      (rows) => Array.from(Map.groupBy(rows, (row) => row.author), ([account, own]) => unpackFollowers(account, own))
+      (rows) =>
+        Array.from(Map.groupBy(rows, (row) => row.author), ([account, own]) => FollowerRows.unpack(account, own))
     )
 
   /**

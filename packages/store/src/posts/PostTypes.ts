@@ -7,6 +7,7 @@ import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import type { Post, PostDraft } from "@rookery/domain/posts/Post"
 import { Schema } from "effect"
 import type { AuthorRow } from "../author/AuthorStore.ts"
+import type { FollowerRows } from "../author/FollowerRows.ts"
 import type { Ticketed } from "../cluster/WriteFence.ts"
 import type { Announced } from "../outbox/OutboxTask.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
@@ -24,11 +25,13 @@ export interface PublishRow extends Ticketed {
   readonly draft: PostDraft
   /** How long the caller has the claim on the outbox row. */
   readonly claimMillis: number
+  /** Asks for the author's followers with the result, which saves a statement. */
+  readonly wantsFollowers?: boolean
 }
 
 /**
  * - `Published`: committed; `author` is the new state of the author row. `mayHaveNotified` is false if the whole batch
- *   notified nobody.
+ *   notified nobody. `followers` comes with one post of an author who wants them, unless they are many or just changed.
  * - `Repeated`: nothing was written, because the request key was used before or the repost exists. `post` is the
  *   earlier post.
  * - `Stale`: nothing was written, because another owner wrote the author row.
@@ -43,6 +46,7 @@ export type PublishResult =
     readonly author: AuthorRow
     readonly outboxId: bigint
     readonly mayHaveNotified: boolean
+    readonly followers?: FollowerRows
   }
   | { readonly _tag: "Repeated"; readonly post: Post }
   | { readonly _tag: "Stale" }

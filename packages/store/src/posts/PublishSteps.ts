@@ -5,8 +5,10 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { SqlClient, Statement } from "effect/sql"
 import { authorColumns, type StoredAuthor } from "../author/AuthorRows.ts"
+import * as FollowerRows from "../author/FollowerRows.ts"
 import { notRevoked } from "../cluster/WriteFence.ts"
 import { uniqueLookup } from "../db/Lookups.ts"
+import { int8s } from "../db/Statement.ts"
 import { namedMembers, unlessSilenced } from "../groups/GroupWrites.ts"
 import type { StoredMedia } from "../media/MediaRows.ts"
 import { notifySubscribers } from "../notifications/Fanouts.ts"
@@ -177,7 +179,7 @@ export const queueFanout = (sql: SqlClient.SqlClient, rules: Rules): Statement.F
       FROM ${sql.literal(rules.sharesOutboxRow ? oldestPost : "accepted ORDER BY ord")} RETURNING id, post_id
     )`
 
-export interface PublishedRow extends StoredAuthor {
+export interface PublishedRow extends StoredAuthor, FollowerRows.Packed {
   readonly ord: bigint
   readonly outboxId: bigint
   readonly replyTo: PostId | null
@@ -188,10 +190,29 @@ export interface PublishedRow extends StoredAuthor {
   readonly mayHaveNotified: boolean
 }
 
+/** The commit holds its locks while it reads followers, so larger sets get a statement of their own. */
+const followersMax = 256
+
+/**
+ * The packed followers for the last post of each author who wants them. The locked row `b` may be newer than the
+ * statement's snapshot, which then lacks followers.
+ */
+const followersOf = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>): Statement.Fragment => {
+  const places = new Map(rows.flatMap((row, i) => row.wantsFollowers === true ? [[row.author, BigInt(i + 1)]] : []))
+  return sql`CASE WHEN a.ord = ANY(${int8s([...places.values()])}) AND b.followers <= ${followersMax}::int THEN (
+    SELECT (${sql.literal(FollowerRows.select("a.author"))}) FROM authors
+    WHERE account = a.author AND edge_sequence = b."edgeSequence") END`
+}
+
 /** Selects a `PublishedRow` for each post. `mayName` tells whether the statement has `notifyNamed`. */
-export const selectPublished = (sql: SqlClient.SqlClient, rules: Rules, mayName: boolean): Statement.Fragment => sql`
+export const selectPublished = (
+  sql: SqlClient.SqlClient,
+  rows: ReadonlyArray<PublishRow>,
+  rules: Rules,
+  mayName: boolean
+): Statement.Fragment => sql`
     SELECT a.ord, b.*, told.id AS "outboxId", a.answered AS "replyTo", a.answered_author AS "replyToAuthor",
-      a.wrapped AS "repostOf", n.mentions, m.media,
+      a.wrapped AS "repostOf", n.mentions, m.media, ${followersOf(sql, rows)} AS chunk,
       (TABLE rung) ${sql.literal(mayName ? "OR EXISTS (SELECT FROM fresh_notices)" : "")} AS "mayHaveNotified"
     FROM accepted a LEFT JOIN named_of n ON n.post_id = a.id LEFT JOIN media_of m ON m.ord = a.ord
     JOIN told ON ${

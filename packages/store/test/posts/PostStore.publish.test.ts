@@ -39,6 +39,41 @@ layer(Database.layer, { excludeTestServices: true })("PostStore.publish", (it) =
       })
     }))
 
+  it.effect("returns the wanted followers once for each author, unless they are many", () =>
+    Effect.gen(function*() {
+      const [ann, bob, cyd, star] = yield* people(4)
+      for (const author of [ann, cyd, star]) yield* follow(bob, author)
+      yield* (yield* SqlClient.SqlClient)`UPDATE authors SET followers = 257 WHERE account = ${star.id}`
+      const wanting = [ann, ann, bob, star].map((author) => ({ ...row(author, 1), wantsFollowers: true }))
+      const results = yield* (yield* PostStore).publish([...wanting, row(cyd, 1)])
+      assert.deepStrictEqual(results.map(({ followers }) => followers), [
+        undefined,
+        { author: ann.id, edgeSequence: 1, numbers: Uint32Array.of(bob.no), shards: Uint16Array.of(bob.shard) },
+        { author: bob.id, edgeSequence: 0, numbers: Uint32Array.of(), shards: Uint16Array.of() },
+        undefined,
+        undefined
+      ])
+    }))
+
+  it.effect("returns no followers if a follow commits while the post waits for its author's row", () =>
+    Effect.gen(function*() {
+      const [sql, posts] = [yield* SqlClient.SqlClient, yield* PostStore]
+      const [ann, bob] = yield* people(2)
+      const [isLocked, mayCommit] = [yield* Deferred.make(), yield* Deferred.make()]
+      yield* Effect.forkChild(sql.withTransaction(
+        Effect.all([follow(bob, ann), Deferred.succeed(isLocked, undefined), Deferred.await(mayCommit)])
+      ))
+      yield* Deferred.await(isLocked)
+      const publishing = yield* Effect.forkChild(posts.publish([{ ...row(ann, undefined), wantsFollowers: true }]))
+      yield* Effect.repeat(
+        sql`SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`,
+        { until: (rows) => rows.length > 0, schedule: Schedule.spaced(10) }
+      )
+      yield* Deferred.succeed(mayCommit, undefined)
+      const [{ author, followers }] = yield* Fiber.join(publishing)
+      assert.deepStrictEqual([author.edgeSequence, followers], [1, undefined])
+    }))
+
   it.effect("says whether anybody was notified", () =>
     Effect.gen(function*() {
       const posts = yield* PostStore
