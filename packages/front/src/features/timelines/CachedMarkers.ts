@@ -85,11 +85,27 @@ export const make = Effect.fnUntraced(function*(
     )
   }
 
+  const read: Store["markers"] = (account, named) =>
+    Effect.map(cache.all([account]), ([known]) => known!.filter(({ timeline }) => named.includes(timeline)))
+
+  /** Apps save the marker of notifications whenever they show the list. It only moves up, so most saves change nothing. */
+  const save: Store["setMarkers"] = (account, positions) => {
+    const [first] = positions
+    if (positions.length !== 1 || first!.timeline !== "notifications" || !cache.has(account)) {
+      return store.setMarkers(account, positions)
+    }
+    return Effect.filterOrElse(
+      read(account, ["notifications"]),
+      ([known]) => known !== undefined && known.lastReadId >= first!.lastReadId,
+      () => store.setMarkers(account, positions)
+    )
+  }
+
   return {
-    markers: (account, named) =>
-      Effect.map(cache.all([account]), ([known]) => known!.filter(({ timeline }) => named.includes(timeline))),
+    markers: read,
+    // Also a save that changes nothing is announced: it may repeat one that failed after its commit.
     setMarkers: (account, positions) =>
-      Effect.tap(store.setMarkers(account, positions), (markers) => {
+      Effect.tap(save(account, positions), (markers) => {
         const message = messageOf(account, markers)
         // This front must show the write also while the bus is unavailable.
         onSaved(message)

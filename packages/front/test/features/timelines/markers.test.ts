@@ -42,6 +42,7 @@ const withMarkers = (use) => {
                 updated_at: new Date(updatedAt).toISOString()
               }]))
           ),
+        writes: () => sent.filter((text) => text.includes("INSERT INTO markers")).length,
         loadsOf: Effect.fnUntraced(function*(requests) {
           sent.length = 0
           yield* requests
@@ -70,6 +71,18 @@ it.live("each front loads a person's markers once, however often they are saved"
       assert.deepStrictEqual(yield* read(fronts[0], ann, ""), {})
     }))
     assert.strictEqual(loads, 0)
+  })))
+
+it.live("saving the marker of notifications takes a statement only if it moves up", () =>
+  withMarkers(Effect.fnUntraced(function*({ fronts, read, save, stored, writes }) {
+    yield* Effect.forEach(fronts, (front) => read(front))
+    const saved = yield* save(fronts[0], "notifications", 9)
+    for (const id of [9, 3]) assert.deepStrictEqual(yield* save(fronts[1], "notifications", id), saved)
+    assert.strictEqual(writes(), 1)
+    // Saving the same place in home is a change: devices compare its time.
+    yield* Effect.all([save(fronts[1], "notifications", 10), save(fronts[1], "home", 5), save(fronts[1], "home", 5)])
+    const { home, notifications } = yield* stored()
+    assert.deepStrictEqual([writes(), notifications.last_read_id, home.version], [4, "10", 2])
   })))
 
 it.live("warm fronts equal Postgres after concurrent saves, saves of a crashed front, and plain SQL", () =>
