@@ -12,7 +12,8 @@ import * as Tolerant from "./Tolerant.ts"
  * bookmarks or votes changed with it. Without `by`, it may be anybody.
  *
  * `likes` comes from a commit of likes that began after `since`, in milliseconds since 1970. `counts` has an entry for each
- * post: its number of likes if nothing else changed and no like was taken back, otherwise null.
+ * post: its number of likes if nothing else changed and no like was taken back, otherwise null. `liked` has an entry for
+ * each account in `by`: the post that it now likes, if that is all that it did, otherwise null.
  */
 export const PostChanged = Schema.Struct({
   _tag: Schema.tag("PostChanged"),
@@ -21,7 +22,11 @@ export const PostChanged = Schema.Struct({
   /** Attachments that were deleted with the posts. */
   mediaIds: Schema.optionalKey(Schema.Array(Schema.String)),
   likes: Schema.optionalKey(
-    Schema.Struct({ since: Schema.Number, counts: Schema.Array(Schema.NullOr(Schema.Number)) })
+    Schema.Struct({
+      since: Schema.Number,
+      counts: Schema.Array(Schema.NullOr(Schema.Number)),
+      liked: Schema.optionalKey(Schema.Array(Schema.NullOr(Schema.String)))
+    })
   ),
   event: Schema.optionalKey(Schema.Struct({ kind: Schema.Literals(["edit", "delete"]), accountId: Schema.String }))
     // An event of an unknown kind is left out. The posts are stale all the same.

@@ -3,6 +3,7 @@
  * statement, an invalidation and an outbox row. The statement returns the counters, so a post is read only if both the
  * front and the actor lack the current version. A post with reactions is read once for each batch.
  */
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Batcher from "@rookery/protocol/Batcher"
 import type { Like, Liked } from "@rookery/protocol/likes/LikeBatch"
 import { type CommittedLikes, PostStore } from "@rookery/store/posts/PostStore"
@@ -49,6 +50,19 @@ const risenLikes = (batch: ReadonlyArray<Admitted>, { posts }: CommittedLikes): 
   return Array.from(posts, ([id, { hasReactions, likes }]) => hasReactions === true || unliked.has(id) ? null : likes)
 }
 
+/** Returns the accounts of a batch. Each has the post that it now likes, if it asked for one like without an emoji. */
+const likersOf = (
+  batch: ReadonlyArray<Admitted>,
+  { states }: CommittedLikes
+): ReadonlyMap<AccountId, string | null> => {
+  const likers = new Map<AccountId, string | null>()
+  batch.forEach(({ like: { account, emoji, liked, postId }, owner }, i) => {
+    const isPlain = liked && emoji === undefined && states[i]!.liked && owner.counters !== undefined
+    likers.set(account, isPlain && !likers.has(account) ? String(postId) : null)
+  })
+  return likers
+}
+
 export const make = (
   runner: Needs,
   owners: PostOwners
@@ -64,10 +78,11 @@ export const make = (
       const since = Date.now()
       const committed = yield* posts.commitLikes(batch.map(({ like, ticket }) => ({ ...like, ticket })))
       for (const { owner } of batch) PostOwnerState.setCounters(owner, committed.posts.get(owner.id))
-      const accounts = new Set(batch.map(({ like }) => like.account))
-      yield* runner.interacted([...committed.posts.keys()], [...accounts], {
+      const likers = likersOf(batch, committed)
+      yield* runner.interacted([...committed.posts.keys()], [...likers.keys()], {
         since,
-        counts: risenLikes(batch, committed)
+        counts: risenLikes(batch, committed),
+        liked: [...likers.values()]
       })
       deliver(committed)
       const lacking = new Set(batch.filter((one) => needsPost(one) && !one.owner.copy).map(({ owner }) => owner))

@@ -6,6 +6,7 @@ import * as Barrier from "@rookery/bus/Barrier"
 import type { Bus } from "@rookery/bus/Bus"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
 import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
 import { type PostStore, recentInteractionsMax, type RecentInteractionsRow } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -27,6 +28,8 @@ export interface Known {
   readonly words: Uint32Array
   /** The emoji of their likes, by post. Undefined if they have none. */
   readonly emoji?: ReadonlyMap<bigint, string> | undefined
+  /** When the load had ended, in milliseconds since 1970. */
+  readonly loadedAt: number
 }
 
 export interface Interactions {
@@ -36,6 +39,9 @@ export interface Interactions {
    */
   readonly of: (viewer: AccountId) => Effect.Effect<Known | undefined, StoreError>
   readonly drop: (viewer: bigint) => void
+  /** Adds a like whose commit began after `since`, in milliseconds since 1970 by the writer's clock. */
+  readonly addLike: (viewer: bigint, post: bigint, since: number) => void
+  readonly dropUnlessLiked: (viewer: AccountId, post: bigint) => void
   readonly clear: () => void
   /** Ends when the other fronts will get this front's invalidations before their next read. */
   readonly barrier: Barrier.Barrier
@@ -58,18 +64,39 @@ const viewersPerQuery = 64
 const idBytes = 8
 const postWords = 3
 
-/** Returns the sum of the viewer's `actions` with a post. Binary search. */
-export const actionsWith = ({ words }: Known, post: bigint): number => {
+/** Returns the index of the post's first word. If the post is missing, returns `~index` for where it belongs. */
+const search = (words: Uint32Array, post: bigint): number => {
   const [hi, lo] = [Snowflake.high(post), Snowflake.low(post)]
   let [from, to] = [0, words.length / postWords]
   while (from < to) {
     const middle = (from + to) >>> 1
     const order = words[middle * postWords]! - hi || words[middle * postWords + 1]! - lo
-    if (order === 0) return words[middle * postWords + 2]!
+    if (order === 0) return middle * postWords
     if (order < 0) from = middle + 1
     else to = middle
   }
-  return 0
+  return ~(from * postWords)
+}
+
+/** Returns the sum of the viewer's `actions` with a post. */
+export const actionsWith = ({ words }: Known, post: bigint): number => {
+  const at = search(words, post)
+  return at < 0 ? 0 : words[at + 2]!
+}
+
+/** Added likes stop at this size. The next load leaves out the oldest posts. */
+const wordsMax = 2 * postsMax * postWords
+
+/**
+ * Returns undefined if the entry must be dropped. An entry that may be newer than the like could also be newer than
+ * its withdrawal, whose message may have come first.
+ */
+const withLike = (known: Known, post: bigint, since: number): Known | undefined => {
+  if (known.loadedAt >= since - Limits.clockSkewMillisMax || known.words.length >= wordsMax) return undefined
+  const at = search(known.words, post)
+  const entry = [Snowflake.high(post), Snowflake.low(post), actionsWith(known, post) | actions.liked]
+  const words = Array.from(known.words).toSpliced(at < 0 ? ~at : at, at < 0 ? 0 : postWords, ...entry)
+  return { ...known, words: Uint32Array.from(words) }
 }
 
 const names = ["liked", "reposted", "bookmarked", "voted"] as const
@@ -118,7 +145,7 @@ const knownOf = (row: RecentInteractionsRow): Known => {
     else if (ids.getBigInt64(0) > floor) floor = ids.getBigInt64(0)
   }
   const emoji = row.emoji ? new Map(Object.entries(row.emoji).map(([id, name]) => [BigInt(id), name])) : undefined
-  return { floor, lacksVotes, words: merge(lists), emoji }
+  return { floor, lacksVotes, words: merge(lists), emoji, loadedAt: Date.now() }
 }
 
 const postsIn = ({ words }: Known): Array<PostId> =>
@@ -177,6 +204,9 @@ export const make = (
             (isCurrent) => isCurrent ? Effect.map(cache.all([viewer]), ([known]) => known) : Effect.undefined
           ),
         drop: (viewer) => cache.invalidate(viewer as AccountId),
+        addLike: (viewer, post, since) => cache.change(viewer as AccountId, (known) => withLike(known, post, since)),
+        dropUnlessLiked: (viewer, post) =>
+          cache.change(viewer, (known) => (actionsWith(known, post) & actions.liked) === 0 ? undefined : known),
         fillDuring: (query) => cache.fillDuring((offer) => query((row) => offer(row.viewer, knownOf(row)))),
         clear: cache.clear,
         revalidate: cache.revalidate,

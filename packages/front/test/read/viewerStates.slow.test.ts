@@ -2,6 +2,7 @@
 import { assert, describe, inject, it } from "@effect/vitest"
 import { Bus, BusError } from "@rookery/bus/Bus"
 import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
@@ -57,6 +58,42 @@ describe("the viewer state of a page", () => {
         const before = queries()
         for (const front of fronts) assert.deepStrictEqual(yield* doneOn(front), [...done].sort())
         assert.strictEqual(queries(), before)
+      }), { auditsCaches: true }))
+
+  it.live("takes new likes without a query, but no emoji and no overtaken message", () =>
+    withFronts(2, (fronts) =>
+      Effect.gen(function*() {
+        const { ann, bob, cyd, doneOn, ids } = yield* start(fronts[0])
+        const act = (path, { token } = bob) => fronts[0].ok("POST", `/api/v1/statuses/${path}`, { token })
+        const allShow = (expected, viewer = bob) =>
+          Effect.forEach(
+            fronts,
+            (front) => Effect.map(doneOn(front, viewer), (done) => assert.deepEqual(done, expected))
+          )
+        const likesOf = (...some) => some.map((id) => `${id}/favourite`)
+        yield* act(`${ids[1]}/bookmark`)
+        yield* Effect.all([allShow([`${ids[1]}/bookmark`]), allShow(likesOf(...ids), cyd)])
+        yield* Effect.sleep(Limits.clockSkewMillisMax + 10)
+
+        const before = queries()
+        for (const id of [ids[2], ids[0], ids[1], ids[1]]) yield* act(`${id}/favourite`)
+        yield* allShow([...likesOf(...ids), `${ids[1]}/bookmark`].sort())
+        assert.strictEqual(queries(), before)
+
+        yield* fronts[0].ok("PUT", `/api/x/statuses/${ids[2]}/reaction`, { token: cyd.token, json: { emoji: "🎉" } })
+        const [newest] = yield* fronts[1].ok("GET", `/api/v1/accounts/${ann.id}/statuses`, { token: cyd.token })
+        assert.deepStrictEqual(newest, yield* fronts[1].ok("GET", `/api/v1/statuses/${ids[2]}`, { token: cyd.token }))
+
+        const since = Date.now()
+        yield* act(`${ids[0]}/unfavourite`)
+        const remaining = [...likesOf(ids[1], ids[2]), `${ids[1]}/bookmark`].sort()
+        yield* allShow(remaining)
+        const likes = { since, counts: [null], liked: [ids[0]] }
+        yield* Invalidations.announce(
+          { bus: yield* Bus },
+          { _tag: "PostChanged", postIds: [ids[0]], by: [bob.id], likes }
+        )
+        yield* allShow(remaining)
       }), { auditsCaches: true }))
 
   it.live("shows a vote at once on the other front, and needs no query for the polls of others", () =>

@@ -16,7 +16,7 @@ import * as RelationChanges from "../relations/RelationChanges.ts"
 import type { AuthorPages } from "../timelines/AuthorPages.ts"
 
 export interface Needs extends Pick<Deps, "hydration"> {
-  readonly interactions: Pick<Deps["interactions"], "barrier" | "clear" | "drop">
+  readonly interactions: Pick<Deps["interactions"], "addLike" | "barrier" | "clear" | "drop" | "dropUnlessLiked">
 }
 
 /** A reply, repost or quote also changes the counters of the post that it refers to. */
@@ -73,11 +73,14 @@ export const mediaRemoved = (
 ): Effect.Effect<void> =>
   Invalidations.announce(deps, { _tag: "PostChanged", postIds: [String(id)], by: [], mediaIds: media.map(String) })
 
-/** The actor's message has usually updated the cached post by now. `post` is the actor's answer. */
+/** The actor's message has usually updated both caches by now. `post` is the actor's answer. */
 export const liked = (deps: Needs, me: Account, post: Post): void => {
   deps.hydration.dropPostUnlessEqual(post)
-  deps.interactions.drop(me.id)
+  deps.interactions.dropUnlessLiked(me.id, post.id)
 }
+
+/** A like got an emoji, or another one. */
+export const reacted = (deps: Needs, me: Account): void => deps.interactions.drop(me.id)
 
 /** A like was taken back, or a vote was cast. */
 export const interacted = (deps: Needs, me: Account, id: PostId): void => {
@@ -126,7 +129,11 @@ export const listener = ({ hydration, interactions }: Needs): Invalidations.List
       else hydration.likesRose(BigInt(id), count, likes!.since)
     })
     if (by === undefined) interactions.clear()
-    else for (const account of by) interactions.drop(BigInt(account))
+    by?.forEach((account, i) => {
+      const post = likes?.liked?.[i] ?? null
+      if (post === null) interactions.drop(BigInt(account))
+      else interactions.addLike(BigInt(account), BigInt(post), likes!.since)
+    })
   },
   clear: () => {
     hydration.clear()

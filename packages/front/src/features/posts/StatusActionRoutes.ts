@@ -68,6 +68,7 @@ const react = (deps: Needs, popularPosts: PopularPosts.PopularPosts, reacting: R
       const before = yield* popularPosts.toReactTo(request, me)
       const emoji = yield* ReactionInput.admit(reacting, request.fields, before.rendered.id)
       const done = yield* deps.calls.like(before.rendered.post, me.id, true, emoji)
+      PostChanges.reacted(deps, me)
       // The commit has left out a reaction for which the post has no room.
       yield* ReactionInput.checkRoom(done.post, emoji, reacting.settings)
       return yield* likedAnswer(deps, me, before, done)
