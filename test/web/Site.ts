@@ -30,6 +30,7 @@ type Login = Awaited<ReturnType<BrowserContext["storageState"]>>
  */
 const forFeatures = {
   RATE_LIMITS: "off",
+  SEARCH_INDEX_MILLIS: "1000",
   TRENDS_MILLIS: "1000",
   TRENDS_ACCOUNTS_MIN: "2",
   VIDEO_NICENESS: "0",

@@ -8,6 +8,7 @@ import { leadMillis } from "@rookery/store/ids/IdSource"
 import * as PendingWork from "@rookery/store/PendingWork"
 import { SearchStore } from "@rookery/store/search/SearchStore"
 import { type Refresh, skipWhileIdle } from "@rookery/store/trends/IdleTrends"
+import { skipWhileSlow } from "@rookery/store/trends/SlowTrends"
 import { TrendStore } from "@rookery/store/trends/TrendStore"
 import { Clock, Effect, Layer } from "effect"
 
@@ -65,6 +66,6 @@ export const layer = <R = never>(
     )
     yield* Jobs.start(
       { name: "trends", everyMillis: options.trendsMillis, failure: "Computing trends failed; trying again later" },
-      compute(options, yield* refreshTrends)
+      compute(options, skipWhileSlow(yield* refreshTrends))
     )
   }))
