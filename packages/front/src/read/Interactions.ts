@@ -38,6 +38,8 @@ export interface Interactions {
    * that.
    */
   readonly of: (viewer: AccountId) => Effect.Effect<Known | undefined, StoreError>
+  /** Whether `of` will probably need no query. */
+  readonly has: (viewer: AccountId) => boolean
   readonly drop: (viewer: bigint) => void
   /** Adds a like whose commit began after `since`, in milliseconds since 1970 by the writer's clock. */
   readonly addLike: (viewer: bigint, post: bigint, since: number) => void
@@ -203,6 +205,7 @@ export const make = (
             isConfirmed,
             (isCurrent) => isCurrent ? Effect.map(cache.all([viewer]), ([known]) => known) : Effect.undefined
           ),
+        has: cache.has,
         drop: (viewer) => cache.invalidate(viewer as AccountId),
         addLike: (viewer, post, since) => cache.change(viewer as AccountId, (known) => withLike(known, post, since)),
         dropUnlessLiked: (viewer, post) =>

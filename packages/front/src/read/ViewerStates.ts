@@ -50,7 +50,7 @@ export const make = (
     readonly posts: PostStore["Service"]
   },
   viewerContext: Pick<ViewerContext.ViewerContext, "of">,
-  interactions?: Pick<Interactions.Interactions, "of">
+  interactions?: Pick<Interactions.Interactions, "has" | "of">
 ): Effect.Effect<ViewerStates, never, Scope.Scope> =>
   Effect.gen(function*() {
     const pollVotes = yield* PollVotes.make(polls)
@@ -76,7 +76,8 @@ export const make = (
       const postIds = mutes ? idsOf(items) : withCounts(items)
       const isCommitted = !mutes && committed !== none && postIds.every((id) => committed.has(id))
       // The answer to a repost has one post. Loading all interactions again for it would cost more than its own query.
-      const isCached = interactions !== undefined && !mutes && items.length > 1 && postIds.length > 0
+      const isCached = interactions !== undefined && !mutes && postIds.length > 0 &&
+        (items.length > 1 || (!isCommitted && interactions.has(viewer.id)))
       return Effect.flatMap(isCached ? interactions.of(viewer.id) : Effect.undefined, (known) => {
         const found = known === undefined
           ? isCommitted ? Effect.succeed(committed) : query(viewer.id, postIds)

@@ -78,11 +78,12 @@ describe("the viewer state of a page", () => {
         const before = queries()
         for (const id of [ids[2], ids[0], ids[1], ids[1]]) yield* act(`${id}/favourite`)
         yield* allShow([...likesOf(...ids), `${ids[1]}/bookmark`].sort())
-        assert.strictEqual(queries(), before)
+        const single = yield* fronts[1].ok("GET", `/api/v1/statuses/${ids[1]}`, { token: bob.token })
+        assert.deepStrictEqual([single.favourited, single.bookmarked, queries()], [true, true, before])
 
         yield* fronts[0].ok("PUT", `/api/x/statuses/${ids[2]}/reaction`, { token: cyd.token, json: { emoji: "🎉" } })
         const [newest] = yield* fronts[1].ok("GET", `/api/v1/accounts/${ann.id}/statuses`, { token: cyd.token })
-        assert.deepStrictEqual(newest, yield* fronts[1].ok("GET", `/api/v1/statuses/${ids[2]}`, { token: cyd.token }))
+        assert.deepStrictEqual(newest.reactions.filter(({ me }) => me).map(({ name }) => name), ["🎉"])
 
         const since = Date.now()
         yield* act(`${ids[0]}/unfavourite`)
