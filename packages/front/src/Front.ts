@@ -293,7 +293,7 @@ export const serve = (
         }
       })
     }, services)
-    const live = yield* features.startStreams(Throttle.forStreams(throttle, peers.of), forwarder)
+    const live = yield* features.startStreams(Throttle.forStreams(throttle, peers.of), forwarder, peers.of)
     yield* AnnouncementEvents.start(community.announcements.current, instance.settings, live.broadcast)
     const { isDenied, isExcepted } = features.networkAccess
     const prepare = firstOptions?.prepareWith(router)

@@ -1,5 +1,4 @@
 /** Server-sent events: the streams of the client API, and Rookery's own resumable stream. */
-import * as Slices from "@rookery/domain/structures/Slices"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Cause, Effect, Exit, Schema } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
@@ -51,14 +50,11 @@ export interface EventStreamDeps extends ExternalIds.Needs {
   ) => () => void
 }
 
-/** When a proxy restarts, all its streams close in one turn of the event loop. */
-const runSoon = Slices.makeQueue((step: () => void) => step())
-
 /** Ends when the client or this front closes the response. */
-const closed = (response: ServerResponse): Effect.Effect<void> =>
+const closed = ({ bursts }: Streams.Streams, response: ServerResponse): Effect.Effect<void> =>
   Effect.callback((resume) => {
     if (response.destroyed || response.closed) return resume(Effect.void)
-    response.once("close", () => runSoon(() => resume(Effect.void)))
+    response.once("close", () => bursts.close(() => resume(Effect.void)))
   })
 
 const begin = (response: ServerResponse): void => {
@@ -110,7 +106,7 @@ const contractStream = (deps: EventStreamDeps, request: IncomingMessage, respons
         }
         isIn()
         begin(response)
-        return Effect.ensuring(closed(response), left)
+        return Effect.ensuring(closed(deps.clients, response), left)
       }))
   })
 
@@ -137,7 +133,7 @@ const resumableStream = (deps: EventStreamDeps, request: IncomingMessage, respon
         const client = Streams.enter(deps.clients, response, person, identity, reading.wake)
         isIn()
         begin(response)
-        return Effect.raceFirst(closed(response), reading.follow(from)).pipe(
+        return Effect.raceFirst(closed(deps.clients, response), reading.follow(from)).pipe(
           Effect.ensuring(Effect.sync(() => Streams.leave(deps.clients, client)))
         )
       }))
@@ -156,6 +152,31 @@ export const isStream = (request: IncomingMessage): boolean => {
   return request.method === "GET" && path !== health && (path === resumable || isOfContract(path))
 }
 
+const serve = (
+  deps: EventStreamDeps,
+  request: IncomingMessage,
+  response: ServerResponse,
+  isContract: boolean
+): void => {
+  const { clients } = deps
+  // The client may have given up while it waited.
+  if (response.destroyed) return
+  if (!clients.isClosed && deps.forwarder.tryForwardStream(request, response)) return
+  if (clients.isClosed || Streams.isFull(clients)) return Writer.error(response, unavailable(), false)
+  const { done } = entering(clients)
+  const interrupt = deps.run(
+    isContract ? contractStream(deps, request, response, done) : resumableStream(deps, request, response, done),
+    {
+      onExit: (exit) => {
+        done()
+        if (!response.headersSent && Exit.isFailure(exit)) Writer.error(response, failureOf(exit), false)
+        else response.end()
+      }
+    }
+  )
+  response.once("close", () => clients.bursts.close(interrupt))
+}
+
 /** Serves a request that opens a stream. Returns false for any other request. */
 export const tryServe = (deps: EventStreamDeps) => (request: IncomingMessage, response: ServerResponse): boolean => {
   if (request.method !== "GET") return false
@@ -171,23 +192,9 @@ export const tryServe = (deps: EventStreamDeps) => (request: IncomingMessage, re
     void locating.then(() => response.destroyed || tryServe(deps)(request, response))
     return true
   }
-  if (!deps.clients.isClosed && deps.forwarder.tryForwardStream(request, response)) return true
-  if (deps.clients.isClosed || Streams.isFull(deps.clients)) {
-    Writer.error(response, unavailable(), false)
-    return true
-  }
   response.on("error", () => response.destroy())
-  const { done } = entering(deps.clients)
-  const interrupt = deps.run(
-    isContract ? contractStream(deps, request, response, done) : resumableStream(deps, request, response, done),
-    {
-      onExit: (exit) => {
-        done()
-        if (!response.headersSent && Exit.isFailure(exit)) Writer.error(response, failureOf(exit), false)
-        else response.end()
-      }
-    }
-  )
-  response.once("close", () => runSoon(interrupt))
+  if (!deps.clients.bursts.open(request, () => serve(deps, request, response, isContract))) {
+    Writer.error(response, unavailable(), false)
+  }
   return true
 }

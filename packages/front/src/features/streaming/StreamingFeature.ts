@@ -10,6 +10,7 @@ import { PostStore } from "@rookery/store/posts/PostStore"
 import { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
+import type { Peers } from "../../admission/Peers.ts"
 import type { Listener } from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
@@ -26,7 +27,8 @@ import type { AuthorizeStream } from "./StreamRequest.ts"
 /** Streams are served beside the router. The front starts them once it has the throttle that admits them. */
 export type StartStreams = (
   authorize: AuthorizeStream,
-  forwarder: RequestForwarder
+  forwarder: RequestForwarder,
+  clientOf: Peers["of"]
 ) => Effect.Effect<StreamingServer.StreamingServer & { readonly listener: Listener }, never, Scope.Scope>
 
 type Stores =
@@ -58,9 +60,9 @@ export const make = (
       posts: yield* PostStore,
       streamEvents: yield* StreamEventStore
     }
-    const startStreams: StartStreams = (authorize, forwarder) =>
+    const startStreams: StartStreams = (authorize, forwarder, clientOf) =>
       Effect.map(
-        StreamingServer.make(needs, authorize, forwarder),
+        StreamingServer.make(needs, authorize, forwarder, clientOf),
         (server) => ({ ...server, listener: StreamChanges.listener(server) })
       )
     const routes = PresenceRoutes.routes({ ...needs, online: yield* Presence.everywhere(needs) })

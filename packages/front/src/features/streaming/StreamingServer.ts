@@ -12,6 +12,7 @@ import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore
 import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Exit, type Scope } from "effect"
 import type { IncomingMessage, Server, ServerResponse } from "node:http"
+import type { Peers } from "../../admission/Peers.ts"
 import type { NotificationChanges } from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Failures from "../../http/Failures.ts"
@@ -30,6 +31,7 @@ import * as QuoteStates from "../quotes/QuoteStates.ts"
 import * as ReplyStates from "../replies/ReplyStates.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
 import * as PublicTimelineStreams from "../timelines/PublicTimelineStreams.ts"
+import * as Bursts from "./channels/Bursts.ts"
 import * as LiveEvents from "./channels/LiveEvents.ts"
 import type * as Client from "./Client.ts"
 import * as Dispatch from "./Dispatch.ts"
@@ -96,7 +98,7 @@ export interface StreamingServer {
   readonly reactions: ReactionStreams.ReactionStreams
 }
 
-const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
+const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates, clientOf: Peers["of"]) =>
   Effect.gen(function*() {
     const { limits } = deps.settings
     const people = People.make()
@@ -136,6 +138,7 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
       open,
       entering: 0,
       isClosed: false,
+      bursts: Bursts.make(limits, clientOf, () => clients.entering),
       people,
       subscriptions,
       lists: {
@@ -209,7 +212,8 @@ const attach = (clients: Streams.Streams, onUpgrade: ReturnType<typeof WebSocket
 export const make = (
   deps: Needs,
   authorize: StreamRequest.AuthorizeStream,
-  forwarder: RequestForwarder
+  forwarder: RequestForwarder,
+  clientOf: Peers["of"]
 ): Effect.Effect<StreamingServer, never, Scope.Scope> =>
   Effect.gen(function*() {
     const withCards = yield* CardStates.addTo(yield* ViewerStates.make(deps, deps.blocksAndMutes), deps)
@@ -220,7 +224,7 @@ export const make = (
       deps.hydration
     )
     const viewerStates = QuoteStates.addTo(withRules, deps.hydration, deps)
-    const { check, clients, reactions, retries } = yield* makeClients(deps, viewerStates)
+    const { check, clients, reactions, retries } = yield* makeClients(deps, viewerStates, clientOf)
     const run = yield* makeRun
     yield* PublicTimelineStreams.listen(deps.bus, {
       people: clients.people,

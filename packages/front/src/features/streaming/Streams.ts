@@ -6,6 +6,7 @@ import type { WebSocket } from "ws"
 import { ApiError } from "../../http/Errors.ts"
 import type { FrontLimits } from "../../Settings.ts"
 import type { ListStreams } from "../lists/ListStreams.ts"
+import type { Bursts } from "./channels/Bursts.ts"
 import type { LiveEvents } from "./channels/LiveEvents.ts"
 import * as Client from "./Client.ts"
 import * as People from "./People.ts"
@@ -21,6 +22,7 @@ export interface Streams {
    * that it stops.
    */
   isClosed: boolean
+  readonly bursts: Bursts
   readonly people: People.People
   readonly subscriptions: Subscriptions.Subscriptions
   readonly lists: ListStreams

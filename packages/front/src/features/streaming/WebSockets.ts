@@ -68,7 +68,7 @@ function destroySocket(this: Duplex): void {
 export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: WebSocketDeps) => {
   const server = makeServer()
   RequestLog.watchUpgrades(server)
-  const { people } = clients
+  const { bursts, people } = clients
 
   // All sockets share these functions. With closures an idle socket would take twice the memory.
   function onMessage(this: WebSocket, data: RawData, isBinary: boolean): void {
@@ -84,16 +84,15 @@ export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: W
     const client = Client.ofSocket(this)
     if (client !== undefined && Client.countMessage(client)) client.alive = true
   }
-  // When a proxy restarts, all its connections end in one turn of the event loop, and soon all upgrades arrive in one.
+  // When a proxy restarts, all its connections end in one turn of the event loop. They do not wait for idle time,
+  // since the new connections need their file descriptors.
   const destroySoon = Slices.makeQueue((connection: Duplex) => connection.destroy())
-  const leaveSoon = Slices.makeQueue((client: Client.Client) => Streams.leave(clients, client))
-  const runSoon = Slices.makeQueue((step: () => void) => step())
   function onEnd(this: Duplex): void {
     destroySoon(this)
   }
   function onClose(this: WebSocket): void {
     const client = Client.ofSocket(this)
-    if (client !== undefined) leaveSoon(client)
+    if (client !== undefined) bursts.close(() => Streams.leave(clients, client))
   }
   function onError(this: WebSocket): void {
     this.terminate()
@@ -150,6 +149,8 @@ export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: W
   )
 
   const upgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
+    // The client may have given up while it waited.
+    if (!socket.readable) return void socket.destroy()
     if (!clients.isClosed && forwarder.tryForwardUpgrade(request, socket, head)) return
     if (clients.isClosed || Streams.isFull(clients)) return refuse(request, socket, unavailable())
     clients.entering++
@@ -164,7 +165,9 @@ export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: W
   return (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     socket.on("error", destroySocket)
     const locating = forwarder.locate?.(request)
-    const upgradeSoon = () => runSoon(() => socket.destroyed || upgrade(request, socket, head))
+    const upgradeSoon = (): void => {
+      if (!bursts.open(request, () => upgrade(request, socket, head))) refuse(request, socket, unavailable())
+    }
     if (locating === undefined) upgradeSoon()
     else void locating.then(upgradeSoon)
   }

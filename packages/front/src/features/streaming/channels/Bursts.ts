@@ -1,0 +1,44 @@
+/**
+ * Paces the streams that open and close. When a proxy restarts, all its streams close and return at once. That is
+ * seconds of work, in which requests would wait and then be refused.
+ */
+import type { IncomingMessage } from "node:http"
+import * as IdleQueue from "../../../admission/IdleQueue.ts"
+import type { Client } from "../../../http/ClientAddress.ts"
+import type { FrontLimits } from "../../../Settings.ts"
+
+/**
+ * Tasks in a batch, which is under 10 ms of work. So even a busy front opens about 600 streams a second. Streams close
+ * faster than they open, since they count for `socketsMax` until then. An event stream takes two tasks to close.
+ */
+export const batchSizes = { opening: 32, closing: 128 }
+
+/** With this many streams that wait for Postgres or a runner, the next batch takes the longest pause. */
+const enteringMax = 128
+
+export interface Bursts {
+  /** Runs `open` at once or in its turn. Returns false instead if too many streams wait, in all or from this address. */
+  readonly open: (request: IncomingMessage, open: () => void) => boolean
+  readonly close: (close: () => void) => void
+}
+
+/** `entering` returns the number of streams that have had their turn, and are not open yet. */
+export const make = (
+  limits: Pick<FrontLimits, "connectionsPerAddressMax" | "socketsMax">,
+  clientOf: (request: IncomingMessage) => Client,
+  entering: () => number
+): Bursts => {
+  const opening = IdleQueue.make({ batchSize: batchSizes.opening, isBehind: () => entering() >= enteringMax })
+  const closing = IdleQueue.make({ batchSize: batchSizes.closing })
+  return {
+    open: (request, open) => {
+      const { address, isLimited } = clientOf(request)
+      if (opening.waiting() >= limits.socketsMax) return false
+      // Behind a proxy, nothing else limits the connections of an address.
+      if (isLimited && opening.waiting(address) >= limits.connectionsPerAddressMax) return false
+      opening.add(address, open)
+      return true
+    },
+    close: (close) => closing.add("", close)
+  }
+}
