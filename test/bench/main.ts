@@ -16,6 +16,7 @@ import { feed } from "./feed/Feed.ts"
 import { reactions } from "./feed/Reactions.ts"
 import { figures } from "./figures/Figures.ts"
 import { forYou } from "./forYou/ForYou.ts"
+import { fronts } from "./fronts/Fronts.ts"
 import { gossip } from "./gossip/Gossip.ts"
 import { growth } from "./growth/Growth.ts"
 import type { Bench } from "./harness/Bench.ts"
@@ -61,6 +62,7 @@ const single: ReadonlyArray<Bench> = [
   stream,
   hotDay,
   cells,
+  fronts,
   growth,
   gossip,
   archive,

@@ -15,6 +15,7 @@ import { readFileSync, writeFileSync } from "node:fs"
 import { createServer } from "node:http"
 import { connect } from "node:http2"
 import { join } from "node:path"
+import { configure as caddy } from "../bench/fronts/Caddy.ts"
 import * as Program from "../cluster/Program.ts"
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8")
@@ -26,19 +27,6 @@ const edit = (original: string, ...changes) =>
 const blockWith = (page: string, word: string) => read(page).split("```").find((part) => part.includes(word))
 
 const times = (count: number, make) => Array.from({ length: count }, make)
-
-const caddy = Effect.fnUntraced(function*(cwd: string, port: number, fronts: Array<string>) {
-  const configuration = edit(
-    read("cluster/deploy/Caddyfile"),
-    ["\n{\n", "\n{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\nservers {\nprotocols h1 h2 h2c\n}\n"],
-    ["http://{$DOMAIN:social.example}", `http://127.0.0.1:${yield* findFreePort}`],
-    ["https://{$DOMAIN:social.example}", `http://127.0.0.1:${port}`]
-  )
-  writeFileSync(join(cwd, "Caddyfile"), configuration)
-  const { env, file } = yield* requireServer("caddy")
-  const folders = { HOME: cwd, XDG_DATA_HOME: cwd, XDG_CONFIG_HOME: cwd }
-  return { file, args: ["run"], env: { ...env, ...folders, FRONTS: fronts.join(" ") } }
-})
 
 /** Only the part before the first site, which chooses the front. nginx.release.test.ts has the rest. */
 const nginx = Effect.fnUntraced(function*(cwd: string, port: number, fronts: Array<string>) {

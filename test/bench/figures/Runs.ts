@@ -11,6 +11,7 @@ import type { GossipData } from "../gossip/Gossip.ts"
 import { judged, type MemoryData } from "../memory/Report.ts"
 import type { StreamResult } from "../stream/Stream.ts"
 import { day } from "./Day.ts"
+import { fronts } from "./Fronts.ts"
 import { growth, growthLarge, growthRepair } from "./Growth.ts"
 import { clients, loneWrites, million, web } from "./OneProcess.ts"
 import { peak, peakClients } from "./Peak.ts"
@@ -202,6 +203,7 @@ export const runs = {
   memory,
   stream,
   failover,
+  fronts,
   growth,
   growthLarge,
   growthRepair,

@@ -9,7 +9,7 @@ import * as Steps from "../day/Steps.ts"
 import * as Visitor from "./Visitor.ts"
 
 /** Enough for the server to batch its reads. */
-const atOnce = 24
+const usualAtOnce = 24
 /** A step that load shedding has refused is repeated, each time after a second. */
 const triesMax = 30
 /** Whole visits, so that V8 has compiled their code. */
@@ -25,8 +25,15 @@ const withRetries = async (step: Steps.Step, visit: Steps.Visit, tries = 1): Pro
   }
 }
 
-const visitAll = Effect.fnUntraced(
-  function*(port: number, people: ReadonlyArray<number>, random: Seeded.Seeded, isWhole: boolean) {
+/** Each of `people` visits once. A visit that is not whole ends after the second page. */
+export const visitAll = Effect.fnUntraced(
+  function*(
+    port: number,
+    people: ReadonlyArray<number>,
+    random: Seeded.Seeded,
+    isWhole: boolean,
+    atOnce: number = usualAtOnce
+  ) {
     const { close, send } = Visitor.pool(port)
     yield* Effect.addFinalizer(() => Effect.sync(close))
     const visitOne = async (person: number): Promise<void> => {
