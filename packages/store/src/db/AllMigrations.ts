@@ -140,6 +140,7 @@ import letterVariants from "./migrations/0170_letter_variants.ts"
 import formerUsernames from "./migrations/0172_former_usernames.ts"
 import appDatacenters from "./migrations/0173_app_datacenters.ts"
 import appModeration from "./migrations/0174_app_moderation.ts"
+import outboxStatistics from "./migrations/0175_outbox_statistics.ts"
 
 export const migrations = {
   "0001_accounts": accounts,
@@ -282,5 +283,6 @@ export const migrations = {
   "0170_letter_variants": letterVariants,
   "0172_former_usernames": formerUsernames,
   "0173_app_datacenters": appDatacenters,
-  "0174_app_moderation": appModeration
+  "0174_app_moderation": appModeration,
+  "0175_outbox_statistics": outboxStatistics
 }

@@ -1712,7 +1712,7 @@ CREATE TABLE outbox (
   attempts integer DEFAULT 0 NOT NULL,
   claimed_until timestamp with time zone NOT NULL,
   created_at timestamp with time zone DEFAULT now() NOT NULL
-) WITH (fillfactor=70, autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=5000);
+) WITH (fillfactor=70, autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=5000, autovacuum_analyze_threshold=10000);
 ALTER TABLE outbox ADD CONSTRAINT outbox_pkey PRIMARY KEY (id);
 CREATE INDEX outbox_notices ON outbox USING btree (id) WHERE kind = 5;
 CREATE TRIGGER queue_push_messages AFTER INSERT ON outbox FOR EACH ROW WHEN (new.kind = 5) EXECUTE FUNCTION queue_push_messages();
