@@ -42,6 +42,7 @@ const openTab = async (ids, shown = ids.slice(0, 3)) => {
     return [page.map(post), page.length > 0 && { link: `<http://localhost/?max_id=${page.at(-1)}>; rel="next"` }]
   }
   vi.stubGlobal("fetch", async ({ method, url }) => {
+    if (method !== "GET" && server.hangs) return new Promise((resolve) => onTestFinished(() => resolve(Response.json({}))))
     if (method !== "GET") return Response.json({}, { status: server.status })
     server.reads.push(new URL(url).pathname.slice("/api/v1/".length))
     const [body, headers] = answer(new URL(url))
@@ -278,6 +279,15 @@ test("a failure to mark a chat as read does not reload the chat, which would mar
   await show(historyQuery(api, [{ id: "7", acct: "ada" }]))
   server.status = 500
   expect(await readsOf(() => api.v1.conversations.$select("1").read().catch(() => {}))).toEqual([])
+})
+
+test("a slow request that marks a chat as read does not hold back its next message", async () => {
+  const { api, readsOf, receive, server, show } = await openTab([13_101])
+  await show(historyQuery(api, [{ id: "7", acct: "ada" }]))
+  server.hangs = true
+  void api.v1.conversations.$select("1").read()
+  const message = { type: "mention", account: { id: "7", acct: "ada" }, status: { visibility: "direct" } }
+  expect(await readsOf(() => receive("notification", message))).toEqual(["conversations/statuses"])
 })
 
 test.each([

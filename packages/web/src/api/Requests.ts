@@ -9,6 +9,9 @@ const runningWrites = new Set<{ readonly startedAt: number }>()
 export const isWriting = (): boolean =>
   [...runningWrites].some(({ startedAt }) => Date.now() - startedAt < requestMillisMax)
 
+/** The app sends these by itself, and shows nothing of them in advance. So reads need not wait for them. */
+const backgroundEnds = ["/read", "/markers", "/seen"]
+
 let writes = 0
 
 /** Grows with each write, so a reader can find out whether one began during its request. */
@@ -39,7 +42,7 @@ export const observe = async <T extends { readonly headers: Headers }>(
   let failure: unknown
   const write = { startedAt: Date.now() }
   writes++
-  runningWrites.add(write)
+  if (!backgroundEnds.some((end) => path.endsWith(end))) runningWrites.add(write)
   try {
     return await sending
   } catch (error) {
