@@ -61,7 +61,7 @@ const openTab = async () => {
   const lines = []
   const api = makeApi("token")
   const revalidate = makeRevalidation(api, queries, () => new Set(["9001"]))
-  causes.handle = (event) => markStaleAfter(queries, event)
+  causes.onCause = (event) => markStaleAfter(queries, event)
   staleOf(queries).listeners.add(() => setTimeout(() => void revalidate()))
   const unsubscribe = queries.getQueryCache().subscribe(() => {
     if (showsOld(queries) !== (lines.at(-1) ?? false)) lines.push(showsOld(queries))

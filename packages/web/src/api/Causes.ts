@@ -21,7 +21,7 @@ const waitingMax = 1_000
 interface Causes {
   readonly waiting: Array<Cause>
   /** Gets each cause at once. */
-  handle?: ((cause: Cause) => void) | undefined
+  onCause?: ((cause: Cause) => void) | undefined
   /** Called when a cause has to wait. */
   onWaiting?: (() => void) | undefined
 }
@@ -29,7 +29,7 @@ interface Causes {
 export const causes: Causes = { waiting: [] }
 
 export const report = (cause: Cause): void => {
-  if (causes.handle !== undefined) return causes.handle(cause)
+  if (causes.onCause !== undefined) return causes.onCause(cause)
   if (causes.waiting.length < waitingMax) causes.waiting.push(cause)
   causes.onWaiting?.()
 }

@@ -98,8 +98,8 @@ export const keepFresh = (
   }
   channel.addEventListener("message", ({ data }) => markStale(queries, data as Change, true))
   stale.listeners.add(schedule)
-  causes.handle = (cause) => typeof cause === "object" && "path" in cause ? onWrite(cause) : onEvent(cause)
-  causes.waiting.splice(0).forEach(causes.handle)
+  causes.onCause = (cause) => typeof cause === "object" && "path" in cause ? onWrite(cause) : onEvent(cause)
+  causes.waiting.splice(0).forEach(causes.onCause)
   schedule()
   window.addEventListener("visibilitychange", schedule)
   const stopNetwork = onNetworkChange(schedule)
@@ -115,7 +115,7 @@ export const keepFresh = (
     stopNetwork()
     window.removeEventListener("visibilitychange", schedule)
     stale.listeners.delete(schedule)
-    causes.handle = undefined
+    causes.onCause = undefined
     channel.close()
     clearTimeout(timer)
     clearTimeout(retryTimer)
