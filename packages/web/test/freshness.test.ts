@@ -42,9 +42,11 @@ const openTab = async (ids, shown = ids.slice(0, 3)) => {
     return [page.map(post), page.length > 0 && { link: `<http://localhost/?max_id=${page.at(-1)}>; rel="next"` }]
   }
   vi.stubGlobal("fetch", async ({ method, url }) => {
-    if (method !== "GET" && server.hangs) return new Promise((resolve) => onTestFinished(() => resolve(Response.json({}))))
+    if (method !== "GET" && server.hangs) {
+      return new Promise((resolve) => onTestFinished(() => resolve(Response.json({}))))
+    }
     if (method !== "GET") return Response.json({}, { status: server.status })
-    server.reads.push(new URL(url).pathname.slice("/api/v1/".length))
+    server.reads.push(new URL(url).pathname.split("/").slice(3).join("/"))
     const [body, headers] = answer(new URL(url))
     if (server.delay > 0) await new Promise((resolve) => setTimeout(resolve, server.delay))
     return Response.json(body, { headers: { ...headers, ...server.headers } })
