@@ -293,7 +293,10 @@ export const serve = (
         }
       })
     }, services)
-    const live = yield* features.startStreams(Throttle.forStreams(throttle, peers.of), forwarder, peers.of)
+    const live = yield* features.startStreams(Throttle.forStreams(throttle, peers.of), forwarder, {
+      clientOf: peers.of,
+      beginGrace: overload.beginGrace
+    })
     yield* AnnouncementEvents.start(community.announcements.current, instance.settings, live.broadcast)
     const { isDenied, isExcepted } = features.networkAccess
     const prepare = firstOptions?.prepareWith(router)

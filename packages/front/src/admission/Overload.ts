@@ -103,7 +103,9 @@ export const makeState = (
   return {
     level: () => level,
     isSaving: () => level !== "normal",
-    /** Whether a major garbage collection explains why requests wait. */
+    /** Gives other work that ends by itself the grace period of a major garbage collection. */
+    beginGrace: (): void => grace.onStart(clock()),
+    /** Whether a grace period explains why requests wait. */
     isCollecting: grace.isActive,
     collections: grace satisfies MajorCollections.Listener,
     mustDecide: (running: number) => {
@@ -183,7 +185,7 @@ export const make = (
   waitMillisMax: number,
   levelsByHand: LevelsByHand,
   isWarmingUp: () => boolean = () => false
-): Effect.Effect<Overload & { readonly isCollecting: () => boolean }, never, Scope.Scope> =>
+): Effect.Effect<Overload & Pick<ReturnType<typeof makeState>, "beginGrace" | "isCollecting">, never, Scope.Scope> =>
   Effect.gen(function*() {
     const run = Effect.runForkWith(yield* Effect.context<never>())
     const state = makeState(

@@ -2,6 +2,9 @@ import { afterEach, assert, beforeEach, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { vi } from "vitest"
 import * as IdleQueue from "../../src/admission/IdleQueue.ts"
+import * as Overload from "../../src/admission/Overload.ts"
+import * as Bursts from "../../src/features/streaming/channels/Bursts.ts"
+import { defaultLimits } from "../../src/Settings.ts"
 import { frozenLoopTime } from "../fixtures/LoopTime.ts"
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout"] }))
@@ -62,3 +65,33 @@ it.effect("keys take turns, and the tasks of a key keep their order", () =>
     assert.deepStrictEqual([queue.waiting(), queue.waiting("a"), queue.waiting("d")], [7, 4, 0])
     assert.deepStrictEqual([1, 2, 3, 4].map(() => after({ idle: 1 })), ["ab", "cA", "Ba", "a"])
   }))
+
+it.effect.each([
+  { kind: "opening", count: 10_000, isShed: false },
+  { kind: "closing", count: 10_000, isShed: false },
+  { kind: "opening", count: Bursts.largeBurstMin, isShed: true }
+])(
+  "two busy seconds with $count $kind streams: load is shed: $isShed",
+  ({ count, isShed, kind }) =>
+    Effect.gen(function*() {
+      yield* frozenLoopTime
+      let now = 0
+      const overload = Overload.makeState(20, undefined, undefined, () => now)
+      /** 200 requests a second arrive throughout. */
+      const pass = (turns: number, waitMillis: number, busyShare: number) => {
+        for (let turn = 0; turn < turns; turn++) {
+          for (let request = 0; request < 20; request++) overload.mustDecide(0)
+          overload.observe(waitMillis, busyShare, now += 100)
+        }
+      }
+      pass(100, 0, 0.3)
+      const clientOf = () => ({ address: "", isLimited: false })
+      const bursts = Bursts.make(defaultLimits, { clientOf, beginGrace: overload.beginGrace }, () => 0)
+      for (let stream = 0; stream < count; stream++) {
+        if (kind === "opening") bursts.open({}, () => {})
+        else bursts.close(() => {})
+      }
+      pass(20, 80, 1)
+      assert.strictEqual(overload.isSaving(), isShed)
+    })
+)

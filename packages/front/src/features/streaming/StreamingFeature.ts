@@ -10,13 +10,13 @@ import { PostStore } from "@rookery/store/posts/PostStore"
 import { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
-import type { Peers } from "../../admission/Peers.ts"
 import type { Listener } from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
 import type { Feature } from "../Feature.ts"
 import type * as ListFeature from "../lists/ListFeature.ts"
 import type * as NotificationFeature from "../notifications/NotificationFeature.ts"
+import type * as Bursts from "./channels/Bursts.ts"
 import * as Presence from "./Presence.ts"
 import * as PresenceRoutes from "./PresenceRoutes.ts"
 import * as StreamChanges from "./StreamChanges.ts"
@@ -28,7 +28,7 @@ import type { AuthorizeStream } from "./StreamRequest.ts"
 export type StartStreams = (
   authorize: AuthorizeStream,
   forwarder: RequestForwarder,
-  clientOf: Peers["of"]
+  admission: Bursts.Admission
 ) => Effect.Effect<StreamingServer.StreamingServer & { readonly listener: Listener }, never, Scope.Scope>
 
 type Stores =
@@ -60,9 +60,9 @@ export const make = (
       posts: yield* PostStore,
       streamEvents: yield* StreamEventStore
     }
-    const startStreams: StartStreams = (authorize, forwarder, clientOf) =>
+    const startStreams: StartStreams = (authorize, forwarder, admission) =>
       Effect.map(
-        StreamingServer.make(needs, authorize, forwarder, clientOf),
+        StreamingServer.make(needs, authorize, forwarder, admission),
         (server) => ({ ...server, listener: StreamChanges.listener(server) })
       )
     const routes = PresenceRoutes.routes({ ...needs, online: yield* Presence.everywhere(needs) })

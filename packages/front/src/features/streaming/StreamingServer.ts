@@ -12,7 +12,6 @@ import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore
 import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Exit, type Scope } from "effect"
 import type { IncomingMessage, Server, ServerResponse } from "node:http"
-import type { Peers } from "../../admission/Peers.ts"
 import type { NotificationChanges } from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Failures from "../../http/Failures.ts"
@@ -98,7 +97,7 @@ export interface StreamingServer {
   readonly reactions: ReactionStreams.ReactionStreams
 }
 
-const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates, clientOf: Peers["of"]) =>
+const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates, admission: Bursts.Admission) =>
   Effect.gen(function*() {
     const { limits } = deps.settings
     const people = People.make()
@@ -138,7 +137,7 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates, clien
       open,
       entering: 0,
       isClosed: false,
-      bursts: Bursts.make(limits, clientOf, () => clients.entering),
+      bursts: Bursts.make(limits, admission, () => clients.entering),
       people,
       subscriptions,
       lists: {
@@ -213,7 +212,7 @@ export const make = (
   deps: Needs,
   authorize: StreamRequest.AuthorizeStream,
   forwarder: RequestForwarder,
-  clientOf: Peers["of"]
+  admission: Bursts.Admission
 ): Effect.Effect<StreamingServer, never, Scope.Scope> =>
   Effect.gen(function*() {
     const withCards = yield* CardStates.addTo(yield* ViewerStates.make(deps, deps.blocksAndMutes), deps)
@@ -224,7 +223,7 @@ export const make = (
       deps.hydration
     )
     const viewerStates = QuoteStates.addTo(withRules, deps.hydration, deps)
-    const { check, clients, reactions, retries } = yield* makeClients(deps, viewerStates, clientOf)
+    const { check, clients, reactions, retries } = yield* makeClients(deps, viewerStates, admission)
     const run = yield* makeRun
     yield* PublicTimelineStreams.listen(deps.bus, {
       people: clients.people,

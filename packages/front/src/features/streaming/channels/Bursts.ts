@@ -16,6 +16,19 @@ export const batchSizes = { opening: 32, closing: 128 }
 /** With this many streams that wait for Postgres or a runner, the next batch takes the longest pause. */
 const enteringMax = 128
 
+/** With this many tasks in a queue, the burst is large enough to delay requests. */
+export const largeBurstMin = 256
+
+/** What the pacing needs from the front's admission. */
+export interface Admission {
+  readonly clientOf: (request: IncomingMessage) => Client
+  /**
+   * Runs for each stream of a large burst. Accepting and closing its connections cannot wait for idle time, and
+   * refusing requests would not shorten that work.
+   */
+  readonly beginGrace: () => void
+}
+
 export interface Bursts {
   /** Runs `open` at once or in its turn. Returns false instead if too many streams wait, in all or from this address. */
   readonly open: (request: IncomingMessage, open: () => void) => boolean
@@ -25,20 +38,24 @@ export interface Bursts {
 /** `entering` returns the number of streams that have had their turn, and are not open yet. */
 export const make = (
   limits: Pick<FrontLimits, "connectionsPerAddressMax" | "socketsMax">,
-  clientOf: (request: IncomingMessage) => Client,
+  { beginGrace, clientOf }: Admission,
   entering: () => number
 ): Bursts => {
   const opening = IdleQueue.make({ batchSize: batchSizes.opening, isBehind: () => entering() >= enteringMax })
   const closing = IdleQueue.make({ batchSize: batchSizes.closing })
+  const add = (queue: IdleQueue.IdleQueue, key: string, task: () => void): void => {
+    queue.add(key, task)
+    if (queue.waiting() >= largeBurstMin) beginGrace()
+  }
   return {
     open: (request, open) => {
       const { address, isLimited } = clientOf(request)
       if (opening.waiting() >= limits.socketsMax) return false
       // Behind a proxy, nothing else limits the connections of an address.
       if (isLimited && opening.waiting(address) >= limits.connectionsPerAddressMax) return false
-      opening.add(address, open)
+      add(opening, address, open)
       return true
     },
-    close: (close) => closing.add("", close)
+    close: (close) => add(closing, "", close)
   }
 }
