@@ -25,39 +25,65 @@ const anyPost = ({ home, random }: Visit): Status => {
   return status.reblog ?? status
 }
 
-export const open: Step = async (visit) => {
+const firstPage: Step = async (visit) => {
   visit.home = await visit.read(homePath)
-  await visit.send("/api/v2/notifications/unread_count")
-  await visit.send("/api/v1/markers?timeline[]=home&timeline[]=notifications")
+}
+
+const unreadCount: Step = ({ send }) => send("/api/v2/notifications/unread_count")
+const markers: Step = ({ send }) => send("/api/v1/markers?timeline[]=home&timeline[]=notifications")
+
+export const open: Step = async (visit) => {
+  for (const step of [firstPage, unreadCount, markers]) await step(visit)
 }
 
 export const nextPage: Step = ({ home, send }) => send(`${homePath}&max_id=${home.at(-1)!.id}`)
 
 const poll: Step = ({ home, send }) => send(`${homePath}&since_id=${home[0]!.id}`)
+const thread: Step = (visit) => visit.send(`/api/v1/statuses/${anyPost(visit).id}/context`)
+const profile: Step = (visit) => visit.send(`/api/v1/accounts/${anyPost(visit).account.id}/statuses?limit=20`)
 
-const readNotifications: Step = async ({ read, send }) => {
-  const page = await read<{ notification_groups: Array<{ page_max_id: string }> }>("/api/v2/notifications?limit=20")
+const notificationsPath = "/api/v2/notifications?limit=20"
+const saveMarker = ({ send }: Visit, id: string) => send("/api/v1/markers", { notifications: { last_read_id: id } })
+
+const readNotifications: Step = async (visit) => {
+  const page = await visit.read<{ notification_groups: Array<{ page_max_id: string }> }>(notificationsPath)
   const [newest] = page.notification_groups
-  if (newest) await send("/api/v1/markers", { notifications: { last_read_id: newest.page_max_id } })
+  if (newest) await saveMarker(visit, newest.page_max_id)
 }
+
+const like: Step = (visit) => visit.send(`/api/v1/statuses/${anyPost(visit).id}/favourite`, {})
+
+const post: Step = (visit) =>
+  visit.send("/api/v1/statuses", {
+    status: Words.text(visit.random),
+    in_reply_to_id: visit.random.chance(0.2) ? anyPost(visit).id : undefined
+  })
+
+/** Each of these makes one request. All but the first need a Home that is not empty. */
+export const kinds = {
+  firstPage,
+  nextPage,
+  markers,
+  poll,
+  unreadCount,
+  thread,
+  notifications: ({ send }) => send(notificationsPath),
+  profile,
+  saveMarker: (visit) => saveMarker(visit, visit.home[0]!.id),
+  like,
+  post
+} satisfies Record<string, Step>
 
 /** What follows `open`, with the share of visits that have it. */
 const reads: ReadonlyArray<readonly [number, Step]> = [
   [0.9, nextPage],
   [1, poll],
-  [1, (visit) => visit.send(`/api/v1/statuses/${anyPost(visit).id}/context`)],
+  [1, thread],
   [1, poll],
   [0.3, readNotifications],
-  [0.3, (visit) => visit.send(`/api/v1/accounts/${anyPost(visit).account.id}/statuses?limit=20`)]
+  [0.3, profile]
 ]
-const writes: typeof reads = [
-  [0.5, (visit) => visit.send(`/api/v1/statuses/${anyPost(visit).id}/favourite`, {})],
-  [0.25, (visit) =>
-    visit.send("/api/v1/statuses", {
-      status: Words.text(visit.random),
-      in_reply_to_id: visit.random.chance(0.2) ? anyPost(visit).id : undefined
-    })]
-]
+const writes: typeof reads = [[0.5, like], [0.25, post]]
 
 /** The mean. `open` has three requests, and `readNotifications` two. */
 export const requestsPerVisit = [...reads, ...writes]

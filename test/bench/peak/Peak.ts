@@ -10,6 +10,7 @@ import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import * as Data from "../million/Data.ts"
 import { type DataSet, dataSets } from "../million/DataSets.ts"
 import { otherCheckout } from "../neighbours/Server.ts"
+import * as Kinds from "./Kinds.ts"
 import * as Measurement from "./Measurement.ts"
 import * as Rates from "./Rates.ts"
 import { isSustained, type PeakData, peakReport } from "./Report.ts"
@@ -17,7 +18,7 @@ import * as Streams from "./Streams.ts"
 import * as Subject from "./Subject.ts"
 
 const set: DataSet = { ...dataSets["young"]!, people: 100_000, postsPerPerson: 14, historyDays: 7 }
-const allParts = ["load", "plain", "clients", "reconnect", "rates"] as const
+const allParts = ["load", "plain", "kinds", "clients", "reconnect", "rates"] as const
 const full = {
   /** Three times the mean of a day. */
   rate: 230,
@@ -58,6 +59,7 @@ const planOf = (options: BenchOptions) => {
     servers,
     hasSnapshot,
     parts: partsOf(options, allParts),
+    kinds: choiceOf(options, "kinds", Kinds.names, Kinds.names.join()),
     people: Math.max(peopleMin, Math.round(set.people * options.scale)),
     rate: rates(options, "rate", [full.rate])[0]!,
     rates: rates(options, "rates", full.rates),
@@ -102,6 +104,7 @@ const measureServer = Effect.fnUntraced(
 
     yield* subject.warmUp
     if (has("plain")) yield* measure({ part: "plain", seconds: plan.seconds / 2 })
+    if (has("kinds")) results.kinds.push(...yield* Kinds.measure(subject, { ...plan, seconds: options.seconds }))
     if (subject.name !== "bare" && (has("clients") || has("reconnect"))) yield* Effect.scoped(withIdleStreams)
     // The rates come last, since they end in overload, which would raise the highest memory of a later part.
     yield* Rates.climb(has("rates") ? plan.rates : [], (rate) => {
@@ -127,15 +130,16 @@ const run = Effect.fnUntraced(function*(options: BenchOptions) {
   const data = yield* Data.prepare({ set, months: 0, people, seed: options.seed, checkout, folder })
   const isFullSize = people >= set.people && plan.rate >= full.rate && plan.streams >= full.streams &&
     plan.cacheMegabytes === full.cache && plan.memoryMegabytes === full.memory
-  const results: PeakData = { people, isFullSize, measurements: [], streams: [] }
+  const results: PeakData = { people, isFullSize, measurements: [], kinds: [], streams: [] }
   for (const name of plan.servers) {
     const hasWork = name === "bare"
-      ? plan.parts.includes("plain") || plan.parts.includes("rates")
+      ? plan.parts.some((part) => part === "plain" || part === "kinds" || part === "rates")
       : plan.parts.some((part) => part !== "load") || plan.hasSnapshot
     if (!hasWork) continue
     const subject = Subject.start(name, data, plan, options)
     yield* Effect.scoped(Effect.flatMap(subject, (started) => measureServer(started, plan, options, results)))
   }
+  if (plan.parts.includes("kinds")) results.emptyMillis = yield* Kinds.measureEmpty({ ...plan, seconds: options.seconds })
   return peakReport(results)
 })
 
@@ -145,7 +149,8 @@ export const peak: Bench = {
   options: {
     checkout: "folder of an earlier checkout, whose server is measured too; new data gets its schema",
     servers: `servers to measure, separated by commas: ${Subject.names.join(", ")} (all)`,
-    parts: `${allParts.join(", ")}; clients and reconnect have real clients, and only reconnect uses --seconds (all)`,
+    parts: `${allParts.join(", ")}; clients and reconnect have real clients; kinds and reconnect use --seconds (all)`,
+    kinds: `requests that the part kinds measures, each alone: ${Kinds.names.join(", ")} (all)`,
     minutes: `length of clients; plain takes half, and each rate has the requests of a quarter (${full.minutes})`,
     force: "yes: a part without a major collection in two thirds of its time gets a forced one (yes)",
     rate: `requests a second at the peak (${full.rate})`,

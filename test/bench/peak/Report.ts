@@ -2,6 +2,7 @@
 import type { Goal, Report } from "../harness/Bench.ts"
 import { type Cell, format, type Table } from "../harness/Table.ts"
 import { p99MillisMax } from "../million/Run.ts"
+import type * as Kinds from "./Kinds.ts"
 import type { Measurement } from "./Measurement.ts"
 import type * as Streams from "./Streams.ts"
 import type { Name } from "./Subject.ts"
@@ -20,6 +21,9 @@ export interface PeakData {
   /** Whether people, rate, streams and memory are those for which the goals were set. */
   readonly isFullSize: boolean
   readonly measurements: Array<Measurement>
+  readonly kinds: Array<Kinds.Cost>
+  /** CPU time of a request to a server that has only `node:http`, and answers nothing. */
+  emptyMillis?: number
   readonly streams: Array<IdleStreams>
 }
 
@@ -48,7 +52,18 @@ const statementTable = ({ part, server, statements, visits }: Measurement): Tabl
     .map((one) => [one.statements / visits, one.buffers / visits, one.query.replace(/\s+/g, " ").trim().slice(0, 130)])
 })
 
-const tablesOf = ({ measurements: all, people, streams }: PeakData): ReadonlyArray<Table> => {
+const kindTable = ({ emptyMillis, kinds }: PeakData): Table => ({
+  title: "Each kind of request alone, with the background work of that time. CPU time is in ms",
+  columns: ["request", "server", "CPU of Node", "of Postgres", "statements", "buffers"],
+  rows: [
+    ...emptyMillis === undefined ? [] : [["empty", "node:http", emptyMillis, "", "", ""]],
+    ...[...Map.groupBy(kinds, ({ kind }) => kind).values()].flat()
+      .map((one) => [one.kind, one.server, one.nodeMillis, one.postgresMillis, one.statements, one.buffers])
+  ]
+})
+
+const tablesOf = (data: PeakData): ReadonlyArray<Table> => {
+  const { measurements: all, people, streams } = data
   const memory = [...new Set(all.map((one) => one.memory))].join("; ")
   return [
     tableOf(`Requests of ${people} people, in ms. Memory was ${memory}`, all, {
@@ -77,6 +92,7 @@ const tablesOf = ({ measurements: all, people, streams }: PeakData): ReadonlyArr
       "timelines": ({ timelines }) => timelines.after,
       "pauses": ({ pauses }) => pauses
     }),
+    kindTable(data),
     {
       title: "Idle streams",
       columns: ["server", "part", "wanted", "open", "failed attempts", "seconds to reconnect"],
@@ -116,7 +132,7 @@ const clientGoals = (own: Measurement, { open, wanted }: IdleStreams): ReadonlyA
   atMost("real clients: idle streams lost", wanted - open, 0),
   atMost("real clients: p99, ms", own.latency.p99, 50),
   atMost("real clients: the slowest request, ms", own.latency.max, 250, " (aim)"),
-  atMost("real clients: statements of a visit", statementsOf(own), 6),
+  atMost("real clients: statements of a visit", statementsOf(own), 3.3, " (aim: 2.5)"),
   atMost("real clients: Node's highest memory, MB", own.heap.rssMax / 1e6, 1_500, " (aim)")
 ]
 
@@ -126,8 +142,9 @@ const undecided = (goals: ReadonlyArray<Goal>): ReadonlyArray<Goal> =>
 const cpuGoals = (own: Measurement, bare: Measurement): ReadonlyArray<Goal> => {
   const postgresRatio = own.postgresMillis / bare.postgresMillis
   const goals = [
-    atMost("CPU time relative to the bare server", cpuOf(own) / cpuOf(bare), 1, " (aim: 0.8)"),
-    atMost("Postgres' CPU time relative to the bare server", postgresRatio, 0.7, " (aim: 0.5)")
+    atMost("CPU time relative to the bare server", cpuOf(own) / cpuOf(bare), 0.8, " (aim: 0.5)"),
+    atMost("Postgres' CPU time relative to the bare server", postgresRatio, 0.45, " (aim: 0.3)"),
+    atMost("statements of a visit", statementsOf(own), 3.3, " (aim: 2.5)")
   ]
   // A refused request is cheap. So are a degraded response, and a time without a major collection.
   return didAllWork(own) && didAllWork(bare) && own.majors > 0 ? goals : undecided(goals)
@@ -164,7 +181,10 @@ const reconnectGoals = (
   atMost("reconnect: streams that did not return", wanted - open, 0)
 ]
 
-const goalsOf = ({ measurements, streams }: PeakData): ReadonlyArray<Goal> => {
+const memoryGoal = (markers: Kinds.Cost, emptyMillis: number): Goal =>
+  atMost("CPU time of a request from memory, relative to node:http", markers.nodeMillis / emptyMillis, 2.5, " (aim: 2)")
+
+const goalsOf = ({ emptyMillis, kinds, measurements, streams }: PeakData): ReadonlyArray<Goal> => {
   const find = (server: Name, part: Measurement["part"]) =>
     measurements.find((one) => one.server === server && one.part === part)
   const [clients, plain, bare, reconnect] = [
@@ -176,9 +196,11 @@ const goalsOf = ({ measurements, streams }: PeakData): ReadonlyArray<Goal> => {
   const [idle, returned] = (["clients", "reconnect"] as const).map((wanted) =>
     streams.find(({ part, server }) => server === "rookery" && part === wanted)
   )
+  const markers = kinds.find(({ kind, server }) => server === "rookery" && kind === "markers")
   return [
     ...clients && idle ? clientGoals(clients, idle) : [],
     ...plain && bare ? cpuGoals(plain, bare) : [],
+    ...markers && emptyMillis ? [memoryGoal(markers, emptyMillis)] : [],
     ...find("rookery", "rates") && find("bare", "rates") ? [rateGoal(measurements)] : [],
     ...reconnect && returned ? reconnectGoals(reconnect, returned) : []
   ]
