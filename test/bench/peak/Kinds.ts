@@ -36,7 +36,10 @@ const atOnce = 24
 const warmRequests = 10_000
 
 const visitsOf = Effect.fnUntraced(function*(port: number, people: number, seed: number, { rate, seconds }: Load) {
-  const { send } = yield* Effect.acquireRelease(Effect.sync(() => Visitor.pool(port)), (pool) => Effect.sync(pool.close))
+  const { send } = yield* Effect.acquireRelease(
+    Effect.sync(() => Visitor.pool(port)),
+    (pool) => Effect.sync(pool.close)
+  )
   const random = Seeded.make(seed)
   return Array.from(
     { length: Math.ceil(rate * seconds) },
@@ -100,7 +103,7 @@ export const measure = Effect.fnUntraced(
 
 /** Returns the CPU time of a request to `emptyServer.ts`, in ms. */
 export const measureEmpty = Effect.fnUntraced(function*({ rate, seconds }: Load) {
-  const { pid, port } = yield* ChildServer.start("node:http", null, {}, join(import.meta.dirname, "emptyServer.ts"))
+  const { pid, port } = yield* ChildServer.start("node:http", {}, {}, join(import.meta.dirname, "emptyServer.ts"))
   const cpu = processCpu([{ name: "server", pid }])
   const visits = yield* visitsOf(port, 1, 1, { rate: warmRequests, seconds: 1 })
   yield* runAll(visits, Steps.kinds.markers)

@@ -139,7 +139,9 @@ const run = Effect.fnUntraced(function*(options: BenchOptions) {
     const subject = Subject.start(name, data, plan, options)
     yield* Effect.scoped(Effect.flatMap(subject, (started) => measureServer(started, plan, options, results)))
   }
-  if (plan.parts.includes("kinds")) results.emptyMillis = yield* Kinds.measureEmpty({ ...plan, seconds: options.seconds })
+  if (plan.parts.includes("kinds")) {
+    results.emptyMillis = yield* Kinds.measureEmpty({ ...plan, seconds: options.seconds })
+  }
   return peakReport(results)
 })
 
