@@ -32,6 +32,11 @@ const V8_FLAGS = [
  * of the size of a password hash (19 MB), once for each thread, which doubled a server's memory.
  */
 const LARGE_BLOCK_BYTES = 1_048_576
+/**
+ * Free memory that the allocator keeps, in bytes. With its default of 128 kB, it returns the work space of each
+ * compressed response to the system, and asks for it again.
+ */
+const KEPT_FREE_BYTES = 4_194_304
 const OLDEST_NODE = 20
 /** This version runs TypeScript files directly, and Effect 4 needs it. */
 const PROGRAM_NODE = 24
@@ -47,6 +52,7 @@ export function launch(program, args, { defaults = {}, overrides = {} }) {
   const nodeArgs = [...flags, program, ...args]
   const env = {
     MALLOC_MMAP_THRESHOLD_: `${LARGE_BLOCK_BYTES}`,
+    MALLOC_TRIM_THRESHOLD_: `${KEPT_FREE_BYTES}`,
     ...defaults,
     ...process.env,
     ...overrides,
