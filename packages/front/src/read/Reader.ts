@@ -131,6 +131,8 @@ export interface Page {
  */
 const plainRefillsMax = 1
 
+const emptyList = Effect.succeed(Buffer.from("[]"))
+
 export const make = (
   hydration: Hydration,
   viewerStates: ViewerStates,
@@ -143,6 +145,19 @@ export const make = (
     relations
   )
 
+  /** Steps two and three. Most polls for new posts, and most threads, have no ids. */
+  const visible = (
+    viewer: Account | undefined,
+    ids: ReadonlyArray<bigint>,
+    context: DisplayContext = "offered",
+    filterContext?: FilterContext | null,
+    readsRepliesTo?: Rules.ReadsRepliesTo
+  ): Effect.Effect<Array<Hydrated>, StoreError> =>
+    ids.length === 0 ? Effect.succeed([]) : Effect.flatMap(
+      hydration.posts(ids),
+      (posts) => Rules.visible(relations, viewer, posts, context, filterContext, readsRepliesTo)
+    )
+
   /** Steps one to three. */
   const readOnce = Effect.fnUntraced(function*<E>(timeline: Timeline<E>, query: PageQuery, refills: number) {
     const { belongs, context, readsRepliesTo, skeleton, viewer } = timeline
@@ -151,8 +166,7 @@ export const make = (
         ? query
         : { ...query, shownTo: { viewer: viewer?.id, context, visits: viewer?.visits } }
     )
-    const posts = yield* hydration.posts(ids)
-    const shown = yield* Rules.visible(relations, viewer, posts, context, usualContexts[context], readsRepliesTo)
+    const shown = yield* visible(viewer, ids, context, usualContexts[context], readsRepliesTo)
     return {
       items: belongs === undefined ? shown : shown.filter(belongs),
       newest: ids[0],
@@ -164,7 +178,9 @@ export const make = (
 
   /** Step four. */
   const present: Reader["present"] = (viewer, items) =>
-    Effect.map(withQuotes.of(viewer, items), (own) => Presentation.list(items, own, viewer === undefined))
+    items.length === 0
+      ? emptyList
+      : Effect.map(withQuotes.of(viewer, items), (own) => Presentation.list(items, own, viewer === undefined))
 
   const fillVisible = <E>(timeline: Timeline<E>, query: PageQuery, spare = 0) =>
     Refill.untilFull({ query, spare, read: (part, refills) => readOnce(timeline, part, refills) })
@@ -233,9 +249,6 @@ export const make = (
       (page): Page => isPartial || read.some(hydration.isUnavailable) ? { ...page, isPartial: true } : page
     )
   }
-
-  const visible: Reader["visible"] = (viewer, ids, context = "offered", filterContext) =>
-    Effect.flatMap(hydration.posts(ids), (posts) => Rules.visible(relations, viewer, posts, context, filterContext))
 
   const one: Reader["one"] = (viewer, id) =>
     Effect.flatMap(
