@@ -16,7 +16,7 @@ import type { Rpc } from "effect/rpc"
 export type Messages = Readonly<Record<string, ReadonlyArray<Rpc.AnyWithProps>>>
 
 type Answer = Effect.Effect<unknown, unknown>
-type Methods = Readonly<Record<string | symbol, (input: unknown, options?: unknown) => Answer>>
+type Methods = Readonly<Record<string, (input: unknown, options?: unknown) => Answer>>
 
 interface Actor {
   readonly address: EntityAddress.EntityAddress
@@ -73,19 +73,24 @@ const make = Effect.fnUntraced(function*(messages: Messages) {
     Effect.map(sharding.makeClient(entity), (usual) => {
       const actors = running.get(entity.type)
       if (actors === undefined) return usual
-      const rpcs = new Map<string | symbol, Rpc.AnyWithProps>(messages[entity.type]!.map((rpc) => [rpc._tag, rpc]))
-      const methodOf = (id: string, tag: string | symbol): Methods[string] => {
+      const rpcs = new Map(messages[entity.type]!.map((rpc) => [rpc._tag, rpc]))
+      const tags = [...entity.protocol.requests.keys()]
+      const methodOf = (id: string, tag: string): Methods[string] => {
         const rpc = rpcs.get(tag)
-        const usualMethod = () => (usual(id) as unknown as Methods)[tag]!
-        return rpc === undefined ? usualMethod() : (payload, options) =>
+        const usualMethod = (usual(id) as unknown as Methods)[tag]!
+        return rpc === undefined ? usualMethod : (payload, options) =>
           Effect.suspend(() => {
             const actor = options === undefined && Tracing.current() === undefined ? actors.get(id) : undefined
             return actor !== undefined && sharding.hasShardId(actor.address.shardId)
               ? actor.call(rpc, payload)
-              : usualMethod()(payload, options)
+              : usualMethod(payload, options)
           })
       }
-      return (id) => new Proxy({}, { get: (_, tag) => methodOf(id, tag) }) as ReturnType<typeof usual>
+      const clients = new Map<string, Methods>()
+      return (id) => {
+        if (!clients.has(id)) clients.set(id, Object.fromEntries(tags.map((tag) => [tag, methodOf(id, tag)])))
+        return clients.get(id) as unknown as ReturnType<typeof usual>
+      }
     })
 
   return Sharding.Sharding.of({ ...sharding, makeClient, registerEntity })

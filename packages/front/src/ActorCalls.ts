@@ -64,8 +64,10 @@ const isRetryable = (error: CallError): boolean => {
 
 const inRunners = Waits.on("runners")
 
-/** Waits 20, 40, 80 … 640 ms with jitter, until the surrounding timeout ends it. */
-const backoff = Schedule.exponential(20).pipe(
+const firstRetryMillis = 20
+
+/** Later retries wait 40, 80 … 640 ms with jitter, until the surrounding timeout ends them. */
+const backoff = Schedule.exponential(2 * firstRetryMillis).pipe(
   Schedule.modifyDelay(({ duration }) => Effect.succeed(Duration.min(duration, Duration.millis(640)))),
   Schedule.jittered
 )
@@ -92,9 +94,14 @@ const bounded =
         if (last?._tag === "Unavailable") log(Cause.fail(last))
         return Effect.fail(unavailable())
       }
-      return failIfActorStops(call).pipe(
-        Tracing.span("message", { kind: "client" }),
-        Effect.retry({ while: (error) => isRetryable(last = error), schedule: backoff }),
+      const mayRetry = (error: CallError): boolean => isRetryable(last = error)
+      const attempt = Tracing.span("message", { kind: "client" })(failIfActorStops(call))
+      return attempt.pipe(
+        // Few calls need a schedule, so it is set up only after a failure.
+        Effect.catchIf(
+          mayRetry,
+          () => Effect.delay(Effect.retry(attempt, { while: mayRetry, schedule: backoff }), firstRetryMillis)
+        ),
         Effect.mapError(answerOf),
         Effect.timeoutOrElse({ duration: millis, orElse: giveUp }),
         inRunners
