@@ -1,7 +1,6 @@
 /** Applies load shedding to a request: refuses it when it arrives, or drops a read that is under way. */
 import * as Metrics from "@rookery/observe/Metrics"
 import * as ConnectionQueue from "@rookery/store/admission/ConnectionQueue"
-import { Effect } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import { type ApiError, overloaded } from "../http/Errors.ts"
 import type { Route } from "../http/Route.ts"
@@ -29,7 +28,7 @@ export interface Watch {
   /** Why the read was dropped: its client has gone, or it has waited too long for a connection. */
   dropped: "gone" | "late" | undefined
   /** Makes the statements of the handler count for its route. */
-  readonly inShare: <A, E>(handler: Effect.Effect<A, E>) => Effect.Effect<A, E>
+  readonly caller: ConnectionQueue.Caller | undefined
 }
 
 export interface Shedding {
@@ -66,10 +65,9 @@ export const make = (overload: Overload, shareOf: RouteShares, active: ActiveReq
       }
       if (isDroppable(route) && !response.destroyed) response.on("close", onClose)
       const consumer = shareOf(route)
-      const caller = consumer && { consumer, abort: isDroppable(route) ? onLate : undefined }
       const watch: Watch = {
         dropped: undefined,
-        inShare: (handler) => caller ? Effect.provideService(handler, ConnectionQueue.CurrentCaller, caller) : handler
+        caller: consumer && { consumer, abort: isDroppable(route) ? onLate : undefined }
       }
       return watch
     }

@@ -148,15 +148,6 @@ const refuse = (rateClass: RouteClass, rule: Rule, { limit, resetAt }: Usage): A
   return tooMany(limit, resetAt)
 }
 
-/**
- * Runs `next` after `first`, without Effect's overhead if `first` is already done. This helper runs several times for
- * each request.
- */
-const andThen = <E, E2>(
-  first: Effect.Effect<void, E>,
-  next: () => Effect.Effect<void, E2>
-): Effect.Effect<void, E | E2> => first === Effect.void ? next() : Effect.flatMap(first, next)
-
 /** Counts a request eagerly, before the returned effect runs. Fails if the key is over the limit. */
 const count = (counted: CountedRequest, rule: Rule | undefined, key: string): Effect.Effect<void, ApiError> => {
   if (rule === undefined) return Effect.void
@@ -313,7 +304,7 @@ export const make = (
     if (account === undefined) return identity?.key === undefined ? countAnonymous(counted) : Effect.void
     if (!counted.client.isLimited || !identity!.isLimited) return Effect.void
     if (identity!.key?.kind !== "server") crowds.see(counted.client.address, account.no)
-    return andThen(
+    return Effect.flatMapEager(
       count(counted, tokenRuleOf(identity!), identity!.tokenHash),
       () => count(counted, classes[counted.rateClass].byAccount, String(account.no))
     )
@@ -352,16 +343,16 @@ export const make = (
       if (!isLimited || rateClass === "probe") return Effect.void
       const { byAddress } = classes[rateClass]
       const all = count(counted, rules.address, address)
-      if (byAddress !== undefined) return andThen(all, () => count(counted, byAddress, address))
-      return hasToken ? all : andThen(all, () => countAnonymous(counted))
+      if (byAddress !== undefined) return Effect.flatMapEager(all, () => count(counted, byAddress, address))
+      return hasToken ? all : Effect.flatMapEager(all, () => countAnonymous(counted))
     },
     identify: (counted, access, headers, fields) =>
-      Effect.flatMap(authorize(tokens.peek, resolve(counted), access, headers, fields), (identity) => {
+      Effect.flatMapEager(authorize(tokens.peek, resolve(counted), access, headers, fields), (identity) => {
         const key = identity?.key
         const ofCaller = countCaller(counted, identity)
         // The key is counted last, so that a person's refused requests do not use up the whole app's limit.
-        const counting = key === undefined ? ofCaller : andThen(ofCaller, () => countKey(counted, key))
-        return counting === Effect.void ? Effect.succeed(identity) : Effect.as(counting, identity)
+        const counting = key === undefined ? ofCaller : Effect.flatMapEager(ofCaller, () => countKey(counted, key))
+        return Effect.mapEager(counting, () => identity)
       })
   }
 }

@@ -17,7 +17,7 @@ export interface Answer {
    */
   readonly stream?: { readonly size: number | undefined; readonly bytes: Readable }
   /** Whether only this answer uses the body. Its memory then returns to the pool after it is sent (BufferPool.ts). */
-  readonly isPooled?: true
+  readonly isPooled?: boolean
   /** More headers: name, value, name, value. */
   readonly headers?: ReadonlyArray<string>
 }

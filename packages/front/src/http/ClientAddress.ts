@@ -89,6 +89,6 @@ export const mayBeUntrustedProxy = ({ headers, socket }: IncomingMessage, { addr
 
 /** Returns the network that one customer usually has: an IPv4 address, or the first 64 bits of an IPv6 address. */
 export const networkOf = (address: string): string => {
-  if (isIP(address) !== 6) return address
+  if (!address.includes(":") || isIP(address) !== 6) return address
   return ipaddr.IPv6.parse(address.split("%", 1)[0]!).parts.slice(0, 4).map((part) => part.toString(16)).join(":")
 }

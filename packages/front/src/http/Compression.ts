@@ -1,4 +1,5 @@
 /** Compresses pages, and the answers of the API that Compressible.ts allows. */
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import { Array as Arrays, Effect } from "effect"
 import Negotiator from "negotiator"
 import { promisify } from "node:util"
@@ -94,23 +95,32 @@ const withWeakTag = (headers: ReadonlyArray<string>): ReadonlyArray<string> =>
 const isWorthIt = ({ body, status, stream }: Answer): boolean =>
   status === 200 && stream === undefined && body.length >= bytesMin && body.length <= bytesMax
 
+/** Nearly all clients send one of a few `Accept-Encoding` headers. */
+const knownHeadersMax = 64
+
 /** Returns a function that turns a route's answer into what the client gets. While `isBusy`, it saves the CPU time. */
 export const forApi = (isOn: boolean, isBusy: () => boolean) => {
   const routes = new Map<Route, boolean>()
   const takes = (route: Route): boolean =>
     routes.get(route) ?? routes.set(route, Compressible.isRoute(route)).get(route)!
+  const byHeader = new Map<string | undefined, ReadonlyArray<keyof typeof encoders>>()
+  const encodingFor = (request: Asking): keyof typeof encoders | undefined => {
+    const header = request.headers["accept-encoding"]
+    if (!byHeader.has(header)) RecentKeys.put(byHeader, header, accepted(request, cheapestFirst), knownHeadersMax)
+    return byHeader.get(header)![0]
+  }
   return (route: Route, request: Asking, answer: Answer): Answer => {
     // The datacenter that has answered a forwarded request has chosen already.
     if (!isOn || !takes(route) || Vary.names(answer.headers, varying)) return answer
-    const all = answer.headers === undefined ? vary : [...answer.headers, ...vary]
-    const [encoding] = accepted(request, cheapestFirst)
-    if (encoding === undefined) return { ...answer, headers: all }
-    const plain = { ...answer, headers: withWeakTag(all) }
-    if (!isWorthIt(answer) || isBusy() || Compressible.hasTicket(answer.body)) return plain
+    const encoding = encodingFor(request)
+    const own = encoding === undefined ? answer.headers : answer.headers && withWeakTag(answer.headers)
+    const headers = own === undefined ? vary : [...own, ...vary]
+    if (encoding === undefined || !isWorthIt(answer) || isBusy() || Compressible.hasTicket(answer.body)) {
+      return { ...answer, headers }
+    }
     const body = encoders[encoding](answer.body)
-    if (body.length >= Buffer.byteLength(answer.body)) return plain
-    const { isPooled, ...rest } = plain
-    if (isPooled === true && typeof answer.body !== "string") BufferPool.release(answer.body)
-    return { ...rest, body, headers: [...plain.headers, "content-encoding", encoding] }
+    if (body.length >= Buffer.byteLength(answer.body)) return { ...answer, headers }
+    if (answer.isPooled === true && typeof answer.body !== "string") BufferPool.release(answer.body)
+    return { ...answer, body, isPooled: false, headers: [...headers, "content-encoding", encoding] }
   }
 }

@@ -1,7 +1,8 @@
 /** Handles each request from Node: routing, body, token, handler, answer, errors and metrics. */
 import * as Waits from "@rookery/observe/slow/Waits"
+import * as ConnectionQueue from "@rookery/store/admission/ConnectionQueue"
 import type { StoreError } from "@rookery/store/StoreError"
-import { type Context, Effect, Exit } from "effect"
+import { Context, Effect, Exit } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import * as ActiveRequests from "../admission/ActiveRequests.ts"
 import * as ClientQueues from "../admission/ClientQueues.ts"
@@ -137,13 +138,13 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       )
     }
     const identify = (fields: Fields.Fields) =>
-      Effect.flatMap(throttle.identify(counted, route.access, request.headers, fields), (identity) => {
+      Effect.flatMapEager(throttle.identify(counted, route.access, request.headers, fields), (identity) => {
         RequestLog.setAccount(request, identity?.account?.id)
         const mayRun = identity?.account === undefined || active.takeAccount(entry, identity.account.no)
         return mayRun ? Effect.succeed(identity) : Effect.fail(tooManyAtOnce)
       })
     const handle = (fields: Fields.Fields) =>
-      Effect.flatMap(identify(fields), (identity) => handleAs(identity, fields, noFiles))
+      Effect.flatMapEager(identify(fields), (identity) => handleAs(identity, fields, noFiles))
     const handleFiles = (names: Upload.FileNames) =>
       Effect.flatMap(identify(query), (identity) => {
         const sender: Upload.Sender = {
@@ -186,7 +187,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     const names = fileNamesOf(route, request)
     const hasTokenInHead = route.access.kind !== "open" && hasToken(request.headers, query)
     const entered = throttle.enter(counted, hasTokenInHead, request.headers)
-    return Effect.flatMap(route.guard ? Effect.andThen(entered, route.guard(request.headers)) : entered, () => {
+    return Effect.flatMapEager(route.guard ? Effect.andThen(entered, route.guard(request.headers)) : entered, () => {
       if (names !== undefined) return handleFiles(names)
       if (body === undefined) return handle(query)
       return hasTokenInHead && forwarder.needsFields?.(request) !== true ? handleBodyOfCaller(body) : handleBody(body)
@@ -253,11 +254,13 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     }
     entry.onTimeout = () => end(Exit.fail(request.complete ? timedOut() : requestTooSlow))
     const begin = (body: Buffer | undefined): void => {
+      const waiting = Context.add(services, Waits.Current, sampled.waiter)
+      const own = watch.caller ? Context.add(waiting, ConnectionQueue.CurrentCaller, watch.caller) : waiting
       const attempt = (onExit: typeof end) => {
         if (WithoutDatabase.isActive() && !response.headersSent) response.setHeader(degradedHeader, "database")
         const answering = Effect.suspend(() => answer(routed, entry, counted, body))
         const paced = throttle.pace(counted, wasForwarded(request), answering)
-        const interrupt = run(RequestLog.within(request, Waits.as(sampled.waiter, watch.inShare(paced))), { onExit })
+        const interrupt = RequestLog.fork(request, own, paced, onExit)
         if (active.isOpen(entry)) entry.interrupt = interrupt
       }
       if (request.method === "GET" && Shedding.isRead(route)) RestartedReads.run(entry, attempt, end)

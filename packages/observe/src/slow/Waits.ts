@@ -14,7 +14,7 @@ export type Place = (typeof places)[number]
 /** A request, or work that requests share, such as the loads of one cache. It lists its current waits, oldest first. */
 export interface Waiter extends Array<Place | Waiter> {}
 
-const Current = Context.Reference<Waiter | undefined>("rookery/Waiter", { defaultValue: () => undefined })
+export const Current = Context.Reference<Waiter | undefined>("rookery/Waiter", { defaultValue: () => undefined })
 
 /** Runs `effect`, and notes its waits in `waiter`. */
 export const as = <A, E, R>(waiter: Waiter, effect: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>

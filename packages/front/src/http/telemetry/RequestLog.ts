@@ -4,7 +4,7 @@
  */
 import * as Logs from "@rookery/observe/Logs"
 import * as Tracing from "@rookery/observe/Tracing"
-import { Effect, Exit } from "effect"
+import { Context, Effect, Exit, References } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import type { WebSocketServer } from "ws"
 import type { Peers } from "../../admission/Peers.ts"
@@ -122,6 +122,18 @@ export const setAccount = (request: IncomingMessage, account: bigint | undefined
 /** Runs work for a request: its log lines get the request's id, and its spans join the request's trace. */
 export const within = <A, E>(request: IncomingMessage, effect: Effect.Effect<A, E>): Effect.Effect<A, E> =>
   Effect.annotateLogs(Tracing.under(recordings.get(request)?.span, effect), "requestId", RequestId.of(request))
+
+/** Like `within`, in a new fiber. Returns a function that interrupts it. */
+export const fork = <A, E>(
+  request: IncomingMessage,
+  services: Context.Context<never>,
+  effect: Effect.Effect<A, E>,
+  onExit: (exit: Exit.Exit<A, E>) => void
+): () => void => {
+  const annotations = { ...Context.get(services, References.CurrentLogAnnotations), requestId: RequestId.of(request) }
+  const run = Effect.runCallbackWith(Context.add(services, References.CurrentLogAnnotations, annotations))
+  return run(Tracing.under(recordings.get(request)?.span, effect), { onExit })
+}
 
 /** Records the WebSockets that `server` accepts, and adds the request's id to its answers. */
 export const watchUpgrades = (server: WebSocketServer): void =>
