@@ -5,7 +5,7 @@ export const searchAndTrends = {
   searchIndexMillis: integer("SEARCH_INDEX_MILLIS", 50, 600_000, {
     fallback: 3_000,
     doc:
-      "The pause between two updates of the search index, in milliseconds. After a longer silence, a new post is added within a second"
+      "The pause between two updates of the search index, in milliseconds. If the pause has passed, a new post is added within a second"
   }),
   searchMillisMax: integer("SEARCH_MILLIS_MAX", 100, 8_000, {
     fallback: 2_000,
@@ -15,7 +15,7 @@ export const searchAndTrends = {
   trendsMillis: integer("TRENDS_MILLIS", 1_000, 86_400_000, {
     fallback: 60_000,
     doc:
-      "How often trends are computed, in milliseconds. If a computation takes over 0.1 s, up to four of five rounds are skipped. While nothing trends and nobody writes, up to nine of ten rounds are skipped"
+      "How often trends are computed, in milliseconds. If a computation takes over 0.1 s, up to four of five rounds are skipped, for a pause of at most five minutes. While nothing trends and nobody writes, up to nine of ten rounds are skipped"
   }),
   trendsHalfLifeMillis: integer("TRENDS_HALF_LIFE_MILLIS", 60_000, 604_800_000, {
     fallback: 21_600_000,
