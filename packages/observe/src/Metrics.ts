@@ -154,7 +154,7 @@ export const followerCacheLoads = counter(
 )
 export const followerCacheHits = counter(
   "rookery_follower_cache_hits_total",
-  "Posts whose follower list was still cached after the author's actor had ended"
+  "Follower lists that an author's actor took from the cache, also those that came with the commit of a post"
 )
 export const graphLists = gauge("rookery_graph_lists", "Lists of the follow graph in memory")
 export const graphMemory = gauge("rookery_graph_bytes", "Memory of the follow graph's lists, in bytes")
