@@ -17,6 +17,7 @@ const bounded = [
   allow("a page counts up to 1,001 notifications of each group", 5_005, "(group_key = reps.key)"),
   allow("a runner loads the recent post ids in pages", 10_000, "AS generation", "AS floor FROM"),
   allow("a change names up to 5,000 notified people", 5_000, "notifications_of_sender"),
+  allow("an edit looks up which of them have filters", 5_000, "unnest(people) p WHERE EXISTS", "on filters"),
   allow("a front reads each logged change once, and the log prunes itself", 51_000, "FROM cache_changes WHERE xid"),
   allow(
     "the lookup of one group includes the buffers of a function, whose own scans are judged apart",
