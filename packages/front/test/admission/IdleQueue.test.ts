@@ -95,3 +95,24 @@ it.effect.each([
       assert.strictEqual(overload.isSaving(), isShed)
     })
 )
+
+it.effect("bursts of streams that never end suspend load shedding only for a part of the time", () =>
+  Effect.gen(function*() {
+    yield* frozenLoopTime
+    let now = 0
+    const overload = Overload.makeState(20, undefined, undefined, () => now)
+    const clientOf = () => ({ address: "192.0.2.1", isLimited: true })
+    const bursts = Bursts.make(defaultLimits, { clientOf, beginGrace: overload.beginGrace }, () => 0, () => now)
+    const open = () => bursts.open({}, () => {})
+    for (let stream = 0; stream < Bursts.largeBurstMin + Bursts.batchSizes.opening; stream++) open()
+    /** A front that waits for an overloaded Postgres has idle time, which allows the next grace period. */
+    const secondsOfGraceIn = (seconds: number) =>
+      Array.from({ length: seconds }, () => {
+        overload.observe(0, 0.3, now += 1_000)
+        open()
+        return overload.isCollecting()
+      }).filter(Boolean).length
+    assert.strictEqual(secondsOfGraceIn(30), 30)
+    assert.isBelow(secondsOfGraceIn(560), 30)
+    assert.isAbove(secondsOfGraceIn(50), 30)
+  }))

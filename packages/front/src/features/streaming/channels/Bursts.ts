@@ -2,8 +2,10 @@
  * Paces the streams that open and close. When a proxy restarts, all its streams close and return at once. That is
  * seconds of work, in which requests would wait and then be refused.
  */
+import * as RateWindows from "@rookery/domain/structures/RateWindows"
 import type { IncomingMessage } from "node:http"
 import * as IdleQueue from "../../../admission/IdleQueue.ts"
+import { graceMillisMax } from "../../../admission/MajorCollections.ts"
 import type { Client } from "../../../http/ClientAddress.ts"
 import type { FrontLimits } from "../../../Settings.ts"
 
@@ -19,11 +21,17 @@ const enteringMax = 128
 /** With this many tasks in a queue, the burst is large enough to delay requests. */
 export const largeBurstMin = 256
 
+/**
+ * Anybody can cause a burst, also without a token. So large bursts get a grace period only for `spansMax` times its
+ * length in each window. That is enough for two restarts of a proxy.
+ */
+const graceAllowance = { spansMax: 10, windowMillis: 600_000 }
+
 /** What the pacing needs from the front's admission. */
 export interface Admission {
   readonly clientOf: (request: IncomingMessage) => Client
   /**
-   * Runs for each stream of a large burst. Accepting and closing its connections cannot wait for idle time, and
+   * Runs for the streams of a large burst. Accepting and closing its connections cannot wait for idle time, and
    * refusing requests would not shorten that work.
    */
   readonly beginGrace: () => void
@@ -39,13 +47,20 @@ export interface Bursts {
 export const make = (
   limits: Pick<FrontLimits, "connectionsPerAddressMax" | "socketsMax">,
   { beginGrace, clientOf }: Admission,
-  entering: () => number
+  entering: () => number,
+  clock: () => number = () => performance.now()
 ): Bursts => {
   const opening = IdleQueue.make({ batchSize: batchSizes.opening, isBehind: () => entering() >= enteringMax })
   const closing = IdleQueue.make({ batchSize: batchSizes.closing })
+  const span = RateWindows.make(graceMillisMax, 1, clock)
+  const spans = RateWindows.make(graceAllowance.windowMillis, 1, clock)
+  const takeGrace = (): void => {
+    if (span.at("").used++ === 0) spans.at("").used++
+    if (spans.at("").used <= graceAllowance.spansMax) beginGrace()
+  }
   const add = (queue: IdleQueue.IdleQueue, key: string, task: () => void): void => {
     queue.add(key, task)
-    if (queue.waiting() >= largeBurstMin) beginGrace()
+    if (queue.waiting() >= largeBurstMin) takeGrace()
   }
   return {
     open: (request, open) => {
