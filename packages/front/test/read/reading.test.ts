@@ -67,6 +67,31 @@ describe("pages", () => {
       })
     ))
 
+  it.live("are empty for a poll without news, with the checks and headers of other pages", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const ann = yield* client.signUp("ann")
+        const first = yield* client.post(ann, "first")
+        yield* eventually(home(client, ann), (list) => list.length === 1)
+        const poll = (since: string, token = ann.token) =>
+          client.call("GET", `/api/v1/timelines/home?since_id=${since}`, { token })
+        const namesOf = ({ headers }: Reply) => [...headers.keys()].filter((name) => name !== "content-encoding")
+        // All empty pages share one body, which other responses must leave alone.
+        for (let round = 0; round < 2; round++) {
+          const [full, empty] = [yield* poll("1"), yield* poll(first.id)]
+          assert.deepStrictEqual([empty.status, empty.body], [200, []])
+          assert.sameMembers([...namesOf(empty), "link"], namesOf(full))
+          for (const name of ["content-type", "cache-control", "vary"]) {
+            assert.strictEqual(empty.headers.get(name), full.headers.get(name), name)
+          }
+        }
+        assert.strictEqual((yield* poll(first.id, "wrong")).status, 401)
+        const second = yield* client.post(ann, "second")
+        const news = yield* eventually(poll(first.id), ({ body }) => body.length > 0)
+        assert.deepStrictEqual(idsOf(news.body), [second.id])
+      })
+    ))
+
   it.live("do not show posts that the reader may not see", () =>
     withFront((client) =>
       Effect.gen(function*() {
