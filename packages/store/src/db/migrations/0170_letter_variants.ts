@@ -1,6 +1,7 @@
 /**
  * One letter for its variants, such as the Persian and the Arabic kaf (`merged` in domain/text/Letters.ts), and words
- * with and without invisible characters. Large tables are converted in the background: names by search/SearchReindex.ts, hashtags and words by search/SearchVariants.ts.
+ * with and without invisible characters. Large tables are converted in the background: names by
+ * search/SearchReindex.ts, hashtags and words by search/SearchVariants.ts.
  * `tag_key` stays as it is, since it must give the key under which an unconverted row was counted.
  */
 import { Effect } from "effect"
