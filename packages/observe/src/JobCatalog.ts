@@ -44,6 +44,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "stream-catch-up": "sends missed live events",
     "stream-retries": "sends live events that could not be loaded at first",
     "changed-notifications": "tells streams that notifications have changed",
+    "announce-writes": "tells all fronts who has written, for `other-devices`",
     "other-devices": "tells web apps of writes on other devices",
     "edited-profiles": "tells web apps that the profile on their screen has changed",
     "stream-gaps": "closes streams that have missed events",

@@ -93,12 +93,14 @@ export const NotificationsChanged = Schema.Struct({
 
 /** A person changed something with the token of this hash. Their web apps with other tokens must read again. */
 export const PersonWrote = Schema.Struct({
-  _tag: Schema.tag("PersonWrote"),
   accountId: Schema.String,
   tokenHash: Schema.String,
   /** Whether it was only a like, a repost or a vote. */
   isInteraction: Schema.Boolean
 })
+
+/** The latest writes at one front. */
+export const PeopleWrote = Schema.Struct({ _tag: Schema.tag("PeopleWrote"), writes: Schema.Array(PersonWrote) })
 
 /** The account `by` edited the profile or the pins of this person or group. Web apps that show them must read again. */
 export const ProfileEdited = Schema.Struct({
@@ -118,7 +120,7 @@ export const Invalidation = Schema.Union([
   TokenRevoked,
   MarkersSaved,
   NotificationsChanged,
-  PersonWrote,
+  PeopleWrote,
   ProfileEdited
 ])
 export type Invalidation = typeof Invalidation.Type

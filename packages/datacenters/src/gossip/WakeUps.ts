@@ -13,10 +13,13 @@ interface Latches {
   readonly backfill: Latch.Latch
 }
 
-/** Posts and likes that arrive from other datacenters are announced too, but leave nothing to send. Nor do markers. Messages for web apps repeat a write's own. */
+/**
+ * Posts and likes that arrive from other datacenters are announced too, but leave nothing to send. Nor do markers.
+ * `PeopleWrote` and `ProfileEdited` are for web apps, and follow writes that have been announced already.
+ */
 const mayHaveQueued = (datacenters: Datacenters.Datacenters, json: string): boolean => {
   const message = Result.getOrUndefined(BusMessages.parseInvalidation(json))
-  if (["MarkersSaved", "PersonWrote", "ProfileEdited"].includes(message?._tag ?? "")) return false
+  if (["MarkersSaved", "PeopleWrote", "ProfileEdited"].includes(message?._tag ?? "")) return false
   if (message?._tag === "PostChanged") return message.event !== undefined || message.by?.length !== 0
   if (message?._tag !== "AuthorsPosted") return true
   return message.accountIds.some((id) => /^\d+$/.test(id) && Datacenters.isOwn(datacenters, BigInt(id)))

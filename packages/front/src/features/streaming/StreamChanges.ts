@@ -26,7 +26,7 @@ export const listener = (
     if (listId !== undefined) lists.reload(BigInt(listId))
   },
   FiltersChanged: ({ accountIds }) => accountIds.forEach((id) => sendFiltersChanged(BigInt(id))),
-  PersonWrote: sendAccountChanged,
+  PeopleWrote: ({ writes }) => writes.forEach((write) => sendAccountChanged(write)),
   ProfileEdited: sendProfileChanged,
   onNotifications: sendNotificationsChanged,
   TokenRevoked: ({ tokenHash }) => check.ofToken(tokenHash),

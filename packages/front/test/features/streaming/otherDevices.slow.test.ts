@@ -1,5 +1,7 @@
 /** Web apps learn of the writes of a person's other devices, and of edits of the profile that they show. */
 import { assert, it } from "@effect/vitest"
+import { Bus } from "@rookery/bus/Bus"
+import { invalidationSubject } from "@rookery/protocol/BusMessages"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { hash } from "node:crypto"
@@ -54,12 +56,36 @@ it.live("only the web app's other logins hear of a write, and not of frequent or
     })
   ))
 
+it.live("a crowd's likes share their messages on the bus, and each person's web app hears of its own", () =>
+  withFronts(
+    2,
+    Effect.fnUntraced(function*([near, far]) {
+      const crowd = yield* Effect.forEach(Array.from({ length: 12 }, (_, i) => `fan${i}`), near.signUp)
+      const { id } = yield* near.post(crowd[0], "Like this")
+      const sockets = yield* Effect.forEach(crowd, (fan, i) =>
+        Effect.flatMap(
+          logIn(fan, "abcdefghijkl"[i]),
+          (desk) => Streams.socket(far.base, "/api/v1/streaming?stream=user", desk)
+        ))
+      let messages = 0
+      const onDelivery = ({ data }) => void (messages += Number(Buffer.from(data).includes("isInteraction")))
+      yield* (yield* Bus).subscribe(invalidationSubject, { onDelivery })
+
+      yield* Effect.forEach(crowd, (fan) => near.ok("POST", `/api/v1/statuses/${id}/favourite`, fan), {
+        concurrency: "unbounded"
+      })
+      yield* Effect.forEach(sockets, (socket) => Streams.events(socket, "interactions_changed", 1))
+      assert.isAbove(messages, 0)
+      assert.isBelow(messages, crowd.length)
+    }, Effect.scoped)
+  ))
+
 it.live("a web app hears of edits of the profile or the group that it shows", () =>
   withFronts(
     2,
     Effect.fnUntraced(function*([near, far]) {
       const changed = "profile_changed"
-      const [ann, bob] = yield* Effect.forEach(["ann", "bob"], near.signUp)
+      const [ann, bob, eve] = yield* Effect.forEach(["ann", "bob", "eve"], near.signUp)
       const group = yield* near.ok("POST", "/api/x/groups", {
         ...ann,
         json: { username: "chess", visibility: "public" }
@@ -78,8 +104,11 @@ it.live("a web app hears of edits of the profile or the group that it shows", ()
         // Only the group's own stream checks who may read the group.
         yield* shows(desk, { profile: group.id }),
         yield* shows(desk, { profile: bob.id }),
-        yield* shows(bob, { profile: ann.id })
+        yield* shows(bob, { profile: ann.id }),
+        yield* shows(desk, { profile: eve.id })
       ]
+      // Nobody else may learn when somebody changes a private setting.
+      yield* near.ok("PATCH", "/api/v1/accounts/update_credentials", { ...eve, json: { source: { language: "fa" } } })
       yield* near.ok("PATCH", "/api/v1/accounts/update_credentials", { ...ann, json: { note: "Birds" } })
       yield* Streams.events(sockets[0], changed, 1)
       const inGroup = yield* near.post(ann, "Rules", { group_id: group.id })
@@ -87,6 +116,6 @@ it.live("a web app hears of edits of the profile or the group that it shows", ()
       yield* Streams.events(sockets[1], changed, 1)
       yield* near.ok("POST", `/api/v1/statuses/${(yield* near.post(ann, "mine")).id}/pin`, ann)
       yield* Streams.events(sockets[0], changed, 2)
-      assert.deepStrictEqual(counts(sockets, changed), [2, 1, 0, 0, 0])
+      assert.deepStrictEqual(counts(sockets, changed), [2, 1, 0, 0, 0, 0])
     })
   ))

@@ -5,7 +5,7 @@ import type { ProfileEdited } from "@rookery/protocol/BusMessages"
 import { Effect, Latch, type Scope } from "effect"
 import * as Invalidations from "../../../cache/Invalidations.ts"
 import type { Deps } from "../../../Deps.ts"
-import type { Route } from "../../../http/Route.ts"
+import type { Request, Route } from "../../../http/Route.ts"
 import * as Client from "../Client.ts"
 import * as Frames from "../Frames.ts"
 import * as StreamNames from "../StreamNames.ts"
@@ -22,6 +22,9 @@ const ownPatterns = [
 const groupPatterns = ["", "/avatar", "/header", "/pins/:status", "/important/:status"]
   .map((end) => `/api/x/groups/:id${end}`)
 
+/** `source` has private settings, such as the language of new posts. Nobody else may learn when they change. */
+const isPrivate = ({ fields, files }: Request): boolean => files.size === 0 && Object.keys(fields).join() === "source"
+
 /** Tells all fronts of a successful edit. */
 export const announceEdits = (deps: Pick<Deps, "bus">) => (route: Route): Route => {
   const isGroup = groupPatterns.includes(route.pattern)
@@ -29,6 +32,7 @@ export const announceEdits = (deps: Pick<Deps, "bus">) => (route: Route): Route 
     ...route,
     handle: (request) =>
       Effect.tap(route.handle(request), () => {
+        if (isPrivate(request)) return Effect.void
         const by = String(request.identity?.account?.id)
         return Invalidations.publish(deps, {
           _tag: "ProfileEdited",

@@ -1,7 +1,10 @@
-/** Sends `account_changed` or `interactions_changed` to a person's web apps after a write on another device, so that they read again. */
+/**
+ * Sends `account_changed` or `interactions_changed` to a person's web apps after a write on another device, so that
+ * they read again.
+ */
 import * as Jobs from "@rookery/observe/Jobs"
 import type { PersonWrote } from "@rookery/protocol/BusMessages"
-import { Effect, Latch, type Scope } from "effect"
+import { Array as Arrays, Effect, Latch, type Scope } from "effect"
 import * as Invalidations from "../../../cache/Invalidations.ts"
 import type { Deps } from "../../../Deps.ts"
 import type { Request, Route } from "../../../http/Route.ts"
@@ -29,8 +32,34 @@ const isAnnounced = ({ method, pattern }: Route): boolean =>
 const hasPostEvent = ({ pattern }: Route, { fields }: Request): boolean =>
   pattern === "/api/v1/statuses/:id" || (pattern === "/api/v1/statuses" && !fields["scheduled_at"])
 
-/** Tells all fronts of a successful write with a person's own token. */
-export const announceWrites = (deps: Pick<Deps, "bus">) => (route: Route): Route =>
+type Write = typeof PersonWrote.Type
+
+/** Writes during this pause share the next message. Otherwise every front would get a message for each like. */
+const pauseMillis = 100
+/** A write takes up to 150 bytes, and a message may have 64 kB. */
+const writesPerMessage = 256
+
+/** Returns the function that tells all fronts of a write. */
+export const startAnnouncing = Effect.fnUntraced(function*(
+  deps: Pick<Deps, "bus">
+): Effect.fn.Return<(write: Write) => void, never, Scope.Scope> {
+  const waiting: Array<Write> = []
+  const due = Latch.makeUnsafe(false)
+  const round = Effect.gen(function*() {
+    for (const writes of Arrays.chunksOf(waiting.splice(0), writesPerMessage)) {
+      yield* Invalidations.publish(deps, { _tag: "PeopleWrote", writes })
+    }
+    yield* Effect.sleep(pauseMillis)
+  })
+  yield* Jobs.start({ name: "announce-writes", everyMillis: Infinity, isDelayed: true, due }, round)
+  return (write) => {
+    waiting.push(write)
+    due.openUnsafe()
+  }
+})
+
+/** Announces each successful write with a person's own token. */
+export const announceWrites = (announce: (write: Write) => void) => (route: Route): Route =>
   !isAnnounced(route) ? route : {
     ...route,
     handle: (request) => {
@@ -43,8 +72,8 @@ export const announceWrites = (deps: Pick<Deps, "bus">) => (route: Route): Route
       }
       const { account, tokenHash } = identity
       const isInteraction = interactionEnds.some((end) => route.pattern.endsWith(end))
-      const write = { _tag: "PersonWrote", accountId: String(account.id), tokenHash, isInteraction } as const
-      return Effect.tap(route.handle(request), () => Invalidations.publish(deps, write))
+      const write = { accountId: String(account.id), tokenHash, isInteraction }
+      return Effect.tap(route.handle(request), () => Effect.sync(() => announce(write)))
     }
   }
 
@@ -59,7 +88,7 @@ const gatherMillis = 1_000
 /** Returns the function that takes the announcements. */
 export const start = Effect.fnUntraced(function*(
   { bufferMax, people }: Needs
-): Effect.fn.Return<(write: typeof PersonWrote.Type) => void, never, Scope.Scope> {
+): Effect.fn.Return<(write: Write) => void, never, Scope.Scope> {
   const waiting = new Map(
     [Frames.accountChanged, Frames.interactionsChanged].map((frame) => [frame, new Set<Client.Client>()])
   )
