@@ -54,16 +54,17 @@ export const make = (sql: SqlClient.SqlClient) => {
 
   /**
    * The home marker is the reader's place, and moves both ways. That of notifications only moves up, so that they
-   * never become unread again. Returns the current markers of the given timelines.
+   * never become unread again. The exception is a marker beyond every id so far, such as a post's id or one from before
+   * a restore, which would hide all later notifications. Returns the current markers of the given timelines.
    */
   const setMarkers = (
     account: AccountId,
     positions: ReadonlyArray<{ readonly timeline: MarkerTimeline; readonly lastReadId: bigint }>
   ) => {
     const timelines = int2s(positions.map(({ timeline }) => markerTimelines.indexOf(timeline)))
-    const moves = sql`m.timeline = ${
-      markerTimelines.indexOf("home")
-    }::smallint OR excluded.last_read_id > m.last_read_id`
+    const moves = sql`m.timeline = ${markerTimelines.indexOf("home")}::smallint
+      OR excluded.last_read_id > m.last_read_id
+      OR (SELECT excluded.last_read_id <= last_value AND last_value < m.last_read_id FROM notifications_id_seq)`
     // A marker that stays is updated too: a SELECT beside the INSERT would miss a concurrent write.
     return Effect.map(
       sql<MarkerRow>`

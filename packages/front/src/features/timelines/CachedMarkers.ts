@@ -88,7 +88,7 @@ export const make = Effect.fnUntraced(function*(
   const read: Store["markers"] = (account, named) =>
     Effect.map(cache.all([account]), ([known]) => known!.filter(({ timeline }) => named.includes(timeline)))
 
-  /** Apps save the marker of notifications whenever they show the list. It only moves up, so most saves change nothing. */
+  /** Apps save the marker of notifications whenever they show the list. Most of these saves change nothing. */
   const save: Store["setMarkers"] = (account, positions) => {
     const [first] = positions
     if (positions.length !== 1 || first!.timeline !== "notifications" || !cache.has(account)) {
@@ -96,7 +96,7 @@ export const make = Effect.fnUntraced(function*(
     }
     return Effect.filterOrElse(
       read(account, ["notifications"]),
-      ([known]) => known !== undefined && known.lastReadId >= first!.lastReadId,
+      ([known]) => known?.lastReadId === first!.lastReadId,
       () => store.setMarkers(account, positions)
     )
   }

@@ -55,6 +55,19 @@ const withInbox = (use) => {
   ).pipe(record)
 }
 
+it.live("a marker that no notification has reached can be corrected, and any other never moves back", () =>
+  withInbox(Effect.fnUntraced(function*({ act, ann, bob, count, get, near, settle }) {
+    const save = (id) => act(ann, "v1/markers", { notifications: { last_read_id: id } })
+    for (const text of ["one", "two", "three"]) yield* near.post(bob, `@ann ${text}`)
+    yield* settle
+    const [, second, first] = yield* get("v1/notifications")
+    yield* near.ok("GET", "/api/v1/markers?timeline[]=notifications", { token: ann.token })
+    for (const [id, unread] of [["999999", 0], [second.id, 1], [first.id, 1]]) {
+      yield* Effect.andThen(save(id), settle)
+      assert.strictEqual(yield* count(), unread, id)
+    }
+  })))
+
 it.live("an unchanged count costs no statement, and each set of parameters has its own", () =>
   withInbox(Effect.fnUntraced(function*({ act, ann, bob, cat, count, far, near, post, settle, sql, statementsOf }) {
     for (const fan of [bob, cat]) yield* act(fan, `v1/statuses/${post.id}/favourite`)

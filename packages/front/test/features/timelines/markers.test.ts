@@ -73,11 +73,11 @@ it.live("each front loads a person's markers once, however often they are saved"
     assert.strictEqual(loads, 0)
   })))
 
-it.live("saving the marker of notifications takes a statement only if it moves up", () =>
+it.live("saving the marker of notifications takes no statement if it is unchanged", () =>
   withMarkers(Effect.fnUntraced(function*({ fronts, read, save, stored, writes }) {
     yield* Effect.forEach(fronts, (front) => read(front))
     const saved = yield* save(fronts[0], "notifications", 9)
-    for (const id of [9, 3]) assert.deepStrictEqual(yield* save(fronts[1], "notifications", id), saved)
+    assert.deepStrictEqual(yield* save(fronts[1], "notifications", 9), saved)
     assert.strictEqual(writes(), 1)
     // Saving the same place in home is a change: devices compare its time.
     yield* Effect.all([save(fronts[1], "notifications", 10), save(fronts[1], "home", 5), save(fronts[1], "home", 5)])
