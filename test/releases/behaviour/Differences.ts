@@ -15,6 +15,7 @@ const intended: Readonly<Record<"requests" | "settings", ReadonlyArray<Intended>
   ],
   settings: [
     { where: /^REGISTRATIONS_OPEN$/, why: "sign-up waits for an owner by default" },
+    { where: /^SEARCH_INDEX_MILLIS$/, why: "a busy server indexes posts less often" },
     { where: /^TRUSTED_PROXIES$/, why: "a proxy on loopback is trusted by default" },
     { where: /^(?:SHARED_ADDRESSES|CROWD_CACHING)\b/, why: "every server makes room for crowds" }
   ]
