@@ -11,6 +11,7 @@ import { authorColumns, authorOf, type AuthorRow, headings, type ModeRow, type S
 import * as FollowerRows from "./FollowerRows.ts"
 
 export type { AuthorRow, ModeRow } from "./AuthorRows.ts"
+export type { FollowerRows } from "./FollowerRows.ts"
 
 /**
  * Range of local numbers whose followers are packed into one value. This keeps a value far below the driver's limit for

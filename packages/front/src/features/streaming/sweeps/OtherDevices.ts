@@ -7,6 +7,7 @@ import type { PersonWrote } from "@rookery/protocol/BusMessages"
 import { Array as Arrays, Effect, Latch, type Scope } from "effect"
 import * as Invalidations from "../../../cache/Invalidations.ts"
 import type { Deps } from "../../../Deps.ts"
+import * as Input from "../../../http/input/Input.ts"
 import type { Request, Route } from "../../../http/Route.ts"
 import * as Client from "../Client.ts"
 import * as Frames from "../Frames.ts"
@@ -28,9 +29,11 @@ const interactionEnds = ["favourite", "reblog", "/reaction", "/votes"]
 const isAnnounced = ({ method, pattern }: Route): boolean =>
   method !== "GET" && pattern.startsWith("/api/") && !quietParts.some((part) => pattern.includes(part))
 
+const readTime = Input.texts("scheduled_at")
+
 /** New, edited and deleted posts have their own events. Scheduled posts have none. */
 const hasPostEvent = ({ pattern }: Route, { fields }: Request): boolean =>
-  pattern === "/api/v1/statuses/:id" || (pattern === "/api/v1/statuses" && !fields["scheduled_at"])
+  pattern === "/api/v1/statuses/:id" || (pattern === "/api/v1/statuses" && readTime(fields).scheduled_at === "")
 
 type Write = typeof PersonWrote.Type
 
