@@ -162,9 +162,9 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
 
     const waiting = features.map(yield* Arrivals.make(deps))
     const { pages, routes } = OpenApiFeature.make(deps, yield* AppPostFeature.addTo(deps, waiting))
-    const announceWrite = yield* OtherDevices.startAnnouncing(deps)
+    const enqueueWrite = yield* OtherDevices.startAnnouncing(deps)
     const announcing = routes.map(NotificationChanges.afterOwnWrites(notifications.shared.unreadCounts.outdate))
-      .map(OtherDevices.announceWrites(announceWrite)).map(EditedProfiles.announceEdits(deps))
+      .map(OtherDevices.announceWrites(enqueueWrite)).map(EditedProfiles.announceEdits(deps))
     const withIds = announcing.map(ExternalIds.wrap({ ...deps, apps: yield* AppStore }))
     const all: AllFeatures = {
       routes: MembersOnlyFeature.make(deps, instance, AppAccess.guard(withIds.map(QuirkResponses.wrap))),

@@ -62,7 +62,7 @@ export const startAnnouncing = Effect.fnUntraced(function*(
 })
 
 /** Announces each successful write with a person's own token. */
-export const announceWrites = (announce: (write: Write) => void) => (route: Route): Route =>
+export const announceWrites = (enqueue: (write: Write) => void) => (route: Route): Route =>
   !isAnnounced(route) ? route : {
     ...route,
     handle: (request) => {
@@ -76,7 +76,7 @@ export const announceWrites = (announce: (write: Write) => void) => (route: Rout
       const { account, tokenHash } = identity
       const isInteraction = interactionEnds.some((end) => route.pattern.endsWith(end))
       const write = { accountId: String(account.id), tokenHash, isInteraction }
-      return Effect.tap(route.handle(request), () => Effect.sync(() => announce(write)))
+      return Effect.tap(route.handle(request), () => Effect.sync(() => enqueue(write)))
     }
   }
 
