@@ -1,6 +1,6 @@
-/** Lists, followed hashtags and conversations, as queries. */
+/** Lists and followed hashtags, as queries. */
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
-import type { Api, Conversation } from "./Api.ts"
+import type { Api } from "./Api.ts"
 import { type Cursor, readPage } from "./Pages.ts"
 
 export const listsQuery = (api: Api) =>
@@ -26,29 +26,6 @@ export const followedTagsQuery = (api: Api) =>
   infiniteQueryOptions({
     queryKey: ["followed-tags"],
     queryFn: ({ pageParam }) => readPage(api.v1.followedTags.list.$raw, pageParam, 100),
-    initialPageParam: undefined as Cursor | undefined,
-    getNextPageParam: (page) => page.next
-  })
-
-/** A badge counts up to 99. */
-export const unreadConversationsMax = 100
-
-const onlyUnread: object = { onlyUnread: true }
-
-export const readUnreadConversations = async (api: Api): Promise<ReadonlyArray<Conversation>> =>
-  await api.v1.conversations.list({ limit: unreadConversationsMax, ...onlyUnread })
-
-/** Its key is below that of `conversationsQuery`, so that it loads again with the list. */
-export const unreadConversationsQuery = (api: Api) =>
-  queryOptions({
-    queryKey: ["notifications", "conversations", "unread"],
-    queryFn: () => readUnreadConversations(api)
-  })
-
-export const conversationsQuery = (api: Api) =>
-  infiniteQueryOptions({
-    queryKey: ["notifications", "conversations"],
-    queryFn: ({ pageParam }) => readPage(api.v1.conversations.list.$raw, pageParam),
     initialPageParam: undefined as Cursor | undefined,
     getNextPageParam: (page) => page.next
   })

@@ -1,10 +1,32 @@
 /** What the pages for messages read from the API. */
-import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
-import type { Conversation } from "../api/Api.ts"
+import { infiniteQueryOptions, queryOptions, useInfiniteQuery, useQuery } from "@tanstack/react-query"
+import type { Api, Conversation } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { conversationsQuery, unreadConversationsMax, unreadConversationsQuery } from "../api/ListQueries.ts"
-import { itemsOf } from "../api/Pages.ts"
+import { type Cursor, itemsOf, readPage } from "../api/Pages.ts"
 import { chatsOf } from "./Chats.ts"
+
+/** A badge counts up to 99. */
+const unreadConversationsMax = 100
+
+const onlyUnread: object = { onlyUnread: true }
+
+export const readUnreadConversations = async (api: Api): Promise<ReadonlyArray<Conversation>> =>
+  await api.v1.conversations.list({ limit: unreadConversationsMax, ...onlyUnread })
+
+/** Its key is below that of `conversationsQuery`, so that it loads again with the list. */
+const unreadConversationsQuery = (api: Api) =>
+  queryOptions({
+    queryKey: ["notifications", "conversations", "unread"],
+    queryFn: () => readUnreadConversations(api)
+  })
+
+export const conversationsQuery = (api: Api) =>
+  infiniteQueryOptions({
+    queryKey: ["notifications", "conversations"],
+    queryFn: ({ pageParam }) => readPage(api.v1.conversations.list.$raw, pageParam),
+    initialPageParam: undefined as Cursor | undefined,
+    getNextPageParam: (page) => page.next
+  })
 
 export const countUnreadChats = (conversations: ReadonlyArray<Conversation>): number =>
   chatsOf(conversations).filter(({ isUnread }) => isUnread).length
