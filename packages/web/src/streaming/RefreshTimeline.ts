@@ -6,6 +6,7 @@ import { isNewer } from "../api/Ids.ts"
 import type { Page } from "../api/Pages.ts"
 import { ownAccountQuery } from "../api/PeopleQueries.ts"
 import { loadPage, pageSizeOf, type TimelineName } from "../api/Queries.ts"
+import { shownIds } from "../reactions/OnScreen.ts"
 import { loadParents } from "../timelines/Parents.ts"
 import { addNewestPage, dropWaiting, waitingOf } from "../timelines/Waiting.ts"
 import { afterRender } from "./RefreshPosts.ts"
@@ -51,8 +52,7 @@ export const refreshTimeline = async (
   api: Api,
   queries: QueryClient,
   list: Query,
-  above: string | undefined,
-  shownIds: () => ReadonlySet<string> | undefined
+  above: string | undefined
 ): Promise<ReadonlyArray<string> | undefined> => {
   const name = nameOf(list)
   const known = entriesOf(queries, list)
@@ -89,7 +89,7 @@ export const refreshTimeline = async (
     await afterRender()
   }
   // `PostList` keeps the reader's place through a change above it or below it, but not both in one render.
-  const place = [...shownIds() ?? []].map((id) => postsOf(list).find((post) => (post.reblog ?? post).id === id))
+  const place = [...shownIds()].map((id) => postsOf(list).find((post) => (post.reblog ?? post).id === id))
     .find((post) => post !== undefined && !gone.includes(post.id))?.id ?? top
   await apply((id) => isNewer(place, id))
   await apply((id) => !isNewer(place, id))

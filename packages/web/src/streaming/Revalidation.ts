@@ -102,7 +102,7 @@ export const makeRevalidation = (
     if (entry === undefined) unchecked.set(list, new Set(ids))
     const newer = entry && ids.filter((id) => isNewer(id, entry.id)).sort((a, b) => isNewer(a, b) ? 1 : -1)
     const above = entry && (newer![0] ?? String(BigInt(entry.id) + 1n))
-    const checked = await refreshTimeline(api, queries, list, above, shownIds)
+    const checked = await refreshTimeline(api, queries, list, above)
     for (const id of [...checked ?? [], ...entry ? [entry.id] : []]) unchecked.get(list)!.delete(id)
     return checked === undefined
   }
