@@ -11,11 +11,11 @@ const call = (name, method, path, body?) => callAs(site(), name, method, path, b
 const write = (name, status, more = {}) => call(name, "POST", "statuses", { status, ...more })
 const idOf = (name) => site().seeded.people.get(name).id
 const lacks = (page, text) => page.getByText(text).filter({ visible: true }).waitFor({ state: "detached" })
-/** `page.clock` can skip a minute. */
-const open = async (name, path) => {
+/** `page.clock` can skip a minute. Its animation frames are timers, so the tests of the reader's place do without it. */
+const open = async (name, path, { hasClock = false } = {}) => {
   const { close, page } = await visitAs(site(), name, "/about")
   onTestFinished(close)
-  await page.clock.install()
+  if (hasClock) await page.clock.install()
   await Promise.all([page.waitForResponse(/\/Extras-/), page.goto(path)])
   await page.waitForLoadState("networkidle")
   return page
@@ -49,11 +49,22 @@ it("takes back the bell, the counts and the rows of what somebody has undone", a
   assert.strictEqual(await list.locator(".new-posts").count(), 0)
 }, 120_000)
 
+it("rings the bell again after another app has saved a post's id as the marker of notifications", async () => {
+  const { id } = await write("ada", "@sam First")
+  await call("sam", "POST", "markers", { notifications: { last_read_id: id } })
+  await soon(async () => assert.strictEqual((await call("sam", "GET", "notifications"))[0]?.status?.id, id))
+  const page = await open("sam", "/notifications")
+  await sees(page, "First")
+  await follow(page, "Home")
+  await write("ada", "@sam Second")
+  await hasBadge(page, "/notifications", "1")
+}, 120_000)
+
 it("shows votes, replies and a block within a minute", async () => {
   const hidden = await write("marta", "For followers", { visibility: "private" })
   const { id, poll } = await write("lena", "Oak or ash?", { poll: { options: ["Oak", "Ash"], expires_in: 3_600 } })
   await arriveInHome(site(), "ada", [id, hidden.id])
-  const page = await open("ada", "/")
+  const page = await open("ada", "/", { hasClock: true })
   await sees(page, "For followers")
   await call("omar", "POST", `polls/${poll.id}/votes`, { choices: [0] })
   await write("omar", "Oak", { in_reply_to_id: id })

@@ -54,8 +54,8 @@ export const make = (sql: SqlClient.SqlClient) => {
 
   /**
    * The home marker is the reader's place, and moves both ways. That of notifications only moves up, so that they
-   * never become unread again. The exception is a marker beyond every id so far, such as a post's id or one from before
-   * a restore, which would hide all later notifications. Returns the current markers of the given timelines.
+   * never become unread again. The exception is a marker beyond every id so far, such as a post's id, which would
+   * hide all later notifications. Returns the current markers of the given timelines.
    */
   const setMarkers = (
     account: AccountId,

@@ -113,16 +113,14 @@ export const unreadQuery = (api: Api) =>
     queryFn: ({ client }) => countUnread(api, client)
   })
 
+export const lastReadIn = (markers: { readonly notifications?: { readonly lastReadId: string } }): string =>
+  markers.notifications?.lastReadId ?? "0"
+
 /** The id of the newest notification that the person has read, on any device. */
 export const readMarkerQuery = (api: Api) =>
   queryOptions({
     queryKey: ["read-marker"],
-    queryFn: async () => {
-      const markers = await api.v1.markers.fetch({ timeline: ["notifications"] }) as {
-        readonly notifications?: { readonly lastReadId: string }
-      }
-      return markers.notifications?.lastReadId ?? "0"
-    }
+    queryFn: async () => lastReadIn(await api.v1.markers.fetch({ timeline: ["notifications"] }))
   })
 
 export const notificationPolicyQuery = (api: Api) =>

@@ -5,6 +5,7 @@ import { type ReactNode, useContext, useEffect, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { isNewer } from "../api/Ids.ts"
 import {
+  lastReadIn,
   notificationPolicyQuery,
   notificationsQuery,
   readMarkerQuery,
@@ -49,12 +50,11 @@ const useReadMarker = (list: GroupPages, show: Show): void => {
   const newest = list.pages[0]?.items[0]?.newestId
   useEffect(() => {
     // Other tabs of the page show only a part, so newer notifications may still be unread.
-    if (
-      show !== "all" || newest === undefined ||
-      !isNewer(newest, queries.getQueryData(readMarkerQuery(api).queryKey) ?? "0")
-    ) return
+    if (show !== "all" || newest === undefined) return
+    // An older id is sent too, since it corrects a marker that another app has saved too high.
+    if (newest === queries.getQueryData(readMarkerQuery(api).queryKey)) return
     api.v1.markers.create({ notifications: { lastReadId: newest } }).then(
-      () => queries.setQueryData(readMarkerQuery(api).queryKey, newest),
+      (saved) => queries.setQueryData(readMarkerQuery(api).queryKey, lastReadIn(saved)),
       // The next visit sets the marker.
       () => {}
     )

@@ -88,7 +88,7 @@ export const make = Effect.fnUntraced(function*(
   const read: Store["markers"] = (account, named) =>
     Effect.map(cache.all([account]), ([known]) => known!.filter(({ timeline }) => named.includes(timeline)))
 
-  /** Apps save the marker of notifications whenever they show the list. Most of these saves change nothing. */
+  /** Apps save the marker of notifications whenever they show the list. An unchanged one needs no statement. */
   const save: Store["setMarkers"] = (account, positions) => {
     const [first] = positions
     if (positions.length !== 1 || first!.timeline !== "notifications" || !cache.has(account)) {
