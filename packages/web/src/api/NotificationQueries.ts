@@ -113,7 +113,7 @@ export const unreadQuery = (api: Api) =>
     queryFn: ({ client }) => countUnread(api, client)
   })
 
-export const lastReadIn = (markers: { readonly notifications?: { readonly lastReadId: string } }): string =>
+const lastReadIn = (markers: { readonly notifications?: { readonly lastReadId: string } }): string =>
   markers.notifications?.lastReadId ?? "0"
 
 /** The id of the newest notification that the person has read, on any device. */
@@ -122,6 +122,12 @@ export const readMarkerQuery = (api: Api) =>
     queryKey: ["read-marker"],
     queryFn: async () => lastReadIn(await api.v1.markers.fetch({ timeline: ["notifications"] }))
   })
+
+/** The server keeps the newer marker, unless that is higher than the id of any notification. */
+export const saveReadMarker = async (api: Api, queries: QueryClient, lastReadId: string): Promise<void> => {
+  const saved = await api.v1.markers.create({ notifications: { lastReadId } })
+  queries.setQueryData(readMarkerQuery(api).queryKey, lastReadIn(saved))
+}
 
 export const notificationPolicyQuery = (api: Api) =>
   queryOptions({ queryKey: ["notifications", "policy"], queryFn: () => api.v2.notifications.policy.fetch() })

@@ -5,10 +5,10 @@ import { type ReactNode, useContext, useEffect, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { isNewer } from "../api/Ids.ts"
 import {
-  lastReadIn,
   notificationPolicyQuery,
   notificationsQuery,
   readMarkerQuery,
+  saveReadMarker,
   type Show,
   shows
 } from "../api/NotificationQueries.ts"
@@ -53,11 +53,8 @@ const useReadMarker = (list: GroupPages, show: Show): void => {
     if (show !== "all" || newest === undefined) return
     // An older id is sent too, since it corrects a marker that another app has saved too high.
     if (newest === queries.getQueryData(readMarkerQuery(api).queryKey)) return
-    api.v1.markers.create({ notifications: { lastReadId: newest } }).then(
-      (saved) => queries.setQueryData(readMarkerQuery(api).queryKey, lastReadIn(saved)),
-      // The next visit sets the marker.
-      () => {}
-    )
+    // After a failure, the next visit sets the marker.
+    saveReadMarker(api, queries, newest).catch(() => {})
   }, [api, newest, queries, show])
 }
 
