@@ -108,6 +108,21 @@ it("takes a list's people out of home and brings them back, around the reader's 
   await soon(async () => assert.closeTo((await reading.boundingBox()).y, 60, 2))
 }, 120_000)
 
+it("keeps the reader's place when somebody's posts go from above it, from below it and from the top", async () => {
+  await call("sam", "POST", `accounts/${idOf("lena")}/follow`)
+  await call("sam", "POST", `accounts/${idOf("marta")}/follow`)
+  const ids = []
+  for (let i = 0; i < 30; i++) ids.push((await write(i % 3 ? "lena" : "marta", `Note ${i}.`)).id)
+  await arriveInHome(site(), "sam", ids.slice(-20))
+  const page = await open("sam", "/")
+  const isAtTop = (text) => soon(async () => assert.closeTo((await postWith(page, text).boundingBox()).y, 60, 2))
+  await postWith(page, "Note 21.").evaluate((post) => scrollBy(0, post.getBoundingClientRect().top - 60))
+  await isAtTop("Note 21.")
+  await call("sam", "POST", `accounts/${idOf("marta")}/unfollow`)
+  await lacks(page, "Note 24.")
+  await isAtTop("Note 20.")
+}, 120_000)
+
 it("shows the unfollows, mutes and lists of another device", async () => {
   const others = [await write("sam", "Last train"), await write("omar", "Last coffee")]
   await arriveInHome(site(), "lena", others.map(({ id }) => id))

@@ -56,7 +56,6 @@ const openTab = async (ids, shown = ids.slice(0, 3)) => {
     window: new EventTarget(),
     document: { hidden: false },
     location: { origin: "http://localhost" },
-    requestAnimationFrame: (run) => setTimeout(() => run(), 16),
     WebSocket: { OPEN: 1 },
     IntersectionObserver: class {
       constructor(listener) {
@@ -163,19 +162,6 @@ test("home loses and gains posts in place as far as the reader looks, and newer 
   await readsOf(() => look([5_050]))
   await readsOf(() => look(loaded()))
   expect(loaded()).toEqual(thirds.filter((id) => id >= 5_042))
-})
-
-test("posts below the reader and above them go in separate renders, also during a write", async () => {
-  const { api, loaded, queries, server } = await openTab(downFrom(5_305, 5), [5_303])
-  const seen = new Set()
-  onTestFinished(queries.getQueryCache().subscribe(() => seen.add(loaded().join())))
-  Object.assign(server, { home: [5_305, 5_303, 5_301], delay: 500 })
-  await unknownWrite(api)
-  await vi.waitFor(() => expect(server.reads.slice(-2)).toEqual(["statuses", "timelines/home"]), 5_000)
-  server.hangs = true
-  void unknownWrite(api)
-  await seconds(1)
-  expect([...seen].slice(1)).toEqual(["5305,5304,5303,5301", "5305,5303,5301"])
 })
 
 test("changed filters reach the posts that stand above replies in home, and the summary of a break", async () => {

@@ -13,10 +13,6 @@ const readFamiliar = async (api: Api, id: string): Promise<ReadonlyArray<Account
 export const familiarQuery = (api: Api, id: string) =>
   queryOptions({ queryKey: ["familiar", id], queryFn: () => readFamiliar(api, id), staleTime: 600_000 })
 
-/** The viewer's own account, with what only they see of it. */
-export const ownAccountQuery = (api: Api) =>
-  queryOptions({ queryKey: ["own-account"], queryFn: () => api.v1.accounts.verifyCredentials() })
-
 /** A person's own newest posts, to choose from in a report. */
 export const recentPostsQuery = (api: Api, id: string) =>
   queryOptions({

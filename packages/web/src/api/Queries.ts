@@ -192,6 +192,10 @@ export const accountQuery = (api: Api, acct: string) =>
     refetchOnWindowFocus: true
   })
 
+/** The viewer's own account, with what only they see of it. */
+export const ownAccountQuery = (api: Api) =>
+  queryOptions({ queryKey: ["own-account"], queryFn: () => api.v1.accounts.verifyCredentials() })
+
 export const instanceQuery = (api: Api) =>
   queryOptions({ queryKey: ["instance"], queryFn: () => api.v2.instance.fetch(), staleTime: 600_000 })
 

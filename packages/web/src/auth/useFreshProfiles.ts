@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query"
 import { useEffect, useEffectEvent } from "react"
 import { useApi } from "../api/ApiContext.ts"
-import { ownAccountQuery } from "../api/PeopleQueries.ts"
+import { ownAccountQuery } from "../api/Queries.ts"
 import { onNavigation } from "../navigation/History.ts"
 import { isOnline } from "../offline/Network.ts"
 import { updateProfile, useAccounts } from "./Accounts.ts"

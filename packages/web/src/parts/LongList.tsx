@@ -17,6 +17,7 @@ import * as Network from "../offline/Network.ts"
 import { useOnline } from "../offline/OfflineNote.tsx"
 import { isServer } from "../Platform.ts"
 import { useWords } from "../words/Words.ts"
+import { useInPlace } from "./InPlace.ts"
 import { Failed, Loading, PartialNote } from "./States.tsx"
 
 interface LongListProps<T> {
@@ -66,17 +67,6 @@ export const LongList = <T,>({ children, items, ...more }: LongListProps<T>): Re
     ? items.map(children)
     : <WindowVirtualizer data={items} item={Item} bufferSize={800} {...more}>{children}</WindowVirtualizer>
 
-/** The `shift` of a `LongList`: whether the last change of its items was above the item with the index `top`. */
-export const useChangedAbove = <T,>(items: ReadonlyArray<T>, top: number, idOf: (item: T) => string): boolean => {
-  const [last, setLast] = useState({ items, isAbove: false })
-  if (last.items !== items) {
-    const anchor = last.items[top]
-    const index = anchor === undefined ? -1 : items.findIndex((item) => idOf(item) === idOf(anchor))
-    setLast({ items, isAbove: window.scrollY > 0 && index !== -1 && index !== top })
-  }
-  return last.isAbove
-}
-
 /** Under fewer items, everybody sees that the list ends. */
 const longMin = 10
 
@@ -110,11 +100,11 @@ interface PagedListProps<T> {
 /** A list that loads page by page, with all its states. */
 export const PagedList = <T extends Identified>({ children, empty, query }: PagedListProps<T>): ReactNode => {
   const { data, hasNextPage, isError, refetch } = query
-  const items = useMemo(() => data === undefined ? [] : itemsOf(data), [data])
+  const loaded = useMemo(() => data === undefined ? [] : itemsOf(data), [data])
   const list = useRef<WindowVirtualizerHandle>(null)
   const [top, setTop] = useState(0)
   // While the first item is on the screen, the reader should see what is added above it.
-  const shift = useChangedAbove(items, top > 0 ? top : -1, keyOf)
+  const { items, shift } = useInPlace(loaded, top > 0 ? top : -1, keyOf)
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
   const noteTop = (): void => setTop(list.current?.findItemIndex(window.scrollY) ?? 0)
   const isEmpty = items.length === 0 && !hasNextPage

@@ -3,8 +3,7 @@ import { useQuery, useQueryClient, type UseQueryResult } from "@tanstack/react-q
 import type { mastodon } from "masto"
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { ownAccountQuery } from "../api/PeopleQueries.ts"
-import { accountQuery } from "../api/Queries.ts"
+import { accountQuery, ownAccountQuery } from "../api/Queries.ts"
 import { saveInOrder } from "../api/Saving.ts"
 import { updateProfile } from "../auth/Accounts.ts"
 

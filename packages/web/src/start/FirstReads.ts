@@ -3,8 +3,15 @@
  * finds their results in the cache, or waits for them. What stands above the posts is among them, so that nothing moves.
  */
 import { notificationPolicyQuery, notificationsQuery, readMarkerQuery, shows } from "../api/NotificationQueries.ts"
-import { ownAccountQuery } from "../api/PeopleQueries.ts"
-import { accountQuery, instanceQuery, pinnedQuery, postQuery, threadQuery, timelineQuery } from "../api/Queries.ts"
+import {
+  accountQuery,
+  instanceQuery,
+  ownAccountQuery,
+  pinnedQuery,
+  postQuery,
+  threadQuery,
+  timelineQuery
+} from "../api/Queries.ts"
 import type { SignedIn } from "../auth/Accounts.ts"
 import { announcementsQuery } from "../community/Queries.ts"
 import type { Match, PageProps } from "../navigation/Page.ts"

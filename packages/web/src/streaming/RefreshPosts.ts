@@ -50,10 +50,6 @@ const markThreadsStale = (queries: QueryClient, ids: ReadonlyArray<unknown>): vo
   }
 }
 
-const nextFrame = (): Promise<number> => new Promise((resolve) => requestAnimationFrame(resolve))
-
-export const afterRender = (): Promise<unknown> => nextFrame().then(nextFrame)
-
 /** Takes one request. Returns the ids that stay unknown, as when their datacenter or Postgres did not answer. */
 export const refreshPosts = async (
   api: Api,
@@ -76,10 +72,6 @@ export const refreshPosts = async (
   markThreadsStale(queries, answered.map(({ id }) => id))
   keepingStatus(queries, () => posts.forEach((post) => show(queries, post)))
   if (headers.has(partialHeader)) return missing
-  for (const [i, id] of missing.entries()) {
-    // `PostList` keeps the reader's place through a change above it or below it, but not both in one render.
-    if (i > 0) await afterRender()
-    keepingStatus(queries, () => removePost(queries, id, "unavailable"))
-  }
+  keepingStatus(queries, () => missing.forEach((id) => removePost(queries, id, "unavailable")))
   return []
 }

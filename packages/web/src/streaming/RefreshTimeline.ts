@@ -4,12 +4,9 @@ import type { Api, Post } from "../api/Api.ts"
 import { changeIn, postsOf, wasDeleted } from "../api/Cache.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { Page } from "../api/Pages.ts"
-import { ownAccountQuery } from "../api/PeopleQueries.ts"
-import { loadPage, pageSizeOf, type TimelineName } from "../api/Queries.ts"
-import { shownIds } from "../reactions/OnScreen.ts"
+import { loadPage, ownAccountQuery, pageSizeOf, type TimelineName } from "../api/Queries.ts"
 import { loadParents } from "../timelines/Parents.ts"
 import { addNewestPage, dropWaiting, waitingOf } from "../timelines/Waiting.ts"
-import { afterRender } from "./RefreshPosts.ts"
 
 type Timeline = InfiniteData<Page<Post>>
 
@@ -80,19 +77,12 @@ export const refreshTimeline = async (
       )
   }
   if (name.kind === "home") await loadParents(api, queries, lacking())
-  const apply = async (isIncluded: (id: string) => boolean): Promise<void> => {
-    // A next page arrives with the earlier pages as they were.
-    await list.promise?.catch(() => {})
-    const [removed, added] = [gone.filter(isIncluded), lacking().filter(({ id }) => isIncluded(id))]
-    if (removed.length + added.length === 0) return
-    queries.setQueryData<Timeline>(list.queryKey, (timeline) => timeline && withEntries(timeline, removed, added))
-    await afterRender()
+  // A next page arrives with the earlier pages as they were.
+  await list.promise?.catch(() => {})
+  const added = lacking()
+  if (gone.length + added.length > 0) {
+    queries.setQueryData<Timeline>(list.queryKey, (timeline) => timeline && withEntries(timeline, gone, added))
   }
-  // `PostList` keeps the reader's place through a change above it or below it, but not both in one render.
-  const place = [...shownIds()].map((id) => postsOf(list).find((post) => (post.reblog ?? post).id === id))
-    .find((post) => post !== undefined && !gone.includes(post.id))?.id ?? top
-  await apply((id) => isNewer(place, id))
-  await apply((id) => !isNewer(place, id))
   dropWaiting(queries, name, gone)
   if (above === undefined) addNewestPage(queries, name, page.items)
   // A timeline that had ended can go on now.

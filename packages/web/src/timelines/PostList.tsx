@@ -3,7 +3,8 @@ import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "rea
 import type { WindowVirtualizerHandle } from "virtua"
 import type { Post } from "../api/Api.ts"
 import { isNewer } from "../api/Ids.ts"
-import { LongList, useChangedAbove } from "../parts/LongList.tsx"
+import { useInPlace } from "../parts/InPlace.ts"
+import { LongList } from "../parts/LongList.tsx"
 import { PostView } from "../posts/PostView.tsx"
 import { coveredPixels } from "../reactions/OnScreen.ts"
 import * as Times from "../words/Times.ts"
@@ -40,10 +41,11 @@ const isBelowParent = (rows: PostListProps["rows"], index: number): boolean => {
   return (above?.reblog ?? above)?.id === (post.reblog ?? post).inReplyToId
 }
 
-export const PostList = ({ newestRead, onTopPost, onUnfold, render, rows }: PostListProps): ReactNode => {
+export const PostList = ({ newestRead, onTopPost, onUnfold, render, rows: wanted }: PostListProps): ReactNode => {
   const words = useWords()
   const list = useRef<WindowVirtualizerHandle>(null)
   const [top, setTop] = useState(0)
+  const { items: rows, shift } = useInPlace(wanted, top, ({ post }) => post.id)
   const findTop = (): number =>
     window.scrollY === 0 ? 0 : list.current?.findItemIndex(window.scrollY + coveredPixels) ?? 0
   const noteTop = (): void => {
@@ -61,7 +63,7 @@ export const PostList = ({ newestRead, onTopPost, onUnfold, render, rows }: Post
       ref={list}
       items={rows}
       itemSize={usualPostPixels}
-      shift={useChangedAbove(rows, top, ({ post }) => post.id)}
+      shift={shift}
       onScroll={() => setTop(findTop())}
       onScrollEnd={noteTop}
     >

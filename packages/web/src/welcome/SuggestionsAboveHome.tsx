@@ -5,8 +5,7 @@
 import { useQuery } from "@tanstack/react-query"
 import { lazy, type ReactNode, Suspense, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
-import { ownAccountQuery } from "../api/PeopleQueries.ts"
-import { home } from "../api/Queries.ts"
+import { home, ownAccountQuery } from "../api/Queries.ts"
 import { Guard } from "../parts/Late.tsx"
 import { useTimeline } from "../timelines/Timeline.tsx"
 

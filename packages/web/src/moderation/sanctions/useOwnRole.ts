@@ -2,7 +2,7 @@
 import type { Role } from "@rookery/domain/accounts/Roles"
 import { useQuery } from "@tanstack/react-query"
 import { useApi } from "../../api/ApiContext.ts"
-import { ownAccountQuery } from "../../api/PeopleQueries.ts"
+import { ownAccountQuery } from "../../api/Queries.ts"
 import { useMe } from "../../auth/Accounts.ts"
 import { roleOf } from "../../auth/Roles.ts"
 
