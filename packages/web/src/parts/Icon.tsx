@@ -13,7 +13,6 @@ import bookmark from "@phosphor-icons/core/assets/regular/bookmark-simple.svg?ra
 import caretRight from "@phosphor-icons/core/assets/regular/caret-right.svg?raw"
 import chart from "@phosphor-icons/core/assets/regular/chart-bar-horizontal.svg?raw"
 import chat from "@phosphor-icons/core/assets/regular/chat-circle.svg?raw"
-import chats from "@phosphor-icons/core/assets/regular/chats-circle.svg?raw"
 import check from "@phosphor-icons/core/assets/regular/check.svg?raw"
 import compass from "@phosphor-icons/core/assets/regular/compass.svg?raw"
 import more from "@phosphor-icons/core/assets/regular/dots-three.svg?raw"
@@ -59,7 +58,6 @@ const icons = {
   caretRight,
   chart,
   chat,
-  chats,
   check,
   compass,
   envelope,
