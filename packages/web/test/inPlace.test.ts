@@ -18,6 +18,9 @@ test.each([
   ["a new item instead of the top one", "abcde", "abxde", ["abxde"]],
   ["the removal of the top item and of all above it", "abcde", "de", ["abde", "^de"]],
   ["an item that moves from above to below", "abcde", "bcdae", ["bcdae"]],
+  ["a parent that returns to its own place when its reply goes", "aPRcdef", "acdePf", ["^acdePf"]],
+  ["a top item that moves down", "abPcde", "abcdeP", ["abcdeP"]],
+  ["a lower item that moves to the start", "abcde", "eabcd", ["abcd", "^eabcd"]],
   ["other items altogether", "abcde", "xyz", ["xyz"]]
 ])("%s, with the third item at the top of the screen", (_, shown, wanted, steps) => {
   expect(stepsOf(shown, wanted, 2)).toEqual(steps)

@@ -10,6 +10,17 @@ interface Step<T> {
   readonly shift: boolean
 }
 
+/**
+ * `origins` has the former index of each item, or -1. The top item may have gone or moved, so the new top is the index
+ * that leaves the most items on their side of the reader.
+ */
+const newTopOf = (origins: ReadonlyArray<number>, top: number): number => {
+  const scores = [0]
+  for (const origin of origins) scores.push(scores.at(-1)! + (origin < 0 ? 0 : origin < top ? 1 : -1))
+  const best = Math.max(...scores)
+  return scores[origins.indexOf(top)] === best ? origins.indexOf(top) : scores.indexOf(best)
+}
+
 /** Returns the next step from `shown` to `wanted`. The items before the index `top` are above the screen. */
 export const nextStep = <T>(
   shown: ReadonlyArray<T>,
@@ -17,17 +28,14 @@ export const nextStep = <T>(
   top: number,
   idOf: (item: T) => string
 ): Step<T> => {
-  const indexOf = new Map(wanted.map((item, i) => [idOf(item), i]))
-  const places = shown.map((item) => indexOf.get(idOf(item)) ?? -1)
-  if (top < 0 || top >= shown.length || places.every((place) => place < 0)) return { items: wanted, shift: false }
-  // If the top item has gone, its successor takes its place.
-  const newTop = places[top]! < 0 ? Math.max(-1, ...places.slice(0, top)) + 1 : places[top]!
+  const indexOf = new Map(shown.map((item, i) => [idOf(item), i]))
+  const origins = wanted.map((item) => indexOf.get(idOf(item)) ?? -1)
+  if (top < 0 || top >= shown.length || origins.every((origin) => origin < 0)) return { items: wanted, shift: false }
+  const newTop = newTopOf(origins, top)
   const shift = newTop !== top
   if (!shift || shown.length - top === wanted.length - newTop) return { items: wanted, shift }
-  return {
-    items: [...shown.slice(0, top).filter((_, i) => places[i]! < newTop), ...wanted.slice(newTop)],
-    shift: false
-  }
+  const above = shown.slice(0, top).filter((_, i) => !origins.includes(i, newTop))
+  return { items: [...above, ...wanted.slice(newTop)], shift: false }
 }
 
 export const useInPlace = <T>(wanted: ReadonlyArray<T>, top: number, idOf: (item: T) => string): Step<T> => {
