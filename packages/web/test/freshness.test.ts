@@ -332,3 +332,13 @@ test("a new mail server reloads the viewer's account, which says whether there i
   await show({ queryKey: ["own account"], queryFn: () => api.v1.ownAccount.fetch() })
   expect(await readsOf(() => api.x.admin.mail.update({}))).toContain("own_account")
 })
+
+test("a page that is left before its first read has ended stays stale", async () => {
+  const { api, readsOf, server, show } = await openTab([])
+  server.delay = 3_000
+  const { hide } = await show(listsQuery(api))
+  await readsOf(() => unknownWrite(api), 1)
+  hide()
+  await seconds(10)
+  expect(await readsOf(() => show(listsQuery(api)))).toEqual(["lists"])
+})

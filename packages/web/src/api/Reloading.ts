@@ -28,7 +28,7 @@ const reload = async (queries: QueryClient, query: Query): Promise<void> => {
   if (query.state.data === undefined) await query.promise?.catch(() => {})
   const before = query.state.data
   const wasComplete = before !== undefined && isComplete(collectedPages(query))
-  if (staleOf(queries).queries.delete(query)) {
+  if (query.isActive() && staleOf(queries).queries.delete(query)) {
     await queries.refetchQueries({ type: "active", predicate: (one) => one === query })
     // An outage must not take rows off the screen.
     if (wasComplete && !isComplete(collectedPages(query))) query.setState({ data: before })
