@@ -174,6 +174,30 @@ describe("while one reads", () => {
     await close()
   }, 120_000)
 
+  it("a chat shows both a new message and the earlier ones, whichever was asked for first", async () => {
+    const message = (text: string) => write("omar", `@kenji ${text}.`, { visibility: "direct" })
+    for (let i = 0; i < 41; i++) await message(`Old ${i}`)
+    for (const isEarlierFirst of [true, false]) {
+      const { close, page } = await open("kenji", "/conversations/@omar", "", { serviceWorkers: "block" })
+      const line = (text: string) => page.getByRole("log").getByText(`${text}.`)
+      await line("Old 40").waitFor()
+      await isComplete(page)
+      await page.waitForLoadState("networkidle")
+      const held = Promise.withResolvers<void>()
+      await page.route(/conversations\/statuses/, (route) => held.promise.then(() => route.continue()))
+      const steps = [() => press(page, "Show earlier messages"), () => message(`New ${isEarlierFirst}`)]
+      const [first, second] = isEarlierFirst ? steps : steps.toReversed()
+      await Promise.all([page.waitForRequest(/conversations\/statuses/), first()])
+      await second()
+      // The second request would come within this time, and replace the first.
+      await page.waitForTimeout(1_000)
+      held.resolve()
+      await Promise.all([line("Old 0").waitFor(), line(`New ${isEarlierFirst}`).waitFor()])
+      assert.strictEqual(await page.getByRole("log").getByText(/Old \d/).count(), 41)
+      await close()
+    }
+  }, 120_000)
+
   it("a reply that comes or goes above moves no thread", async () => {
     const id = await write("ada", "Which bird?")
     const replies: Array<string> = []

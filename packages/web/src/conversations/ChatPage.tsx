@@ -6,6 +6,7 @@ import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef } fr
 import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isMissing } from "../api/Errors.ts"
+import { loadNextPage } from "../api/NextPage.ts"
 import { itemsOf } from "../api/Pages.ts"
 import { accountQuery, relationshipQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
@@ -135,7 +136,7 @@ const Chat = ({ people }: { readonly people: People }): ReactNode => {
       type="button"
       className="button"
       disabled={query.isFetchingNextPage}
-      onClick={() => void query.fetchNextPage()}
+      onClick={() => void loadNextPage(query)}
     >
       {query.isFetchNextPageError ? words.tryAgain : texts.earlier}
     </button>

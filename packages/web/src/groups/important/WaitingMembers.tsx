@@ -3,6 +3,7 @@ import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { PersonRow } from "../../accounts/PersonRow.tsx"
 import { useAdmin } from "../../api/Admin.ts"
+import { loadNextPage } from "../../api/NextPage.ts"
 import { itemsOf } from "../../api/Pages.ts"
 import { openDialog } from "../../parts/Dialogs.tsx"
 import { Empty, Failed, PartialNote } from "../../parts/States.tsx"
@@ -17,9 +18,8 @@ interface WaitingProps {
 /** A dialog scrolls by itself, so it cannot use the page's long list. */
 const List = ({ group, post }: WaitingProps): ReactNode => {
   const texts = useGroupTexts().important
-  const { data, fetchNextPage, hasNextPage, isError, isFetching, refetch } = useInfiniteQuery(
-    waitingQuery(useAdmin(), group, post)
-  )
+  const query = useInfiniteQuery(waitingQuery(useAdmin(), group, post))
+  const { data, hasNextPage, isError, isFetching, refetch } = query
   const people = data === undefined ? [] : itemsOf(data)
   return (
     <>
@@ -29,7 +29,7 @@ const List = ({ group, post }: WaitingProps): ReactNode => {
       {!isError && data?.pages[0]?.waitingCount === 0 && <Empty title={texts.everyone} />}
       {hasNextPage && (
         <p className="dialog-body">
-          <button type="button" className="button" disabled={isFetching} onClick={() => void fetchNextPage()}>
+          <button type="button" className="button" disabled={isFetching} onClick={() => void loadNextPage(query)}>
             {texts.more}
           </button>
         </p>
