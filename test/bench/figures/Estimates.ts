@@ -92,9 +92,7 @@ const whatWasRun = ({ value }: Lookup): string => {
     `**One server with two cores and 4 GB [was run](benchmarks.md#the-peak-hour-with-real-clients) with ${measured.name} daily users**, who follow 20 others on average.`,
     `For 20 minutes it had ${fullSize.rate} requests a second and ${streams} open streams.`,
     `It answered 99 % of the requests within ${p99}, and ${exactly("failed")} requests failed or were refused.`,
-    // Remove the second run here and in Peak.ts when the rates are measured again.
-    "Without streams, it kept up with a short burst of 950 requests a second.",
-    `In an earlier run, when the machine was faster, it kept up with ${exactly("rate")}.`,
+    `Without streams, it kept up with a short burst of ${exactly("rate")} requests a second.`,
     "",
     "The run with 100,000 users shows a reserve of CPU time, but not of memory. Its database had only a week of posts. An older database no longer fits into the file cache, so",
     'Postgres reads more from disk, and no bench covers that. The run also left out TLS, pictures, "For you" and the nightly job. Add memory as your server ages.'

@@ -59,9 +59,11 @@ export const peak = {
     "come by itself after two thirds of that time, the bench forces one.\n\n" +
     "The visits open no streams, and share their connections as they do behind a proxy. People pause for " +
     'only a second or two between requests. The bench leaves out TLS, rate limits, pictures, "For you" and ' +
-    "the nightly job.",
-  command: "peak --parts plain --minutes 4",
-  trial: `peak --parts plain ${trial}`,
+    "the nightly job.\n\n" +
+    "For the last row, people only load their reading positions for 15 s, at the same rate. The time includes the " +
+    "server's background work.",
+  command: "peak --parts plain,kinds --kinds markers --minutes 4 --seconds 15",
+  trial: `peak --parts plain,kinds --kinds markers ${trial}`,
   repeats: headlineRepeats,
   seconds: 900,
   ...kept,
@@ -70,7 +72,13 @@ export const peak = {
     cpu: besideBare("CPU time of a request", unit("ms", 3), cpuOf),
     postgresCpu: besideBare("Postgres' part of that time", unit("ms"), ({ postgresMillis }) => postgresMillis),
     statements: besideBare("SQL statements in a visit", unit(), statementsOf),
-    memory: besideBare("highest memory of the server, without Postgres", unit("GB"), gigabytesOf)
+    memory: besideBare("highest memory of the server, without Postgres", unit("GB"), gigabytesOf),
+    fromMemory: {
+      what: "CPU time of a request that is answered from memory",
+      unit: unit("ms"),
+      of: ({ kinds }) => one(kinds, ({ kind, server }) => server === "rookery" && kind === "markers").nodeMillis,
+      baseline: { what: "an empty answer of `node:http`", of: ({ emptyMillis }) => emptyMillis! }
+    }
   }
 } satisfies Run<PeakData>
 
@@ -83,11 +91,8 @@ export const peakClients = {
     "For the last row of the table, the streams are closed, and the rate of requests rises in steps of " +
     "about a quarter. A step has 69,000 requests, so it lasts only 36 s at 1,900 requests a second. The " +
     "bench forces a major garbage collection if a step has none. The highest step that held counts, even if " +
-    "a lower one failed.\n\n" +
-    "The machine's speed varies, so compare times only within one run. The last row is from an earlier run, " +
-    "when the machine was faster. In the later run, which gave the other rows, Rookery's highest rate was 950 " +
-    "requests a second. The bare server missed the limit of 100 ms even at that rate.",
-  command: "peak --parts clients,reconnect,rates --rates 950,1200,1500,1900,2400,3000",
+    "a lower one failed.",
+  command: "peak --parts clients,reconnect,rates --rates 700,950,1200,1500,1900,2400,3000",
   trial: `peak --parts clients,reconnect,rates --rates 40 ${trial}`,
   seconds: 2_700,
   ...kept,
