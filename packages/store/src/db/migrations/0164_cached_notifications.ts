@@ -175,7 +175,7 @@ BEGIN
   WHEN 'reports' THEN
     PERFORM log_people('notifications', notified_by(sender, -OLD.id)) FROM unnest(ARRAY[OLD.reporter, OLD.target]) sender;
   WHEN 'group_reports' THEN
-    PERFORM log_people('notifications', notified_by(reporter, -id)) FROM reports WHERE id = OLD.report;
+    PERFORM log_people('notifications', notified_by((SELECT reporter FROM reports WHERE id = OLD.report), -OLD.report));
   WHEN 'quotes' THEN
     PERFORM log_notified_among(array_agg(p.author)) FROM unnest(ARRAY[OLD.post_id, OLD.quoted]) post, post_by_id(post) p;
   WHEN 'server_options' THEN
