@@ -46,8 +46,12 @@ layer(database, { excludeTestServices: true })("a shared commit of follows", (it
     Effect.gen(function*() {
       const [star, ...fans] = yield* crowd(3_000)
       yield* commit(fans.slice(2, 1_000).map((fan) => change(fan, star)))
-      const [, buffers] = yield* withBuffers(commit(fans.slice(0, 2).map((fan) => change(fan, star))))
-      assert.isBelow(buffers, 250)
+      // Planning reads buffers too, and autovacuum can cause it at any time. A bad plan would show in every commit.
+      const counts = yield* Effect.forEach(
+        [0, 1_000, 1_002],
+        (from) => withBuffers(commit(fans.slice(from, from + 2).map((fan) => change(fan, star))))
+      )
+      assert.isBelow(Math.min(...counts.map(([, buffers]) => buffers)), 250)
     }))
 
   it.effect("gives each sequence number once when runners name the same followees in opposite orders", () =>
