@@ -20,7 +20,8 @@ export const releases = [
   },
   { version: "0.8", commit: "f5803c4e", schema: "0145_stranger_exceptions", level: 4, start: single, hasBackup: true },
   { version: "0.9", commit: "57ad7d82", schema: "0151_cache_sizes", level: 5, start: single, hasBackup: true },
-  { version: "0.10", commit: "3ee64ae1", schema: "0154_options_copied", level: 6, start: single, hasBackup: true }
+  { version: "0.10", commit: "3ee64ae1", schema: "0154_options_copied", level: 6, start: single, hasBackup: true },
+  { version: "0.11", commit: "054ef2e11", schema: "0175_outbox_statistics", level: 7, start: single, hasBackup: true }
 ] as const
 
 export type Release = typeof releases[number]
