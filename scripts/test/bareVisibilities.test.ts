@@ -49,7 +49,7 @@ describe("the check for bare visibilities", () => {
     const isRefused = (path: string) => bareVisibilityProblems(path, text).length > 0
     expect(["packages/store/src/posts/functions.sql", "cluster/src/admin/Posts.ts"].every(isRefused)).toBe(true)
     expect([
-      "packages/store/src/db/migrations/0003_posts.ts",
+      "packages/migrations/src/released/0003_posts.ts",
       "packages/store/test/posts/visibility.slow.test.ts",
       "packages/store/src/posts/AudienceSql.ts",
       "packages/domain/src/posts/Audience.ts"

@@ -185,8 +185,8 @@ describe("the layout", () => {
   })
 
   it("has no large folder of sources, except the migrations", () => {
-    const filesIn = (folder) => Array.from({ length: 30 }, (_, index) => `packages/store/src/${folder}/F${index}.ts`)
-    assert.deepStrictEqual(folderProblems([...filesIn("posts"), ...filesIn("db/migrations")]), [
+    const filesIn = (folder) => Array.from({ length: 30 }, (_, index) => `packages/${folder}/F${index}.ts`)
+    assert.deepStrictEqual(folderProblems([...filesIn("store/src/posts"), ...filesIn("migrations/src/released")]), [
       "packages/store/src/posts: 30 files; split it into folders of about 20"
     ])
   })

@@ -2,6 +2,7 @@
  * Released migrations never change: restoring a backup runs them again, and must get the schema that the backup had.
  */
 import { assert, describe, expect, inject, it, vi } from "@effect/vitest"
+import { migrations } from "@rookery/migrations/AllMigrations"
 import { migrate } from "@rookery/store/db/Migrate"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect } from "effect"
@@ -10,9 +11,9 @@ import { createHash } from "node:crypto"
 import { readdirSync, readFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { releases } from "./Releases.ts"
-import { onDatabase, schemaFile, schemaText } from "./SchemaText.ts"
+import { onDatabase, schemaText } from "./SchemaText.ts"
 
-const folder = join(dirname(schemaFile), "migrations")
+const folder = join(import.meta.dirname, "../../packages/migrations/src")
 const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".ts")).sort()
 
 const onEmptyDatabase = <A, E>(use: Effect.Effect<A, E, SqlClient.SqlClient>) =>
@@ -29,8 +30,7 @@ const checksumOf = Effect.fnUntraced(function*(name: string) {
     hash.update(JSON.stringify(statement.compile(), (_, value) => typeof value === "bigint" ? `${value}n` : value))
     return Effect.succeed(statement)
   }
-  const { default: migration } = yield* Effect.promise(() => import(join(folder, `${name}.ts`)))
-  yield* Effect.provideService(migration as Effect.Effect<unknown>, Statement.CurrentTransformer, record)
+  yield* Effect.provideService(migrations[name], Statement.CurrentTransformer, record)
   return `${hash.digest("hex")}  ${name}`
 })
 
@@ -39,9 +39,7 @@ describe("migrations", () => {
     // Two of them store the time.
     const now = vi.spyOn(Date, "now").mockReturnValue(Date.UTC(2027, 0, 1))
     onTestFinished(() => now.mockRestore())
-    const released = files.map((file) => file.slice(0, -3)).filter((name) =>
-      /^\d/.test(name) && name <= releases.at(-1)!.schema
-    )
+    const released = Object.keys(migrations).filter((name) => name <= releases.at(-1)!.schema)
     const found = await onEmptyDatabase(
       Effect.flatMap(SqlClient.SqlClient, (sql) => sql.withTransaction(Effect.forEach(released, checksumOf)))
     )

@@ -1,9 +1,10 @@
 /** Upgrades the data folder of the previous release, and goes back with the command that the upgrade prints. */
 import { assert, describe, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
+import { migrations } from "@rookery/migrations/AllMigrations"
 import { Effect } from "effect"
-import { existsSync, readdirSync, utimesSync } from "node:fs"
-import { dirname, join } from "node:path"
+import { existsSync, utimesSync } from "node:fs"
+import { join } from "node:path"
 import { ask, startOne } from "../cluster/One.ts"
 import { hasCommit, programsOf } from "../cluster/PreviousVersion.ts"
 import * as Program from "../cluster/Program.ts"
@@ -11,7 +12,6 @@ import { until } from "../datacenters/People.ts"
 import { fill, read } from "./Community.ts"
 import { publicUrl } from "./Credentials.ts"
 import { previous } from "./Releases.ts"
-import { schemaFile } from "./SchemaText.ts"
 
 const WAY_BACK = /^ {2}(DATA_DIR=\S{1,300}) rookery (restore --replace (\S{1,300}))$/m
 
@@ -84,11 +84,10 @@ const storyWithoutMigration = Effect.fnUntraced(function*() {
   return output
 }, Effect.scoped)
 
-const newestMigration = readdirSync(join(dirname(schemaFile), "migrations")).filter((name) => /^\d/.test(name)).sort()
-  .at(-1)
+const newestMigration = Object.keys(migrations).at(-1)
 
 describe(`from ${previous.version}`, () => {
-  const [how, run] = newestMigration === `${previous.schema}.ts`
+  const [how, run] = newestMigration === previous.schema
     ? ["needs no saved rows, since the schema is the same", storyWithoutMigration]
     : ["leads through the saved rows, until they are a week old", story]
   it(`the way back ${how}`, async ({ skip }) => {

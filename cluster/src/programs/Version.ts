@@ -23,8 +23,8 @@ const buildOf = (root: string): string => {
 }
 
 const schemaOf = (root: string): string => {
-  const migrations = readdirSync(join(root, "packages/store/src/db/migrations")).filter((file) => /^\d{4}_/.test(file))
-  return basename(migrations.sort().at(-1)!, ".ts")
+  const files = readdirSync(join(root, "packages/migrations/src"), { recursive: true, encoding: "utf8" })
+  return files.map((file) => basename(file, ".ts")).filter((name) => /^\d{4}_/.test(name)).sort().at(-1)!
 }
 
 const versionOf = (root: string): string => JSON.parse(readFileSync(join(root, "cluster/package.json"), "utf8")).version

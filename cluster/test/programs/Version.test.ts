@@ -10,7 +10,7 @@ const checkout = mkdtempSync(join(tmpdir(), "rookery-version-"))
 const run = (command: string): string => execSync(command, { cwd: checkout, encoding: "utf8" }).trim()
 
 const copyProject = (folder: string): void => {
-  for (const path of [".gitattributes", "cluster/BUILD", "cluster/package.json", "packages/store/src/db/migrations"]) {
+  for (const path of [".gitattributes", "cluster/BUILD", "cluster/package.json", "packages/migrations/src"]) {
     cpSync(join(import.meta.dirname, "../../..", path), join(folder, path), { recursive: true })
   }
 }

@@ -45,7 +45,7 @@ export const make = <E>(options: Options<E>): Effect.Effect<string, E | SqlError
 export const copy = (serverUrl: string, url: string) =>
   fromTemplate(serverUrl, () => Effect.succeed(new URL(url).pathname.slice(1)))
 
-const migrations = fileURLToPath(new URL("../../store/src/db/migrations", import.meta.url))
+const migrations = fileURLToPath(new URL("../../migrations/src", import.meta.url))
 
 const hashOfMigrations = (): string => {
   const hash = createHash("sha256")

@@ -14,7 +14,9 @@ export const PACKAGES: Readonly<Record<string, ReadonlyArray<string>>> = {
   domain: [],
   observe: [],
   protocol: ["domain", "observe"],
-  store: ["domain", "observe"],
+  // A released migration must never change, so it uses no other code.
+  migrations: [],
+  store: ["domain", "observe", "migrations"],
   bus: ["domain", "observe"],
   fanout: ports,
   front: ports,
@@ -29,7 +31,7 @@ export const PACKAGES: Readonly<Record<string, ReadonlyArray<string>>> = {
   testkit: [...ports, "fanout", "graph", "front", "entities"],
   config: ["domain", "observe"],
   cluster: [...ports, "fanout", "graph", "front", "entities", "datacenters", "web", "config"],
-  scripts: [...ports, "fanout", "graph", "front", "entities", "web", "config", "cluster", "testkit"],
+  scripts: [...ports, "fanout", "graph", "front", "entities", "web", "config", "cluster", "testkit", "migrations"],
   test: [
     ...ports,
     "fanout",
@@ -42,6 +44,7 @@ export const PACKAGES: Readonly<Record<string, ReadonlyArray<string>>> = {
     "config",
     "cluster",
     "testkit",
+    "migrations",
     "scripts"
   ]
 }

@@ -1,6 +1,6 @@
 /** A cell that is added to a running service serves nobody on the default options. */
 import { assert, it } from "@effect/vitest"
-import optionsCopied from "@rookery/store/db/migrations/0154_options_copied"
+import optionsCopied from "@rookery/migrations/released/0154_options_copied"
 import { Effect } from "effect"
 import { rows } from "../answers/Site.ts"
 import * as People from "../People.ts"

@@ -1,5 +1,4 @@
 /** Records that can be compared with another datacenter. Each has a key and a number for its state. */
-import { partsOf } from "@rookery/store/db/migrations/gossip/facts"
 import { groupOf, isMessageOrInPrivateGroup, isOpenToFollowers } from "@rookery/store/posts/AudienceSql"
 import type { SqlClient, Statement } from "effect/sql"
 import type { GossipKind, GossipRange } from "../gossip/GossipTypes.ts"
@@ -15,6 +14,15 @@ interface Source {
    */
   readonly rows: (sql: SqlClient.SqlClient, range: GossipRange) => Statement.Fragment
 }
+
+/**
+ * The last arguments of `gossip_post` for a row of posts. Each is a single index lookup. The caller passes them, so
+ * that Postgres can inline the function.
+ */
+export const partsOf = (row: string): string =>
+  `(SELECT jsonb_agg(t.tag ORDER BY t.tag) FROM post_tags t WHERE t.post_id = ${row}.id AND ${
+    isOpenToFollowers("t")
+  }), ${row}.media IS NOT NULL`
 
 const postPayload =
   `CASE WHEN r.deleted_at IS NULL THEN gossip_post(r.id, r.author, r.version, r.visibility, r.sensitive, r.reply_to,

@@ -1,13 +1,12 @@
 /** Compares records with another datacenter, and returns those that it lacks. */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import { partsOf } from "@rookery/store/db/migrations/gossip/facts"
 import { int8s } from "@rookery/store/db/Statement"
 import { isOpenToFollowers } from "@rookery/store/posts/AudienceSql"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { GossipDigest, GossipKey, GossipRange } from "../gossip/GossipTypes.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
-import { sources } from "./Records.ts"
+import { partsOf, sources } from "./Records.ts"
 import { changeOf, type StoredChange } from "./Settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>

@@ -71,7 +71,7 @@ const valueOf = (name: string, value: unknown): unknown => {
 }
 
 /**
- * Converts a stored row. SQL functions wrote the payload (db/migrations/gossip/facts.ts), so it has the right shape.
+ * Converts a stored row. SQL functions wrote the payload, so it has the right shape.
  */
 export const changeOf = ({ kind, payload }: StoredChange): ReplicatedChange => {
   const fields = Object.entries(payload).map(([name, value]) => [name, valueOf(name, value)] as const)

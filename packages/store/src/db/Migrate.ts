@@ -1,7 +1,7 @@
 /** Migrates a database to the schema of this version, and checks that it belongs to this cluster. */
+import { migrations } from "@rookery/migrations/AllMigrations"
 import { Effect, Schema } from "effect"
 import { Migrator, SqlClient } from "effect/sql"
-import { migrations } from "./AllMigrations.ts"
 import * as MigrationLocks from "./MigrationLocks.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"

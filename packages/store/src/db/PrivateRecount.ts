@@ -1,5 +1,5 @@
 /**
- * Corrects old counters that still include private posts (db/migrations/0033_private_counts.ts). It checks all posts
+ * Corrects old counters that still include private posts (migration 0033). It checks all posts
  * once, in short transactions, while people go on writing.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
@@ -70,7 +70,7 @@ const recount = (sql: SqlClient.SqlClient, found: ReadonlyArray<PrivatePost>) =>
     yield* recountPosts(sql, [...new Set(found.flatMap((post) => post.repostOf ?? post.replyTo ?? []))])
   })
 
-/** Adds older posts to the table of db/migrations/0032_open_posts.ts. */
+/** Adds older posts to the table of migration 0032. */
 const fillMentions = (sql: SqlClient.SqlClient, above: bigint, upTo: bigint) => sql`
     INSERT INTO private_mentions (account, author, post_id)
     SELECT DISTINCT (m->>'id')::bigint, p.author, p.id FROM posts p CROSS JOIN LATERAL jsonb_array_elements(p.mentions) m

@@ -33,7 +33,7 @@ export interface Rules {
   readonly mayRepost: string
   /** Whether to add rows to `quotes`. */
   readonly hasQuotes: boolean
-  /** Whether all posts share one outbox row (db/migrations/0073_shared_fanouts.ts). */
+  /** Whether all posts share one outbox row (migration 0073). */
   readonly sharesOutboxRow: boolean
 }
 

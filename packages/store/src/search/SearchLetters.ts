@@ -1,10 +1,10 @@
 /**
- * Converts older rows of the search index to the form without accents (db/migrations/0042_letters.ts), the newest
+ * Converts older rows of the search index to the form without accents (migration 0042), the newest
  * first. Until a row is converted, a search finds its words as they are written.
  */
+import { mayChange } from "@rookery/migrations/released/0042_letters"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import { mayChange } from "../db/migrations/0042_letters.ts"
 
 /** Maximum number of posts in one transaction. */
 const postsPerStep = 2_000

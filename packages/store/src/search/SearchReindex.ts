@@ -1,5 +1,5 @@
 /**
- * Indexes again what an earlier version indexed (db/migrations/0054_scripts.ts): names first, then variants of letters, then
+ * Indexes again what an earlier version indexed (migration 0054): names first, then variants of letters, then
  * posts from the newest to the oldest, then their stems, then words between invisible characters. Each step commits together with its
  * progress, so any runner can continue after a crash.
  */

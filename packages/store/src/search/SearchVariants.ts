@@ -1,5 +1,5 @@
 /**
- * Converts stored hashtags to `Letters.mergedTag`, and search words to `Letters.merged` (db/migrations/0170_letter_variants.ts).
+ * Converts stored hashtags to `Letters.mergedTag`, and search words to `Letters.merged` (migration 0170).
  * Only the last step needs texts, so the others also cover remote posts.
  */
 import * as Feeds from "@rookery/domain/feeds/Feeds"

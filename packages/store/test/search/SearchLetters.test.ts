@@ -4,11 +4,11 @@
  */
 import { assert, layer } from "@effect/vitest"
 import * as Letters from "@rookery/domain/text/Letters"
+import letters from "@rookery/migrations/released/0042_letters"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"
-import letters from "../../src/db/migrations/0042_letters.ts"
 import { sweep } from "../../src/db/Sweep.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import { SearchStore } from "../../src/search/SearchStore.ts"

@@ -1,8 +1,8 @@
 /** An invisible character may separate two words, or stand inside one. */
 import { assert, layer } from "@effect/vitest"
+import migration from "@rookery/migrations/released/0148_search_separators"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import migration from "../../src/db/migrations/0148_search_separators.ts"
 import { hasBacklog } from "../../src/search/SearchReindex.ts"
 import * as Database from "../Database.ts"
 import { catchUp, findAll, postAt } from "./SearchFixture.ts"

@@ -1,8 +1,8 @@
 /** Converts the hashtags, words and names that 0.10 has stored with variants of letters. */
 import { assert, layer } from "@effect/vitest"
+import migration from "@rookery/migrations/released/0170_letter_variants"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import migration from "../../src/db/migrations/0170_letter_variants.ts"
 import { hasBacklog } from "../../src/search/SearchReindex.ts"
 import { SearchStore } from "../../src/search/SearchStore.ts"
 import * as Database from "../Database.ts"

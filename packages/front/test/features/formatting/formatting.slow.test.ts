@@ -1,6 +1,6 @@
 /** Formatted posts over HTTP: who gets them, what reads them, and the owner's settings. */
 import { assert, it } from "@effect/vitest"
-import addTags from "@rookery/store/db/migrations/0122_formatted_tags"
+import addTags from "@rookery/migrations/released/0122_formatted_tags"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as PostLines from "../../../src/features/mail/activity/PostLines.ts"
