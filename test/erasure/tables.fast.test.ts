@@ -3,8 +3,8 @@ import { assert, inject, it } from "@effect/vitest"
 import * as OwnData from "@rookery/datacenters/moves/OwnData"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { removeAccount } from "@rookery/store/accounts/AccountRemoval"
+import * as Catalog from "@rookery/store/catalog/Catalog"
 import { sweepLeftovers } from "@rookery/store/moderation/Leftovers"
-import * as Catalog from "@rookery/testkit/tables/Catalog"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
@@ -48,7 +48,7 @@ const fill = Effect.fnUntraced(function*(tables) {
 it.live("the catalogue has every column once, and says how each table about people is erased", () =>
   Effect.gen(function*() {
     const columns = yield* SampleRows.readColumns
-    assert.deepStrictEqual(Catalog.allColumns.toSorted(), columns.map(nameOf).sort(), "see packages/testkit/src/tables")
+    assert.deepStrictEqual(Catalog.allColumns.toSorted(), columns.map(nameOf).sort(), "see packages/store/src/catalog")
     const aboutPeople = columns.filter(({ name, refersToAccounts, table }) =>
       refersToAccounts || namesOfPeople.includes(name) || Catalog.tables[table].personal !== undefined
     )

@@ -3,8 +3,8 @@
  * into `schema.sql`, and each function into the `functions.sql` that names it.
  */
 import { allTables, isOurs } from "@rookery/store/backup/Layout"
+import * as Catalog from "@rookery/store/catalog/Catalog"
 import * as Client from "@rookery/store/db/Client"
-import * as Catalog from "@rookery/testkit/tables/Catalog"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { globSync, readFileSync } from "node:fs"

@@ -59,7 +59,7 @@ export interface PersonalColumns {
   readonly download: Download
 }
 
-export interface Table {
+interface Table {
   /** Becomes the table's comment in schema.sql. */
   readonly purpose: string
   readonly bound: Bound
@@ -70,3 +70,5 @@ export interface Table {
   /** All other columns: keys, bookkeeping, derived values, and the server's own content. */
   readonly technical: string
 }
+
+export type Tables = Readonly<Record<string, Table>>

@@ -1,0 +1,12 @@
+/** The tables of filters. */
+import type { Tables } from "../catalog/Table.ts"
+
+export const filterTables: Tables = {
+  filters: {
+    purpose: "All filters of a person, in one row.",
+    bound: "perAccount",
+    erasure: { deletedBy: "account" },
+    personal: [{ columns: "list:keywords", move: "copied", download: "filters.json" }],
+    technical: "account version"
+  }
+}

@@ -1,0 +1,29 @@
+/** The tables of the follow graph and its suggestions. */
+import type { Tables } from "../catalog/Table.ts"
+
+export const graphTables: Tables = {
+  dismissed_suggestions: {
+    purpose: "Suggested accounts that a person has dismissed.",
+    bound: "perAccount",
+    erasure: { deletedBy: "account" },
+    personal: [{ columns: "target:account", move: "copied", download: "dismissed_suggestions.json" }],
+    technical: "account target_no id"
+  },
+  graph_runs: {
+    purpose: "Runs of the job that computes influence and communities.",
+    bound: "replaced",
+    technical: `id started_at published_at attempts retry_at seen_at phase share problem imported accounts edges
+      communities modularity seconds memory_bytes`
+  },
+  graph_scores: {
+    purpose: "The influence and community of each account, by run.",
+    bound: "replaced",
+    erasure: "temporary",
+    technical: "run account_no influence community"
+  },
+  imports: {
+    purpose: "The progress of imports.",
+    bound: "forGood",
+    technical: "file_hash next_line finished updated_at"
+  }
+}

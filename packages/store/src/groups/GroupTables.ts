@@ -1,0 +1,85 @@
+/** The tables of groups. */
+import type { Tables } from "../catalog/Table.ts"
+
+export const groupTables: Tables = {
+  groups: {
+    purpose: "The settings of a group. A group is an account, with members in follows and bans in blocks.",
+    bound: "perAccount",
+    erasure: { erasedWith: "accounts" },
+    technical: "account private joining rules pins posting"
+  },
+  group_roles: {
+    purpose: "The owners and moderators of groups. A stand-in has the former role to which they return.",
+    bound: "content",
+    erasure: { deletedBy: "account" },
+    personal: [{ columns: "group_id:account role", move: "staysAsRole", download: "groups.json" }],
+    technical: "account former_role"
+  },
+  group_removals: {
+    purpose: "When people were last removed from groups. Join links from before that do not admit them.",
+    bound: "content",
+    erasure: { deletedBy: "account" },
+    technical: "group_id account removed_at"
+  },
+  group_invitations: {
+    purpose: "Open invitations into groups.",
+    bound: "content",
+    erasure: { deletedBy: "account" },
+    personal: [{ columns: "group_id inviter", move: "staysAsRecord", download: "aboutOthers" }],
+    technical: "account id"
+  },
+  group_reports: {
+    purpose: "The reports that a group's moderators handle.",
+    bound: "forGood",
+    technical: "group_id report shown resolved"
+  },
+  group_events: {
+    purpose: "Invitations, approvals and removals, of which each datacenter notifies its own people.",
+    bound: "expiry",
+    erasure: { deletedBy: "account" },
+    technical: "id group_id kind account sender withdrawn created_at"
+  },
+  group_markers: {
+    purpose: "A member's reading position in a group.",
+    bound: "content",
+    erasure: { deletedBy: "account" },
+    personal: [{ columns: "group_id:account last_read_id", move: "copied", download: "groups.json" }],
+    technical: "account"
+  },
+  group_joins: {
+    purpose: "The queue of new accounts that will join their invitation's groups.",
+    bound: "queue",
+    erasure: { deletedBy: "account" },
+    technical: "account invitation due_at"
+  },
+  group_counts: {
+    purpose: "The number of a group's posts, as several rows to sum, so that writers never wait.",
+    bound: "perAccount",
+    technical: "id group_id posts last_post"
+  },
+  ended_groups: {
+    purpose: "Groups that were deleted in the last hour, for the sweep.",
+    bound: "expiry",
+    erasure: "temporary",
+    technical: "account ended_at"
+  },
+  deleted_private_groups: {
+    purpose: "The names of deleted private groups, which a post must not begin with.",
+    bound: "forGood",
+    erasure: { keptAs: "a username" },
+    technical: "username_key account"
+  },
+  important_posts: {
+    purpose: "Each marking of a group's post as important.",
+    bound: "expiry",
+    erasure: "onlyIds",
+    technical: "id group_id post_id author marked_by ended created_at"
+  },
+  acknowledgements: {
+    purpose: "Who has acknowledged an important post. Stored in the member's datacenter.",
+    bound: "expiry",
+    erasure: { deletedBy: "account" },
+    personal: [{ columns: "marking:post_id created_at", move: "copied", download: "acknowledged_posts.json" }],
+    technical: "account"
+  }
+}

@@ -1,0 +1,33 @@
+/** The tables of the server's settings and activity. */
+import type { Tables } from "../catalog/Table.ts"
+
+export const instanceTables: Tables = {
+  setup_links: {
+    purpose: "Links that make somebody the owner.",
+    bound: "replaced",
+    technical: "key_hash expires_at reserved_until"
+  },
+  instance_settings: {
+    purpose: "The server's name, description and contact.",
+    bound: "fixed",
+    technical: "single title description contact_email changed_at"
+  },
+  server_options: { purpose: "Options that the owner changes at run time.", bound: "fixed", technical: "name value" },
+  server_secrets: { purpose: "The server's own keys.", bound: "fixed", technical: "id name value" },
+  activity_weeks: { purpose: "The number of posts in each week.", bound: "calendar", technical: "week posts" },
+  activity_progress: { purpose: "How far activity_weeks is counted.", bound: "fixed", technical: "counted_to" },
+  active_days: {
+    purpose: "A bit for each day on which a person has used a login.",
+    bound: "expiry",
+    erasure: { deletedBy: "account" },
+    personal: [{ columns: "month days", move: "staysAsRecord", download: "active_days.json" }],
+    technical: "account"
+  },
+  app_active_days: {
+    purpose: "A bit for each day on which a person has used an app's key or signed token.",
+    bound: "expiry",
+    erasure: { deletedBy: "account" },
+    personal: [{ columns: "month days", move: "preventsMove", download: "active_days.json" }],
+    technical: "account"
+  }
+}
