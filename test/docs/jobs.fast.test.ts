@@ -1,20 +1,15 @@
-/** Generates docs/operations/job-list.md. */
+/** Generates the table of jobs at the end of docs/operations/background-jobs.md. */
 import { expect, it } from "@effect/vitest"
 import * as JobCatalog from "@rookery/observe/JobCatalog"
+import { read } from "./Manual.ts"
 
-const introduction =
-  `<!-- Generated from packages/observe/src/JobCatalog.ts by "npm test -- test/docs -u". Do not edit. -->
+const marker = `<!-- Generated from packages/observe/src/JobCatalog.ts by "npm test -- test/docs -u". Do not edit. -->`
 
-# List of jobs
+const rowOf = ([where, jobs]: [string, Record<string, string>]) =>
+  `| ${where} | ${Object.keys(jobs).map((name) => `\`${name}\``).join(", ")} |\n`
 
-Where each [background job](background-jobs.md) runs. The single process is both front and runner.
-`
-
-const sectionOf = ([heading, jobs]: [string, Record<string, string>]) =>
-  `## ${heading}\n\n| job | purpose |\n|---|---|\n` +
-  Object.entries(jobs).map(([name, purpose]) => `| \`${name}\` | ${purpose} |\n`).join("")
-
-it("docs/operations/job-list.md describes the current jobs", async () => {
-  const page = [introduction, ...Object.entries(JobCatalog.groups).map(sectionOf)].join("\n")
-  await expect(page).toMatchFileSnapshot("../../docs/operations/job-list.md")
+it("docs/operations/background-jobs.md names the current jobs", async () => {
+  const [prose] = read("docs/operations/background-jobs.md").split(marker)
+  const table = `| where | jobs |\n|---|---|\n${Object.entries(JobCatalog.groups).map(rowOf).join("")}`
+  await expect(`${prose}${marker}\n\n${table}`).toMatchFileSnapshot("../../docs/operations/background-jobs.md")
 })

@@ -1,5 +1,5 @@
 /**
- * What each background job does, by where it runs. `rookery status` and docs/operations/job-list.md show it, and
+ * What each background job does, by where it runs. `rookery status` shows it, the manual lists the names, and
  * test/jobs compares it with running servers. Capitals after a colon stand for what a job works on.
  */
 export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> = {
