@@ -26,6 +26,7 @@ const PROGRAMS = {
   rookery: "cluster/src/rookery.ts",
   bench: "test/bench/main.ts",
   soak: "test/faults/soak.ts",
+  migrations: "scripts/src/writeMigrations.ts",
   dashboards: "scripts/src/writeDashboards.ts",
   screenshots: "test/web/screenshots.ts"
 }

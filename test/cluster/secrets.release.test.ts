@@ -9,7 +9,7 @@ import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { zstdDecompressSync } from "node:zlib"
 import { callOn } from "../releases/Community.ts"
-import { onDatabase } from "../releases/SchemaText.ts"
+import { onDatabase } from "../releases/OnDatabase.ts"
 import { ask, commandOn, startOne } from "./One.ts"
 import * as Program from "./Program.ts"
 

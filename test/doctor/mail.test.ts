@@ -10,7 +10,7 @@ import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { randomBytes } from "node:crypto"
-import { onDatabase } from "../releases/SchemaText.ts"
+import { onDatabase } from "../releases/OnDatabase.ts"
 import { examine } from "./Examine.ts"
 
 const key = randomBytes(32).toString("base64")

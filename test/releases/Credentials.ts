@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { importPKCS8, SignJWT } from "jose"
-import { onDatabase } from "./SchemaText.ts"
+import { onDatabase } from "./OnDatabase.ts"
 
 /** Links in answers must be the same in all versions, so the servers have a public address. */
 export const publicUrl = "https://rookery.example"

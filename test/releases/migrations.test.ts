@@ -3,24 +3,26 @@
  */
 import { assert, describe, expect, inject, it, vi } from "@effect/vitest"
 import { migrations } from "@rookery/migrations/AllMigrations"
-import { migrate } from "@rookery/store/db/Migrate"
+import * as Files from "@rookery/scripts/migrations/Files"
+import { generate } from "@rookery/scripts/migrations/Generate"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect } from "effect"
 import { SqlClient, Statement } from "effect/sql"
 import { createHash } from "node:crypto"
 import { readdirSync, readFileSync } from "node:fs"
 import { dirname, join } from "node:path"
+import { onDatabase } from "./OnDatabase.ts"
 import { releases } from "./Releases.ts"
-import { onDatabase, schemaText } from "./SchemaText.ts"
 
-const folder = join(import.meta.dirname, "../../packages/migrations/src")
+const { folder } = Files
 const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".ts")).sort()
 
-const onEmptyDatabase = <A, E>(use: Effect.Effect<A, E, SqlClient.SqlClient>) =>
-  TestDatabase.make({ serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }).pipe(
-    Effect.flatMap((url) => onDatabase(url)(use)),
-    Effect.scoped,
-    Effect.runPromise
+const withEmptyDatabase = (use) =>
+  Effect.runPromise(
+    TestDatabase.make({ serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }).pipe(
+      Effect.flatMap(use),
+      Effect.scoped
+    )
   )
 
 /** Runs a migration, and returns a checksum of its statements and their parameters. Comments around them may change. */
@@ -40,8 +42,10 @@ describe("migrations", () => {
     const now = vi.spyOn(Date, "now").mockReturnValue(Date.UTC(2027, 0, 1))
     onTestFinished(() => now.mockRestore())
     const released = Object.keys(migrations).filter((name) => name <= releases.at(-1)!.schema)
-    const found = await onEmptyDatabase(
-      Effect.flatMap(SqlClient.SqlClient, (sql) => sql.withTransaction(Effect.forEach(released, checksumOf)))
+    const found = await withEmptyDatabase((url) =>
+      onDatabase(url)(
+        Effect.flatMap(SqlClient.SqlClient, (sql) => sql.withTransaction(Effect.forEach(released, checksumOf)))
+      )
     )
     const frozen = readFileSync(new URL("./migrations.sha256", import.meta.url), "utf8").trimEnd().split("\n")
     expect(found, "write a new migration instead of changing a released one").toEqual(frozen)
@@ -58,11 +62,10 @@ describe("migrations", () => {
     assert.deepStrictEqual(outside, [])
   })
 
-  it("make the tables of schema.sql, and the functions of each functions.sql", async () => {
-    const { files: texts, unplaced } = await onEmptyDatabase(Effect.andThen(migrate, schemaText))
-    expect(unplaced, 'add a comment and the line "CREATE FUNCTION name" to the functions.sql of its feature').toEqual(
-      []
-    )
-    for (const [file, text] of Object.entries(texts)) await expect(text).toMatchFileSnapshot(file)
+  it('and schema.sql are what "npm run migrations" writes for the functions.sql files', async () => {
+    const { schema, statements } = await withEmptyDatabase(generate)
+    expect(Files.isUpToDate(statements), 'run "npm run migrations"').toBe(true)
+    expect(readFileSync(Files.listFile, "utf8"), 'run "npm run migrations"').toBe(Files.listText())
+    expect(readFileSync(Files.schemaFile, "utf8"), 'run "npm run migrations"').toBe(schema)
   })
 })

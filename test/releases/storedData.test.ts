@@ -2,6 +2,9 @@
 import { assert, describe, expect, inject, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as SingleProcessFile from "@rookery/cluster/local/SingleProcessFile"
+import * as Functions from "@rookery/scripts/migrations/Functions"
+import { schemaText } from "@rookery/scripts/migrations/SchemaText"
+import { migrate } from "@rookery/store/db/Migrate"
 import * as PostErasure from "@rookery/store/erasure/PostErasure"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect } from "effect"
@@ -15,9 +18,11 @@ import { fill, type Filled, read } from "./Community.ts"
 import { publicUrl } from "./Credentials.ts"
 import * as Features from "./Features.ts"
 import { moderate, type Moderated, readAndUnsuspend } from "./Moderated.ts"
+import { onDatabase } from "./OnDatabase.ts"
 import * as Receiver from "./Receiver.ts"
 import { isAtLeast, type Release, releases } from "./Releases.ts"
-import { onDatabase, schemaText, writtenSchema } from "./SchemaText.ts"
+
+const readSchema = Effect.all({ tables: schemaText, functions: Functions.installed })
 
 const settingsFor = (port: number) => ({
   PORT: String(port),
@@ -133,7 +138,7 @@ const open = Effect.fnUntraced(function*(
   yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(hasBacklog ? eraseEarlier : eraseQueued)
   const shown = { ...yield* read(url, filled), ...yield* Features.read(url, probes) }
   const schema = yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(
-    Effect.andThen(dropTriggerOfHook, schemaText)
+    Effect.andThen(dropTriggerOfHook, readSchema)
   )
   const { status } = yield* ask(`${url}/api/v1/statuses`, filled.ada.token, { status: "still here" })
   const moderation = yield* readAndUnsuspend(url, filled, moderated)
@@ -184,11 +189,12 @@ describe.each(releases)("what $version stored", (release) => {
           weights: expect.arrayContaining([{ source: "related_posts", weight: 5, origin: "default" }]),
           mayRead: { before: false, after: true }
         }
+        const empty = { serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }
+        const schema = yield* onDatabase(yield* TestDatabase.make(empty))(Effect.andThen(migrate, readSchema))
         // Today's answers may have more fields.
-        const whole = { shown, schema: writtenSchema(), status: 200, moderation }
+        const whole = { shown, schema, status: 200, moderation }
         expect(yield* open(release, { DATA_DIR: dataDir }, stored)).toMatchObject(whole)
 
-        const empty = { serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }
         const restores = Effect.fnUntraced(function*(...args: ReadonlyArray<string>) {
           const restored = { DATA_DIR: yield* Program.folder, DATABASE_URL: yield* TestDatabase.make(empty) }
           succeeds(yield* Program.run("rookery", ["restore", ...args], restored))

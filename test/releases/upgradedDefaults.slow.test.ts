@@ -6,7 +6,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { ask, makeToken, startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
-import { onDatabase } from "./SchemaText.ts"
+import { onDatabase } from "./OnDatabase.ts"
 
 it.live("a server that is upgraded from 0.5 has a disk reserve", () =>
   Effect.gen(function*() {

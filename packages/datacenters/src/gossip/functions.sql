@@ -1,11 +1,5 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Tells the database the topology, unless topology_problem finds one.
-CREATE FUNCTION gossip_enable(names text[], me smallint, machines smallint[], former jsonb)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_enable(names text[], me smallint, machines smallint[], former jsonb) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   problem text;
   is_known boolean;
@@ -28,14 +22,10 @@ BEGIN
     format('SELECT nullif(%s, -1)', owner));
   EXECUTE format('CREATE OR REPLACE FUNCTION is_remote(id bigint) RETURNS boolean LANGUAGE sql IMMUTABLE AS %L',
     format('SELECT %s <> %s', owner, me));
-END $function$;
+END $$;
 
 -- Says why a topology would take ids from this database: a problem, a colon, and what to do. Null if it would not.
-CREATE FUNCTION topology_problem(me smallint, machines smallint[], former jsonb)
- RETURNS text
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION topology_problem(me smallint, machines smallint[], former jsonb) RETURNS text LANGUAGE plpgsql STABLE AS $$
 DECLARE
   added former_machines;
   lost record;
@@ -59,33 +49,22 @@ BEGIN
     'the topology gives away machine numbers from %s to %s that this database has used, so their accounts and posts would be lost: '
     'keep them in its "machines", or stop its processes and give it "formerMachines" with these numbers and an "until" of %s or later',
     lost.first, lost.last, to_char(to_timestamp(lost.until / 1000 + 1) AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"'));
-END $function$;
+END $$;
 
 -- The machine numbers that this database has used, each with a time that none of its ids is after.
-CREATE FUNCTION used_machines()
- RETURNS TABLE(machine integer, used_until bigint)
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION used_machines() RETURNS TABLE(machine integer, used_until bigint) LANGUAGE sql STABLE AS $$
   SELECT CASE WHEN machine < 1024 THEN machine ELSE (machine - 1024) / 16 END,
     max(greatest(high_water, CASE WHEN holder <> 'shared' AND expires_at > millis_of(now()) THEN expires_at END))
   FROM machine_leases WHERE high_water > 1 GROUP BY 1
-$function$;
+$$;
 
 -- Returns the first id of a machine at a time in milliseconds since 1970.
-CREATE FUNCTION id_at(millis bigint, machine integer)
- RETURNS bigint
- LANGUAGE sql
- IMMUTABLE
-AS $function$
+CREATE FUNCTION id_at(millis bigint, machine integer) RETURNS bigint LANGUAGE sql IMMUTABLE AS $$
   SELECT (greatest(millis - 1735689600000, 0) << 22) | (machine << 12)
-$function$;
+$$;
 
 -- Saves the topology, replaces home_of and is_remote, and adds the triggers that record changes for other datacenters.
-CREATE FUNCTION gossip_start(names text[], me smallint, machines smallint[])
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_start(names text[], me smallint, machines smallint[]) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   known gossip_datacenters;
 BEGIN
@@ -129,35 +108,20 @@ BEGIN
   EXECUTE 'CREATE TRIGGER gossip_profile_version BEFORE INSERT OR UPDATE OF username, display_name, note, locked, bot, discoverable, fields, avatar, header, disabled_at ON accounts FOR EACH ROW WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_profile_version()';
   EXECUTE 'CREATE TRIGGER gossip_profile AFTER INSERT OR UPDATE OF username, display_name, note, locked, bot, discoverable, fields, avatar, header, disabled_at ON accounts FOR EACH ROW WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_profile()';
   EXECUTE 'CREATE TRIGGER gossip_profile_gone AFTER DELETE ON accounts FOR EACH ROW WHEN (current_setting(''rookery.quiet'', true) IS DISTINCT FROM ''on'') EXECUTE FUNCTION gossip_profile_gone()';
-END $function$;
+END $$;
 
 -- Returns the number of this datacenter.
-CREATE FUNCTION own_datacenter()
- RETURNS smallint
- LANGUAGE sql
- STABLE
-AS $function$SELECT coalesce((SELECT number FROM gossip_datacenters WHERE own), 0::smallint)$function$;
+CREATE FUNCTION own_datacenter() RETURNS smallint LANGUAGE sql STABLE AS $$SELECT coalesce((SELECT number FROM gossip_datacenters WHERE own), 0::smallint)$$;
 
 -- Returns the datacenter that owns an id. This is the form for one datacenter: see gossip_enable.
-CREATE FUNCTION home_of(id bigint)
- RETURNS smallint
- LANGUAGE sql
- IMMUTABLE
-AS $function$SELECT 0::smallint$function$;
+CREATE FUNCTION home_of(id bigint) RETURNS smallint LANGUAGE sql IMMUTABLE AS $$SELECT 0::smallint$$;
 
 -- Whether another datacenter owns an id. This is the form for one datacenter: see gossip_enable.
-CREATE FUNCTION is_remote(id bigint)
- RETURNS boolean
- LANGUAGE sql
- IMMUTABLE
-AS $function$SELECT false$function$;
+CREATE FUNCTION is_remote(id bigint) RETURNS boolean LANGUAGE sql IMMUTABLE AS $$SELECT false$$;
 
 -- Queues a change for one datacenter, or for all with -1.
-CREATE FUNCTION gossip_put(destination smallint, kind smallint, key bigint, payload jsonb)
- RETURNS void
- LANGUAGE sql
-AS $function$
+CREATE FUNCTION gossip_put(destination smallint, kind smallint, key bigint, payload jsonb) RETURNS void LANGUAGE sql AS $$
   INSERT INTO gossip_outbox (destination, kind, key, payload)
   SELECT gossip_put.destination, gossip_put.kind, gossip_put.key, gossip_put.payload
   WHERE gossip_put.destination IS NOT NULL
-$function$;
+$$;

@@ -1,40 +1,22 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Returns the follower's side of a follow as it is sent.
-CREATE FUNCTION gossip_follow(r remote_follows)
- RETURNS jsonb
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_follow(r remote_follows) RETURNS jsonb LANGUAGE sql STABLE AS $$
   SELECT jsonb_build_object('follower', (r).follower::text, 'followee', (r).followee::text, 'version', (r).version,
     'active', (r).active, 'asked', (r).asked)
-$function$;
+$$;
 
 -- Returns the followee's answer as it is sent. Verdicts: 1 pending, 2 accepted, 3 removed.
-CREATE FUNCTION gossip_answer(r remote_follows)
- RETURNS jsonb
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_answer(r remote_follows) RETURNS jsonb LANGUAGE sql STABLE AS $$
   SELECT jsonb_build_object('follower', (r).follower::text, 'followee', (r).followee::text, 'version', (r).answer_version,
     'verdict', (r).verdict)
-$function$;
+$$;
 
 -- Returns the answer to the current version of a follow, or 0 if there is none yet.
-CREATE FUNCTION gossip_verdict(r remote_follows)
- RETURNS smallint
- LANGUAGE sql
- IMMUTABLE
-AS $function$
+CREATE FUNCTION gossip_verdict(r remote_follows) RETURNS smallint LANGUAGE sql IMMUTABLE AS $$
   SELECT CASE WHEN (r).answer_version = (r).version THEN (r).verdict ELSE 0 END::smallint
-$function$;
+$$;
 
 -- Records and sends that a local person wants to follow a remote one, or no longer does.
-CREATE FUNCTION gossip_follow_changed(f bigint, e bigint, wanted boolean, as_request boolean)
- RETURNS void
- LANGUAGE sql
-AS $function$
+CREATE FUNCTION gossip_follow_changed(f bigint, e bigint, wanted boolean, as_request boolean) RETURNS void LANGUAGE sql AS $$
   WITH changed AS (
     INSERT INTO remote_follows AS r (follower, followee, version, active, asked) VALUES (f, e, 1, wanted, as_request)
     ON CONFLICT (follower, followee) DO UPDATE SET version = r.version + 1, active = excluded.active, asked = excluded.asked
@@ -42,14 +24,11 @@ AS $function$
     RETURNING r
   )
   SELECT gossip_put(home_of(e), 5::smallint, f, gossip_follow(r)) FROM changed
-$function$;
+$$;
 
 -- Records and sends a local followee's answer. For one version of a follow, the verdict only rises. An answer that ends
 -- access, or admits somebody to a group, also goes into access_changes, unless one of the accounts is being deleted.
-CREATE FUNCTION gossip_answered(f bigint, e bigint, said smallint)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_answered(f bigint, e bigint, said smallint) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   r remote_follows;
   had_access boolean;
@@ -65,13 +44,10 @@ BEGIN
   IF EXISTS (SELECT FROM accounts WHERE id = e AND disabled_at IS NULL) AND EXISTS (SELECT FROM accounts WHERE id = f AND NOT gone) THEN
     INSERT INTO access_changes (kind, account, target, version, verdict) VALUES (6, e, f, r.version, said);
   END IF;
-END $function$;
+END $$;
 
 -- Answers a remote person's follow by the followee's lock, blocks and suspension.
-CREATE FUNCTION gossip_decide(f bigint, e bigint)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_decide(f bigint, e bigint) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   said smallint;
   invited boolean;
@@ -92,13 +68,10 @@ BEGIN
     WHEN a.locked OR EXISTS (SELECT FROM restrictions WHERE account = f AND limited) THEN 1 ELSE 2 END INTO said
   FROM accounts a WHERE a.id = e;
   PERFORM gossip_answered(f, e, coalesce(said, 3)::smallint);
-END $function$;
+END $$;
 
 -- Sends a follow between two datacenters that began or ended here.
-CREATE FUNCTION gossip_edge_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_edge_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   before boolean := TG_OP <> 'INSERT' AND OLD.active;
   after boolean := TG_OP <> 'DELETE' AND NEW.active;
@@ -110,25 +83,19 @@ BEGIN
   ELSE PERFORM gossip_answered(f, e, CASE WHEN after THEN 2 ELSE 3 END::smallint);
   END IF;
   RETURN NULL;
-END $function$;
+END $$;
 
 -- Sends a follow request to a remote person.
-CREATE FUNCTION gossip_asked()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_asked() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF is_remote(NEW.target) AND NOT is_remote(NEW.account) THEN
     PERFORM gossip_follow_changed(NEW.account, NEW.target, true, true);
   END IF;
   RETURN NULL;
-END $function$;
+END $$;
 
 -- Sends that a follow request ended without a follow.
-CREATE FUNCTION gossip_unasked()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_unasked() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF is_remote(OLD.target) = is_remote(OLD.account)
     OR EXISTS (SELECT FROM follows WHERE follower = OLD.account AND followee = OLD.target AND active) THEN
@@ -138,14 +105,11 @@ BEGIN
   ELSE PERFORM gossip_follow_changed(OLD.account, OLD.target, false, false);
   END IF;
   RETURN NULL;
-END $function$;
+END $$;
 
 -- Makes follows and follow_requests agree with both sides. An unanswered follow counts, unless it needs approval. Returns
 -- bits: 1 followed, 2 unfollowed, 4 asked, 8 no longer asks.
-CREATE FUNCTION gossip_settle(f bigint, e bigint)
- RETURNS integer
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_settle(f bigint, e bigint) RETURNS integer LANGUAGE plpgsql AS $$
 DECLARE
   r remote_follows; v smallint; done integer := 0; visible boolean; pending boolean; needs_approval boolean;
   stood boolean := EXISTS (SELECT FROM follows WHERE follower = f AND followee = e AND active);
@@ -177,13 +141,10 @@ BEGIN
     done := done + 8;
   END IF;
   RETURN done;
-END $function$;
+END $$;
 
 -- Writes a local person's follow of a remote one, with its counters and outbox rows.
-CREATE FUNCTION gossip_own_edge(f bigint, e bigint, visible boolean)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_own_edge(f bigint, e bigint, visible boolean) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   step integer := CASE WHEN visible THEN 1 ELSE -1 END;
   edge follows; set_version bigint; place bigint;
@@ -203,35 +164,25 @@ BEGIN
     'followeeNo', edge.followee_no, 'active', visible, 'version', edge.version, 'sequence', place,
     'followVersion', set_version), clock_timestamp());
   PERFORM gossip_tell_window(f, e, false);
-END $function$;
+END $$;
 
 -- Writes a remote person's follow of a local one, with its counter.
-CREATE FUNCTION gossip_far_edge(f bigint, e bigint, visible boolean)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_far_edge(f bigint, e bigint, visible boolean) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO follows AS x (follower, followee, follower_no, followee_no, follower_shard, active)
   SELECT f, e, a.no, b.no, 0, visible FROM accounts a, accounts b WHERE a.id = f AND b.id = e
   ON CONFLICT (follower, followee) DO UPDATE SET active = visible, version = x.version + 1, id = excluded.id, created_at = now();
   UPDATE authors SET followers_elsewhere = followers_elsewhere + CASE WHEN visible THEN 1 ELSE -1 END WHERE account = e;
   INSERT INTO gossip_marks (kind, key) VALUES (1, e) ON CONFLICT DO NOTHING;
-END $function$;
+END $$;
 
 -- Returns a block as it is sent.
-CREATE FUNCTION gossip_block(r remote_blocks)
- RETURNS jsonb
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_block(r remote_blocks) RETURNS jsonb LANGUAGE sql STABLE AS $$
   SELECT jsonb_build_object('account', (r).account::text, 'target', (r).target::text, 'version', (r).version, 'active', (r).active)
-$function$;
+$$;
 
 -- Sends a block of a remote person, or its end. A new block ends the follows between the two, and goes into access_changes.
-CREATE FUNCTION gossip_blocked()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_blocked() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   b blocks := CASE WHEN TG_OP = 'DELETE' THEN OLD ELSE NEW END;
   sent remote_blocks;
@@ -251,13 +202,10 @@ BEGIN
     INSERT INTO access_changes (kind, account, target, version) VALUES (7, b.account, b.target, sent.version);
   END IF;
   RETURN NULL;
-END $function$;
+END $$;
 
 -- Applies a remote person's block. Returns whether anything changed.
-CREATE FUNCTION gossip_settle_block(who bigint, whom bigint)
- RETURNS boolean
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_settle_block(who bigint, whom bigint) RETURNS boolean LANGUAGE plpgsql AS $$
 DECLARE
   wanted boolean := (SELECT active FROM remote_blocks WHERE account = who AND target = whom);
 BEGIN
@@ -269,13 +217,10 @@ BEGIN
   IF NOT FOUND THEN RETURN false; END IF;
   PERFORM gossip_tell_window(whom, who, true);
   RETURN true;
-END $function$;
+END $$;
 
 -- Writes the outbox row that tells a home timeline of a changed relation.
-CREATE FUNCTION gossip_tell_window(who bigint, whom bigint, raise_version boolean)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_tell_window(who bigint, whom bigint, raise_version boolean) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   IF is_remote(who) THEN RETURN; END IF;
   IF raise_version THEN UPDATE readers SET follow_version = follow_version + 1 WHERE account = who; END IF;
@@ -292,17 +237,14 @@ BEGIN
   CROSS JOIN LATERAL (SELECT EXISTS (
     SELECT FROM blocks b WHERE (b.account = a.id AND b.target = o.id) OR (b.account = o.id AND b.target = a.id)) AS blocked) k
   WHERE a.id = who;
-END $function$;
+END $$;
 
 -- Queues a row of access_changes from another datacenter, if it concerns people here (restrictions/AccessChanges.ts).
-CREATE FUNCTION access_change_arrived()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION access_change_arrived() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF is_remote(NEW.account) AND (NEW.target IS NULL OR NOT is_remote(NEW.target)) THEN
     INSERT INTO unapplied_access_changes VALUES (NEW.id) ON CONFLICT DO NOTHING;
   END IF;
   RETURN NULL;
-END $function$;
+END $$;
 CREATE TRIGGER access_change_arrived AFTER INSERT ON access_changes FOR EACH ROW EXECUTE FUNCTION access_change_arrived();

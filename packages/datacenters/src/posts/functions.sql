@@ -1,45 +1,28 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Returns the datacenters that get a post: all (-1), or those of the people whom a direct post mentions.
-CREATE FUNCTION gossip_destinations(visibility smallint, mentions jsonb)
- RETURNS SETOF smallint
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_destinations(visibility smallint, mentions jsonb) RETURNS SETOF smallint LANGUAGE sql STABLE AS $$
   SELECT -1::smallint WHERE is_open_to_followers(visibility)
   UNION ALL
   SELECT DISTINCT home_of((m->>'id')::bigint) FROM jsonb_array_elements(mentions) m
   WHERE is_message_or_in_private_group(visibility) AND is_remote((m->>'id')::bigint) AND home_of((m->>'id')::bigint) IS NOT NULL
-$function$;
+$$;
 
 -- Returns the announcement of a post.
-CREATE FUNCTION gossip_post(id bigint, author bigint, version integer, visibility smallint, sensitive boolean, reply_to bigint, reply_to_author bigint, repost_of bigint, conversation bigint, edited_at timestamp with time zone, mentions jsonb, tags jsonb, pictures boolean)
- RETURNS jsonb
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_post(id bigint, author bigint, version integer, visibility smallint, sensitive boolean, reply_to bigint, reply_to_author bigint, repost_of bigint, conversation bigint, edited_at timestamptz, mentions jsonb, tags jsonb, pictures boolean)
+RETURNS jsonb LANGUAGE sql STABLE AS $$
   SELECT jsonb_build_object('id', id::text, 'author', author::text, 'version', version, 'visibility', visibility,
     'sensitive', sensitive, 'replyTo', reply_to::text, 'replyToAuthor', reply_to_author::text, 'repostOf', repost_of::text,
     'conversation', conversation::text, 'editedAt', coalesce(millis_of(edited_at), 0),
     'mentions', coalesce(jsonb_path_query_array(mentions, '$[*].id'), '[]'), 'tags', coalesce(tags, '[]'), 'pictures', pictures)
     || CASE WHEN repost_of IS NULL AND gossip_has_references() THEN gossip_references(id, version, visibility) ELSE '{}' END
-$function$;
+$$;
 
 -- Returns a deletion as it is sent.
-CREATE FUNCTION gossip_tombstone(id bigint, author bigint, deleted_at timestamp with time zone)
- RETURNS jsonb
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_tombstone(id bigint, author bigint, deleted_at timestamptz) RETURNS jsonb LANGUAGE sql STABLE AS $$
   SELECT jsonb_build_object('id', id::text, 'author', author::text, 'deletedAt', millis_of(deleted_at))
-$function$;
+$$;
 
 -- Announces new posts.
-CREATE FUNCTION gossip_posted()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_posted() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO gossip_outbox (destination, kind, key, payload)
   SELECT d, 3, n.id, gossip_post(n.id, n.author, n.version, n.visibility, n.sensitive, n.reply_to, n.reply_to_author,
@@ -48,13 +31,10 @@ BEGIN
   FROM new_rows n CROSS JOIN LATERAL gossip_recipients(n.visibility, n.mentions, n.parts) d
   WHERE NOT is_remote(n.author) ORDER BY n.id;
   RETURN NULL;
-END $function$;
+END $$;
 
 -- Announces edits and deletions.
-CREATE FUNCTION gossip_post_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_post_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO gossip_outbox (destination, kind, key, payload)
   SELECT d, 3, n.id, gossip_post(n.id, n.author, n.version, n.visibility, n.sensitive, n.reply_to, n.reply_to_author,
@@ -69,23 +49,16 @@ BEGIN
   SELECT -1, 4, n.id, gossip_tombstone(n.id, n.author, n.deleted_at) FROM new_rows n JOIN old_rows o ON o.id = n.id
   WHERE n.deleted_at IS NOT NULL AND o.deleted_at IS NULL AND NOT is_remote(n.author);
   RETURN NULL;
-END $function$;
+END $$;
 
 -- Returns a like as it is sent.
-CREATE FUNCTION gossip_like(r remote_likes)
- RETURNS jsonb
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_like(r remote_likes) RETURNS jsonb LANGUAGE sql STABLE AS $$
   SELECT jsonb_strip_nulls(jsonb_build_object('account', (r).account::text, 'post', (r).post_id::text, 'version', (r).version,
     'active', (r).active, 'emoji', (r).emoji))
-$function$;
+$$;
 
 -- Sends likes of remote posts, given or taken back, to the posts' owners.
-CREATE FUNCTION gossip_liked()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_liked() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   WITH changed AS (
     INSERT INTO remote_likes AS r (account, post_id, version, active, emoji)
@@ -96,23 +69,16 @@ BEGIN
   INSERT INTO gossip_outbox (destination, kind, key, payload)
   SELECT home_of((r).post_id), 8, (r).account, gossip_like(r) FROM changed WHERE home_of((r).post_id) IS NOT NULL;
   RETURN NULL;
-END $function$;
+END $$;
 
 -- Returns a datacenter's share of a post's counters as it is sent.
-CREATE FUNCTION gossip_counts(r post_counts_elsewhere)
- RETURNS jsonb
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_counts(r post_counts_elsewhere) RETURNS jsonb LANGUAGE sql STABLE AS $$
   SELECT jsonb_strip_nulls(jsonb_build_object('post', (r).post_id::text, 'version', (r).version, 'likes', (r).likes,
     'reposts', (r).reposts, 'replies', (r).replies, 'reactions', (r).reactions))
-$function$;
+$$;
 
 -- Marks new counters of posts, to be sent later.
-CREATE FUNCTION gossip_counts_made()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_counts_made() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO gossip_marks (kind, key) SELECT 0, n.post_id FROM new_rows n
   WHERE (n.likes, n.reposts, n.replies) <> (0, 0, 0) AND (
@@ -120,13 +86,10 @@ BEGIN
       SELECT FROM post_counts_elsewhere e WHERE e.post_id = n.post_id AND e.datacenter = (SELECT own_datacenter()) OFFSET 0)))
   ORDER BY 2 ON CONFLICT DO NOTHING;
   RETURN NULL;
-END $function$;
+END $$;
 
 -- Marks changed counters of posts, to be sent later.
-CREATE FUNCTION gossip_counts_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_counts_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO gossip_marks (kind, key) SELECT 0, n.post_id FROM new_rows n JOIN old_rows o ON o.post_id = n.post_id
   WHERE (n.likes, n.reposts, n.replies, n.reactions) IS DISTINCT FROM (o.likes, o.reposts, o.replies, o.reactions) AND (
@@ -134,38 +97,29 @@ BEGIN
       SELECT FROM post_counts_elsewhere e WHERE e.post_id = n.post_id AND e.datacenter = (SELECT own_datacenter()) OFFSET 0)))
   ORDER BY 2 ON CONFLICT DO NOTHING;
   RETURN NULL;
-END $function$;
+END $$;
 
 -- Returns a poll as it is sent.
-CREATE FUNCTION gossip_poll(q polls)
- RETURNS jsonb
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_poll(q polls) RETURNS jsonb LANGUAGE sql STABLE AS $$
   SELECT jsonb_build_object('id', (q).post_id::text, 'author', (q).author::text, 'version', (q).version, 'options', (q).options,
     'multiple', (q).multiple, 'hideTotals', (q).hide_totals, 'expiresAt', millis_of((q).expires_at), 'ballot', (q).ballot,
     'votes', (q).votes, 'voters', (q).voters)
-$function$;
+$$;
 
 -- Gives a poll a new version when more than its votes changes.
-CREATE FUNCTION gossip_poll_version()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_poll_version() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF TG_OP = 'INSERT' OR (NEW.ballot, NEW.options, NEW.multiple, NEW.hide_totals, NEW.expires_at) IS DISTINCT FROM
     (OLD.ballot, OLD.options, OLD.multiple, OLD.hide_totals, OLD.expires_at) THEN
     NEW.version := nextval('gossip_versions');
   END IF;
   RETURN NEW;
-END $function$;
-CREATE TRIGGER gossip_poll_version BEFORE INSERT OR UPDATE ON polls FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION gossip_poll_version();
+END $$;
+CREATE TRIGGER gossip_poll_version BEFORE INSERT OR UPDATE ON polls FOR EACH ROW
+  WHEN (current_setting('rookery.quiet', true) IS DISTINCT FROM 'on') EXECUTE FUNCTION gossip_poll_version();
 
 -- Sends a new or changed poll. Changed votes are only marked, to be sent later.
-CREATE FUNCTION gossip_polled()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_polled() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF is_remote(NEW.post_id) OR NOT EXISTS (SELECT FROM gossip_datacenters WHERE NOT own) THEN RETURN NULL; END IF;
   IF TG_OP = 'INSERT' OR NEW.version <> OLD.version THEN
@@ -176,52 +130,38 @@ BEGIN
     INSERT INTO gossip_marks (kind, key) VALUES (3, NEW.post_id) ON CONFLICT DO NOTHING;
   END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER gossip_polled AFTER INSERT OR UPDATE ON polls FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION gossip_polled();
+END $$;
+CREATE TRIGGER gossip_polled AFTER INSERT OR UPDATE ON polls FOR EACH ROW
+  WHEN (current_setting('rookery.quiet', true) IS DISTINCT FROM 'on') EXECUTE FUNCTION gossip_polled();
 
 -- Returns what a post quotes and links to, as it is sent.
-CREATE FUNCTION gossip_references(post bigint, version integer, visibility smallint)
- RETURNS jsonb
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_references(post bigint, version integer, visibility smallint) RETURNS jsonb LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN coalesce((SELECT jsonb_build_object('quoted', quoted::text) FROM quotes WHERE post_id = post), '{}') || coalesce(
     (SELECT jsonb_build_object('link', jsonb_build_object('id', link::text, 'host', host)) FROM post_links WHERE post_id = post),
     CASE WHEN version > 1 AND is_public(visibility) THEN '{"link": null}' ELSE '{}' END::jsonb) || coalesce(
     (SELECT '{"imported": true}'::jsonb FROM posts WHERE id = post AND parts -> 'createdAt' IS NOT NULL), '{}');
-END $function$;
+END $$;
 
 -- Whether announcements may have references. It is always true now, and stays while 0.10 calls it.
-CREATE FUNCTION gossip_has_references()
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_has_references() RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN NOT EXISTS (SELECT FROM gossip_datacenters WHERE NOT own AND reads_references IS NULL);
-END $function$;
+END $$;
 
 -- Returns the group of a post, and the people whom it mentions in a private one, as they are sent.
-CREATE FUNCTION gossip_group(parts jsonb)
- RETURNS jsonb
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_group(parts jsonb) RETURNS jsonb LANGUAGE plpgsql STABLE AS $$
 BEGIN
   IF parts -> 'group' IS NULL THEN RETURN '{}'; END IF;
   IF NOT gossip_has_references() THEN RETURN '{}'; END IF;
   RETURN jsonb_build_object('group', parts -> 'group',
     'groupMentions', jsonb_path_query_array(parts, '$.groupMentions[*].id'));
-END $function$;
+END $$;
 
 -- Returns the datacenters that get a post. Those of a private group go to all that know groups.
 CREATE FUNCTION gossip_recipients(visibility smallint, mentions jsonb, parts jsonb)
- RETURNS SETOF smallint
- LANGUAGE sql
- STABLE
-AS $function$
+RETURNS SETOF smallint LANGUAGE sql STABLE AS $$
   SELECT gossip_destinations FROM gossip_destinations(visibility, mentions)
   UNION ALL
   SELECT number FROM gossip_datacenters WHERE is_in_private_group(visibility, parts) AND NOT own AND answers_reads
-$function$;
+$$;

@@ -1,12 +1,5 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Returns a profile as it is sent.
-CREATE FUNCTION gossip_account(a accounts)
- RETURNS jsonb
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_account(a accounts) RETURNS jsonb LANGUAGE sql STABLE AS $$
   SELECT jsonb_build_object('id', (a).id::text, 'version', (a).gossip_version, 'username', (a).username,
     'displayName', (a).display_name, 'note', (a).note, 'locked', (a).locked, 'bot', (a).bot, 'discoverable', (a).discoverable,
     'fields', (a).fields, 'avatar', (a).avatar, 'header', (a).header, 'suspended', (a).disabled_at IS NOT NULL, 'gone', false)
@@ -16,43 +9,29 @@ AS $function$
       'indexable', (a).indexable, 'hideCollections', (a).hide_collections, 'showMedia', (a).show_media,
       'showMediaReplies', (a).show_media_replies, 'showFeatured', (a).show_featured,
       'avatarDescription', (a).avatar_description, 'headerDescription', (a).header_description)) END
-$function$;
+$$;
 
 -- Returns a deleted account as it is sent.
-CREATE FUNCTION gossip_gone(id bigint, version bigint)
- RETURNS jsonb
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_gone(id bigint, version bigint) RETURNS jsonb LANGUAGE sql STABLE AS $$
   SELECT jsonb_build_object('id', id::text, 'version', version, 'username', '', 'displayName', '', 'note', '',
     'locked', false, 'bot', false, 'discoverable', false, 'fields', '[]'::jsonb, 'avatar', NULL, 'header', NULL, 'suspended', true, 'gone', true)
-$function$;
+$$;
 
 -- Returns an account's counters as they are sent.
-CREATE FUNCTION gossip_account_counts(r account_counts)
- RETURNS jsonb
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION gossip_account_counts(r account_counts) RETURNS jsonb LANGUAGE sql STABLE AS $$
   SELECT jsonb_build_object('id', (r).account::text, 'version', (r).version, 'followers', (r).followers,
     'following', (r).following, 'statuses', (r).statuses, 'lastStatusAt', (r).last_status_at)
-$function$;
+$$;
 
 -- Gives a changed profile a new version.
-CREATE FUNCTION gossip_profile_version()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_profile_version() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF NOT NEW.remote THEN NEW.gossip_version := nextval('gossip_versions'); END IF;
   RETURN NEW;
-END $function$;
+END $$;
 
 -- Sends a new or changed profile. That an account begins to approve its followers also goes into access_changes.
-CREATE FUNCTION gossip_profile()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_profile() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF NEW.remote THEN RETURN NULL; END IF;
   PERFORM gossip_put(-1::smallint, 1::smallint, NEW.id, gossip_account(NEW));
@@ -60,13 +39,10 @@ BEGIN
     INSERT INTO access_changes (kind, account, version) VALUES (1, NEW.id, NEW.gossip_version);
   END IF;
   RETURN NULL;
-END $function$;
+END $$;
 
 -- Keeps a tombstone of a deleted account, and sends it.
-CREATE FUNCTION gossip_profile_gone()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_profile_gone() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   v bigint := nextval('gossip_versions');
 BEGIN
@@ -74,29 +50,23 @@ BEGIN
   INSERT INTO accounts_gone (id, version) VALUES (OLD.id, v);
   PERFORM gossip_put(-1::smallint, 1::smallint, OLD.id, gossip_gone(OLD.id, v));
   RETURN NULL;
-END $function$;
+END $$;
 
 -- Marks changed numbers of followers and posts, to be sent later.
-CREATE FUNCTION gossip_author_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_author_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF NOT gossip_sends_counts() THEN RETURN NULL; END IF;
   INSERT INTO gossip_marks (kind, key) SELECT 1, n.account FROM new_rows n JOIN old_rows o ON o.account = n.account
   WHERE NOT is_remote(n.account) AND (n.followers + n.followers_elsewhere, n.statuses) <>
     (o.followers + o.followers_elsewhere, o.statuses) ORDER BY 2 ON CONFLICT DO NOTHING;
   RETURN NULL;
-END $function$;
+END $$;
 
 -- Marks a changed number of followees, to be sent later.
-CREATE FUNCTION gossip_reader_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION gossip_reader_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF NOT gossip_sends_counts() THEN RETURN NULL; END IF;
   INSERT INTO gossip_marks (kind, key) SELECT 2, n.account FROM new_rows n JOIN old_rows o ON o.account = n.account
   WHERE n.following <> o.following ORDER BY 2 ON CONFLICT DO NOTHING;
   RETURN NULL;
-END $function$;
+END $$;

@@ -1,25 +1,17 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Keeps the names of a deleted account, also its former ones, from being used again.
-CREATE FUNCTION username_retired()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION username_retired() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
      WITH former AS (DELETE FROM former_usernames WHERE account = OLD.id RETURNING username_key, username)
      INSERT INTO retired_usernames (key, username, account)
      SELECT OLD.username_key, OLD.username, OLD.id UNION ALL SELECT username_key, username, OLD.id FROM former
      ON CONFLICT DO NOTHING;
      RETURN NULL;
-   END $function$;
-CREATE TRIGGER username_retired AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION username_retired();
+   END $$;
+CREATE TRIGGER username_retired AFTER DELETE ON accounts FOR EACH ROW
+  WHEN (NOT old.remote) EXECUTE FUNCTION username_retired();
 
 -- Refuses a retired or former name as if it were taken.
-CREATE FUNCTION username_taken()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION username_taken() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
      IF EXISTS (SELECT FROM retired_usernames WHERE key = NEW.username_key) THEN
        RAISE unique_violation USING CONSTRAINT = 'accounts_username_taken',
@@ -30,5 +22,6 @@ AS $function$
          MESSAGE = format('%s is a former name of another account', NEW.username);
      END IF;
      RETURN NULL;
-   END $function$;
-CREATE TRIGGER username_taken AFTER INSERT ON accounts FOR EACH ROW WHEN (NOT new.remote) EXECUTE FUNCTION username_taken();
+   END $$;
+CREATE TRIGGER username_taken AFTER INSERT ON accounts FOR EACH ROW
+  WHEN (NOT new.remote) EXECUTE FUNCTION username_taken();

@@ -1,25 +1,15 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Notes a post that changes while its month is being archived. The archiver adds the trigger to that partition.
-CREATE FUNCTION past_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION past_changed() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
      INSERT INTO past_changes VALUES (CASE WHEN TG_OP = 'DELETE' THEN OLD.id ELSE NEW.id END);
      RETURN NULL;
-   END $function$;
+   END $$;
 
 -- Returns the compressed chunk that would hold a post.
-CREATE FUNCTION past_chunk_of(post bigint)
- RETURNS bigint
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION past_chunk_of(post bigint) RETURNS bigint LANGUAGE sql STABLE AS $$
   SELECT id FROM past_chunks
   WHERE part = (
     SELECT CASE WHEN to_id > post THEN id END FROM past_parts WHERE live AND from_id <= post ORDER BY from_id DESC LIMIT 1
   ) AND first_id <= post
   ORDER BY first_id DESC LIMIT 1
-$function$;
+$$;

@@ -1,13 +1,6 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Adds a key to the change log, and keeps the log at about 50,000 rows. A transaction with more changes logs "all".
 -- A key that repeats the transaction's previous one is skipped.
-CREATE FUNCTION log_cache_change(what text, changed text)
- RETURNS void
- LANGUAGE plpgsql
- STRICT
-AS $function$
+CREATE FUNCTION log_cache_change(what text, changed text) RETURNS void LANGUAGE plpgsql STRICT AS $$
 DECLARE
   rows_max CONSTANT int := 50000;
   written int := coalesce(nullif(current_setting('rookery.cache_changes', true), ''), '0');
@@ -22,32 +15,24 @@ BEGIN
   IF newest % 250 = 0 AND current_setting('transaction_isolation') = 'read committed' THEN
     PERFORM prune_cache_changes(newest - rows_max);
   END IF;
-END $function$;
+END $$;
 
 -- Deletes old changes, and logs their transactions, so that a reader can tell whether it has missed one.
 -- Row 0 is the log's epoch, and stays. A bitmap scan would pass the limit, and mark no index entry as dead.
 CREATE FUNCTION prune_cache_changes(up_to bigint)
- RETURNS void
- LANGUAGE sql
- SET enable_bitmapscan TO 'off'
- SET enable_seqscan TO 'off'
-AS $function$
+RETURNS void LANGUAGE sql SET enable_bitmapscan TO 'off' SET enable_seqscan TO 'off' AS $$
   WITH gone AS (
     DELETE FROM cache_changes WHERE id = ANY(ARRAY(
       SELECT id FROM cache_changes WHERE id BETWEEN 1 AND up_to ORDER BY id LIMIT 1000 FOR UPDATE SKIP LOCKED
     )) RETURNING xid
   )
   INSERT INTO cache_changes (kind, key) SELECT 'pruned', array_agg(DISTINCT xid)::text FROM gone HAVING count(*) > 0
-$function$;
+$$;
 
 -- The changes that a snapshot did not see, and the mutes that have ended since. Ids commit out of order, so they cannot
 -- serve as a cursor. An open transaction costs one index lookup, however old it is.
-CREATE FUNCTION cache_changes_since(seen pg_snapshot, seen_at timestamp with time zone)
- RETURNS TABLE(kind text, key text)
- LANGUAGE plpgsql
- STABLE STRICT
- SET enable_seqscan TO 'off'
-AS $function$
+CREATE FUNCTION cache_changes_since(seen pg_snapshot, seen_at timestamptz)
+RETURNS TABLE(kind text, key text) LANGUAGE plpgsql STABLE STRICT SET enable_seqscan TO 'off' AS $$
 BEGIN
   RETURN QUERY
   SELECT CASE c.kind WHEN 'pruned' THEN 'all' ELSE c.kind END, c.key FROM (
@@ -57,13 +42,10 @@ BEGIN
     WHEN 'pruned' THEN EXISTS (SELECT FROM unnest(c.key::xid8[]) x WHERE NOT pg_visible_in_snapshot(x, seen)) ELSE true END
   UNION SELECT unnest('{viewer, notifications}'::text[]), account::text FROM mutes
   WHERE expires_at > seen_at AND expires_at <= now();
-END $function$;
+END $$;
 
 -- Logs a changed row. The arguments are the kind of change, and the columns that hold its keys.
-CREATE FUNCTION cached_row_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION cached_row_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE old_row jsonb; new_row jsonb; name text;
 BEGIN
   -- Runners announce an import as a whole.
@@ -77,36 +59,56 @@ BEGIN
       log_cache_change(TG_ARGV[0], nullif(new_row ->> name, old_row ->> name));
   END LOOP;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER cached_account AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
-CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'id');
-CREATE TRIGGER cached_renamed AFTER UPDATE OF username ON accounts FOR EACH ROW WHEN (old.username <> new.username AND NOT new.remote) EXECUTE FUNCTION cached_row_changed('renamed');
-CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON app_accounts FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
-CREATE TRIGGER cached_counters AFTER UPDATE OF followers, followers_elsewhere ON authors FOR EACH ROW WHEN (NOT is_remote(new.account)) EXECUTE FUNCTION cached_row_changed('counters', 'account');
-CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account', 'target');
-CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
-CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
-CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE OF account, tag ON followed_tags FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
-CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE OF follower, followee, active, reblogs, languages ON follows FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'follower');
-CREATE TRIGGER cached_account AFTER INSERT OR DELETE ON groups FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
-CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON list_members FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'owner');
-CREATE TRIGGER cached_notifications AFTER INSERT OR UPDATE ON markers FOR EACH ROW WHEN (new.timeline = 1) EXECUTE FUNCTION cached_row_changed('notifications', 'account');
-CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'account');
-CREATE TRIGGER cached_account AFTER DELETE OR UPDATE OF token_hash, app_id, account, scopes, revoked_at ON oauth_tokens FOR EACH ROW WHEN (old.revoked_at IS NULL) EXECUTE FUNCTION cached_row_changed('account', 'account');
+END $$;
+CREATE TRIGGER cached_account AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('account', 'account');
+CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON accounts FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('account', 'id');
+CREATE TRIGGER cached_renamed AFTER UPDATE OF username ON accounts FOR EACH ROW
+  WHEN (old.username <> new.username AND NOT new.remote) EXECUTE FUNCTION cached_row_changed('renamed');
+CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON app_accounts FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('account', 'account');
+CREATE TRIGGER cached_counters AFTER UPDATE OF followers, followers_elsewhere ON authors FOR EACH ROW
+  WHEN (NOT is_remote(new.account)) EXECUTE FUNCTION cached_row_changed('counters', 'account');
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON blocks FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('viewer', 'account', 'target');
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('viewer', 'account');
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('viewer', 'account');
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE OF account, tag ON followed_tags FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('viewer', 'account');
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE OF follower, followee, active, reblogs, languages ON follows
+  FOR EACH ROW EXECUTE FUNCTION cached_row_changed('viewer', 'follower');
+CREATE TRIGGER cached_account AFTER INSERT OR DELETE ON groups FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('account', 'account');
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON list_members FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('viewer', 'owner');
+CREATE TRIGGER cached_notifications AFTER INSERT OR UPDATE ON markers FOR EACH ROW
+  WHEN (new.timeline = 1) EXECUTE FUNCTION cached_row_changed('notifications', 'account');
+CREATE TRIGGER cached_viewer AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('viewer', 'account');
+CREATE TRIGGER cached_account AFTER DELETE OR UPDATE OF token_hash, app_id, account, scopes, revoked_at ON oauth_tokens
+  FOR EACH ROW
+  WHEN (old.revoked_at IS NULL) EXECUTE FUNCTION cached_row_changed('account', 'account');
 CREATE TRIGGER cached_all AFTER TRUNCATE ON oauth_tokens FOR EACH STATEMENT EXECUTE FUNCTION cached_row_changed('all');
-CREATE TRIGGER cached_token AFTER DELETE OR UPDATE OF token_hash, app_id, account, scopes, revoked_at ON oauth_tokens FOR EACH ROW WHEN (old.revoked_at IS NULL AND old.account IS NULL) EXECUTE FUNCTION cached_row_changed('token', 'token_hash');
-CREATE TRIGGER cached_post AFTER INSERT OR DELETE OR UPDATE ON pins FOR EACH ROW EXECUTE FUNCTION cached_row_changed('post', 'post_id');
-CREATE TRIGGER cached_post AFTER DELETE OR UPDATE OF options, multiple, hide_totals, expires_at ON polls FOR EACH ROW EXECUTE FUNCTION cached_row_changed('post', 'post_id');
-CREATE TRIGGER cached_post AFTER DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION cached_row_changed('post', 'post_id', 'quoted');
-CREATE TRIGGER cached_counters AFTER UPDATE OF following, private_groups ON readers FOR EACH ROW EXECUTE FUNCTION cached_row_changed('counters', 'account');
-CREATE TRIGGER cached_account AFTER INSERT OR DELETE OR UPDATE ON restrictions FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
-CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON sign_ups FOR EACH ROW EXECUTE FUNCTION cached_row_changed('account', 'account');
+CREATE TRIGGER cached_token AFTER DELETE OR UPDATE OF token_hash, app_id, account, scopes, revoked_at ON oauth_tokens FOR EACH ROW
+  WHEN (old.revoked_at IS NULL AND old.account IS NULL) EXECUTE FUNCTION cached_row_changed('token', 'token_hash');
+CREATE TRIGGER cached_post AFTER INSERT OR DELETE OR UPDATE ON pins FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('post', 'post_id');
+CREATE TRIGGER cached_post AFTER DELETE OR UPDATE OF options, multiple, hide_totals, expires_at ON polls FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('post', 'post_id');
+CREATE TRIGGER cached_post AFTER DELETE OR UPDATE ON quotes FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('post', 'post_id', 'quoted');
+CREATE TRIGGER cached_counters AFTER UPDATE OF following, private_groups ON readers FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('counters', 'account');
+CREATE TRIGGER cached_account AFTER INSERT OR DELETE OR UPDATE ON restrictions FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('account', 'account');
+CREATE TRIGGER cached_account AFTER DELETE OR UPDATE ON sign_ups FOR EACH ROW
+  EXECUTE FUNCTION cached_row_changed('account', 'account');
 
 -- Logs a changed post. A deletion also lowers the counters of its author, its group and its parent.
-CREATE FUNCTION cached_post_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION cached_post_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   -- The row of a remote post expires, while the post stays.
   IF TG_OP = 'DELETE' AND is_remote(OLD.id) THEN RETURN NULL; END IF;
@@ -116,40 +118,35 @@ BEGIN
       log_cache_change('post', coalesce(OLD.repost_of, OLD.reply_to)::text);
   END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER cached_post AFTER DELETE OR UPDATE ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL) EXECUTE FUNCTION cached_post_changed();
+END $$;
+CREATE TRIGGER cached_post AFTER DELETE OR UPDATE ON posts FOR EACH ROW
+  WHEN (old.deleted_at IS NULL) EXECUTE FUNCTION cached_post_changed();
 
 -- The row of a remote group can arrive after its follows, which become memberships only then.
-CREATE FUNCTION cached_group_arrived()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION cached_group_arrived() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM log_cache_change('viewer', follower::text) FROM follows WHERE followee = NEW.account AND active;
   RETURN NULL;
-END $function$;
+END $$;
 CREATE TRIGGER cached_viewer AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION cached_group_arrived();
 
 -- Logs the bucket of a username that has appeared or disappeared (ProfileNames.ts). The name itself must not outlast its account.
-CREATE FUNCTION cached_username_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION cached_username_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF current_setting('rookery.importing', true) = 'on' THEN RETURN NULL; END IF;
   PERFORM log_cache_change('usernames', left(encode(sha256(convert_to(name, 'UTF8')), 'hex'), 3))
   FROM unnest(ARRAY[OLD.username_key, nullif(NEW.username_key, OLD.username_key)]) name;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER cached_username AFTER UPDATE OF username_key, disabled_at ON accounts FOR EACH ROW WHEN (old.username_key <> new.username_key OR old.disabled_at IS DISTINCT FROM new.disabled_at) EXECUTE FUNCTION cached_username_changed();
+END $$;
+CREATE TRIGGER cached_username AFTER UPDATE OF username_key, disabled_at ON accounts FOR EACH ROW
+  WHEN (old.username_key <> new.username_key OR old.disabled_at IS DISTINCT FROM new.disabled_at)
+  EXECUTE FUNCTION cached_username_changed();
 CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_username_changed();
-CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE OR UPDATE ON former_usernames FOR EACH ROW EXECUTE FUNCTION cached_username_changed();
+CREATE TRIGGER cached_usernames AFTER INSERT OR DELETE OR UPDATE ON former_usernames FOR EACH ROW
+  EXECUTE FUNCTION cached_username_changed();
 
 -- Logs a saved marker with its version, so that fronts which have it from the bus keep it. Any other change drops it.
-CREATE FUNCTION cached_marker_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION cached_marker_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF TG_OP = 'INSERT' OR (NEW.account = OLD.account AND NEW.timeline = OLD.timeline AND NEW.version > OLD.version) THEN
     PERFORM log_cache_change('marker', concat_ws(' ', NEW.account, NEW.timeline, NEW.version));
@@ -157,41 +154,28 @@ BEGIN
     PERFORM log_cache_change('marker', OLD.account::text), log_cache_change('marker', NEW.account::text);
   END IF;
   RETURN NULL;
-END $function$;
+END $$;
 CREATE TRIGGER cached_marker AFTER INSERT OR DELETE OR UPDATE ON markers FOR EACH ROW EXECUTE FUNCTION cached_marker_changed();
 
 -- Logs accounts, 50 in a row, so that a large audience does not flood the log.
-CREATE FUNCTION log_people(what text, people bigint[])
- RETURNS void
- LANGUAGE plpgsql
- STRICT
-AS $function$
+CREATE FUNCTION log_people(what text, people bigint[]) RETURNS void LANGUAGE plpgsql STRICT AS $$
 BEGIN
   FOR i IN 1..cardinality(people) BY 50 LOOP
     PERFORM log_cache_change(what, array_to_string(people[i:i + 49], ' '));
   END LOOP;
-END $function$;
+END $$;
 
 -- Logs those of the people who have any notification.
-CREATE FUNCTION log_notified_among(people bigint[])
- RETURNS void
- LANGUAGE plpgsql
- SET enable_seqscan TO 'off'
-AS $function$
+CREATE FUNCTION log_notified_among(people bigint[]) RETURNS void LANGUAGE plpgsql SET enable_seqscan TO 'off' AS $$
 BEGIN
   PERFORM log_people('notifications', array_agg(DISTINCT person)) FROM unnest(people) person
   WHERE EXISTS (SELECT FROM notifications WHERE account = person OFFSET 0);
-END $function$;
+END $$;
 
 -- The people whom a sender has notified of one post or subject, or of anything if it is null. Likes and reposts count as
 -- being about nothing. With 5,000 notifications or more, or while an upgrade builds the index, it logs "allNotifications".
 CREATE FUNCTION notified_by(sender bigint, about bigint)
- RETURNS bigint[]
- LANGUAGE plpgsql
- SET enable_seqscan TO 'off'
- SET enable_bitmapscan TO 'off'
- SET jit TO 'off'
-AS $function$
+RETURNS bigint[] LANGUAGE plpgsql SET enable_seqscan TO 'off' SET enable_bitmapscan TO 'off' SET jit TO 'off' AS $$
 DECLARE
   rows_max CONSTANT int := 5000;
   people bigint[];
@@ -206,13 +190,10 @@ BEGIN
     LIMIT rows_max);
   IF cardinality(people) = rows_max THEN PERFORM log_cache_change('allNotifications', ''); END IF;
   RETURN ARRAY(SELECT DISTINCT unnest(people));
-END $function$;
+END $$;
 
 -- Logs the owners of the notifications that a statement has written. Only a new, unfiltered one has a live event.
-CREATE FUNCTION cached_notifications_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION cached_notifications_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF TG_OP = 'INSERT' THEN
     PERFORM log_people(CASE WHEN filtered THEN 'notifications' ELSE 'notified' END, array_agg(DISTINCT account))
@@ -224,39 +205,44 @@ BEGIN
     WHERE filtered OR NOT dismissed;
   END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER cached_added AFTER INSERT ON notifications REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION cached_notifications_changed();
-CREATE TRIGGER cached_changed AFTER UPDATE ON notifications REFERENCING OLD TABLE AS removed NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION cached_notifications_changed();
-CREATE TRIGGER cached_removed AFTER DELETE ON notifications REFERENCING OLD TABLE AS removed FOR EACH STATEMENT EXECUTE FUNCTION cached_notifications_changed();
+END $$;
+CREATE TRIGGER cached_added AFTER INSERT ON notifications REFERENCING NEW TABLE AS added FOR EACH STATEMENT
+  EXECUTE FUNCTION cached_notifications_changed();
+CREATE TRIGGER cached_changed AFTER UPDATE ON notifications REFERENCING OLD TABLE AS removed NEW TABLE AS added FOR EACH STATEMENT
+  EXECUTE FUNCTION cached_notifications_changed();
+CREATE TRIGGER cached_removed AFTER DELETE ON notifications REFERENCING OLD TABLE AS removed FOR EACH STATEMENT
+  EXECUTE FUNCTION cached_notifications_changed();
 
 -- Logs the people whose notifications a row hides or shows. The arguments are the columns that name them.
-CREATE FUNCTION cached_hearer_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION cached_hearer_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM log_notified_among(array_agg((to_jsonb(coalesce(NEW, OLD)) ->> name)::bigint)) FROM unnest(TG_ARGV) name;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
+END $$;
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW
+  EXECUTE FUNCTION cached_hearer_changed('account');
 CREATE TRIGGER cached_notifications AFTER DELETE ON app_messages FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account', 'target');
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON group_roles FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON login_methods FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
-CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW WHEN (old.timeline = 1) EXECUTE FUNCTION cached_hearer_changed('account');
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW EXECUTE FUNCTION cached_hearer_changed('account');
-CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON blocks FOR EACH ROW
+  EXECUTE FUNCTION cached_hearer_changed('account', 'target');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON conversation_mutes FOR EACH ROW
+  EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON filters FOR EACH ROW
+  EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON group_roles FOR EACH ROW
+  EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE ON login_methods FOR EACH ROW
+  EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications_unread AFTER DELETE ON markers FOR EACH ROW
+  WHEN (old.timeline = 1) EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON mutes FOR EACH ROW
+  EXECUTE FUNCTION cached_hearer_changed('account');
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF attempt_at ON scheduled_posts FOR EACH ROW
+  WHEN (old.attempt_at IS NULL) EXECUTE FUNCTION cached_hearer_changed('account');
 
 -- Logs a follower who gains or loses access to posts of which they were notified: a group's, or followers-only ones.
 -- Only the newest 500 notifications of each kind are searched. Fronts drop the count after any follow.
 CREATE FUNCTION cached_notified_follow()
- RETURNS trigger
- LANGUAGE plpgsql
- SET enable_seqscan TO 'off'
- SET enable_sort TO 'off'
-AS $function$
+RETURNS trigger LANGUAGE plpgsql SET enable_seqscan TO 'off' SET enable_sort TO 'off' AS $$
 BEGIN
   IF NEW.active = coalesce(OLD.active, false) OR is_remote(NEW.follower) THEN RETURN NULL; END IF;
   IF EXISTS (SELECT FROM groups WHERE account = NEW.followee) OR EXISTS (
@@ -267,15 +253,12 @@ BEGIN
     PERFORM log_notified_among(ARRAY[NEW.follower]);
   END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER cached_notifications AFTER INSERT OR UPDATE OF active ON follows FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION cached_notified_follow();
+END $$;
+CREATE TRIGGER cached_notifications AFTER INSERT OR UPDATE OF active ON follows FOR EACH ROW
+  WHEN (current_setting('rookery.importing', true) IS DISTINCT FROM 'on') EXECUTE FUNCTION cached_notified_follow();
 
 -- Logs those who were notified of a changed post. A new text matters only to people with filters.
-CREATE FUNCTION cached_notified_post()
- RETURNS trigger
- LANGUAGE plpgsql
- SET enable_seqscan TO 'off'
-AS $function$
+CREATE FUNCTION cached_notified_post() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan TO 'off' AS $$
 DECLARE
   people bigint[] := notified_by(OLD.author, OLD.id);
 BEGIN
@@ -290,15 +273,13 @@ BEGIN
   END IF;
   PERFORM log_people('notifications', people);
   RETURN NULL;
-END $function$;
-CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL AND old.repost_of IS NULL) EXECUTE FUNCTION cached_notified_post();
+END $$;
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE ON posts FOR EACH ROW
+  WHEN (old.deleted_at IS NULL AND old.repost_of IS NULL) EXECUTE FUNCTION cached_notified_post();
 
 -- Logs those whom an account has notified, when it arrives, is suspended, returns or is deleted. The argument is the column
 -- of its id. Reports about a deleted account leave the staff's notifications, and a group takes its members' posts along.
-CREATE FUNCTION cached_sender_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION cached_sender_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   changed bigint := to_jsonb(coalesce(NEW, OLD)) ->> TG_ARGV[0];
 BEGIN
@@ -309,17 +290,18 @@ BEGIN
     PERFORM log_cache_change('allNotifications', '');
   END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER cached_sender AFTER UPDATE OF disabled_at, gone, username ON accounts FOR EACH ROW WHEN ((old.disabled_at IS NULL) <> (new.disabled_at IS NULL) OR old.gone <> new.gone OR (old.username = ''::text) <> (new.username = ''::text)) EXECUTE FUNCTION cached_sender_changed('id');
+END $$;
+CREATE TRIGGER cached_sender AFTER UPDATE OF disabled_at, gone, username ON accounts FOR EACH ROW
+  WHEN ((old.disabled_at IS NULL) <> (new.disabled_at IS NULL) OR old.gone <> new.gone OR (old.username = '') <> (new.username = ''))
+  EXECUTE FUNCTION cached_sender_changed('id');
 CREATE TRIGGER cached_sender_deleted AFTER DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION cached_sender_changed('id');
-CREATE TRIGGER cached_sender AFTER UPDATE OF disabled ON authors FOR EACH ROW WHEN (old.disabled <> new.disabled) EXECUTE FUNCTION cached_sender_changed('account');
-CREATE TRIGGER cached_sender_arrived AFTER INSERT ON authors FOR EACH ROW WHEN (is_remote(new.account)) EXECUTE FUNCTION cached_sender_changed('account');
+CREATE TRIGGER cached_sender AFTER UPDATE OF disabled ON authors FOR EACH ROW
+  WHEN (old.disabled <> new.disabled) EXECUTE FUNCTION cached_sender_changed('account');
+CREATE TRIGGER cached_sender_arrived AFTER INSERT ON authors FOR EACH ROW
+  WHEN (is_remote(new.account)) EXECUTE FUNCTION cached_sender_changed('account');
 
 -- Logs the people whose notifications depend on a group's event, a report, a quote, or the staff's second factor.
-CREATE FUNCTION cached_subject_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION cached_subject_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   CASE TG_TABLE_NAME
   WHEN 'group_events' THEN
@@ -335,9 +317,14 @@ BEGIN
     WHERE coalesce(NEW.name, OLD.name) = 'staff_second_factor';
   END CASE;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF withdrawn ON group_events FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();
-CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF resolved ON group_reports FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();
-CREATE TRIGGER cached_notifications AFTER UPDATE OF revoked ON quotes FOR EACH ROW WHEN (old.revoked <> new.revoked) EXECUTE FUNCTION cached_subject_changed();
-CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF resolved_at ON reports FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();
-CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON server_options FOR EACH ROW EXECUTE FUNCTION cached_subject_changed();
+END $$;
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF withdrawn ON group_events FOR EACH ROW
+  EXECUTE FUNCTION cached_subject_changed();
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF resolved ON group_reports FOR EACH ROW
+  EXECUTE FUNCTION cached_subject_changed();
+CREATE TRIGGER cached_notifications AFTER UPDATE OF revoked ON quotes FOR EACH ROW
+  WHEN (old.revoked <> new.revoked) EXECUTE FUNCTION cached_subject_changed();
+CREATE TRIGGER cached_notifications AFTER DELETE OR UPDATE OF resolved_at ON reports FOR EACH ROW
+  EXECUTE FUNCTION cached_subject_changed();
+CREATE TRIGGER cached_notifications AFTER INSERT OR DELETE OR UPDATE ON server_options FOR EACH ROW
+  EXECUTE FUNCTION cached_subject_changed();

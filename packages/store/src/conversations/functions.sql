@@ -1,12 +1,6 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Makes a conversation read again when its unread messages are gone. While it is unread, "read_up_to" is its last message
 -- from before that. It is null if no newer message was the cause, as when its owner has marked it unread.
-CREATE FUNCTION track_unread_messages()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION track_unread_messages() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF NEW.last_post IS NULL THEN
     NEW.unread := false;
@@ -17,5 +11,6 @@ BEGIN
       AND NOT EXISTS (SELECT FROM post_by_id(NEW.last_post) WHERE author = NEW.account);
   END IF;
   RETURN NEW;
-END $function$;
-CREATE TRIGGER track_unread_messages BEFORE UPDATE OF unread, last_post ON conversations FOR EACH ROW WHEN (new.unread) EXECUTE FUNCTION track_unread_messages();
+END $$;
+CREATE TRIGGER track_unread_messages BEFORE UPDATE OF unread, last_post ON conversations FOR EACH ROW
+  WHEN (new.unread) EXECUTE FUNCTION track_unread_messages();

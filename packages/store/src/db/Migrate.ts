@@ -8,12 +8,14 @@ import { ensurePartitions } from "./Partitions.ts"
 
 const table = "rookery_migrations"
 
-/** Runs the missing migrations up to `last`. The caller holds `schemaLock`. */
-export const migrateTo = (last: string) =>
+/** Runs those of the missing migrations that are wanted. The caller holds `schemaLock`. */
+export const migrateOnly = (isWanted: (name: string) => boolean) =>
   Migrator.make({})({
     table,
-    loader: Migrator.fromRecord(Object.fromEntries(Object.entries(migrations).filter(([name]) => name <= last)))
+    loader: Migrator.fromRecord(Object.fromEntries(Object.entries(migrations).filter(([name]) => isWanted(name))))
   })
+
+export const migrateTo = (last: string) => migrateOnly((name) => name <= last)
 
 /** Whether this program has the migration with this name. */
 export const isKnownSchema = (name: string): boolean => Object.hasOwn(migrations, name)

@@ -1,28 +1,15 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Makes an id for a row of a replicated table: it sorts by time, and no other datacenter makes the same.
-CREATE FUNCTION global_id()
- RETURNS bigint
- LANGUAGE sql
-AS $function$
+CREATE FUNCTION global_id() RETURNS bigint LANGUAGE sql AS $$
    SELECT ((floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint - 1735689600000) << 22)
-     | (own_datacenter()::bigint << 16) | (nextval('global_ids') & 65535) $function$;
+     | (own_datacenter()::bigint << 16) | (nextval('global_ids') & 65535) $$;
 
 -- Converts a time to milliseconds since 1970.
-CREATE FUNCTION millis_of(at timestamp with time zone)
- RETURNS bigint
- LANGUAGE sql
- IMMUTABLE
-AS $function$
+CREATE FUNCTION millis_of(at timestamptz) RETURNS bigint LANGUAGE sql IMMUTABLE AS $$
   SELECT floor(extract(epoch FROM at) * 1000)::bigint
-$function$;
+$$;
 
 -- Makes a table replicated, with the rows that it has. Migrations call it.
-CREATE FUNCTION replicate_table(of_table text)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION replicate_table(of_table text) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   id regclass := quote_ident(of_table);
   columns text[] := ARRAY(
@@ -46,13 +33,10 @@ BEGIN
     FROM %I t', of_table) USING of_table, columns;
   UPDATE replicated_tables SET position = (SELECT count(*) FROM replicated_rows WHERE table_name = of_table)
   WHERE name = of_table;
-END $function$;
+END $$;
 
 -- Records the keys of a changed row at the commit, unless the change came from another datacenter.
-CREATE FUNCTION replicated_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION replicated_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   version jsonb;
 BEGIN
@@ -67,85 +51,20 @@ BEGIN
     PERFORM replicated_record(TG_TABLE_NAME, version, NULL, own_datacenter());
   END LOOP;
   RETURN NULL;
-END $function$;
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON access_changes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON account_batch_progress DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('batch');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON account_batches DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON account_roles DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON announcement_reactions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('announcement', 'account', 'name');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON announcements DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_accounts DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app', 'id_hash');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_datacenters DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app', 'datacenter');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_keys DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_placements DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON appeals DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('sanction');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON apps DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON attributions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON canonical_email_blocks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON custom_emoji DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('shortcode');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON deleted_private_groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('username_key');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON documents DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('kind', 'day');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON email_domain_blocks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON former_usernames DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_events DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'account');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_removals DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'account');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_reports DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'report');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_roles DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'account');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON important_posts DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON invitation_groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('invitation', 'group_id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON invitation_uses DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('invitation', 'account');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON ip_blocks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON keyword_rules DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON logo_files DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('name');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON mail_server DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('single');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON moderation_log DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON personal_invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('invitation');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR UPDATE ON post_links DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('post_links'::text, new.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
-CREATE CONSTRAINT TRIGGER replicated_deletion AFTER DELETE ON post_links DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('post_links'::text, old.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON post_removals DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('post');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR UPDATE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.revoked OR current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('quotes'::text, new.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
-CREATE CONSTRAINT TRIGGER replicated_deletion AFTER DELETE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (is_copied_by_table('quotes'::text, old.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON rejected_applicants DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('batch', 'account');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_assignments DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_evidence DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report', 'item', 'part');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_files DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report', 'key');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_notes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON reports DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON rules DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON safety_modes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sanctions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON server_options DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('name');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON server_secrets DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sign_up_decisions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sign_up_hold DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('single');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sign_ups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sso_provider DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('single');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON thread_locks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('thread');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON trend_reviews DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('kind', 'key');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON webhook_shutoffs DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('hook');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON webhooks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+END $$;
 
 -- Records the time of a row's change. The next reader gives it a position, so the writer needs no lock.
-CREATE FUNCTION replicated_record(of_table text, row_key jsonb, stamp bigint, source smallint)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION replicated_record(of_table text, row_key jsonb, stamp bigint, source smallint) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   micros bigint := extract(epoch FROM clock_timestamp()) * 1000000;
 BEGIN
   INSERT INTO replicated_rows AS r VALUES (of_table, row_key, coalesce(stamp, micros), source, 0)
   ON CONFLICT (table_name, key) DO UPDATE SET
     changed_at = coalesce(stamp, greatest(micros, r.changed_at + 1)), origin = source, position = 0;
-END $function$;
+END $$;
 
 -- Numbers the committed changes of a table. Its lock makes positions visible in order.
-CREATE FUNCTION replicated_number(of_table text)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION replicated_number(of_table text) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   latest bigint;
   waiting jsonb;
@@ -160,46 +79,31 @@ BEGIN
     UPDATE replicated_rows SET position = latest WHERE table_name = of_table AND key = waiting;
   END LOOP;
   IF FOUND THEN UPDATE replicated_tables SET position = latest WHERE name = of_table; END IF;
-END $function$;
+END $$;
 
 -- Numbers all committed changes, and returns the tables with their positions.
-CREATE FUNCTION replicated_positions()
- RETURNS SETOF replicated_tables
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION replicated_positions() RETURNS SETOF replicated_tables LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM replicated_number(name) FROM replicated_tables t
   WHERE (SELECT position FROM replicated_rows WHERE table_name = t.name ORDER BY position LIMIT 1) = 0;
   RETURN QUERY SELECT * FROM replicated_tables;
-END $function$;
+END $$;
 
 -- The running processes, which are those that hold a machine number, with their feature levels.
-CREATE FUNCTION process_levels()
- RETURNS TABLE(holder text, level integer)
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION process_levels() RETURNS TABLE(holder text, level integer) LANGUAGE sql STABLE AS $$
   SELECT m.holder, coalesce(l.level, CASE WHEN m.holder = m.marked_holder THEN 1 ELSE 0 END)
   FROM machine_leases m LEFT JOIN lease_levels l USING (machine, holder)
   WHERE m.holder <> 'shared' AND m.expires_at > millis_of(now())
-$function$;
+$$;
 
 -- Whether every running process has at least this feature level.
-CREATE FUNCTION processes_have_level(wanted integer)
- RETURNS boolean
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION processes_have_level(wanted integer) RETURNS boolean LANGUAGE sql STABLE AS $$
   SELECT NOT EXISTS (SELECT FROM process_levels() WHERE level < wanted)
-$function$;
+$$;
 
 -- Whether the quote or the link of a post also travels as a row of a replicated table.
-CREATE FUNCTION is_copied_by_table(of_table text, post bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION is_copied_by_table(of_table text, post bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN EXISTS (SELECT FROM gossip_datacenters WHERE NOT own AND reads_references IS NOT TRUE)
     OR EXISTS (SELECT FROM replicated_rows WHERE table_name = of_table AND key = jsonb_build_object('post_id', post));
-END $function$;
+END $$;

@@ -1,6 +1,6 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Do not edit.
+-- Generated from the migrations by "npm run migrations". Do not edit.
 -- The tables, for reading and searching. Functions are in the functions.sql of each feature.
--- The comments come from packages/testkit/src/tables, which also says what happens to personal data.
+-- The comments come from the …Tables.ts of each feature, which also say what happens to personal data.
 -- It leaves out the monthly partitions of posts, the tables of Effect's cluster, and the triggers that gossip_enable adds.
 
 -- Recent blocks, removed followers, admissions to groups and locked accounts that concern another datacenter.

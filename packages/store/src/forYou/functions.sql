@@ -1,11 +1,5 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Logs new likes of recent posts, up to 100 in a row.
-CREATE FUNCTION engagement_liked()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION engagement_liked() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO engagements (account, post_id, kind, more_accounts, more_posts)
   SELECT accounts[1], posts[1], 1, nullif(accounts[2:], '{}'), nullif(posts[2:], '{}') FROM (
@@ -14,27 +8,23 @@ BEGIN
     ) numbered GROUP BY part
   ) parts WHERE NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false');
   RETURN NULL;
-END $function$;
-CREATE TRIGGER engagement_liked AFTER INSERT ON likes REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT EXECUTE FUNCTION engagement_liked();
+END $$;
+CREATE TRIGGER engagement_liked AFTER INSERT ON likes REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT
+  EXECUTE FUNCTION engagement_liked();
 
 -- Logs the likes that people of other datacenters give or take back.
-CREATE FUNCTION engagement_liked_elsewhere()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION engagement_liked_elsewhere() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN
     INSERT INTO engagements (account, post_id, kind)
     SELECT * FROM (SELECT NEW.account, NEW.post_id, CASE WHEN NEW.active THEN 1 ELSE -1 END
       WHERE is_remote(NEW.account) AND NEW.active <> coalesce(OLD.active, false)) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
     RETURN NULL;
-  END $function$;
-CREATE TRIGGER engagement_liked_elsewhere AFTER INSERT OR UPDATE OF active ON remote_likes FOR EACH ROW EXECUTE FUNCTION engagement_liked_elsewhere();
+  END $$;
+CREATE TRIGGER engagement_liked_elsewhere AFTER INSERT OR UPDATE OF active ON remote_likes FOR EACH ROW
+  EXECUTE FUNCTION engagement_liked_elsewhere();
 
 -- Logs a repost or reply, or its deletion.
-CREATE FUNCTION engagement_posted()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION engagement_posted() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF TG_OP = 'INSERT' AND (NOT is_open(NEW.visibility) OR NEW.deleted_at IS NOT NULL OR current_setting('rookery.quiet', true) IS NOT DISTINCT FROM 'on'
     OR (NEW.repost_of IS NULL AND NEW.reply_to_author = NEW.author)) THEN RETURN NULL; END IF;
@@ -48,28 +38,25 @@ BEGIN
   WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22
     AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
   RETURN NULL;
-END $function$;
-CREATE TRIGGER engagement_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (is_open(new.visibility) AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION engagement_posted();
-CREATE TRIGGER engagement_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.repost_of IS NOT NULL OR new.reply_to_author IS NOT NULL) EXECUTE FUNCTION engagement_posted();
+END $$;
+CREATE TRIGGER engagement_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW
+  WHEN (is_open(new.visibility) AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author)
+    AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION engagement_posted();
+CREATE TRIGGER engagement_posted AFTER INSERT ON posts FOR EACH ROW
+  WHEN (new.repost_of IS NOT NULL OR new.reply_to_author IS NOT NULL) EXECUTE FUNCTION engagement_posted();
 
 -- Logs a like that is taken back.
-CREATE FUNCTION engagement_unliked()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION engagement_unliked() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN
     INSERT INTO engagements (account, post_id, kind)
     SELECT * FROM (SELECT OLD.account, OLD.post_id, -1) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
     RETURN NULL;
-  END $function$;
+  END $$;
 CREATE TRIGGER engagement_unliked AFTER DELETE ON likes FOR EACH ROW EXECUTE FUNCTION engagement_unliked();
 
 -- Adds posts to those that a reader has seen. They are kept in parts, so that a write changes only the newest one. A new
 -- part deletes those that have only posts below the id `oldest`, or are not needed for the latest `most` posts.
-CREATE FUNCTION for_you_mark_seen(reader bigint, marked bigint[], oldest bigint, most integer)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION for_you_mark_seen(reader bigint, marked bigint[], oldest bigint, most integer) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   part_size CONSTANT integer := 100;
   added bigint[];
@@ -86,4 +73,4 @@ BEGIN
   DELETE FROM for_you_seen_parts WHERE account = reader AND (oldest > ALL(post_ids) OR id <= (
     SELECT id FROM for_you_seen_parts WHERE account = reader ORDER BY id DESC OFFSET most / part_size LIMIT 1));
   INSERT INTO for_you_seen_parts (account, post_ids) VALUES (reader, added);
-END $function$;
+END $$;

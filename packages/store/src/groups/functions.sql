@@ -1,22 +1,13 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Makes fronts drop their copies of an account that has become a group.
-CREATE FUNCTION group_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (NEW.account, 7, '{}', clock_timestamp());
   RETURN NULL;
-END $function$;
+END $$;
 CREATE TRIGGER group_changed AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION group_changed();
 
 -- Writes the outbox row by which a group delivers a post, an edit or a deletion. Keeps what belongs to a private post private.
-CREATE FUNCTION group_post_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_post_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   target bigint := NEW.parts ->> 'group';
   task smallint := CASE WHEN TG_OP = 'INSERT' THEN 0 WHEN NEW.deleted_at IS NOT NULL THEN 1 ELSE 2 END;
@@ -36,16 +27,16 @@ BEGIN
     jsonb_build_object('replyTo', NULL, 'repostOf', NULL, 'visibility', visibility_number('private')), clock_timestamp()
   FROM authors WHERE account = target;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER group_post_changed AFTER UPDATE OF version, deleted_at ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND (new.deleted_at IS NOT NULL OR new.version <> old.version)) EXECUTE FUNCTION group_post_changed();
-CREATE TRIGGER group_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL) EXECUTE FUNCTION group_post_changed();
+END $$;
+CREATE TRIGGER group_post_changed AFTER UPDATE OF version, deleted_at ON posts FOR EACH ROW
+  WHEN ((new.parts -> 'group') IS NOT NULL AND old.deleted_at IS NULL AND (new.deleted_at IS NOT NULL OR new.version <> old.version))
+  EXECUTE FUNCTION group_post_changed();
+CREATE TRIGGER group_posted AFTER INSERT ON posts FOR EACH ROW
+  WHEN (new.parts IS NOT NULL) EXECUTE FUNCTION group_post_changed();
 
 -- Narrows a post that begins with the name of a private group but was not placed in it, such as a scheduled post that is
 -- older than the group. Keeps the edits of such a post from mentioning anybody.
-CREATE FUNCTION group_post_kept_private()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_post_kept_private() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   target bigint;
 BEGIN
@@ -63,40 +54,32 @@ BEGIN
   END IF;
   NEW.mentions := NULL;
   RETURN NEW;
-END $function$;
-CREATE TRIGGER group_addressed BEFORE INSERT ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL) EXECUTE FUNCTION group_post_kept_private();
-CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND is_message_or_in_private_group(new.visibility) AND ((new.parts -> 'group'::text) IS NOT NULL OR old.mentions IS NULL)) EXECUTE FUNCTION group_post_kept_private();
+END $$;
+CREATE TRIGGER group_addressed BEFORE INSERT ON posts FOR EACH ROW
+  WHEN (new.mentions IS NOT NULL) EXECUTE FUNCTION group_post_kept_private();
+CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW
+  WHEN (new.mentions IS NOT NULL AND is_message_or_in_private_group(new.visibility) AND ((new.parts -> 'group') IS NOT NULL
+    OR old.mentions IS NULL)) EXECUTE FUNCTION group_post_kept_private();
 
 -- Whether a person is in a group, and neither suspended, frozen nor deleted.
-CREATE FUNCTION can_act_in_group(who bigint, target bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION can_act_in_group(who bigint, target bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN EXISTS (SELECT FROM follows WHERE follower = who AND followee = target AND active)
     AND EXISTS (SELECT FROM accounts WHERE id = who AND disabled_at IS NULL AND NOT gone)
     AND NOT EXISTS (SELECT FROM restrictions WHERE account = who AND (frozen OR suspended_at IS NOT NULL));
-END $function$;
+END $$;
 
 -- The owners of a group who are no stand-ins, and have neither left it nor been deleted.
-CREATE FUNCTION lasting_owners(target bigint)
- RETURNS SETOF bigint
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION lasting_owners(target bigint) RETURNS SETOF bigint LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN QUERY SELECT r.account FROM group_roles r JOIN accounts a ON a.id = r.account AND NOT a.gone
   JOIN follows f ON f.follower = r.account AND f.followee = target AND f.active
   WHERE r.group_id = target AND r.role = 'owner' AND r.former_role IS NULL
     AND NOT EXISTS (SELECT FROM account_removals WHERE account = r.account);
-END $function$;
+END $$;
 
 -- Ends the roles of stand-ins if an owner can act again. Makes their roles permanent if no owner is left.
-CREATE FUNCTION settle_stand_ins(target bigint)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION settle_stand_ins(target bigint) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   is_back boolean;
 BEGIN
@@ -109,30 +92,27 @@ BEGIN
   ELSIF is_back IS NULL THEN
     UPDATE group_roles SET former_role = NULL WHERE group_id = target AND former_role IS NOT NULL;
   END IF;
-END $function$;
+END $$;
 
 -- Settles the stand-ins of an owner whose sanction ends, or who is being deleted. Argument: the column with the account's id.
-CREATE FUNCTION group_owner_settled()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_owner_settled() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   who bigint := coalesce(to_jsonb(NEW), to_jsonb(OLD)) ->> TG_ARGV[0];
 BEGIN
   PERFORM settle_stand_ins(group_id)
   FROM (SELECT group_id FROM group_roles WHERE account = who AND role = 'owner' ORDER BY group_id) owned;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER group_owner_settled AFTER INSERT ON account_removals FOR EACH ROW EXECUTE FUNCTION group_owner_settled('account');
-CREATE TRIGGER group_owner_settled AFTER UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL) EXECUTE FUNCTION group_owner_settled('id');
-CREATE TRIGGER group_owner_settled AFTER DELETE OR UPDATE OF frozen, suspended_at ON restrictions FOR EACH ROW WHEN (old.frozen OR old.suspended_at IS NOT NULL) EXECUTE FUNCTION group_owner_settled('account');
+END $$;
+CREATE TRIGGER group_owner_settled AFTER INSERT ON account_removals FOR EACH ROW
+  EXECUTE FUNCTION group_owner_settled('account');
+CREATE TRIGGER group_owner_settled AFTER UPDATE OF disabled_at ON accounts FOR EACH ROW
+  WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL) EXECUTE FUNCTION group_owner_settled('id');
+CREATE TRIGGER group_owner_settled AFTER DELETE OR UPDATE OF frozen, suspended_at ON restrictions FOR EACH ROW
+  WHEN (old.frozen OR old.suspended_at IS NOT NULL) EXECUTE FUNCTION group_owner_settled('account');
 
 -- If a group of this datacenter has no owner who can act, appoints its oldest moderator, or else member. Returns whether it did.
 -- They are a stand-in while a suspended or frozen owner remains.
-CREATE FUNCTION keep_group_owner(target bigint)
- RETURNS boolean
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION keep_group_owner(target bigint) RETURNS boolean LANGUAGE plpgsql AS $$
 DECLARE
   heir bigint;
 BEGIN
@@ -161,28 +141,25 @@ BEGIN
   ON CONFLICT (group_id, account) DO UPDATE SET role = 'owner', former_role = coalesce(r.former_role, r.role);
   PERFORM settle_stand_ins(target);
   RETURN true;
-END $function$;
+END $$;
 
 -- Passes on the groups of a suspended, frozen or deleted owner. Argument: the column with the account's id.
-CREATE FUNCTION group_owner_away()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_owner_away() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   who bigint := to_jsonb(NEW) ->> TG_ARGV[0];
 BEGIN
   PERFORM keep_group_owner(group_id)
   FROM (SELECT group_id FROM group_roles WHERE account = who AND role = 'owner' ORDER BY group_id) owned;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER group_owner_away AFTER UPDATE OF disabled_at, gone ON accounts FOR EACH ROW WHEN (new.disabled_at IS NOT NULL AND (old.disabled_at IS NULL OR new.gone <> old.gone)) EXECUTE FUNCTION group_owner_away('id');
-CREATE TRIGGER group_owner_away AFTER UPDATE OF frozen, suspended_at ON restrictions FOR EACH ROW WHEN (new.frozen OR new.suspended_at IS NOT NULL) EXECUTE FUNCTION group_owner_away('account');
+END $$;
+CREATE TRIGGER group_owner_away AFTER UPDATE OF disabled_at, gone ON accounts FOR EACH ROW
+  WHEN (new.disabled_at IS NOT NULL AND (old.disabled_at IS NULL OR new.gone <> old.gone))
+  EXECUTE FUNCTION group_owner_away('id');
+CREATE TRIGGER group_owner_away AFTER UPDATE OF frozen, suspended_at ON restrictions FOR EACH ROW
+  WHEN (new.frozen OR new.suspended_at IS NOT NULL) EXECUTE FUNCTION group_owner_away('account');
 
 -- Ends the role of somebody who has left a group.
-CREATE FUNCTION group_left()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_left() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF is_remote(NEW.followee)
     OR NOT EXISTS (SELECT FROM group_roles WHERE group_id = NEW.followee AND account = NEW.follower) THEN
@@ -191,14 +168,12 @@ BEGIN
   PERFORM keep_group_owner(NEW.followee);
   DELETE FROM group_roles WHERE group_id = NEW.followee AND account = NEW.follower;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER group_left AFTER UPDATE OF active ON follows FOR EACH ROW WHEN (old.active AND NOT new.active) EXECUTE FUNCTION group_left();
+END $$;
+CREATE TRIGGER group_left AFTER UPDATE OF active ON follows FOR EACH ROW
+  WHEN (old.active AND NOT new.active) EXECUTE FUNCTION group_left();
 
 -- Ends the invitations that a new block stands against. A ban also ends those that the person sent, and their pins.
-CREATE FUNCTION group_blocked()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_blocked() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   theirs bigint[];
 BEGIN
@@ -219,26 +194,19 @@ BEGIN
     ) WHERE account = NEW.account;
   END IF;
   RETURN NULL;
-END $function$;
+END $$;
 CREATE TRIGGER group_blocked AFTER INSERT ON blocks FOR EACH ROW EXECUTE FUNCTION group_blocked();
 
 -- Whether a person blocks a group, or mutes it with its notifications. Null without a group.
-CREATE FUNCTION silences_group(hearer bigint, place bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE STRICT
-AS $function$
+CREATE FUNCTION silences_group(hearer bigint, place bigint) RETURNS boolean LANGUAGE plpgsql STABLE STRICT AS $$
 BEGIN
   RETURN EXISTS (SELECT FROM blocks WHERE account = hearer AND target = place)
     OR EXISTS (SELECT FROM mutes m WHERE m.account = hearer AND m.target = place AND m.notifications
       AND (m.expires_at IS NULL OR m.expires_at > now()));
-END $function$;
+END $$;
 
 -- Keeps the name of a deleted private group, until a later account with that name is deleted. Every datacenter does so.
-CREATE FUNCTION group_name_remembered()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_name_remembered() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF EXISTS (SELECT FROM groups WHERE account = OLD.id AND private) THEN
     INSERT INTO deleted_private_groups VALUES (lower(OLD.username), OLD.id)
@@ -247,15 +215,14 @@ BEGIN
     DELETE FROM deleted_private_groups WHERE username_key = lower(OLD.username) AND account < OLD.id;
   END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER group_name_remembered AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION group_name_remembered();
-CREATE TRIGGER remote_group_name_remembered AFTER UPDATE OF gone ON accounts FOR EACH ROW WHEN (new.gone AND NOT old.gone AND old.username <> ''::text) EXECUTE FUNCTION group_name_remembered();
+END $$;
+CREATE TRIGGER group_name_remembered AFTER DELETE ON accounts FOR EACH ROW
+  WHEN (NOT old.remote) EXECUTE FUNCTION group_name_remembered();
+CREATE TRIGGER remote_group_name_remembered AFTER UPDATE OF gone ON accounts FOR EACH ROW
+  WHEN (new.gone AND NOT old.gone AND old.username <> '') EXECUTE FUNCTION group_name_remembered();
 
 -- Counts the private groups of these people again. The number of their follows is shown without them.
-CREATE FUNCTION count_private_groups(people bigint[])
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION count_private_groups(people bigint[]) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   WITH changed AS (
     UPDATE readers r SET private_groups = c.total
@@ -267,13 +234,10 @@ BEGIN
   )
   INSERT INTO gossip_marks (kind, key) SELECT 2, account FROM changed WHERE gossip_sends_counts()
   ORDER BY 2 ON CONFLICT DO NOTHING;
-END $function$;
+END $$;
 
 -- Counts again for those whose follow of a private group has changed.
-CREATE FUNCTION private_members_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION private_members_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   people bigint[] := ARRAY(
     SELECT f.follower FROM changed_rows f
@@ -281,27 +245,25 @@ DECLARE
 BEGIN
   IF people <> '{}' THEN PERFORM count_private_groups(people); END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER private_members_added AFTER INSERT ON follows REFERENCING NEW TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
-CREATE TRIGGER private_members_changed AFTER UPDATE ON follows REFERENCING NEW TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
-CREATE TRIGGER private_members_deleted AFTER DELETE ON follows REFERENCING OLD TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
+END $$;
+CREATE TRIGGER private_members_added AFTER INSERT ON follows REFERENCING NEW TABLE AS changed_rows FOR EACH STATEMENT
+  EXECUTE FUNCTION private_members_changed();
+CREATE TRIGGER private_members_changed AFTER UPDATE ON follows REFERENCING NEW TABLE AS changed_rows FOR EACH STATEMENT
+  EXECUTE FUNCTION private_members_changed();
+CREATE TRIGGER private_members_deleted AFTER DELETE ON follows REFERENCING OLD TABLE AS changed_rows FOR EACH STATEMENT
+  EXECUTE FUNCTION private_members_changed();
 
 -- Counts again for the members of a group whose row comes after their follows, from another datacenter.
-CREATE FUNCTION private_group_arrived()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION private_group_arrived() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM count_private_groups(ARRAY(SELECT follower FROM follows WHERE followee = NEW.account AND active));
   RETURN NULL;
-END $function$;
-CREATE TRIGGER private_group_arrived AFTER INSERT ON groups FOR EACH ROW WHEN (new.private) EXECUTE FUNCTION private_group_arrived();
+END $$;
+CREATE TRIGGER private_group_arrived AFTER INSERT ON groups FOR EACH ROW
+  WHEN (new.private) EXECUTE FUNCTION private_group_arrived();
 
 -- Counts the posts of a public group, without waiting for other writers.
-CREATE FUNCTION group_post_counted()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_post_counted() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   change integer := CASE WHEN NEW.parts -> 'group' IS NOT NULL AND NEW.deleted_at IS NULL AND is_open(NEW.visibility) THEN 1 ELSE -1 END;
   target bigint := CASE change WHEN 1 THEN NEW.parts ELSE OLD.parts END ->> 'group';
@@ -316,16 +278,19 @@ BEGIN
   INSERT INTO group_counts (group_id, posts, last_post)
   SELECT target, coalesce(sum(posts), 0) + change, greatest(max(last_post), coalesce(NEW.id, OLD.id)) FROM taken;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER group_post_counted AFTER INSERT ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL) EXECUTE FUNCTION group_post_counted();
-CREATE TRIGGER group_post_recounted AFTER UPDATE OF deleted_at, parts ON posts FOR EACH ROW WHEN (((old.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND is_open(old.visibility)) <> ((new.parts -> 'group'::text) IS NOT NULL AND new.deleted_at IS NULL AND is_open(new.visibility))) EXECUTE FUNCTION group_post_counted();
-CREATE TRIGGER group_post_uncounted AFTER DELETE ON posts FOR EACH ROW WHEN ((old.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND is_open(old.visibility)) EXECUTE FUNCTION group_post_counted();
+END $$;
+CREATE TRIGGER group_post_counted AFTER INSERT ON posts FOR EACH ROW
+  WHEN (new.parts IS NOT NULL) EXECUTE FUNCTION group_post_counted();
+CREATE TRIGGER group_post_recounted AFTER UPDATE OF deleted_at, parts ON posts FOR EACH ROW
+  WHEN (((old.parts -> 'group') IS NOT NULL AND old.deleted_at IS NULL
+    AND is_open(old.visibility)) <> ((new.parts -> 'group') IS NOT NULL AND new.deleted_at IS NULL AND is_open(new.visibility)))
+  EXECUTE FUNCTION group_post_counted();
+CREATE TRIGGER group_post_uncounted AFTER DELETE ON posts FOR EACH ROW
+  WHEN ((old.parts -> 'group') IS NOT NULL AND old.deleted_at IS NULL AND is_open(old.visibility))
+  EXECUTE FUNCTION group_post_counted();
 
 -- Records what people are notified of, in place of its earlier occurrence. What was withdrawn within a day returns silently.
-CREATE FUNCTION record_group_event(place bigint, what integer, person bigint, other bigint)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION record_group_event(place bigint, what integer, person bigint, other bigint) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   IF NOT EXISTS (SELECT FROM groups WHERE account = place) THEN RETURN; END IF;
   UPDATE group_events SET withdrawn = false
@@ -334,13 +299,10 @@ BEGIN
   IF FOUND THEN RETURN; END IF;
   DELETE FROM group_events WHERE group_id = place AND account = person AND kind = what AND kind <> 17;
   INSERT INTO group_events (group_id, kind, account, sender) VALUES (place, what, person, other);
-END $function$;
+END $$;
 
 -- Ends an invitation or a request: as used if the person is a member now, and otherwise as withdrawn. A granted request becomes an approval.
-CREATE FUNCTION end_group_event(place bigint, what integer, person bigint)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION end_group_event(place bigint, what integer, person bigint) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   IF NOT EXISTS (SELECT FROM follows WHERE follower = person AND followee = place AND active) THEN
     UPDATE group_events SET withdrawn = true WHERE group_id = place AND account = person AND kind = what AND NOT withdrawn;
@@ -348,28 +310,24 @@ BEGIN
   END IF;
   DELETE FROM group_events WHERE group_id = place AND account = person AND kind = what;
   IF what = 14 THEN PERFORM record_group_event(place, 15, person, place); END IF;
-END $function$;
+END $$;
 
 -- Records a moderator's invitation and its end, in the group's datacenter. Joining by a link has no inviter.
-CREATE FUNCTION group_invitation_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_invitation_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF is_remote(coalesce(NEW.group_id, OLD.group_id)) THEN RETURN NULL; END IF;
   IF TG_OP = 'INSERT' THEN PERFORM record_group_event(NEW.group_id, 13, NEW.account, NEW.inviter);
   ELSE PERFORM end_group_event(OLD.group_id, 13, OLD.account);
   END IF;
   RETURN NULL;
-END $function$;
-CREATE CONSTRAINT TRIGGER group_invitation_ended AFTER DELETE ON group_invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.inviter <> old.account) EXECUTE FUNCTION group_invitation_changed();
-CREATE TRIGGER group_invited AFTER INSERT ON group_invitations FOR EACH ROW WHEN (new.inviter <> new.account) EXECUTE FUNCTION group_invitation_changed();
+END $$;
+CREATE CONSTRAINT TRIGGER group_invitation_ended AFTER DELETE ON group_invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW
+  WHEN (old.inviter <> old.account) EXECUTE FUNCTION group_invitation_changed();
+CREATE TRIGGER group_invited AFTER INSERT ON group_invitations FOR EACH ROW
+  WHEN (new.inviter <> new.account) EXECUTE FUNCTION group_invitation_changed();
 
 -- Records a request to join and its end, in the group's datacenter.
-CREATE FUNCTION group_request_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_request_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   place bigint := coalesce(NEW.target, OLD.target);
 BEGIN
@@ -379,52 +337,43 @@ BEGIN
     PERFORM end_group_event(place, 14, OLD.account);
   END IF;
   RETURN NULL;
-END $function$;
-CREATE CONSTRAINT TRIGGER group_request_ended AFTER DELETE ON follow_requests DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION group_request_changed();
+END $$;
+CREATE CONSTRAINT TRIGGER group_request_ended AFTER DELETE ON follow_requests DEFERRABLE INITIALLY DEFERRED FOR EACH ROW
+  EXECUTE FUNCTION group_request_changed();
 CREATE TRIGGER group_requested AFTER INSERT ON follow_requests FOR EACH ROW EXECUTE FUNCTION group_request_changed();
 
 -- Tells the sweep of a deleted group.
-CREATE FUNCTION group_ended()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_ended() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO ended_groups SELECT account FROM groups WHERE account = OLD.id ON CONFLICT DO NOTHING;
   RETURN NULL;
-END $function$;
+END $$;
 CREATE TRIGGER group_deleted AFTER DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION group_ended();
-CREATE TRIGGER group_gone AFTER UPDATE OF gone ON accounts FOR EACH ROW WHEN (new.gone AND NOT old.gone) EXECUTE FUNCTION group_ended();
+CREATE TRIGGER group_gone AFTER UPDATE OF gone ON accounts FOR EACH ROW
+  WHEN (new.gone AND NOT old.gone) EXECUTE FUNCTION group_ended();
 
 -- The id of the marking that makes a post important, or null.
-CREATE FUNCTION marking_of(post bigint)
- RETURNS bigint
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION marking_of(post bigint) RETURNS bigint LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN (SELECT max(id) FROM important_posts WHERE post_id = post AND NOT ended);
-END $function$;
+END $$;
 
 -- Ends the markings of posts that have lost their pins, in the group's datacenter.
-CREATE FUNCTION group_unpinned()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION group_unpinned() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF is_remote(NEW.account) THEN RETURN NULL; END IF;
   UPDATE important_posts SET ended = true WHERE group_id = NEW.account AND NOT ended AND post_id <> ALL (NEW.pins);
   RETURN NULL;
-END $function$;
-CREATE TRIGGER group_unpinned AFTER UPDATE OF pins ON groups FOR EACH ROW WHEN (NOT new.pins @> old.pins) EXECUTE FUNCTION group_unpinned();
+END $$;
+CREATE TRIGGER group_unpinned AFTER UPDATE OF pins ON groups FOR EACH ROW
+  WHEN (NOT new.pins @> old.pins) EXECUTE FUNCTION group_unpinned();
 
 -- Forgets who has acknowledged a post that is no longer important.
-CREATE FUNCTION marking_ended()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION marking_ended() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   DELETE FROM acknowledgements WHERE marking = OLD.id;
   RETURN NULL;
-END $function$;
+END $$;
 CREATE TRIGGER marking_deleted AFTER DELETE ON important_posts FOR EACH ROW EXECUTE FUNCTION marking_ended();
-CREATE TRIGGER marking_ended AFTER UPDATE OF ended ON important_posts FOR EACH ROW WHEN (new.ended) EXECUTE FUNCTION marking_ended();
+CREATE TRIGGER marking_ended AFTER UPDATE OF ended ON important_posts FOR EACH ROW
+  WHEN (new.ended) EXECUTE FUNCTION marking_ended();

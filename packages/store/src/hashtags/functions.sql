@@ -1,10 +1,3 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Normalises a hashtag, by the rules of domain/text/Letters.ts without `mergedTag`.
-CREATE FUNCTION tag_key(tag text)
- RETURNS text
- LANGUAGE sql
- IMMUTABLE
-AS $function$ SELECT normalize(regexp_replace(
-  translate(replace(replace(replace(replace(replace(replace(replace(replace(lower(normalize(tag, NFKD) COLLATE pg_c_utf8), 'ñ', 'ñ'), 'ä', 'ä'), 'å', 'å'), 'ö', 'ö'), 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'), 'đðłħıŋŧς', 'ddlhintσ'), '([a-zñäåöøα-ωе])[\u0300-\u036f]+', '\1', 'g'), NFKC) $function$;
+CREATE FUNCTION tag_key(tag text) RETURNS text LANGUAGE sql IMMUTABLE AS $$ SELECT normalize(regexp_replace(
+  translate(replace(replace(replace(replace(replace(replace(replace(replace(lower(normalize(tag, NFKD) COLLATE pg_c_utf8), 'ñ', 'ñ'), 'ä', 'ä'), 'å', 'å'), 'ö', 'ö'), 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'), 'đðłħıŋŧς', 'ddlhintσ'), '([a-zñäåöøα-ωе])[\u0300-\u036f]+', '\1', 'g'), NFKC) $$;

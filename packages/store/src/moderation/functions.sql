@@ -1,11 +1,5 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Copies an account's role into the replicated table.
-CREATE FUNCTION role_stored()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION role_stored() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
      IF NEW.admin OR NEW.role IS NOT NULL THEN
        INSERT INTO account_roles AS r VALUES (NEW.id, coalesce(NEW.role, 'admin'))
@@ -14,15 +8,15 @@ AS $function$
        DELETE FROM account_roles WHERE account = NEW.id;
      END IF;
      RETURN NULL;
-   END $function$;
-CREATE TRIGGER role_given AFTER INSERT ON accounts FOR EACH ROW WHEN (new.admin AND NOT new.remote) EXECUTE FUNCTION role_stored();
-CREATE TRIGGER role_stored AFTER UPDATE OF admin, role ON accounts FOR EACH ROW WHEN ((old.admin IS DISTINCT FROM new.admin OR old.role IS DISTINCT FROM new.role) AND NOT new.remote) EXECUTE FUNCTION role_stored();
+   END $$;
+CREATE TRIGGER role_given AFTER INSERT ON accounts FOR EACH ROW
+  WHEN (new.admin AND NOT new.remote) EXECUTE FUNCTION role_stored();
+CREATE TRIGGER role_stored AFTER UPDATE OF admin, role ON accounts FOR EACH ROW
+  WHEN ((old.admin IS DISTINCT FROM new.admin OR old.role IS DISTINCT FROM new.role) AND NOT new.remote)
+  EXECUTE FUNCTION role_stored();
 
 -- Applies a role that was given in any datacenter to the account.
-CREATE FUNCTION role_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION role_changed() RETURNS trigger LANGUAGE plpgsql AS $$
    DECLARE
      who bigint := coalesce(NEW.account, OLD.account);
      wanted text := coalesce(NEW.role, 'none');
@@ -31,23 +25,16 @@ AS $function$
      WHERE id = who AND NOT remote AND coalesce(role, CASE WHEN admin THEN 'admin' ELSE 'none' END) <> wanted;
      INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (who, 7, '{}', clock_timestamp());
      RETURN NULL;
-   END $function$;
+   END $$;
 CREATE TRIGGER role_changed AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION role_changed();
 
 -- Returns the staff, without these people and without suspended accounts.
-CREATE FUNCTION staff_except(people bigint[])
- RETURNS bigint[]
- LANGUAGE sql
- STABLE
-AS $function$
-     SELECT ARRAY(SELECT id FROM accounts WHERE (admin OR role IS NOT NULL) AND disabled_at IS NULL AND id <> ALL (people)) $function$;
+CREATE FUNCTION staff_except(people bigint[]) RETURNS bigint[] LANGUAGE sql STABLE AS $$
+     SELECT ARRAY(SELECT id FROM accounts WHERE (admin OR role IS NOT NULL) AND disabled_at IS NULL AND id <> ALL (people)) $$;
 
 -- Tells the author of a deleted post, in the post's datacenter: as an event of the group if one of its moderators has
 -- acted, and otherwise as a sanction, which can be appealed.
-CREATE FUNCTION post_moderated()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION post_moderated() RETURNS trigger LANGUAGE plpgsql AS $$
    DECLARE
      place bigint;
    BEGIN
@@ -64,14 +51,12 @@ AS $function$
        FROM accounts WHERE id = NEW.account;
      END IF;
      RETURN NULL;
-   END $function$;
-CREATE TRIGGER post_moderated AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'delete_post'::text AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION post_moderated();
+   END $$;
+CREATE TRIGGER post_moderated AFTER INSERT ON moderation_log FOR EACH ROW
+  WHEN (new.action = 'delete_post' AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION post_moderated();
 
 -- Tells a person of their new role, or the owners of a group of its deletion, unless a restore only repeats the change.
-CREATE FUNCTION tell_of_log_entry()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION tell_of_log_entry() RETURNS trigger LANGUAGE plpgsql AS $$
    DECLARE
      person bigint;
    BEGIN
@@ -87,5 +72,8 @@ AS $function$
        PERFORM mail_about(ARRAY[person], 'group-deleted', NEW.id);
      END LOOP;
      RETURN NULL;
-   END $function$;
-CREATE TRIGGER tell_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW WHEN ((new.action = ANY (ARRAY['change_role'::text, 'delete_account'::text, 'delete_group'::text])) AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval) AND (new.actor IS NOT NULL OR new.reason <> 'kept by a restore'::text)) EXECUTE FUNCTION tell_of_log_entry();
+   END $$;
+CREATE TRIGGER tell_of_log_entry AFTER INSERT ON moderation_log FOR EACH ROW
+  WHEN ((new.action = ANY (ARRAY['change_role', 'delete_account', 'delete_group']))
+    AND new.actor IS DISTINCT FROM new.account AND new.at > (now() - '7 days'::interval) AND (new.actor IS NOT NULL
+    OR new.reason <> 'kept by a restore')) EXECUTE FUNCTION tell_of_log_entry();

@@ -1,25 +1,15 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Whether a person of this datacenter takes notifications from another: no block, mute or suspension is in the way.
-CREATE FUNCTION hears(hearer bigint, other bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION hears(hearer bigint, other bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN hearer <> other AND NOT is_remote(hearer) AND EXISTS (SELECT FROM authors WHERE account = other AND NOT disabled)
     AND NOT EXISTS (SELECT FROM blocks WHERE (account, target) IN ((hearer, other), (other, hearer)))
     AND NOT EXISTS (SELECT FROM mutes m WHERE m.account = hearer AND m.target = other AND m.notifications
       AND (m.expires_at IS NULL OR m.expires_at > now()));
-END $function$;
+END $$;
 
 -- Applies the notification policy and safety mode: 0 accepts, 1 filters, 2 drops.
 CREATE FUNCTION notice_verdict(hearer bigint, other bigint, what smallint, private boolean)
- RETURNS smallint
- LANGUAGE plpgsql
- STABLE
-AS $function$
+RETURNS smallint LANGUAGE plpgsql STABLE AS $$
 DECLARE
   policy notification_policies;
   result smallint := 0;
@@ -49,27 +39,21 @@ BEGIN
     result := policy.not_followers;
   END IF;
   RETURN greatest(result, keeps_out(hearer, other)::int);
-END $function$;
+END $$;
 
 -- The same for a sender whom the staff has limited.
-CREATE FUNCTION limited_verdict(hearer bigint, other bigint)
- RETURNS smallint
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION limited_verdict(hearer bigint, other bigint) RETURNS smallint LANGUAGE plpgsql STABLE AS $$
 BEGIN
   IF EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active)
       OR EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted) THEN
     RETURN 0;
   END IF;
   RETURN coalesce((SELECT limited_accounts FROM notification_policies WHERE account = hearer), 1);
-END $function$;
+END $$;
 
 -- Notifies people of something that is no post, with the outbox rows. Its id is stored negated.
 CREATE FUNCTION notify_about(people bigint[], what integer, subject bigint, sender bigint, of_group text)
- RETURNS void
- LANGUAGE sql
-AS $function$
+RETURNS void LANGUAGE sql AS $$
      WITH made AS (
        INSERT INTO notifications (account, kind, object, from_account, group_key)
        SELECT id, what, -subject, sender, of_group FROM accounts WHERE id = ANY (people) AND NOT remote ORDER BY id
@@ -77,26 +61,20 @@ AS $function$
      )
      INSERT INTO outbox (owner, kind, payload, claimed_until)
      SELECT a.id, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(made.id::text)), clock_timestamp()
-     FROM made JOIN accounts a ON a.id = made.account $function$;
+     FROM made JOIN accounts a ON a.id = made.account $$;
 
 -- Whether a notification for or from the staff is still shown: its reader has the role, and its subject exists.
 CREATE FUNCTION shows_staff_notification(hearer bigint, what smallint, subject bigint, sender bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN what = 10 OR (what IN (8, 9) AND EXISTS (SELECT FROM accounts WHERE id = hearer AND (admin OR role IS NOT NULL))
     AND (has_second_factor(hearer) OR NOT needs_second_factor(hearer))
     AND EXISTS (SELECT FROM accounts WHERE id = sender AND NOT gone AND username <> '')
     AND (what <> 8 OR EXISTS (SELECT FROM reports r JOIN accounts a ON a.id = r.target WHERE r.id = subject)));
-END $function$;
+END $$;
 
 -- Keeps one notification for a post that mentions, quotes or rings a bell, and one for an edit.
-CREATE FUNCTION merge_notification()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION merge_notification() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   kinds smallint[] := ARRAY[4, 11, 6]::smallint[];
   post bigint := NEW.object;
@@ -135,14 +113,12 @@ BEGIN
   WHERE account = NEW.account AND id = known.id;
   IF NOT NEW.filtered THEN PERFORM queue_push(NEW.account, ARRAY[known.id], known.kind || known.merged); END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER merge_notification BEFORE INSERT ON notifications FOR EACH ROW WHEN (new.kind = ANY (ARRAY[4, 5, 6, 11, 12])) EXECUTE FUNCTION merge_notification();
+END $$;
+CREATE TRIGGER merge_notification BEFORE INSERT ON notifications FOR EACH ROW
+  WHEN (new.kind = ANY (ARRAY[4, 5, 6, 11, 12])) EXECUTE FUNCTION merge_notification();
 
 -- If a mention or a quote is taken back, its notification stays as the next kind that it stands for.
-CREATE FUNCTION keep_merged_notification()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION keep_merged_notification() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF OLD.kind = 4 AND 11 = ANY (OLD.merged)
       AND NOT EXISTS (SELECT FROM quotes WHERE post_id = OLD.object AND revoked) THEN
@@ -154,15 +130,13 @@ BEGIN
   END IF;
   OLD.merged := array_remove(OLD.merged, OLD.kind);
   RETURN OLD;
-END $function$;
-CREATE TRIGGER keep_merged_notification BEFORE UPDATE OF withdrawn ON notifications FOR EACH ROW WHEN (new.withdrawn AND NOT old.withdrawn AND old.merged IS NOT NULL) EXECUTE FUNCTION keep_merged_notification();
+END $$;
+CREATE TRIGGER keep_merged_notification BEFORE UPDATE OF withdrawn ON notifications FOR EACH ROW
+  WHEN (new.withdrawn AND NOT old.withdrawn AND old.merged IS NOT NULL) EXECUTE FUNCTION keep_merged_notification();
 
 -- Notifies this datacenter's people of an event. Only invitations pass the policy: moderators must hear of strangers who
 -- ask to join. A sender whose account has not arrived yet is judged when the notification is read.
-CREATE FUNCTION notify_of_group_event()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION notify_of_group_event() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   people bigint[] := ARRAY[NEW.account];
   verdict smallint := 0;
@@ -189,15 +163,13 @@ BEGIN
     ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false;
   END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW WHEN (NOT new.withdrawn AND new.kind >= 13 AND new.kind <= 17 AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_group_event();
+END $$;
+CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW
+  WHEN (NOT new.withdrawn AND new.kind >= 13 AND new.kind <= 17 AND new.created_at > (now() - '7 days'::interval))
+  EXECUTE FUNCTION notify_of_group_event();
 
 -- Whether a notification about a group or a decided report is still shown. Only those who can decide a request see it.
-CREATE FUNCTION shows_own_notification(hearer bigint, what smallint, subject bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION shows_own_notification(hearer bigint, what smallint, subject bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   IF what = 18 THEN
     RETURN EXISTS (SELECT FROM reports WHERE id = subject AND resolved_at IS NOT NULL)
@@ -209,14 +181,11 @@ BEGIN
       AND (e.sender = e.group_id OR hears(hearer, e.sender))
       AND (e.kind <> 14 OR EXISTS (SELECT FROM group_roles r WHERE r.group_id = e.group_id AND r.account = hearer)
         AND EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = e.group_id AND active)));
-END $function$;
+END $$;
 
 -- Notifies this datacenter's members of an important post. A notification that somebody has of it already comes again
 -- as a new one, and keeps its kind. An author whose account has not arrived yet is judged when it is read.
-CREATE FUNCTION notify_of_marking(m important_posts)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION notify_of_marking(m important_posts) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   people bigint[] := ARRAY(
     SELECT follower FROM follows
@@ -239,13 +208,10 @@ BEGIN
   INSERT INTO outbox (owner, kind, payload, claimed_until)
   SELECT a.id, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(n.id::text)), clock_timestamp()
   FROM (TABLE renewed UNION ALL TABLE made) n JOIN accounts a ON a.id = n.account;
-END $function$;
+END $$;
 
 -- Notifies of a new marking. If its post and its group are remote, a runner does so once it has the post (RemoteMarkings.ts).
-CREATE FUNCTION notify_of_important_post()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION notify_of_important_post() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF is_remote(NEW.group_id) AND is_remote(NEW.post_id) THEN
     INSERT INTO waiting_markings VALUES (NEW.id) ON CONFLICT DO NOTHING;
@@ -253,15 +219,13 @@ BEGIN
     PERFORM notify_of_marking(NEW);
   END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER notify_of_important_post AFTER INSERT ON important_posts FOR EACH ROW WHEN (NOT new.ended AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_important_post();
+END $$;
+CREATE TRIGGER notify_of_important_post AFTER INSERT ON important_posts FOR EACH ROW
+  WHEN (NOT new.ended AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_important_post();
 
 -- Notifies the subscribers (6), reposters (5) or quoters (12) of a post, or queues a fan-out if the transaction has no room
 -- for them all. Another edit starts its fan-out again. Returns whether it wrote outbox rows.
-CREATE FUNCTION notify_audience(what integer, post bigint, sender bigint, of_group bigint)
- RETURNS boolean
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION notify_audience(what integer, post bigint, sender bigint, of_group bigint) RETURNS boolean LANGUAGE plpgsql AS $$
 DECLARE
   work notification_fanouts := (post, what, sender, of_group, 9223372036854775807, now(), 0);
   room integer := coalesce(nullif(current_setting('rookery.audience_room', true), '')::int, 200);
@@ -283,16 +247,11 @@ BEGIN
   FROM notify_slice(work, part.people, part.objects) n
   CROSS JOIN LATERAL (SELECT no, shard FROM accounts WHERE id = n.account LIMIT 1) a;
   RETURN FOUND;
-END $function$;
+END $$;
 
 -- The next people of a fan-out, by descending place, and what each is notified of. A quoter who may not see the post is null.
 CREATE FUNCTION audience_slice(work notification_fanouts, size integer, OUT places bigint[], OUT people bigint[], OUT objects bigint[])
- RETURNS record
- LANGUAGE plpgsql
- STABLE
- SET enable_sort TO 'off'
- SET jit TO 'off'
-AS $function$
+RETURNS record LANGUAGE plpgsql STABLE SET enable_sort TO 'off' SET jit TO 'off' AS $$
 BEGIN
   IF work.kind = 6 THEN
     SELECT array_agg(follower_no), array_agg(follower), array_agg(work.post_id) INTO places, people, objects FROM (
@@ -317,14 +276,12 @@ BEGIN
       ORDER BY quoted DESC, post_id DESC LIMIT size) q;
     objects := places;
   END IF;
-END $function$;
+END $$;
 
 -- Writes the notifications of one slice, and returns the new ones. No policy applies, since people have asked for these.
 -- Safety mode applies to edits, which a stranger can repeat at will.
 CREATE FUNCTION notify_slice(work notification_fanouts, people bigint[], objects bigint[])
- RETURNS SETOF notifications
- LANGUAGE plpgsql
-AS $function$
+RETURNS SETOF notifications LANGUAGE plpgsql AS $$
 BEGIN
   RETURN QUERY INSERT INTO notifications AS n (account, kind, object, from_account)
   SELECT c.account, work.kind, c.object, work.author FROM unnest(people, objects) AS c (account, object)
@@ -334,14 +291,11 @@ BEGIN
   ON CONFLICT (account, kind, object, from_account) DO UPDATE
     SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false WHERE n.kind <> 6
   RETURNING n.*;
-END $function$;
+END $$;
 
 -- Gives fan-outs their turns until "room" people are done, and returns the new notifications. That of a deleted post ends.
 -- Quoters wait for reposters, so that somebody who is both gets one notification.
-CREATE FUNCTION continue_notification_fanouts(room integer)
- RETURNS SETOF notifications
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION continue_notification_fanouts(room integer) RETURNS SETOF notifications LANGUAGE plpgsql AS $$
 DECLARE
   work notification_fanouts;
   part record;
@@ -361,27 +315,21 @@ BEGIN
     END IF;
     room := room - coalesce(cardinality(part.places), 1);
   END LOOP;
-END $function$;
+END $$;
 
 -- Whether a person's safety mode applies to the other. The datacenters of both have the rows that it reads.
-CREATE FUNCTION keeps_out(person bigint, other bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION keeps_out(person bigint, other bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   IF NOT EXISTS (SELECT FROM safety_modes WHERE account = person AND ends_at > now()) THEN RETURN false; END IF;
   RETURN person <> other AND NOT EXISTS (SELECT FROM account_roles WHERE account = other)
     AND NOT EXISTS (SELECT FROM follows WHERE follower = person AND followee = other AND active);
-END $function$;
+END $$;
 
 -- Counts a mention against the daily allowances of newcomers (docs/community/strangers.md). It is volatile, so that it sees
 -- what its own statement has counted: one batch can have hundreds of mentions. A repeated call gives the same result.
 -- In its record, "counted" means that the mention has used the sender's allowance, and "in_crowd" that the crowd's applied.
 CREATE FUNCTION newcomer_verdict(hearer bigint, other bigint, post bigint, private boolean DEFAULT false)
- RETURNS smallint
- LANGUAGE plpgsql
-AS $function$
+RETURNS smallint LANGUAGE plpgsql AS $$
 DECLARE
   is_to_staff boolean;
   is_exempt boolean := false;
@@ -418,14 +366,10 @@ BEGIN
   INSERT INTO newcomer_mentions (sender, recipient, post_id, held, in_crowd, counted, is_message)
   VALUES (other, hearer, post, is_held, is_in_crowd, is_counted, private IS TRUE) ON CONFLICT DO NOTHING;
   RETURN is_held::int;
-END $function$;
+END $$;
 
 -- Whether the writer has sent the reader a message in this thread.
-CREATE FUNCTION has_messaged(writer bigint, reader bigint, thread bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION has_messaged(writer bigint, reader bigint, thread bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN thread IS NOT NULL AND EXISTS (
     SELECT FROM (
@@ -435,14 +379,12 @@ BEGIN
        ORDER BY conversation DESC, author DESC, id DESC LIMIT 100)
     ) own WHERE is_message_or_in_private_group(visibility)
       AND mentions @> jsonb_build_array(jsonb_build_object('id', reader::text)));
-END $function$;
+END $$;
 
 -- The verdict about a mention, a quote or a message. A message enters its conversation only with 0, and keeps the verdict
 -- of its notification when replication applies it again.
 CREATE FUNCTION mention_verdict(hearer bigint, other bigint, post bigint, thread bigint, private boolean)
- RETURNS smallint
- LANGUAGE plpgsql
-AS $function$
+RETURNS smallint LANGUAGE plpgsql AS $$
 DECLARE
   result smallint := notice_verdict(hearer, other, 4::smallint, private);
   was_held boolean;
@@ -463,14 +405,10 @@ BEGIN
     RETURN keeps_out(hearer, other)::int;
   END IF;
   RETURN result;
-END $function$;
+END $$;
 
 -- Whether a person follows a newcomer, has accepted them, or has recently mentioned them.
-CREATE FUNCTION knows_newcomer(hearer bigint, other bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION knows_newcomer(hearer bigint, other bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active)
     OR EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted)
@@ -478,17 +416,13 @@ BEGIN
       SELECT FROM (
         SELECT post_id FROM post_mentions WHERE account = ANY (ARRAY[other]) ORDER BY account DESC, post_id DESC LIMIT 20
       ) m, post_by_id(m.post_id) p WHERE p.author = hearer AND p.deleted_at IS NULL);
-END $function$;
+END $$;
 
 -- How many more posts of a crowd of newcomers may notify a person now. Posts from before the crowd use up the allowance too,
 -- except in the review of a surge, which decides about those very posts.
-CREATE FUNCTION crowd_allowance(hearer bigint, in_review boolean DEFAULT false)
- RETURNS integer
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION crowd_allowance(hearer bigint, in_review boolean DEFAULT false) RETURNS integer LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN 5 - count(*) FROM (
     SELECT FROM newcomer_mentions WHERE recipient = hearer AND NOT held AND created_at > now() - interval '24 hours'
       AND (in_crowd OR counted AND NOT in_review) AND is_active_newcomer(sender) LIMIT 5) shown;
-END $function$;
+END $$;

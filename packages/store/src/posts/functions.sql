@@ -1,33 +1,23 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Saves the parts of the old version in the edit history.
-CREATE FUNCTION parts_edited()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION parts_edited() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   UPDATE post_edits SET parts = OLD.parts WHERE post_id = OLD.id AND version = OLD.version;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER parts_edited AFTER UPDATE OF version ON posts FOR EACH ROW WHEN (old.parts IS NOT NULL) EXECUTE FUNCTION parts_edited();
+END $$;
+CREATE TRIGGER parts_edited AFTER UPDATE OF version ON posts FOR EACH ROW
+  WHEN (old.parts IS NOT NULL) EXECUTE FUNCTION parts_edited();
 
 -- Erases the parts together with the text of a deleted post.
-CREATE FUNCTION parts_erased()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION parts_erased() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   NEW.parts := lasting_parts(NEW.parts);
   RETURN NEW;
-END $function$;
-CREATE TRIGGER parts_erased BEFORE UPDATE OF text ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL AND new.deleted_at IS NOT NULL AND new.text = ''::text) EXECUTE FUNCTION parts_erased();
+END $$;
+CREATE TRIGGER parts_erased BEFORE UPDATE OF text ON posts FOR EACH ROW
+  WHEN (new.parts IS NOT NULL AND new.deleted_at IS NOT NULL AND new.text = '') EXECUTE FUNCTION parts_erased();
 
 -- Records whom a followers-only post mentions, so that they find it on the author's profile.
-CREATE FUNCTION private_mentioned()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION private_mentioned() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF TG_OP = 'INSERT' AND NOT is_followers_only(NEW.visibility) THEN RETURN NULL; END IF;
   IF TG_OP = 'UPDATE' THEN
@@ -39,15 +29,15 @@ BEGIN
     SELECT DISTINCT (m->>'id')::bigint, NEW.author, NEW.id FROM jsonb_array_elements(NEW.mentions) m ON CONFLICT DO NOTHING;
   END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER private_mentioned AFTER INSERT ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL) EXECUTE FUNCTION private_mentioned();
-CREATE TRIGGER private_mentioned_anew AFTER UPDATE OF mentions, deleted_at ON posts FOR EACH ROW WHEN (is_followers_only(new.visibility) AND (new.mentions IS NOT NULL OR old.mentions IS NOT NULL)) EXECUTE FUNCTION private_mentioned();
+END $$;
+CREATE TRIGGER private_mentioned AFTER INSERT ON posts FOR EACH ROW
+  WHEN (new.mentions IS NOT NULL) EXECUTE FUNCTION private_mentioned();
+CREATE TRIGGER private_mentioned_anew AFTER UPDATE OF mentions, deleted_at ON posts FOR EACH ROW
+  WHEN (is_followers_only(new.visibility) AND (new.mentions IS NOT NULL OR old.mentions IS NOT NULL))
+  EXECUTE FUNCTION private_mentioned();
 
 -- Takes private posts out of the counters again, since one cached number serves every viewer.
-CREATE FUNCTION uncount_private()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION uncount_private() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   change integer := CASE WHEN TG_OP = 'INSERT' THEN 1 ELSE -1 END;
 BEGIN
@@ -63,46 +53,36 @@ BEGIN
     UPDATE post_counts SET replies = replies - change WHERE post_id = NEW.reply_to;
   END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER private_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (NOT is_open(new.visibility) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION uncount_private();
-CREATE TRIGGER private_posted AFTER INSERT ON posts FOR EACH ROW WHEN (NOT is_open(new.visibility)) EXECUTE FUNCTION uncount_private();
+END $$;
+CREATE TRIGGER private_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW
+  WHEN (NOT is_open(new.visibility) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL)
+  EXECUTE FUNCTION uncount_private();
+CREATE TRIGGER private_posted AFTER INSERT ON posts FOR EACH ROW
+  WHEN (NOT is_open(new.visibility)) EXECUTE FUNCTION uncount_private();
 
 -- Notes a reply whose id is older than that of its parent (EarlyReplies.ts).
-CREATE FUNCTION early_reply_posted()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION early_reply_posted() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO early_replies SELECT NEW.reply_to >> 48, NEW.id >> 48 WHERE NEW.id >> 48 < NEW.reply_to >> 48 ON CONFLICT DO NOTHING;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER early_reply_posted AFTER INSERT OR UPDATE OF reply_to ON posts FOR EACH ROW WHEN (new.id < new.reply_to) EXECUTE FUNCTION early_reply_posted();
+END $$;
+CREATE TRIGGER early_reply_posted AFTER INSERT OR UPDATE OF reply_to ON posts FOR EACH ROW
+  WHEN (new.id < new.reply_to) EXECUTE FUNCTION early_reply_posted();
 
 -- Reads a post from any partition, without making the calling statement open them all (RecentPosts.ts).
-CREATE FUNCTION post_by_id(wanted bigint)
- RETURNS SETOF posts
- LANGUAGE plpgsql
- STABLE ROWS 1
-AS $function$
+CREATE FUNCTION post_by_id(wanted bigint) RETURNS SETOF posts LANGUAGE plpgsql STABLE ROWS 1 AS $$
 BEGIN
   RETURN QUERY SELECT * FROM posts WHERE id = wanted;
-END $function$;
+END $$;
 
 -- Locks a post against changes until the transaction ends. False if the post is deleted or missing.
-CREATE FUNCTION share_lock_post(wanted bigint)
- RETURNS boolean
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION share_lock_post(wanted bigint) RETURNS boolean LANGUAGE plpgsql AS $$
 BEGIN
   RETURN (SELECT deleted_at IS NULL FROM posts WHERE id = wanted FOR SHARE) IS TRUE;
-END $function$;
+END $$;
 
 -- Whether older posts exist. It is a function for the same reason.
-CREATE FUNCTION has_posts_below(bound bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION has_posts_below(bound bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN (SELECT max(id) FROM posts WHERE id < bound) IS NOT NULL;
-END $function$;
+END $$;

@@ -1,11 +1,5 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Queues notifications for the subscriptions that want one of their kinds, at most 50 of a kind for each.
-CREATE FUNCTION queue_push(person bigint, ids bigint[], pushed smallint[])
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION queue_push(person bigint, ids bigint[], pushed smallint[]) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   IF NOT EXISTS (SELECT FROM push_subscriptions WHERE account = person) THEN RETURN; END IF;
   INSERT INTO push_messages (subscription, kind, notification, account)
@@ -27,24 +21,19 @@ BEGIN
   WHERE w.place + (SELECT count(*) FROM push_messages m WHERE m.subscription = w.subscription AND m.kind = w.kind)
     <= 50
   ON CONFLICT DO NOTHING;
-END $function$;
+END $$;
 
 -- Queues the notifications of a new outbox row.
-CREATE FUNCTION queue_push_messages()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION queue_push_messages() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM queue_push(NEW.owner, ARRAY(SELECT jsonb_array_elements_text(NEW.payload->'ids')::bigint), '{}');
   RETURN NULL;
-END $function$;
-CREATE TRIGGER queue_push_messages AFTER INSERT ON outbox FOR EACH ROW WHEN (new.kind = 5) EXECUTE FUNCTION queue_push_messages();
+END $$;
+CREATE TRIGGER queue_push_messages AFTER INSERT ON outbox FOR EACH ROW
+  WHEN (new.kind = 5) EXECUTE FUNCTION queue_push_messages();
 
 -- Queues the notifications of a batch of likes.
-CREATE FUNCTION queue_push_of_many()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION queue_push_of_many() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM queue_push(person, array_agg(id), '{}') FROM (
     SELECT split_part(item, ' ', 1)::bigint, split_part(item, ' ', 3)::bigint
@@ -52,17 +41,16 @@ BEGIN
   ) n (person, id)
   WHERE EXISTS (SELECT FROM push_subscriptions s WHERE s.account = person OFFSET 0) GROUP BY person ORDER BY person;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER queue_push_of_many AFTER INSERT ON outbox FOR EACH ROW WHEN (new.kind = 9) EXECUTE FUNCTION queue_push_of_many();
+END $$;
+CREATE TRIGGER queue_push_of_many AFTER INSERT ON outbox FOR EACH ROW
+  WHEN (new.kind = 9) EXECUTE FUNCTION queue_push_of_many();
 
 -- Ends the subscription of a revoked or deleted token.
-CREATE FUNCTION end_push_subscription()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION end_push_subscription() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   DELETE FROM push_subscriptions WHERE token_hash = OLD.token_hash;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER end_push_subscription AFTER UPDATE OF revoked_at ON oauth_tokens FOR EACH ROW WHEN (new.revoked_at IS NOT NULL) EXECUTE FUNCTION end_push_subscription();
+END $$;
+CREATE TRIGGER end_push_subscription AFTER UPDATE OF revoked_at ON oauth_tokens FOR EACH ROW
+  WHEN (new.revoked_at IS NOT NULL) EXECUTE FUNCTION end_push_subscription();
 CREATE TRIGGER token_deleted AFTER DELETE ON oauth_tokens FOR EACH ROW EXECUTE FUNCTION end_push_subscription();

@@ -1,11 +1,5 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Lowers the count for a deleted or revoked quote, and announces a revoked one as a change of its post.
-CREATE FUNCTION quote_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION quote_changed() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   target bigint := coalesce(NEW.quoted, OLD.quoted);
   change integer := coalesce(NEW.is_open AND NOT NEW.revoked, false)::int - coalesce(OLD.is_open AND NOT OLD.revoked, false)::int;
@@ -29,26 +23,23 @@ BEGIN
     SELECT author, 2, id, jsonb_build_object('visibility', visibility), clock_timestamp() FROM quoting;
   END IF;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER quote_arrived_revoked AFTER INSERT ON quotes FOR EACH ROW WHEN (new.revoked) EXECUTE FUNCTION quote_changed();
+END $$;
+CREATE TRIGGER quote_arrived_revoked AFTER INSERT ON quotes FOR EACH ROW
+  WHEN (new.revoked) EXECUTE FUNCTION quote_changed();
 CREATE TRIGGER quote_changed AFTER DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed();
 
 -- Removes the quote of a deleted post.
-CREATE FUNCTION quote_deleted()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION quote_deleted() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   DELETE FROM quotes WHERE post_id = OLD.id;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER quote_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (((old.parts -> 'quote'::text) IS NOT NULL OR old.content = 1) AND old.deleted_at IS NULL AND new.deleted_at IS NOT NULL) EXECUTE FUNCTION quote_deleted();
+END $$;
+CREATE TRIGGER quote_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW
+  WHEN (((old.parts -> 'quote') IS NOT NULL OR old.content = 1) AND old.deleted_at IS NULL AND new.deleted_at IS NOT NULL)
+  EXECUTE FUNCTION quote_deleted();
 
 -- Notifies the quoted people who may see these quoting posts.
-CREATE FUNCTION notify_of_quotes(ids bigint[])
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION notify_of_quotes(ids bigint[]) RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   LOCK TABLE quotes IN ROW EXCLUSIVE MODE;
   PERFORM quote_notify_each(11, array_agg(p.author), array_agg(is_message_or_in_private_group(p.visibility)), array_agg(o.author), array_agg(q.post_id))
@@ -60,25 +51,21 @@ BEGIN
     OR (is_followers_only(p.visibility)
       AND EXISTS (SELECT FROM follows f WHERE f.follower = o.author AND f.followee = p.author AND f.active OFFSET 0)))
   HAVING count(*) > 0;
-END $function$;
+END $$;
 
 -- Notifies of an edit those who quoted the post and may still see it, unless the transaction holds its notifications.
-CREATE FUNCTION quoted_edited()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION quoted_edited() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF current_setting('rookery.holds_notifications', true) = 'on' THEN RETURN NULL; END IF;
   PERFORM notify_audience(12, NEW.id, NEW.author, NULL);
   RETURN NULL;
-END $function$;
-CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at > old.edited_at OR old.edited_at IS NULL AND new.edited_at IS NOT NULL) EXECUTE FUNCTION quoted_edited();
+END $$;
+CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW
+  WHEN (new.edited_at > old.edited_at OR old.edited_at IS NULL AND new.edited_at IS NOT NULL) EXECUTE FUNCTION quoted_edited();
 
 -- Writes notifications about quotes by each reader's policy, with the outbox rows.
 CREATE FUNCTION quote_notify_each(what integer, others bigint[], privates boolean[], hearers bigint[], objects bigint[])
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+RETURNS void LANGUAGE plpgsql AS $$
 BEGIN
   WITH noticed AS (
     INSERT INTO notifications AS n (account, kind, object, from_account, filtered)
@@ -102,13 +89,10 @@ BEGIN
   SELECT n.account, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', n.ids), clock_timestamp()
   FROM (SELECT account, jsonb_agg(id::text ORDER BY id) AS ids FROM noticed WHERE NOT filtered GROUP BY account) n
   CROSS JOIN LATERAL (SELECT no, shard FROM accounts WHERE id = n.account LIMIT 1) a;
-END $function$;
+END $$;
 
 -- Counts new quotes, and notifies the quoted people, unless the transaction holds its notifications (HeldNotifications.ts).
-CREATE FUNCTION quotes_added()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION quotes_added() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   WITH counted AS (
     INSERT INTO quote_counts AS c SELECT quoted, count(*) FROM added WHERE is_open AND NOT revoked GROUP BY 1 ORDER BY 1
@@ -121,5 +105,6 @@ BEGIN
   IF current_setting('rookery.holds_notifications', true) = 'on' THEN RETURN NULL; END IF;
   PERFORM notify_of_quotes(array_agg(post_id)) FROM added HAVING count(*) > 0;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER quotes_added AFTER INSERT ON quotes REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION quotes_added();
+END $$;
+CREATE TRIGGER quotes_added AFTER INSERT ON quotes REFERENCING NEW TABLE AS added FOR EACH STATEMENT
+  EXECUTE FUNCTION quotes_added();

@@ -1,25 +1,15 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Whether an author's policy for replies or for quotes admits somebody (domain/posts/Policies.ts).
 CREATE FUNCTION policy_admits(policy text, who bigint, author bigint, is_mentioned boolean)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   IF who = author OR policy = 'everybody' OR (is_mentioned AND policy IN ('followers', 'mentioned')) THEN
     RETURN true;
   END IF;
   RETURN policy = 'followers' AND EXISTS (SELECT FROM follows WHERE follower = who AND followee = author AND active);
-END $function$;
+END $$;
 
 -- Whether a thread takes somebody's reply (domain/replies/ReplyRules.ts). The policy of a remote post is unknown here.
-CREATE FUNCTION thread_admits(who bigint, first_post bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION thread_admits(who bigint, first_post bigint) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 DECLARE
   locker bigint;
   root record;
@@ -37,31 +27,28 @@ BEGIN
   RETURN policy_admits(root.parts ->> 'replyPolicy', who, root.author,
     EXISTS (SELECT FROM post_mentions WHERE account = who AND post_id = first_post)
     OR coalesce(root.parts -> 'groupMentions' @> jsonb_build_array(jsonb_build_object('id', who::text)), false));
-END $function$;
+END $$;
 
 -- Queues the event of a local post whose thread was locked or unlocked.
-CREATE FUNCTION webhook_thread_locked()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION webhook_thread_locked() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM queue_webhooks('status.updated', NOT is_open(visibility), author, id) FROM posts
   WHERE id = coalesce(NEW.thread, OLD.thread) AND deleted_at IS NULL AND NOT is_remote(id);
   RETURN NULL;
-END $function$;
-CREATE TRIGGER webhook_thread_locked AFTER INSERT OR DELETE ON thread_locks FOR EACH ROW EXECUTE FUNCTION webhook_thread_locked();
+END $$;
+CREATE TRIGGER webhook_thread_locked AFTER INSERT OR DELETE ON thread_locks FOR EACH ROW
+  EXECUTE FUNCTION webhook_thread_locked();
 
 -- Records the likes of a reply whenever they pass a power of two, from 4 on (TopReplies.ts).
-CREATE FUNCTION note_liked_reply()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION note_liked_reply() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   answered bigint := (SELECT reply_to FROM posts WHERE id = NEW.post_id);
 BEGIN
   IF answered IS NULL THEN RETURN NULL; END IF;
   INSERT INTO liked_replies VALUES (NEW.post_id, answered, NEW.likes) ON CONFLICT (post_id) DO UPDATE SET likes = excluded.likes;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER likes_began AFTER INSERT ON post_counts FOR EACH ROW WHEN (new.likes >= 4) EXECUTE FUNCTION note_liked_reply();
-CREATE TRIGGER likes_doubled AFTER UPDATE OF likes ON post_counts FOR EACH ROW WHEN ((new.likes # old.likes) > ((new.likes & old.likes) | 3)) EXECUTE FUNCTION note_liked_reply();
+END $$;
+CREATE TRIGGER likes_began AFTER INSERT ON post_counts FOR EACH ROW
+  WHEN (new.likes >= 4) EXECUTE FUNCTION note_liked_reply();
+CREATE TRIGGER likes_doubled AFTER UPDATE OF likes ON post_counts FOR EACH ROW
+  WHEN ((new.likes # old.likes) > ((new.likes & old.likes) | 3)) EXECUTE FUNCTION note_liked_reply();

@@ -1,20 +1,9 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Normalises a word, by the rules of domain/text/Letters.ts.
-CREATE FUNCTION search_form(word text)
- RETURNS text
- LANGUAGE sql
- IMMUTABLE
-AS $function$ SELECT translate(normalize(replace(translate(replace(replace(replace(replace(regexp_replace(regexp_replace(lower(normalize(regexp_replace(word, '[\u00ad\u0640\u2060\ufe00-\ufe0f\U000e0100-\U000e01ef]', '', 'g'), NFKD) COLLATE pg_c_utf8), '[\u0591-\u05bd\u05bf\u05c1\u05c2\u05c4\u05c5\u05c7\u0610-\u061a\u0640\u064b-\u065f\u0670]', '', 'g'), '(?<![\u0400-\u052f])[\u0300-\u036f]|\u0300|(?<![гк])\u0301|(?<=е)\u0308', '', 'g'), 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'), 'đðłħıŋŧς', 'ddlhintσ'), 'ø', 'o'), NFC), 'کیىةہۃەٱ̦٠١٢٣٤٥٦٧٨٩۰۱۲۳۴۵۶۷۸۹',
-    'كييهههها̧01234567890123456789') $function$;
+CREATE FUNCTION search_form(word text) RETURNS text LANGUAGE sql IMMUTABLE AS $$ SELECT translate(normalize(replace(translate(replace(replace(replace(replace(regexp_replace(regexp_replace(lower(normalize(regexp_replace(word, '[\u00ad\u0640\u2060\ufe00-\ufe0f\U000e0100-\U000e01ef]', '', 'g'), NFKD) COLLATE pg_c_utf8), '[\u0591-\u05bd\u05bf\u05c1\u05c2\u05c4\u05c5\u05c7\u0610-\u061a\u0640\u064b-\u065f\u0670]', '', 'g'), '(?<![\u0400-\u052f])[\u0300-\u036f]|\u0300|(?<![гк])\u0301|(?<=е)\u0308', '', 'g'), 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'), 'đðłħıŋŧς', 'ddlhintσ'), 'ø', 'o'), NFC), 'کیىةہۃەٱ̦٠١٢٣٤٥٦٧٨٩۰۱۲۳۴۵۶۷۸۹',
+    'كييهههها̧01234567890123456789') $$;
 
 -- Returns the words and parts of words by which an account is found.
-CREATE FUNCTION name_words(username text, display_name text)
- RETURNS tsvector
- LANGUAGE plpgsql
- IMMUTABLE
-AS $function$
+CREATE FUNCTION name_words(username text, display_name text) RETURNS tsvector LANGUAGE plpgsql IMMUTABLE AS $$
 BEGIN
   IF username || display_name !~ '[^ -~]' THEN
     RETURN array_to_tsvector(array_remove(
@@ -40,14 +29,10 @@ BEGIN
       WHERE part IS NOT NULL AND (i = 1 OR substr(word, i - 1, 2) ~ '[\u0e00-\u0eff\u1000-\u109f\u1100-\u11ff\u1780-\u17ff\u3005-\u3007\u3040-\u30ff\u31f0-\u31ff\u3400-\u9fff\uac00-\ud7ff\uf900-\ufaff\U00020000-\U0003ffff]')
     ) AS parts (w)
   ));
-END $function$;
+END $$;
 
 -- Converts words that an earlier release indexed to today's forms.
-CREATE FUNCTION search_words(words tsvector)
- RETURNS tsvector
- LANGUAGE sql
- IMMUTABLE
-AS $function$
+CREATE FUNCTION search_words(words tsvector) RETURNS tsvector LANGUAGE sql IMMUTABLE AS $$
   SELECT CASE WHEN words @@ '''=2'''::tsquery THEN words ELSE (
     SELECT coalesce(string_agg('''' || replace(replace(converted, '\', '\\'), '''', '''''') || ''''
       || coalesce(':' || array_to_string(positions, ','), ''), ' '), '')::tsvector
@@ -56,4 +41,4 @@ AS $function$
       ELSE replace(translate(replace(replace(replace(replace(regexp_replace(regexp_replace(lower(normalize(lexeme, NFKD) COLLATE pg_c_utf8), '[\u0300-\u036f]', '', 'g'), '[\u0591-\u05bd\u05bf\u05c1\u05c2\u05c4\u05c5\u05c7\u0610-\u061a\u0640\u064b-\u065f\u0670]', '', 'g'), 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th'), 'đðłħıŋŧς', 'ddlhintσ'), 'ø', 'o') END AS converted) c
     WHERE converted <> ''
   ) END
-$function$;
+$$;

@@ -1,11 +1,5 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Queues a mail to this datacenter's staff when a surge starts a hold, but not when it widens one.
-CREATE FUNCTION mail_surge()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION mail_surge() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   IF OLD.ends_at > now() THEN RETURN NULL; END IF;
   INSERT INTO mails (kind, login, language, recipient)
@@ -13,16 +7,14 @@ BEGIN
   FROM accounts a LEFT JOIN sign_ups u ON u.account = a.id
   WHERE a.id = ANY (staff_except('{}')) AND NOT a.remote AND a.email IS NOT NULL LIMIT 100;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER mail_surge AFTER INSERT OR UPDATE ON sign_up_hold FOR EACH ROW WHEN (new.actor IS NULL AND new.ends_at > now()) EXECUTE FUNCTION mail_surge();
+END $$;
+CREATE TRIGGER mail_surge AFTER INSERT OR UPDATE ON sign_up_hold FOR EACH ROW
+  WHEN (new.actor IS NULL AND new.ends_at > now()) EXECUTE FUNCTION mail_surge();
 
 -- Queues a mail to the staff when an application arrives and no other one waits. A surge has its own mail.
 -- The first application after the staff has prolonged a surge's hold is mailed, even if those of the surge still wait.
 -- Another cell's hold may arrive after the application, so with cells and open sign-up a crowd counts as a surge.
-CREATE FUNCTION sign_up_applied()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION sign_up_applied() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN
     IF EXISTS (SELECT FROM sign_up_hold WHERE actor IS NULL AND ends_at > now()) AND spam_protection() THEN
       RETURN NULL;
@@ -41,14 +33,12 @@ AS $function$
       INSERT INTO mails (kind, login, language) VALUES ('applied', '', '');
     END IF;
     RETURN NULL;
-  END $function$;
-CREATE TRIGGER applied AFTER INSERT OR UPDATE ON sign_ups FOR EACH ROW WHEN (new.confirmed AND NOT new.approved) EXECUTE FUNCTION sign_up_applied();
+  END $$;
+CREATE TRIGGER applied AFTER INSERT OR UPDATE ON sign_ups FOR EACH ROW
+  WHEN (new.confirmed AND NOT new.approved) EXECUTE FUNCTION sign_up_applied();
 
 -- Carries out a decision from any datacenter, and queues the mail about it.
-CREATE FUNCTION sign_up_decided()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION sign_up_decided() RETURNS trigger LANGUAGE plpgsql AS $$
   DECLARE
     waiting sign_ups;
   BEGIN
@@ -65,14 +55,11 @@ AS $function$
       VALUES (CASE WHEN NEW.approved THEN 'approved' ELSE 'rejected' END, waiting.username, waiting.locale, waiting.email);
     END IF;
     RETURN NULL;
-  END $function$;
+  END $$;
 CREATE TRIGGER decided AFTER INSERT OR UPDATE ON sign_up_decisions FOR EACH ROW EXECUTE FUNCTION sign_up_decided();
 
 -- Opens an account that is no longer pending.
-CREATE FUNCTION sign_up_completed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION sign_up_completed() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN
     UPDATE accounts SET disabled_at = NULL
     WHERE id = NEW.account AND NOT remote AND NOT EXISTS (SELECT FROM account_removals WHERE account = NEW.account)
@@ -83,38 +70,33 @@ AS $function$
       VALUES (NEW.account, 7, jsonb_build_object('accounts', jsonb_build_array(NEW.account::text)), clock_timestamp());
     END IF;
     RETURN NULL;
-  END $function$;
-CREATE TRIGGER completed AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION sign_up_completed();
+  END $$;
+CREATE TRIGGER completed AFTER UPDATE ON sign_ups FOR EACH ROW
+  WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION sign_up_completed();
 
 -- Notifies the staff of a new account, in one group for each 12 hours.
-CREATE FUNCTION notify_of_sign_up()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION notify_of_sign_up() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
      PERFORM notify_about(staff_except(ARRAY[NEW.account]), 9, NEW.account, NEW.account,
        'admin.sign_up-' || floor(extract(epoch FROM now()) / 43200));
      RETURN NULL;
-   END $function$;
-CREATE TRIGGER notify_of_late_sign_up AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
-CREATE TRIGGER notify_of_sign_up AFTER INSERT ON sign_ups FOR EACH ROW WHEN (NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
+   END $$;
+CREATE TRIGGER notify_of_late_sign_up AFTER UPDATE ON sign_ups FOR EACH ROW
+  WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
+CREATE TRIGGER notify_of_sign_up AFTER INSERT ON sign_ups FOR EACH ROW
+  WHEN (NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
 
 -- Keeps a pending account disabled when a suspension is lifted.
-CREATE FUNCTION sign_up_stays_hidden()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION sign_up_stays_hidden() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN
     IF EXISTS (SELECT FROM sign_ups WHERE account = OLD.id AND pending) THEN NEW.disabled_at := OLD.disabled_at; END IF;
     RETURN NEW;
-  END $function$;
-CREATE TRIGGER stays_hidden BEFORE UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION sign_up_stays_hidden();
+  END $$;
+CREATE TRIGGER stays_hidden BEFORE UPDATE OF disabled_at ON accounts FOR EACH ROW
+  WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION sign_up_stays_hidden();
 
 -- Deletes the application and invitations of a deleted account. The name of a pending one is free again.
-CREATE FUNCTION sign_up_withdrawn()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION sign_up_withdrawn() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN
     DELETE FROM retired_usernames
     WHERE key = OLD.username_key AND account = OLD.id AND EXISTS (SELECT FROM sign_ups WHERE account = OLD.id AND pending);
@@ -123,38 +105,29 @@ AS $function$
     DELETE FROM invitation_uses WHERE invitation IN (SELECT id FROM invitations WHERE account = OLD.id);
     DELETE FROM invitations WHERE account = OLD.id;
     RETURN NULL;
-  END $function$;
-CREATE TRIGGER withdrawn AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION sign_up_withdrawn();
+  END $$;
+CREATE TRIGGER withdrawn AFTER DELETE ON accounts FOR EACH ROW
+  WHEN (NOT old.remote) EXECUTE FUNCTION sign_up_withdrawn();
 
 -- The wait for a confirmation or an approval is no absence, although an app may have used the account before it.
-CREATE FUNCTION begin_digests()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION begin_digests() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO mail_progress (account, digest_at) SELECT id, now() FROM accounts WHERE id = NEW.account
   ON CONFLICT (account) DO UPDATE SET digest_at = excluded.digest_at;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER begin_digests AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION begin_digests();
+END $$;
+CREATE TRIGGER begin_digests AFTER UPDATE ON sign_ups FOR EACH ROW
+  WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION begin_digests();
 
 -- The owner's option of that name.
-CREATE FUNCTION spam_protection()
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION spam_protection() RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 BEGIN
   RETURN EXISTS (SELECT FROM server_options WHERE name = 'spam_protection' AND value = 'true');
-END $function$;
+END $$;
 
 -- Whether an account of any datacenter has signed up lately, and nobody vouches for it. All others are established.
 -- A remote account's posts can arrive before its sign-up, so a missing row exempts that account only after 30 seconds.
-CREATE FUNCTION is_newcomer(who bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE STRICT
-AS $function$
+CREATE FUNCTION is_newcomer(who bigint) RETURNS boolean LANGUAGE plpgsql STABLE STRICT AS $$
 DECLARE
   span CONSTANT interval := '72 hours';
   made_at timestamptz := to_timestamp(((who >> 22) + 1735689600000) / 1000.0);
@@ -175,26 +148,18 @@ BEGIN
   RETURN NOT EXISTS (SELECT FROM account_roles WHERE account = joined.invited_by) AND (
     least(to_timestamp(((joined.invited_by >> 22) + 1735689600000) / 1000.0), (SELECT created_at FROM sign_ups WHERE account = joined.invited_by)) > joined.created_at - span
     OR EXISTS (SELECT FROM restrictions WHERE account = joined.invited_by AND (limited OR suspended_at IS NOT NULL)));
-END $function$;
+END $$;
 
 -- Whether the server is too young to rely on established accounts.
-CREATE FUNCTION server_is_young()
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION server_is_young() RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 DECLARE
   oldest bigint := (SELECT min(id) FROM accounts);
 BEGIN
   RETURN oldest IS NULL OR least(to_timestamp(((oldest >> 22) + 1735689600000) / 1000.0), (SELECT created_at FROM sign_ups WHERE account = oldest)) > now() - interval '144 hours';
-END $function$;
+END $$;
 
 -- Whether more newcomers than a school class signed up at about the same time as this account.
-CREATE FUNCTION joined_in_crowd(who bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE STRICT
-AS $function$
+CREATE FUNCTION joined_in_crowd(who bigint) RETURNS boolean LANGUAGE plpgsql STABLE STRICT AS $$
 DECLARE
   six_hours CONSTANT bigint := 21600000::bigint << 22;
 BEGIN
@@ -206,41 +171,29 @@ BEGIN
     SELECT account FROM (
       SELECT account, pending FROM sign_ups WHERE account BETWEEN who + 1 AND who + six_hours ORDER BY account ASC LIMIT 1000
     ) near WHERE NOT pending LIMIT 200));
-END $function$;
+END $$;
 
 -- Whether a newcomer is neither pending nor suspended.
-CREATE FUNCTION is_active_newcomer(who bigint)
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE STRICT
-AS $function$
+CREATE FUNCTION is_active_newcomer(who bigint) RETURNS boolean LANGUAGE plpgsql STABLE STRICT AS $$
 BEGIN
   RETURN NOT EXISTS (SELECT FROM accounts WHERE id = who AND disabled_at IS NOT NULL) AND is_newcomer(who);
-END $function$;
+END $$;
 
 -- Whether these accounts include more active newcomers than a school class. The threshold is below that of a surge,
 -- whose hold admits no further accounts.
-CREATE FUNCTION is_crowd(people bigint[])
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE STRICT
-AS $function$
+CREATE FUNCTION is_crowd(people bigint[]) RETURNS boolean LANGUAGE plpgsql STABLE STRICT AS $$
 DECLARE
   class_size CONSTANT integer := 40;
 BEGIN
   IF cardinality(people) <= class_size THEN RETURN false; END IF;
   RETURN EXISTS (SELECT FROM unnest(people) who WHERE is_active_newcomer(who) OFFSET class_size);
-END $function$;
+END $$;
 
 -- The lowest account id of the current surge. Null unless the admitted accounts make a crowd, and the confirmed sign-ups
 -- a surge. Those that the hold has stopped count, or one mistyped address would keep the number too low. The hour of
 -- sign-ups may have ended just as the hold began, so the count covers half an hour more.
 -- Under a moderator's hold, a surge lasts no longer than its hour of sign-ups and the six hours of its own hold.
-CREATE FUNCTION surge_first_id()
- RETURNS bigint
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION surge_first_id() RETURNS bigint LANGUAGE plpgsql STABLE AS $$
 DECLARE
   surge_size CONSTANT integer := 50;
   ninety_minutes CONSTANT bigint := 5400000::bigint << 22;
@@ -258,26 +211,22 @@ BEGIN
     SELECT account FROM (
       SELECT account, pending FROM sign_ups WHERE account >= lowest ORDER BY account ASC LIMIT 1000
     ) near WHERE NOT pending LIMIT 200)) THEN lowest END;
-END $function$;
+END $$;
 
 -- Vouching is an approval without a mail. Each datacenter releases the posts that it holds for its own members.
-CREATE FUNCTION queue_newcomer_release()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION queue_newcomer_release() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO newcomer_releases VALUES (NEW.account) ON CONFLICT DO NOTHING;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER queue_newcomer_release AFTER INSERT ON sign_up_decisions FOR EACH ROW WHEN (new.approved AND NOT new.mail) EXECUTE FUNCTION queue_newcomer_release();
+END $$;
+CREATE TRIGGER queue_newcomer_release AFTER INSERT ON sign_up_decisions FOR EACH ROW
+  WHEN (new.approved AND NOT new.mail) EXECUTE FUNCTION queue_newcomer_release();
 
 -- Records that the server has had an owner. A new server takes no sign-ups before that.
-CREATE FUNCTION owner_appointed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION owner_appointed() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO server_options VALUES ('sign_up_started', 'true') ON CONFLICT DO NOTHING;
   RETURN NULL;
-END $function$;
-CREATE TRIGGER owner_appointed AFTER INSERT OR UPDATE ON account_roles FOR EACH ROW WHEN (new.role = 'owner'::text AND NOT is_remote(new.account)) EXECUTE FUNCTION owner_appointed();
+END $$;
+CREATE TRIGGER owner_appointed AFTER INSERT OR UPDATE ON account_roles FOR EACH ROW
+  WHEN (new.role = 'owner' AND NOT is_remote(new.account)) EXECUTE FUNCTION owner_appointed();

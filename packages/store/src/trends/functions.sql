@@ -1,13 +1,6 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Whether rankings leave newcomers out. A server needs them while it has few established people, and a young or nearly
 -- empty one also counts a school class of them.
-CREATE FUNCTION discounts_newcomers()
- RETURNS boolean
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION discounts_newcomers() RETURNS boolean LANGUAGE plpgsql STABLE AS $$
 DECLARE
   established integer;
 BEGIN
@@ -25,18 +18,14 @@ BEGIN
     SELECT account FROM (
       SELECT account, pending FROM sign_ups WHERE true ORDER BY account DESC LIMIT 1000
     ) near WHERE NOT pending LIMIT 200));
-END $function$;
+END $$;
 
 -- The newcomers whom rankings leave out. It checks all new accounts, so call it in jobs, not for each request.
-CREATE FUNCTION discounted_accounts()
- RETURNS SETOF bigint
- LANGUAGE plpgsql
- STABLE
-AS $function$
+CREATE FUNCTION discounted_accounts() RETURNS SETOF bigint LANGUAGE plpgsql STABLE AS $$
 DECLARE
   lowest bigint := (extract(epoch FROM now() - interval '72 hours') * 1000 - 1735689600000)::bigint << 22;
 BEGIN
   IF NOT discounts_newcomers() THEN RETURN; END IF;
   RETURN QUERY SELECT id FROM (SELECT id FROM accounts WHERE id >= lowest ORDER BY id DESC LIMIT 100000) newest
     WHERE is_newcomer(id);
-END $function$;
+END $$;

@@ -1,11 +1,5 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Derives an account's restrictions and suspension from the sanctions in force.
-CREATE FUNCTION settle_sanctions(who bigint)
- RETURNS void
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION settle_sanctions(who bigint) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
   was restrictions;
   due restrictions;
@@ -33,13 +27,10 @@ BEGIN
       <> (due.sensitized, due.limited, due.frozen, due.suspended_at IS NULL) THEN
     INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (who, 7, '{}', clock_timestamp());
   END IF;
-END $function$;
+END $$;
 
 -- Applies a sanction from any datacenter, and queues the removal of an account that it deletes.
-CREATE FUNCTION sanction_changed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION sanction_changed() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
      IF NEW.kind = 'delete' THEN
        INSERT INTO account_removals (account) SELECT id FROM accounts WHERE id = NEW.account AND NOT remote
@@ -47,14 +38,11 @@ AS $function$
      END IF;
      PERFORM settle_sanctions(coalesce(NEW.account, OLD.account));
      RETURN NULL;
-   END $function$;
+   END $$;
 CREATE TRIGGER sanction_changed AFTER INSERT OR DELETE OR UPDATE ON sanctions FOR EACH ROW EXECUTE FUNCTION sanction_changed();
 
 -- Tells the people concerned of a new sanction.
-CREATE FUNCTION sanction_imposed()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION sanction_imposed() RETURNS trigger LANGUAGE plpgsql AS $$
    DECLARE
      people bigint[] := people_behind(NEW.account);
    BEGIN
@@ -63,59 +51,46 @@ AS $function$
        PERFORM mail_about(people, CASE NEW.kind WHEN 'delete_statuses' THEN 'post-deleted' ELSE 'sanction' END, NEW.id);
      END IF;
      RETURN NULL;
-   END $function$;
-CREATE TRIGGER sanction_imposed AFTER INSERT ON sanctions FOR EACH ROW WHEN (new.notify AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION sanction_imposed();
+   END $$;
+CREATE TRIGGER sanction_imposed AFTER INSERT ON sanctions FOR EACH ROW
+  WHEN (new.notify AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION sanction_imposed();
 
 -- Lifts the suspensions of an account that was enabled directly, as earlier releases do.
-CREATE FUNCTION account_enabled()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION account_enabled() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
      UPDATE sanctions SET lifted_at = now()
      WHERE account = NEW.id AND kind = 'suspend' AND lifted_at IS NULL AND coalesce(ends_at > clock_timestamp(), true);
      RETURN NULL;
-   END $function$;
-CREATE TRIGGER account_enabled AFTER UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION account_enabled();
+   END $$;
+CREATE TRIGGER account_enabled AFTER UPDATE OF disabled_at ON accounts FOR EACH ROW
+  WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION account_enabled();
 
 -- Deletes the sanctions, appeals and role of a deleted account.
-CREATE FUNCTION account_record_erased()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION account_record_erased() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
      DELETE FROM appeals WHERE sanction IN (SELECT id FROM sanctions WHERE account = OLD.id);
      DELETE FROM sanctions WHERE account = OLD.id;
      DELETE FROM account_roles WHERE account = OLD.id;
      RETURN NULL;
-   END $function$;
-CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION account_record_erased();
+   END $$;
+CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW
+  WHEN (NOT old.remote) EXECUTE FUNCTION account_record_erased();
 
 -- Who is told of a sanction: the person, or the owners of a group.
-CREATE FUNCTION people_behind(who bigint)
- RETURNS bigint[]
- LANGUAGE sql
- STABLE
-AS $function$
+CREATE FUNCTION people_behind(who bigint) RETURNS bigint[] LANGUAGE sql STABLE AS $$
    SELECT CASE WHEN EXISTS (SELECT FROM groups WHERE account = who)
-     THEN ARRAY(SELECT account FROM group_roles WHERE group_id = who AND role = 'owner') ELSE ARRAY[who] END $function$;
+     THEN ARRAY(SELECT account FROM group_roles WHERE group_id = who AND role = 'owner') ELSE ARRAY[who] END $$;
 
 -- Queues a mail for those of the people whose accounts this datacenter owns.
-CREATE FUNCTION mail_about(people bigint[], what text, subject bigint)
- RETURNS void
- LANGUAGE sql
-AS $function$
+CREATE FUNCTION mail_about(people bigint[], what text, subject bigint) RETURNS void LANGUAGE sql AS $$
    INSERT INTO mails (kind, login, language, about)
    SELECT what, a.username, coalesce(u.locale, a.default_language, 'en'), subject
    FROM accounts a LEFT JOIN sign_ups u ON u.account = a.id
-   WHERE a.id = ANY (people) AND NOT a.remote AND a.email IS NOT NULL $function$;
+   WHERE a.id = ANY (people) AND NOT a.remote AND a.email IS NOT NULL $$;
 
 -- Tells of a lifted sanction, once for all of a kind that end together. Somebody who was locked out cannot read a
 -- notification, and gets a mail, except when a batch is undone: its mails could fill the queue.
-CREATE FUNCTION sanction_lifted()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION sanction_lifted() RETURNS trigger LANGUAGE plpgsql AS $$
    DECLARE
      people bigint[] := people_behind(NEW.account);
      together bigint[] := ARRAY(
@@ -128,15 +103,13 @@ AS $function$
        PERFORM mail_about(people, 'sanction-lifted', NEW.id);
      END IF;
      RETURN NULL;
-   END $function$;
-CREATE TRIGGER sanction_lifted AFTER UPDATE ON sanctions FOR EACH ROW WHEN (old.lifted_at IS NULL AND new.lifted_at > (now() - '7 days'::interval)) EXECUTE FUNCTION sanction_lifted();
+   END $$;
+CREATE TRIGGER sanction_lifted AFTER UPDATE ON sanctions FOR EACH ROW
+  WHEN (old.lifted_at IS NULL AND new.lifted_at > (now() - '7 days'::interval)) EXECUTE FUNCTION sanction_lifted();
 
 -- Tells the staff who may decide an appeal (Roles.mayLift). From another datacenter, the sanction may arrive after its
 -- appeal. Argument: the column with the sanction's id.
-CREATE FUNCTION appeal_arrived()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION appeal_arrived() RETURNS trigger LANGUAGE plpgsql AS $$
    DECLARE
      ranks CONSTANT text[] := '{moderator,admin,owner}';
      appealed bigint := to_jsonb(NEW) ->> TG_ARGV[0];
@@ -158,18 +131,17 @@ AS $function$
        PERFORM mail_about(people, 'appeal-waits', appealed);
      END IF;
      RETURN NULL;
-   END $function$;
+   END $$;
 CREATE TRIGGER appeal_arrived AFTER INSERT ON appeals FOR EACH ROW EXECUTE FUNCTION appeal_arrived('sanction');
-CREATE TRIGGER appeal_arrived AFTER INSERT ON sanctions FOR EACH ROW WHEN (current_setting('rookery.applying'::text, true) = 'sanctions'::text) EXECUTE FUNCTION appeal_arrived('id');
+CREATE TRIGGER appeal_arrived AFTER INSERT ON sanctions FOR EACH ROW
+  WHEN (current_setting('rookery.applying', true) = 'sanctions') EXECUTE FUNCTION appeal_arrived('id');
 
 -- Tells the person. An approval is told by the lifting of its sanction.
-CREATE FUNCTION appeal_rejected()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
+CREATE FUNCTION appeal_rejected() RETURNS trigger LANGUAGE plpgsql AS $$
    BEGIN
      PERFORM notify_about(ARRAY[account], 22, id, account, NULL), mail_about(ARRAY[account], 'sanction', id)
      FROM sanctions WHERE id = NEW.sanction;
      RETURN NULL;
-   END $function$;
-CREATE TRIGGER appeal_rejected AFTER UPDATE ON appeals FOR EACH ROW WHEN (old.state <> new.state AND new.state = 'rejected'::text) EXECUTE FUNCTION appeal_rejected();
+   END $$;
+CREATE TRIGGER appeal_rejected AFTER UPDATE ON appeals FOR EACH ROW
+  WHEN (old.state <> new.state AND new.state = 'rejected') EXECUTE FUNCTION appeal_rejected();

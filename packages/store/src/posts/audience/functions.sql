@@ -1,6 +1,3 @@
--- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
-
 -- Returns the number that stands for a visibility. The functions below are the conditions of posts/AudienceSql.ts.
 CREATE FUNCTION visibility_number(name text)
  RETURNS smallint

@@ -1,27 +1,13 @@
-/**
- * Describes the schema of a database as SQL, from its catalog, since the embedded Postgres has no `pg_dump`. Tables go
- * into `schema.sql`, and each function into the `functions.sql` that names it.
- */
+/** Describes the tables of a database as SQL, from its catalog, since the embedded Postgres has no `pg_dump`. */
 import { allTables, isOurs } from "@rookery/store/backup/Layout"
 import * as Catalog from "@rookery/store/catalog/Catalog"
-import * as Client from "@rookery/store/db/Client"
-import { Effect, Redacted } from "effect"
+import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { globSync, readFileSync } from "node:fs"
-import { fileURLToPath } from "node:url"
 
-const packages = fileURLToPath(new URL("../../packages", import.meta.url))
-export const schemaFile = `${packages}/store/src/db/schema.sql`
-const functionFiles = globSync(`${packages}/*/src/**/functions.sql`)
-
-const heading = `-- Generated from the migrations by "npm test -- test/releases/migrations -u". Do not edit.
+const heading = `-- Generated from the migrations by "npm run migrations". Do not edit.
 -- The tables, for reading and searching. Functions are in the functions.sql of each feature.
--- The comments come from packages/testkit/src/tables, which also says what happens to personal data.
+-- The comments come from the …Tables.ts of each feature, which also say what happens to personal data.
 -- It leaves out the monthly partitions of posts, the tables of Effect's cluster, and the triggers that gossip_enable adds.`
-
-const functionsHeading =
-  `-- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
--- This feature's SQL functions and their triggers. To change one, replace it in a new migration.`
 
 const tables = `(${allTables} AND relname !~ '^cluster_(runners|locks|runner_migrations|messages|replies|migrations)$')`
 
@@ -55,30 +41,6 @@ const statements = `
     WHERE ${isOurs("c.oid", "relnamespace")} AND c.oid NOT IN (SELECT objid FROM pg_depend WHERE deptype IN ('a', 'i'))
   ) s ORDER BY part, name, step, text COLLATE "C"`
 
-/** Each function with the triggers that call it. */
-const functions = `
-  SELECT proname AS name,
-    rtrim(replace(pg_get_functiondef(p.oid), 'OR REPLACE FUNCTION public.', 'FUNCTION '), E'\\n') || ';' || coalesce((
-      SELECT string_agg(E'\\n' || pg_get_triggerdef(g.oid, true) || ';', '' ORDER BY relname COLLATE "C", tgname COLLATE "C")
-      FROM pg_trigger g JOIN ${tables} t ON t.oid = tgrelid WHERE tgfoid = p.oid
-    ), '') AS text
-  FROM pg_proc p WHERE ${isOurs("p.oid", "pronamespace")} AND prokind = 'f' ORDER BY proname, p.oid::regprocedure::text`
-
-export const onDatabase = (url: string) =>
-  Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "release tests" }))
-
-/** Returns the comment above each function that a file names. */
-const commentsIn = (file: string): Map<string, string> => {
-  const comments = new Map<string, string>()
-  let above = ""
-  for (const line of readFileSync(file, "utf8").split("\n")) {
-    const name = /^CREATE FUNCTION (\w+)/.exec(line)?.[1]
-    if (name !== undefined && above !== "") comments.set(name, above)
-    above = line.startsWith("--") ? `${above}${line}\n` : ""
-  }
-  return comments
-}
-
 interface Statement {
   readonly text: string
   readonly createdTable: string | null
@@ -89,26 +51,9 @@ const withPurpose = ({ createdTable, text }: Statement): string =>
     ? `${text};`
     : `\n-- ${Catalog.tables[createdTable]?.purpose ?? "Not in the catalogue."}${text};`
 
-/** The text of each file by its path, and the functions that no file names under a comment. */
+/** The text of `schema.sql`. */
 export const schemaText = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const rows = yield* sql.unsafe<Statement>(statements)
-  const files = { [schemaFile]: `${[heading, ...rows.map(withPurpose)].join("\n")}\n` }
-  const unplaced = Map.groupBy(yield* sql.unsafe<{ name: string; text: string }>(functions), ({ name }) => name)
-  for (const file of functionFiles) {
-    const blocks = [functionsHeading]
-    for (const [name, comment] of commentsIn(file)) {
-      const overloads = unplaced.get(name)
-      if (overloads !== undefined) blocks.push(comment + overloads.map(({ text }) => text).join("\n"))
-      unplaced.delete(name)
-    }
-    files[file] = `${blocks.join("\n\n")}\n`
-  }
-  return { files, unplaced: [...unplaced.keys()] }
-})
-
-/** What {@link schemaText} gives for a database that has today's schema. */
-export const writtenSchema = (): Effect.Success<typeof schemaText> => ({
-  files: Object.fromEntries([schemaFile, ...functionFiles].map((file) => [file, readFileSync(file, "utf8")])),
-  unplaced: []
+  return `${[heading, ...rows.map(withPurpose)].join("\n")}\n`
 })
