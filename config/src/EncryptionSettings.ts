@@ -1,8 +1,7 @@
 /** The keys that encrypt secrets in the database. */
 import { Effect, Redacted } from "effect"
-import { readFile } from "node:fs/promises"
-import * as Paths from "./Paths.ts"
 import { path, type Setting } from "./Setting.ts"
+import * as TextFile from "./TextFile.ts"
 
 const keysMax = 16
 const oneKey = "32 to 512 random ASCII characters without spaces and commas, as from `openssl rand -base64 32`"
@@ -55,11 +54,7 @@ export interface Keys {
 export const withFile = Effect.fnUntraced(function*(given: Keys, file: string): Effect.fn.Return<Keys, string> {
   if (file === "") return given
   if (given.encryptionKey !== undefined) return yield* Effect.fail("ENCRYPTION_KEY is set too; set only one of them")
-  const text = yield* Effect.tryPromise({
-    try: () => readFile(file, "utf8"),
-    catch: (cause) => Paths.failureOf(file, cause)
-  })
-  const [first, ...old] = keysOf(text) ?? []
+  const [first, ...old] = keysOf(yield* TextFile.read(file)) ?? []
   if (first === undefined) return yield* Effect.fail(`each of its 1 to ${keysMax} lines must have ${oneKey}`)
   return { encryptionKey: first, encryptionOldKeys: [...old, ...given.encryptionOldKeys] }
 })

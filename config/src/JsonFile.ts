@@ -1,26 +1,6 @@
 /** Reads the JSON files of operators. Each problem names its line and its key, but no value: those may be secret. */
-import { unicodeText } from "@rookery/domain/tables/Encoding"
 import { Console, Effect, Schema, SchemaIssue } from "effect"
-import { readFile, stat } from "node:fs/promises"
 import type { Path, Place } from "./JsonText.ts"
-import * as Paths from "./Paths.ts"
-
-const BYTES_MAX = 2 ** 20
-
-/** Reads a small text file in UTF-8 or UTF-16. Fails with the reason. */
-export const readText = (path: string): Effect.Effect<string, string> =>
-  Effect.tryPromise({
-    try: async () => {
-      if ((await stat(path)).size > BYTES_MAX) throw new Error("it is larger than 1 MB")
-      const text = unicodeText(await readFile(path))
-      if (text === undefined) throw new Error("it is not valid Unicode; save it as UTF-8")
-      return text
-    },
-    catch: (cause) =>
-      cause instanceof Error && "code" in cause && cause.code === "ENOENT"
-        ? "there is no such file"
-        : Paths.failureOf(path, cause)
-  })
 
 const nameOf = (path: Path): string =>
   path.map((step) => typeof step === "number" ? `[${step}]` : `.${String(step)}`).join("").replace(/^\./, "")
@@ -80,9 +60,8 @@ const checkUnknown = (format: Format<unknown>, { line, path }: Place): Effect.Ef
 const issuesOf = SchemaIssue.makeFormatterStandardSchemaV1()
 
 /** Parses and checks a text. Fails with the reason. */
-export const decode = <A>(format: Format<A>, file: string): Effect.Effect<A, string> =>
+export const decode = <A>(format: Format<A>, text: string): Effect.Effect<A, string> =>
   Effect.gen(function*() {
-    const text = file.replace(/^\uFEFF/, "")
     if (text.trim() === "") return yield* Effect.fail("the file is empty")
     const { placesIn } = yield* Effect.promise(() => import("./JsonText.ts"))
     const places = yield* Effect.try({ try: () => placesIn(text), catch: (error) => (error as Error).message })

@@ -4,6 +4,7 @@
  */
 import { Effect, Schema } from "effect"
 import * as JsonFile from "./JsonFile.ts"
+import * as TextFile from "./TextFile.ts"
 import * as TlsFiles from "./TlsFiles.ts"
 
 const Word = Schema.String.check(Schema.isPattern(/^[^\s:@/]{1,256}$/))
@@ -32,7 +33,7 @@ const FORM = '{"own": {"user", "password"}, "others": {NAME: {"user", "password"
  */
 export const read = (file: string, others: ReadonlyArray<string>): Effect.Effect<LinkCredentials, string> =>
   Effect.gen(function*() {
-    const decoding = JsonFile.decode(format, yield* JsonFile.readText(file))
+    const decoding = JsonFile.decode(format, yield* TextFile.read(file))
     const credentials = yield* Effect.mapError(decoding, (reason) => `it is not of the form ${FORM}: ${reason}`)
     const missing = others.filter((name) => !Object.hasOwn(credentials.others, name))
     if (missing.length > 0) return yield* Effect.fail(`it has no user for ${missing.join(", ")}`)

@@ -6,9 +6,11 @@
 import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
 import { machineMax } from "@rookery/domain/ids/Snowflake"
 import { Effect, Schema } from "effect"
+import { readFile } from "node:fs/promises"
 import { isAbsolute, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import * as JsonFile from "./JsonFile.ts"
+import * as TextFile from "./TextFile.ts"
 
 const Machine = Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: machineMax }))
 const Slot = Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: UsernameSlots.slotCount - 1 }))
@@ -152,15 +154,21 @@ const checked = (decoding: Effect.Effect<Topology, string>): Effect.Effect<Topol
 /** Reads and checks the text of a topology file. */
 export const parse = (text: string): Effect.Effect<Topology, TopologyError> => checked(JsonFile.decode(format, text))
 
-/** Every process without `TOPOLOGY` reads our own file, and need not load the parser that finds the lines of mistakes. */
-const parseDefault = (text: string): Effect.Effect<Topology, TopologyError> =>
-  checked(Effect.mapError(Schema.decodeEffect(Schema.fromJsonString(Topology))(text), ({ message }) => message))
-
 const included = fileURLToPath(new URL("../datacenters", import.meta.url))
+
+/** Every process without `TOPOLOGY` reads our own file, and need not load the decoders and the parser for other files. */
+const loadDefault: Effect.Effect<Topology, TopologyError> = checked(
+  Effect.promise(() => readFile(join(included, "single.json"), "utf8")).pipe(
+    Effect.flatMap(Schema.decodeEffect(Schema.fromJsonString(Topology))),
+    Effect.mapError(({ message }) => message)
+  )
+)
 
 /** Reads a topology from an absolute path, or from `config/datacenters/<name>.json`. */
 export const load = (nameOrPath: string): Effect.Effect<Topology, TopologyError> =>
-  JsonFile.readText(isAbsolute(nameOrPath) ? nameOrPath : join(included, `${nameOrPath}.json`)).pipe(
-    Effect.mapError((reason) => new TopologyError({ reason })),
-    Effect.flatMap(nameOrPath === "single" ? parseDefault : parse)
-  )
+  nameOrPath === "single" ?
+    loadDefault :
+    TextFile.read(isAbsolute(nameOrPath) ? nameOrPath : join(included, `${nameOrPath}.json`)).pipe(
+      Effect.mapError((reason) => new TopologyError({ reason })),
+      Effect.flatMap(parse)
+    )

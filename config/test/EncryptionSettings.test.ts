@@ -24,7 +24,7 @@ describe("an encryption key", () => {
     expect(await refusal(env)).toContain("ENCRYPTION_KEY_FILE")
     writeFileSync(env.ENCRYPTION_KEY_FILE, "\n")
     expect(await refusal(env)).toContain("lines must have 32")
-    writeFileSync(env.ENCRYPTION_KEY_FILE, `\uFEFF${first}\r\n${second}\r\n`)
+    writeFileSync(env.ENCRYPTION_KEY_FILE, `\uFEFF${first}\r\n${second}\r\n`, "utf16le")
     const values = await Effect.runPromise(loaded(env))
     expect([values.encryptionKey!, ...values.encryptionOldKeys].map(Redacted.value)).toEqual([first, second])
     expect(JSON.stringify(valuesTable(values))).not.toContain("0123456789")

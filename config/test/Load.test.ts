@@ -275,7 +275,7 @@ describe("The configuration with several datacenters", () => {
       const messageFor = (change: Partial<typeof env>) =>
         Effect.map(problemsOf({ ...env, ...change }), ({ message }) => message)
       assert.include(yield* messageFor({ LINK_CREDENTIALS: "" }), "LINK_CREDENTIALS")
-      assert.include(yield* messageFor({ LINK_CREDENTIALS: `${env.LINK_CREDENTIALS}.json` }), "there is no such file")
+      assert.include(yield* messageFor({ LINK_CREDENTIALS: `${env.LINK_CREDENTIALS}.json` }), "no such file")
       yield* write(env.LINK_CREDENTIALS, users)
       assert.include(yield* messageFor({}), "it has no user for a")
       yield* write(env.LINK_CREDENTIALS, { own: { user: "a.a", password: "a very secret word" } })

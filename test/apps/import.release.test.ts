@@ -182,11 +182,10 @@ describe("the import of an app's data", () => {
         [post("f", "ann", at, { text: "a".repeat(501) }), "text: has more than 500"],
         [post("g", "ann", at, { custom: { a: "a".repeat(4_096) } }), "custom has 4104 bytes"],
         [post("h", "ann", at, { visibility: "direct" }), "visibility: "],
-        [post("i", "ann", at, { text: "é" }), "it is not UTF-8"],
         [post("j", "ann", at, { text: "a".repeat(2_000_000) }), "it has more than 1 MB"]
       ]
-      for (const some of [bad.slice(0, 10), bad.slice(9)]) {
-        const file = Buffer.from(linesOf([...good, "", ...some.map(([line]) => line)]), "latin1")
+      for (const some of [bad.slice(0, 10), bad.slice(-10)]) {
+        const file = linesOf([...good, "", ...some.map(([line]) => line)])
         const { message } = yield* Effect.flip(run(file))
         assert.include(message, "has 10 bad lines; nothing was imported")
         some.forEach(([, cause], i) => assert.include(message, `line ${i + 4}: ${cause}`))

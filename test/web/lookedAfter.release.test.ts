@@ -28,6 +28,8 @@ it("a list becomes links, and an unconfirmed person is let in", async () => {
   const choose = async (on: Page) => {
     const file = { name: "5b.csv", mimeType: "text/csv", buffer: Buffer.from(list, "latin1") }
     await on.locator("input[type=file]").setInputFiles(file)
+    await on.getByRole("alert").getByText("UTF-8").waitFor()
+    await on.locator("select:has([value=shift_jis])").selectOption("windows-1252")
     await on.locator(".invitee-title").waitFor()
   }
   await choose(page)

@@ -1,5 +1,6 @@
 /** Tests in a real browser that the files of one person's download can be imported by another. */
 import { assert, describe, it } from "@effect/vitest"
+import { legacyNames } from "@rookery/testkit/LegacyNames"
 import { readFile } from "node:fs/promises"
 import { inflateRawSync } from "node:zlib"
 import { seriousProblems } from "./Accessibility.ts"
@@ -139,6 +140,31 @@ describe("the import", () => {
     assert.deepStrictEqual([favourited, filtered.map((match) => match.filter.title)], [true, ["Weather"]])
     await choose("actor.json", Buffer.from('{"type":"Person","preferredUsername":"ada"}'))
     await page.getByText("This file has your profile.").waitFor()
+    await close()
+    assert.deepStrictEqual(problems, [])
+  }, 120_000)
+
+  it("refuses a file until its encoding is chosen, and shows the text before it imports", async () => {
+    const { token } = await signUp(site().url, "hanako")
+    const { close, page, problems } = await visitAs(site(), "hanako", "/settings/account")
+    const names = legacyNames.slice(0, 3)
+    for (const { encoding, name, save } of names) {
+      const buffer = save(`${name},marta@${new URL(site().url).host}\r\n`)
+      await page.getByLabel("Choose file").setInputFiles({ name: "lists.csv", mimeType: "text/csv", buffer })
+      await page.getByRole("alert").getByText(/Choose the encoding.*CSV \(UTF-8\)/).waitFor()
+      const [field, card] = [page.getByLabel("Encoding"), page.getByRole("group", { name: "lists.csv" })]
+      await field.focus()
+      await field.selectOption("windows-1252")
+      await card.getByText(new TextDecoder("windows-1252").decode(buffer).trim()).waitFor()
+      assert.isTrue(await field.evaluate((element) => element === document.activeElement))
+      await field.selectOption(encoding)
+      await card.getByText(`${name},marta@`).waitFor()
+      assert.deepStrictEqual(await seriousProblems(page), [])
+      await card.getByRole("button", { name: imported["lists.csv"] }).click()
+      await page.getByText("Imported 1 of 1.").waitFor()
+    }
+    const lists = await makeCall(site().url)("GET", "/api/v1/lists", token)
+    assert.sameMembers(lists.map(({ title }) => title), ["山田花子", "محمد", "Иван"])
     await close()
     assert.deepStrictEqual(problems, [])
   }, 120_000)

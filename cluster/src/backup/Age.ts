@@ -1,12 +1,10 @@
 /** Encrypts backups in the format of age (age-encryption.org/v1), which the program `age` reads too. */
 import * as Paths from "@rookery/config/Paths"
-import { unicodeText } from "@rookery/domain/tables/Encoding"
+import * as TextFile from "@rookery/config/TextFile"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import { Decrypter, Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption"
 import { Effect, Stream } from "effect"
-import { createReadStream } from "node:fs"
 import { writeFile } from "node:fs/promises"
-import { buffer } from "node:stream/consumers"
 import { AdminError } from "../admin/AdminError.ts"
 import { isEncrypted, type Source, startOf } from "./Source.ts"
 
@@ -53,19 +51,14 @@ export const encrypterOf = Effect.fnUntraced(function*(publicKeys: ReadonlyArray
     }))
 })
 
-const KEY_FILE_BYTES_MAX = 2 ** 20
 const KEY_START = "AGE-SECRET-KEY-"
 
 class NoMatchingKey extends Error {}
 
 /** Reads the private keys. Errors never quote the file's content. */
 const readKeys = Effect.fnUntraced(function*(file: string) {
-  const bytes = yield* Effect.tryPromise({
-    try: () => buffer(createReadStream(file, { end: KEY_FILE_BYTES_MAX })),
-    catch: (cause) => refuse(`${file} cannot be read: ${Paths.failureOf(file, cause)}`)
-  })
-  const text = yield* Effect.orElseSucceed(Effect.try(() => unicodeText(bytes)), () => undefined)
-  const keys = (text ?? "").toUpperCase().split(/[\s"']/).filter((word) => word.startsWith(KEY_START))
+  const text = yield* Effect.mapError(TextFile.read(file), (reason) => refuse(`${file} cannot be read: ${reason}`))
+  const keys = text.toUpperCase().split(/[\s"']/).filter((word) => word.startsWith(KEY_START))
   if (keys.length === 0) return yield* refuse(`${file} has no private key: one begins with ${KEY_START}`)
   const decrypter = new Decrypter()
   yield* Effect.try({

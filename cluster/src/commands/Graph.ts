@@ -15,6 +15,7 @@ import * as graphJob from "../admin/graph/GraphJob.ts"
 import { importScores } from "../admin/graph/ImportScores.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
 import { withReplicas } from "../admin/ReadReplicas.ts"
+import { encodingFlag } from "../admin/tables/EncodingFlag.ts"
 import * as derive from "../programs/Derive.ts"
 
 const count = (value: number): string => value.toLocaleString("en-US")
@@ -116,15 +117,16 @@ const scores = {
   decimal: Flag.Literals("decimal", ["point", "comma"]).pipe(
     Flag.optional,
     Flag.withDescription("the decimal mark; needed only if all numbers are ambiguous, such as 1,250")
-  )
+  ),
+  encoding: encodingFlag
 }
 
 const importCommand = Command.make(
   "import-scores",
   scores,
-  ({ decimal, file }) =>
+  ({ decimal, encoding, file }) =>
     adminLayer.withStores(Effect.gen(function*() {
-      const { accounts, communities, unknown } = yield* importScores(file, Option.getOrUndefined(decimal))
+      const { accounts, communities, unknown } = yield* importScores(file, Option.getOrUndefined(decimal), encoding)
       const { graphRunAt } = yield* load
       yield* Console.log([
         `${count(accounts)} accounts in ${count(communities)} communities`,

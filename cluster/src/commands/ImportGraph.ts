@@ -7,6 +7,7 @@ import * as OtherDatacenters from "../admin/datacenters/OtherDatacenters.ts"
 import * as DiskReserve from "../admin/DiskReserve.ts"
 import * as ImportGraph from "../admin/graph/ImportGraph.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
+import { encodingFlag } from "../admin/tables/EncodingFlag.ts"
 import * as Derive from "../programs/Derive.ts"
 
 const between = (minimum: number, maximum: number) =>
@@ -19,6 +20,7 @@ const flags = {
     Flag.map(Option.getOrUndefined),
     Flag.withDescription("the columns of the follower and the followee, by name or position: from,to or 2,3")
   ),
+  encoding: encodingFlag,
   prefix: Flag.String("prefix").pipe(
     Flag.withSchema(
       Schema.String.check(Schema.isPattern(/^\w{0,20}$/, { expected: "at most 20 letters, digits and _" }))

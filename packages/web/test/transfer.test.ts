@@ -1,4 +1,5 @@
 import { lineOf } from "@rookery/domain/tables/CsvWriter"
+import { legacyNames } from "@rookery/testkit/LegacyNames"
 import { MastoHttpError } from "masto"
 import { afterEach, describe, expect, it, vi } from "vitest"
 import type { Api } from "../src/api/Api.ts"
@@ -6,7 +7,7 @@ import { readFile } from "../src/transfer/ReadFile.ts"
 import { runImport } from "../src/transfer/RunImport.ts"
 import { makeSteps } from "../src/transfer/Steps.ts"
 
-const read = (name: string, content: string | Buffer<ArrayBuffer>, encoding = "windows-1252") =>
+const read = (name: string, content: string | Buffer<ArrayBuffer>, encoding = "utf-8") =>
   readFile(new File([content], name), ["here.example"], encoding)
 const planOf = async (name: string, content: string | Buffer<ArrayBuffer>) => (await read(name, content)).plan
 
@@ -89,13 +90,15 @@ describe("a file to import", () => {
       .toEqual(["#art", "Old friends"])
   })
 
-  it("in a legacy encoding says so, and is read in the chosen one", async () => {
-    const bytes = Buffer.concat([Buffer.from([0xcd, 0xac, 0xca, 0xc2]), Buffer.from(",bob@here.example")])
-    expect(await read("lists.csv", bytes, "gb18030")).toMatchObject({
-      isLegacy: true,
-      plan: { entries: [{ list: "同事" }] }
-    })
-  })
+  it.each(legacyNames)(
+    "in $encoding needs that choice, and shows the lines that depend on it",
+    async ({ encoding, name, save }) => {
+      const bytes = save(`${"Friends,ann@here.example\r\n".repeat(10)}${name},bob@here.example\r\n`)
+      await expect(read("lists.csv", bytes)).rejects.toMatchObject({ reason: "encoding" })
+      const { excerpt, plan } = await read("lists.csv", bytes, encoding)
+      expect([excerpt, plan.entries.at(-1)]).toEqual([`${name},bob@here.example`, { name: "bob", list: name }])
+    }
+  )
 
   it("has posts of this server, the oldest first", async () => {
     const posts =
@@ -166,7 +169,7 @@ describe("a file to import", () => {
     ["likes.json", collection("likes.json", []), { reason: "nothing" }],
     ["custom_filters.json", '{"custom_filters":[]}', { reason: "nothing" }],
     ["blocked_domains.csv", "spam.example\nmore.spam.example\n", { reason: "domains" }],
-    ["a.zip", "PK\x03\x04", { reason: "spreadsheet" }],
+    ["a.zip", "PK\x03\x04\x14\0", { reason: "encoding" }],
     ["a.csv", 'bob@here.example\n"cyd@here.example\ndan@here.example', { reason: "quote", line: 2 }],
     ["a.csv", "Account address,Show boosts\n", { reason: "nothing" }],
     ["posts.json", '[{"id":"1"}]', { reason: "json" }],

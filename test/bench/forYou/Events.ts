@@ -1,9 +1,9 @@
 /** A log of who engaged with which item, and when. */
 import { failureOf } from "@rookery/config/Paths"
-import { unicodeText } from "@rookery/domain/tables/Encoding"
 import { isSpreadsheetError, type Row } from "@rookery/domain/tables/Records"
 import * as Table from "@rookery/domain/tables/Table"
 import { decimalMarkOf, isRoundedId, numberIn } from "@rookery/domain/tables/Values"
+import { decode } from "@rookery/domain/text/Encoding"
 import { readFileSync } from "node:fs"
 import { gunzipSync } from "node:zlib"
 import { UsageError } from "../harness/Options.ts"
@@ -80,8 +80,7 @@ const numbering = () => {
 /** Reads lines of `seconds person item` in any order, plain or in gzip. Throws an error that names the cause. */
 export const parse = (file: Buffer): ReadonlyArray<Event> => {
   const bytes = file[0] === 0x1f && file[1] === 0x8b ? gunzipSync(file) : file
-  // Ids are only compared with each other, so any legacy encoding can be read as Latin-1.
-  const rows = rowsIn(unicodeText(bytes) ?? bytes.toString("latin1"))
+  const rows = rowsIn(decode(bytes))
   if (rows.length === 0) throw new RangeError("it has no events")
   const times = secondsIn(rows)
   const order = rows.map((_, at) => at).sort((a, b) => times[a]! - times[b]!)

@@ -20,6 +20,7 @@ export interface Options {
   readonly columns?: string | undefined
   /** Start of all usernames. By default `u` before numbers, and nothing before names. */
   readonly prefix?: string | undefined
+  readonly encoding?: string | undefined
 }
 
 export interface Source extends BrokenLines.BrokenLines {
@@ -180,17 +181,20 @@ const withHashOf = (source: Source, ...parts: ReadonlyArray<string | undefined>)
 const readExport = async (folder: string, options: Options): Promise<Source> => {
   const names = await readdir(folder)
   const [edgesPath, nodesPath] = [fileOfExport(folder, names, "edges.csv"), fileOfExport(folder, names, "nodes.csv")]
-  const nodes = await reading(nodesPath, () => TableFile.open(nodesPath))
+  const nodes = await reading(nodesPath, () => TableFile.open(nodesPath, options.encoding))
   const accounts = await reading(nodesPath, () => readAccounts(nodes, options.prefix ?? ""))
   if (accounts === undefined) {
     throw new AdminError({ message: `${nodesPath} has no header with the columns id and username` })
   }
-  const source = await reading(edgesPath, async () => readFollows(await TableFile.open(edgesPath), accounts, options))
+  const source = await reading(
+    edgesPath,
+    async () => readFollows(await TableFile.open(edgesPath, options.encoding), accounts, options)
+  )
   return withHashOf(source, options.columns, options.prefix, nodes.hash)
 }
 
 const readFile = async (path: string, options: Options): Promise<Source> => {
-  const file = await TableFile.open(path)
+  const file = await TableFile.open(path, options.encoding)
   const usernames = options.columns === undefined ? await readAccounts(file, options.prefix ?? "") : undefined
   if (usernames === undefined) {
     return withHashOf(await readFollows(file, undefined, options), options.columns, options.prefix)

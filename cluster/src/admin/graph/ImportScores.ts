@@ -65,8 +65,8 @@ const insert = Effect.fnUntraced(function*(file: string, { batches, communities,
 })
 
 /** Without `decimal`, the numbers of the file must show which decimal mark they have. */
-export const importScores = Effect.fnUntraced(function*(file: string, decimal?: DecimalMark) {
-  const scores = yield* attempt(file, () => ScoresFile.read(file, decimal))
+export const importScores = Effect.fnUntraced(function*(file: string, decimal?: DecimalMark, encoding?: string) {
+  const scores = yield* attempt(file, () => ScoresFile.read(file, decimal, encoding))
   const problem = problemOf(file, scores)
   if (problem !== undefined) return yield* new AdminError({ message: problem })
   const sql = yield* SqlClient.SqlClient

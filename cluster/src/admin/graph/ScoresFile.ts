@@ -142,8 +142,8 @@ export const scoreIn = ({ first, header, positions }: Layout, decimal: Decimal, 
 }
 
 /** Checks the whole file. Without `mark`, its numbers must show which decimal mark they have. */
-export const read = async (path: string, mark?: DecimalMark): Promise<Scores> => {
-  const file = await TableFile.open(path)
+export const read = async (path: string, mark?: DecimalMark, encoding?: string): Promise<Scores> => {
+  const file = await TableFile.open(path, encoding)
   const parts = (): AsyncGenerator<Table, void> => TableFile.partsOf(file, { isHeader })
   const layout = layoutOf((await TableFile.startOf(file, { isHeader })).rows)
   const decimal = mark === undefined ? await findDecimal(parts(), layout) : { mark, reason: "--decimal" }

@@ -56,9 +56,6 @@ const headerOf = (row: Row): Header => {
 const isRemark = ({ cells, isComment, text }: Row): boolean =>
   Table.filledWidth(cells) === 1 && (isComment || Table.isDecoration(text) || /^\(\d+ rows?\)$/.test(text))
 
-/** UTF-8 that was read as Windows-1252. */
-const misread = /[ÂÃÐÑ][\u00a0-\u00bf]|â€|ðŸ/
-
 /** Some programs leave out the empty cells at the end of a row. Returns the cause if more than that may be missing. */
 const problemOfEnd = ({ names, positions }: Header, kind: Kind, { cells, isUnfinished }: Row): string | undefined => {
   for (const [name, { restrictsAudience }] of Fields.of(kind)) {
@@ -72,13 +69,10 @@ const problemOfEnd = ({ names, positions }: Header, kind: Kind, { cells, isUnfin
 
 type Values = Readonly<Record<string, unknown>> & { readonly type: Kind }
 
-const valueOf = (file: TableFile.TableFile, separator: string, header: Header, row: Row): Read<Values> => {
-  const { cells, text } = row
+const valueOf = (separator: string, header: Header, row: Row): Read<Values> => {
+  const { cells } = row
   if (cells.length === 0) return Result.fail(BrokenLines.WRONG_QUOTES)
   if (Table.filledWidth(cells) > header.names.length) return Result.fail(BrokenLines.TOO_MANY_CELLS)
-  if (file.encoding === "windows-1252" && misread.test(text)) {
-    return Result.fail("it is UTF-8, but other lines are not; save the whole file as UTF-8")
-  }
   if (separator === "\t" && cells.includes("\\N")) {
     return Result.fail("it has \\N, as in the text format of COPY; write the file with (FORMAT csv, HEADER)")
   }
@@ -128,7 +122,7 @@ export async function* batchesOf(file: TableFile.TableFile, size: number): Async
     for (const row of rows) {
       if (isRemark(row)) continue
       if (header === undefined ? isHeader(row.cells) : isNextHeader(row.cells)) header = headerOf(row)
-      else if (header !== undefined) lines.push(givenOf(header, row, valueOf(file, separator, header, row)))
+      else if (header !== undefined) lines.push(givenOf(header, row, valueOf(separator, header, row)))
       else if (++titles > TITLE_ROWS_MAX) throw new Error(NO_HEADER)
     }
     for (let from = 0; from < lines.length; from += size) yield lines.slice(from, from + size)

@@ -1,6 +1,6 @@
 /** The two formats of an app's data. */
 import * as TerminalText from "@rookery/domain/text/TerminalText"
-import { chunksOf, type TableFile } from "../tables/TableFile.ts"
+import { type TableFile, textOf } from "../tables/TableFile.ts"
 import * as CsvLines from "./CsvLines.ts"
 import * as JsonLines from "./JsonLines.ts"
 import type { Given } from "./Records.ts"
@@ -28,13 +28,13 @@ export const formats: Record<Name, Format> = {
 export const byName = (path: string): Name => /\.csv(?:\.gz)?$/i.test(path) ? "csv" : "jsonl"
 
 /** Tells the format by what comes first in the file: an object or a header. Only without either does its name count. */
-export const byContent = async ({ encoding, path }: TableFile): Promise<Name> => {
-  for await (const chunk of chunksOf(path)) {
-    for (const line of new TextDecoder(encoding).decode(chunk).split(/[\r\n]/)) {
+export const byContent = async (file: TableFile): Promise<Name> => {
+  for await (const text of textOf(file)) {
+    for (const line of text.split(/[\r\n]/)) {
       if (/^[{[]/.test(line.trimStart())) return "jsonl"
       if (CsvLines.isHeader(line.split(/[,;\t|]/))) return "csv"
     }
     break
   }
-  return /\.(?:csv|tsv|txt)(?:\.gz)?$/i.test(path) ? "csv" : "jsonl"
+  return /\.(?:csv|tsv|txt)(?:\.gz)?$/i.test(file.path) ? "csv" : "jsonl"
 }

@@ -94,9 +94,6 @@ export const findApp = Effect.fnUntraced(function*(name: string, verb: "import" 
 const read = Effect.fnUntraced(function*(staging: Staging.Staging, run: Run, rules: Rules.Rules) {
   const { file } = run.options
   const format = yield* attempt(file.path, () => Formats.byContent(file))
-  if (format === "csv" && file.encoding === "windows-1252") {
-    yield* Console.error(`${file.path} is read as Windows-1252; --encoding names another encoding`)
-  }
   const lines = Stream.fromAsyncIterable(
     Formats.formats[format].batchesOf(file, BATCH),
     (cause) => cannotRead(file.path, cause)

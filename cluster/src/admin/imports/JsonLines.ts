@@ -1,20 +1,15 @@
-/** Reads a file of JSON Lines of any size, plain or gzipped, in UTF-8 or UTF-16. */
+/** Reads a file of JSON Lines of any size, plain or gzipped. */
 import { Predicate, Result } from "effect"
-import { isUtf8 } from "node:buffer"
-import { chunksOf, type TableFile } from "../tables/TableFile.ts"
+import { type TableFile, textOf } from "../tables/TableFile.ts"
 import type { Given } from "./Records.ts"
 
 /** Longer lines are not kept, so that they do not fill the memory. */
 const BYTES_MAX = 1024 * 1024
-const NEWLINE = 0x0a
 
-/** Keeps bytes that are not UTF-8, so that only their lines are bad. */
-async function* bytesOf({ encoding, path }: TableFile): AsyncGenerator<Buffer> {
-  const decoder = encoding.startsWith("utf-16") ? new TextDecoder(encoding) : undefined
-  for await (const chunk of chunksOf(path)) {
-    yield decoder === undefined ? chunk : Buffer.from(decoder.decode(chunk, { stream: true }))
-  }
-  yield Buffer.of(NEWLINE)
+/** The last line may lack its end. */
+async function* withFinalBreak(file: TableFile): AsyncGenerator<string> {
+  yield* textOf(file)
+  yield "\n"
 }
 
 const isRounded = (value: unknown): boolean => typeof value === "number" && Math.abs(value) > Number.MAX_SAFE_INTEGER
@@ -39,11 +34,12 @@ const adviceFor = (text: string): string | undefined => {
 }
 
 /** Undefined for an empty line. */
-const parse = (bytes: Buffer): Given["value"] | undefined => {
-  if (bytes.length > BYTES_MAX) return Result.fail("it has more than 1 MB; each object needs a line of its own")
-  if (!isUtf8(bytes)) return Result.fail("it is not UTF-8")
+const parse = (line: string): Given["value"] | undefined => {
+  if (Buffer.byteLength(line) > BYTES_MAX) {
+    return Result.fail("it has more than 1 MB; each object needs a line of its own")
+  }
   // This also removes a byte order mark, which joined files have in the middle.
-  const text = bytes.toString("utf8").trim()
+  const text = line.trim()
   return text === "" ? undefined : Result.try({
     try: () => parseExactly(text),
     catch: (error) => `it is not JSON, or not a whole object (${adviceFor(text) ?? (error as SyntaxError).message})`
@@ -55,21 +51,20 @@ export async function* batchesOf(file: TableFile, size: number): AsyncGenerator<
   let batch: Array<Given> = []
   let batchBytes = 0
   let line = 0
-  let rest: Buffer = Buffer.alloc(0)
-  for await (const chunk of bytesOf(file)) {
-    const bytes = Buffer.concat([rest, chunk])
-    let from = 0
-    for (let end = bytes.indexOf(NEWLINE); end !== -1; from = end + 1, end = bytes.indexOf(NEWLINE, from)) {
-      const value = parse(bytes.subarray(from, end))
+  let rest = ""
+  for await (const part of withFinalBreak(file)) {
+    const texts = (rest + part).split("\n")
+    rest = texts.pop()!.slice(0, BYTES_MAX + 1)
+    for (const text of texts) {
+      const value = parse(text)
       line++
       if (value !== undefined) batch.push({ line, value })
-      batchBytes += end - from
+      batchBytes += Buffer.byteLength(text)
       if (batch.length < size && batchBytes < BYTES_MAX) continue
       yield batch
       batch = []
       batchBytes = 0
     }
-    rest = bytes.subarray(from, from + BYTES_MAX + 1)
   }
   yield batch
 }

@@ -1,8 +1,8 @@
 /** Reads tables from files of any size, plain or gzipped. The first bytes say which, not the file name. */
 import * as Paths from "@rookery/config/Paths"
-import { unicodeFormOf } from "@rookery/domain/tables/Encoding"
 import type { Row } from "@rookery/domain/tables/Records"
 import * as Table from "@rookery/domain/tables/Table"
+import * as Encoding from "@rookery/domain/text/Encoding"
 import { Effect, Stream } from "effect"
 import { createHash } from "node:crypto"
 import { createReadStream, type Stats } from "node:fs"
@@ -16,7 +16,8 @@ export interface TableFile {
   readonly path: string
   /** SHA-256 of the unpacked content. */
   readonly hash: string
-  readonly encoding: string
+  /** The encoding that the user has named. */
+  readonly encoding: string | undefined
   readonly version: string
   /** About how many it has, for a progress bar. */
   readonly lines?: number
@@ -34,7 +35,7 @@ export const cannotRead = (path: string, cause: unknown): AdminError => {
 }
 
 /** Yields the unpacked content. */
-export async function* chunksOf(path: string): AsyncGenerator<Buffer> {
+async function* chunksOf(path: string): AsyncGenerator<Buffer> {
   const start = await buffer(createReadStream(path, { end: 1 }))
   const stream = createReadStream(path)
   // `pipeline` passes errors from either end to the reader of the unpacked stream.
@@ -43,59 +44,53 @@ export async function* chunksOf(path: string): AsyncGenerator<Buffer> {
 
 const versionOf = ({ ino, mtimeMs, size }: Stats): string => `${ino} ${mtimeMs} ${size}`
 
-/**
- * Reads the whole file once, to find its hash and its encoding. Ids and usernames are the same in all legacy encodings,
- * and labels are only compared with each other. So Windows-1252, which keeps all bytes apart, stands for all of them.
- */
-export const open = async (path: string): Promise<TableFile> => {
+const REMEDY = "Name its encoding, as in --encoding windows-1252 or --encoding shift_jis. " +
+  'If it is a spreadsheet, choose "Save as" and "CSV UTF-8". If it is a ZIP archive, unpack it'
+
+/** Reads the whole file once, to find its hash, and to refuse it before an import begins if it cannot be decoded. */
+export const open = async (path: string, encoding?: string): Promise<TableFile> => {
   const found = await stat(path)
   if (found.isDirectory()) throw new Error("it is a folder, not a file")
   if (!found.isFile()) {
     throw new Error("it is a pipe or a device, which cannot be read twice; save its content as a file")
   }
   const hash = createHash("sha256")
-  let decoder: InstanceType<typeof TextDecoder> | undefined
-  let isUnicode = true
+  const decode = Encoding.makeDecoder(encoding)
   let lines = 1
-  const check = (chunk?: Buffer): void => {
-    try {
-      if (isUnicode) decoder?.decode(chunk, { stream: chunk !== undefined })
-    } catch {
-      if (decoder?.encoding !== "utf-8") throw new Error("its UTF-16 text is cut off or damaged")
-      isUnicode = false
+  try {
+    for await (const chunk of chunksOf(path)) {
+      hash.update(chunk)
+      const text = decode(chunk, false)
+      for (let at = text.indexOf("\n"); at !== -1; at = text.indexOf("\n", at + 1)) lines++
     }
+    decode(new Uint8Array(), true)
+  } catch (cause) {
+    if (!(cause instanceof Encoding.NotText)) throw cause
+    throw new Error(`${lines > 1 ? `after line ${lines - 1}, ` : ""}${cause.message}. ${REMEDY}`, { cause })
   }
-  for await (const chunk of chunksOf(path)) {
-    decoder ??= new TextDecoder(unicodeFormOf(chunk), { fatal: true })
-    hash.update(chunk)
-    check(chunk)
-    for (let at = chunk.indexOf(0x0a); at !== -1; at = chunk.indexOf(0x0a, at + 1)) lines++
-  }
-  check()
-  const encoding = isUnicode ? decoder?.encoding ?? "utf-8" : "windows-1252"
   return { path, hash: hash.digest("hex"), encoding, version: versionOf(found), lines }
 }
 
-/**
- * The byte order mark of UTF-8, read as Windows-1252. It remains in a file to which text in a legacy encoding was
- * added.
- */
-const STALE_MARK = /^ï»¿/
+/** Yields the text in parts. */
+export async function* textOf({ encoding, path, version }: TableFile): AsyncGenerator<string, void> {
+  const requireUnchanged = async (): Promise<void> => {
+    if (versionOf(await stat(path)) !== version) throw new Error("it changed while it was read")
+  }
+  const decode = Encoding.makeDecoder(encoding)
+  await requireUnchanged()
+  for await (const chunk of chunksOf(path)) yield decode(chunk, false)
+  await requireUnchanged()
+  yield decode(new Uint8Array(), true)
+}
 
 /** Yields the rows in parts. The first part has the start of the table: a thousand lines, or all of them. */
 export async function* partsOf(file: TableFile, shape: Table.Shape): AsyncGenerator<Table.Table, void> {
-  const decoder = new TextDecoder(file.encoding)
   const read = Table.makeReader(shape)
-  const requireUnchanged = async (): Promise<void> => {
-    if (versionOf(await stat(file.path)) !== file.version) throw new Error("it changed while it was read")
-  }
-  await requireUnchanged()
-  for await (const chunk of chunksOf(file.path)) {
-    const part = read(decoder.decode(chunk, { stream: true }).replace(STALE_MARK, ""), false)
+  for await (const text of textOf(file)) {
+    const part = read(text, false)
     if (part !== undefined) yield part
   }
-  await requireUnchanged()
-  yield read(decoder.decode(), true)!
+  yield read("", true)!
 }
 
 /** Returns the first part of {@link partsOf}. */

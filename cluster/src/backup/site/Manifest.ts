@@ -2,20 +2,19 @@
  * The backup of a site is a folder with an ordinary backup of each cell, and the manifest `site.json`, which lists the
  * backups. The manifest is written last and atomically, so the folder always holds a complete set.
  */
-import * as Paths from "@rookery/config/Paths"
+import * as TextFile from "@rookery/config/TextFile"
 import * as Topology from "@rookery/config/Topology"
-import { unicodeText } from "@rookery/domain/tables/Encoding"
 import { Effect, Option, Schema } from "effect"
 import { createHash } from "node:crypto"
 import { existsSync, statSync } from "node:fs"
-import { readFile, rename, stat, writeFile } from "node:fs/promises"
+import { rename, writeFile } from "node:fs/promises"
 import { basename, isAbsolute, join } from "node:path"
 import { AdminError } from "../../admin/AdminError.ts"
 
 const MAGIC = "rookery-site-backup"
 const FORMAT = 1
 /** The configuration of NATS grows with the cube of the number of cells. */
-const BYTES_MAX = 256 * 2 ** 20
+const MEGABYTES_MAX = 256
 
 export const names = { complete: "site.json", incomplete: "site.incomplete.json" } as const
 
@@ -94,10 +93,10 @@ export const fileOf = (path: string): string => {
 
 export const read = Effect.fnUntraced(function*(file: string) {
   const refuse = (problem: string) => new AdminError({ message: `${file} ${problem}` })
-  const text = yield* Effect.tryPromise({
-    try: async () => (await stat(file)).size > BYTES_MAX ? undefined : unicodeText(await readFile(file)),
-    catch: (cause) => refuse(`cannot be read: ${Paths.failureOf(file, cause)}`)
-  })
+  const text = yield* Effect.mapError(
+    TextFile.read(file, MEGABYTES_MAX),
+    (reason) => refuse(`cannot be read: ${reason}`)
+  )
   const envelope = Option.getOrUndefined(Schema.decodeUnknownOption(Schema.fromJsonString(Envelope))(text))
   if (envelope === undefined) {
     return yield* refuse('is damaged, or is not the backup of a site. The backup of one cell is for "rookery restore"')

@@ -4,7 +4,7 @@ import { kindsMax } from "@rookery/domain/reactions/Reactions"
 import { hostOf } from "@rookery/front/http/Addresses"
 import { tooManyHidden } from "@rookery/store/imports/ImportHiding"
 import { tooManyFeeds, tooManyFollows } from "@rookery/store/imports/ImportWrites"
-import { Console, Effect, Option, Result } from "effect"
+import { Console, Effect, Option } from "effect"
 import { Command, Flag } from "effect/cli"
 import * as AdminLayer from "../../admin/AdminLayer.ts"
 import * as OtherDatacenters from "../../admin/datacenters/OtherDatacenters.ts"
@@ -13,6 +13,7 @@ import { count } from "../../admin/Figures.ts"
 import * as ImportData from "../../admin/imports/ImportData.ts"
 import { dateOrders } from "../../admin/imports/Times.ts"
 import { pathArgument, pathFlag } from "../../admin/PathArgument.ts"
+import { encodingFlag } from "../../admin/tables/EncodingFlag.ts"
 import * as TableFile from "../../admin/tables/TableFile.ts"
 import * as Derive from "../../programs/Derive.ts"
 
@@ -35,14 +36,7 @@ const flags = {
     Flag.withDescription("make a post of a reply to an unknown post, instead of refusing it with its answers")
   ),
   dates: Flag.Literals("dates", dateOrders).pipe(Flag.withDescription("how to read 04/05/2021"), Flag.optional),
-  encoding: Flag.String("encoding").pipe(
-    Flag.withDescription("of CSV that is not Unicode, such as shift_jis; default: windows-1252"),
-    Flag.filter(
-      (name) => Result.isSuccess(Result.try(() => new TextDecoder(name))),
-      () => "an encoding such as windows-1251"
-    ),
-    Flag.optional
-  )
+  encoding: encodingFlag
 }
 
 const describe = (what: string, { lines, written }: ImportData.Tally): string =>
@@ -54,10 +48,10 @@ export const command = Command.make(
   flags,
   Effect.fnUntraced(function*({ dates, encoding, path, pictures, ...given }) {
     const configuration = yield* load
-    const file = yield* TableFile.attempt(path, () => TableFile.open(path))
+    const file = yield* TableFile.attempt(path, () => TableFile.open(path, encoding))
     const options = {
       ...given,
-      file: Option.isSome(encoding) && !file.encoding.startsWith("utf") ? { ...file, encoding: encoding.value } : file,
+      file,
       pictures: Option.isNone(pictures) ? undefined : {
         folder: pictures.value,
         objects: yield* AdminLayer.openMedia,

@@ -24,7 +24,6 @@ describe("a graph file", () => {
     "Excel with a separator line": "sep=|\n1|2\n3|2\n2|1",
     "PowerShell": Buffer.from("\uFEFF1\t2\r\n3\t2\r\n2\t1\r\n", "utf16le"),
     "gzipped UTF-16": gzipSync(Buffer.from("\uFEFF1,2\r3,2\r2,1", "utf16le").swap16()),
-    "a comment in Latin-1": Buffer.from("# café\n1 2\n3 2\n2 1", "latin1"),
     "quoted": '"source","target"\n"1","2"\n"3","2"\n"2","1"\n',
     "KONECT": "% asym unweighted\n% 3 3 3\n1 2 1 1167609600\n3 2 1 1167609601\n2 1 1 1167609602\n",
     "Matrix Market": "%%MatrixMarket matrix coordinate pattern general\n% made by hand\n3 3 3\n1 2\n3 2\n2 1\n",
@@ -87,9 +86,10 @@ describe("a graph file", () => {
     ],
     ["follower,followee\n", /has no line "follower followee"/],
     ["", /has no line "follower followee"/],
-    ["PK\x03\x04", /it is a spreadsheet/],
+    ["PK\x03\x04\x14\0", /NUL characters.*If it is a spreadsheet/],
+    [Buffer.from("# café\n1 2\n", "latin1"), /it is not UTF-8 text.*--encoding/],
     [gzipSync("1 2\n3 4\n").subarray(0, -4), /the gzip file is cut off/],
-    [Buffer.from("\uFEFF1 2\n3 45", "utf16le").subarray(0, -1), /UTF-16 text is cut off/]
+    [Buffer.from("\uFEFF1 2\n3 45", "utf16le").subarray(0, -1), /it is not UTF-16LE text/]
   ])("is refused with the cause (%#)", async (content, message) => {
     await expect(followsIn(fileWith(content))).rejects.toThrow(message)
   })

@@ -25,7 +25,7 @@ describe("a file of scores", () => {
     "id\tinfluence\tcommunity\n1\t1\u00a0250,75\té\n2\t5E-01\te\u0301\n",
     "community,id,influence\n#art,1,1250.75\n# a comment\n#art,2,.5\n",
     "# id influence community\n1 1.25075e+03 0\n2 5e-01 0\n",
-    Buffer.from(`${head}1,1250.75,Köln\n2,0.5,Köln\n`, "latin1")
+    `${head}1,1250.75,Köln\n2,0.5,Köln\n`
   ])("is read as people save it (%#)", async (content) => {
     expect(await scoresIn(content)).toBe("1:1250.75:0 2:0.5:0")
   })

@@ -1,7 +1,8 @@
 /** Tests how the files of an app's data are read, before the database sees them (I17). */
-import { assert, describe, inject, it } from "@effect/vitest"
+import { assert, describe, expect, inject, it } from "@effect/vitest"
 import * as PastIds from "@rookery/domain/ids/PastIds"
 import { awkwardText } from "@rookery/testkit/AwkwardText"
+import { legacyNames } from "@rookery/testkit/LegacyNames"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Result } from "effect"
 import * as Formats from "../../../src/admin/imports/Formats.ts"
@@ -19,20 +20,26 @@ const rules = {
   shortcodes: new Set(["party"])
 }
 
-const linesIn = async (content: string | Uint8Array, name = "data") => {
-  const file = await TableFile.open(`${folderWith({ [name]: content })}/${name}`)
+const linesIn = async (content: string | Uint8Array, name = "data", encoding?: string) => {
+  const file = await TableFile.open(`${folderWith({ [name]: content })}/${name}`, encoding)
   const batches = await Array.fromAsync(Formats.formats[await Formats.byContent(file)].batchesOf(file, 100))
   return batches.flat()
 }
 
 /** Returns the values of each line, or why it is bad. */
-const read = async (content: string | Uint8Array, name = "data") =>
-  (await linesIn(content, name)).map(({ line, value }) =>
+const read = async (content: string | Uint8Array, name = "data", encoding?: string) =>
+  (await linesIn(content, name, encoding)).map(({ line, value }) =>
     Result.match(Result.flatMap(value, (given) => Records.stage(line, given, rules)), {
       onFailure: (cause) => `line ${line}: ${String(cause)}`,
       onSuccess: ({ data, kind, other, person }) => data === "" ? [kind, person, other] : JSON.parse(data)
     })
   )
+
+it.each(legacyNames)("JSON Lines in $encoding need the name of their encoding", async ({ encoding, name, save }) => {
+  const file = save(JSON.stringify({ type: "person", id: "1", username: "ann", display_name: name }))
+  await expect(read(file)).rejects.toThrow(/it is not UTF-8 text.*--encoding/)
+  assert.strictEqual((await read(file, "data", encoding))[0].display_name, name)
+})
 
 describe("a time", () => {
   const isoOf = (text: string, order?) =>
@@ -155,10 +162,13 @@ describe("CSV", () => {
       named: `sep=;\r\n${excel}`,
       titled: `Our people;;;\r\n;;;\r\n${excel.replace("id;username", "ID;User name")}`,
       unicode: Buffer.from(`\ufeff${table("\t", ["WAHR", "FALSCH"], "\r\n")}`, "utf16le"),
-      windows: Buffer.from(excel.replace("€", "\x80"), "latin1"),
       converted: table().replaceAll("\n", "\r\n"),
       mac: table(",", ["1", "0"], "\r")
     })) assert.deepStrictEqual(await read(content), people, name)
+    assert.deepStrictEqual(
+      await read(Buffer.from(excel.replace("€", "\x80"), "latin1"), "data", "windows-1252"),
+      people
+    )
     assert.deepStrictEqual(await read(`${table()}followee,follower\n="007",5e12\n`), [...people, [
       "follow",
       "5e12",
@@ -171,7 +181,7 @@ describe("CSV", () => {
     async (encoding) => {
       // In UTF-8, the accent lies across two chunks of the file.
       const rows = `id,username,note\n${`1,ann,${"a".repeat(9_999)}\n`.repeat(209)}2,bob,`.padEnd(2 ** 21 - 1, "b")
-      const { value } = (await linesIn(Buffer.from(`${rows}ë\n`, encoding))).at(-1)!
+      const { value } = (await linesIn(Buffer.from(`${rows}ë\n`, encoding), "data", encoding)).at(-1)!
       assert.match(Result.getOrThrow(value).note, /^b+ë$/)
     }
   )
@@ -233,10 +243,7 @@ describe("CSV", () => {
         ["id,username,note\n1,ann,a, b", "more cells than the header"],
         ["id,username,email\n1,ann,a@example.org", "email: a person has no such field"],
         ["id\tusername\tnote\n1\tann\t\\N", "(FORMAT csv, HEADER)"],
-        [
-          Buffer.from("id,username,note\n1,ann,Zo\xc3\xab\n2,bob,Zo\xeb", "latin1"),
-          "it is UTF-8, but other lines are not"
-        ],
+        [Buffer.from("id,username,note\n1,ann,Zo\xc3\xab\n2,bob,Zo\xeb", "latin1"), "it is not UTF-8 text"],
         ["id,author,created_at,text,visibility\n1,1,2021-05-04,a\n", "visibility: the row ends before"],
         ["id,author,created_at,text,visibility\n1,1,2021-05-04,a,p", "visibility: expected"],
         ["id,username,locked\n1,ann,TR", "locked: expected"],

@@ -1,6 +1,6 @@
 /**
  * Reads tables as people save them: with any usual separator and line end, with quotes, comments and empty rows. It
- * takes a text whole or in parts, so a file may be larger than memory. `Encoding.ts` makes text of bytes, and
+ * takes a text whole or in parts, so a file may be larger than memory. `text/Encoding.ts` makes text of bytes, and
  * `Values.ts` reads values.
  */
 import {

@@ -1,7 +1,6 @@
 import * as Seeded from "@rookery/testkit/Seeded"
 import { describe, expect, it } from "vitest"
 import { lineOf } from "../../src/tables/CsvWriter.ts"
-import { NotText, unicodeText } from "../../src/tables/Encoding.ts"
 import { type Row, ROW_LENGTH_MAX, TableError } from "../../src/tables/Records.ts"
 import * as Table from "../../src/tables/Table.ts"
 import { booleanIn, decimalMarkOf, idIn, isRoundedId, numberIn } from "../../src/tables/Values.ts"
@@ -142,35 +141,6 @@ describe("a table", () => {
     expect(() => Table.makeReader(shape)(`a\n${"b".repeat(ROW_LENGTH_MAX + 1)}`, false)).toThrow(
       "line 2: the line is too long"
     )
-  })
-})
-
-describe("the bytes of a file", () => {
-  const text = "名,b\r\n1,2\r\n"
-  const utf16 = (start: string) => Buffer.from(start + text, "utf16le")
-
-  it("are UTF-8 or UTF-16, with or without a byte order mark", () => {
-    const forms = ["", "\uFEFF"].flatMap((mark) => [Buffer.from(mark + text), utf16(mark), utf16(mark).swap16()])
-    expect(forms.map(unicodeText)).toEqual(forms.map(() => text))
-  })
-
-  it("are text, even if the first name begins like a binary format", () => {
-    const lists = ["BMiller", "MZhang", "GIF89a", "ID3", "OggS"].map((name) => `${name}\nann\n`)
-    expect(lists.map((list) => unicodeText(Buffer.from(list)))).toEqual(lists)
-  })
-
-  it("are told apart as UTF-8 and Windows-1252, however short the file is", () => {
-    const words = "Zoë José Müller Größe Ångström Søren Núñez João Ève Þór ñ é ÄÖÜ £5 ½ 20°C".split(" ")
-    for (const table of words.flatMap((word) => [`a,${word}`, `${word},bob\n`, `id;name\r\n1;${word}\r\n`])) {
-      expect([unicodeText(Buffer.from(table)), unicodeText(Buffer.from(table, "latin1"))]).toEqual([table, undefined])
-    }
-  })
-
-  it("are not taken for Unicode in a legacy encoding, nor for text in a spreadsheet", () => {
-    expect(unicodeText(Buffer.from("café,1", "latin1"))).toBeUndefined()
-    expect(() => unicodeText(Buffer.from("PK\x03\x04rest"))).toThrow(/spreadsheet/)
-    expect(() => unicodeText(Buffer.from([0xff, 0xfe, 0, 0, 0x31, 0, 0, 0]))).toThrow(/UTF-32/)
-    expect(() => unicodeText(Buffer.alloc(100))).toThrow(NotText)
   })
 })
 

@@ -1,5 +1,6 @@
 /** Tests that bad input gets a 4xx with the contract's error body, and never a 5xx or a stack trace. */
 import { assert, describe, it } from "@effect/vitest"
+import { legacyNames } from "@rookery/testkit/LegacyNames"
 import { Effect } from "effect"
 import { connect } from "node:net"
 import { problems } from "../fixtures/Contract.ts"
@@ -175,6 +176,18 @@ describe("bad input", () => {
         const json = "application/json"
         assert.deepStrictEqual(yield* send({ "content-type": json, "content-encoding": "gzip" }), [415, "string"])
         assert.deepStrictEqual(yield* send({ "content-type": `${json}; charset=utf-16` }), [415, "string"])
+        for (const { name, save } of legacyNames) {
+          const app = JSON.stringify({ client_name: name, redirect_uris: "urn:ietf:wg:oauth:2.0:oob" })
+          const post = (raw, type = json) =>
+            client.call("POST", "/api/v1/apps", { raw, headers: { "content-type": type } })
+          for (const refused of [
+            yield* post(save(app)),
+            yield* post(save(`client_name=${name}`), "application/x-www-form-urlencoded")
+          ]) {
+            assert.deepStrictEqual([refused.status, refused.body.error], [415, "Send the body in UTF-8"])
+          }
+          assert.strictEqual((yield* post(app)).body.name, name)
+        }
         const ann = yield* client.signUp("ann")
         const picture = {
           token: ann.token,

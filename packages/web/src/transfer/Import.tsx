@@ -7,17 +7,22 @@ import "../styles/transfer.css"
 import { everything } from "../api/Changes.ts"
 import { markStale } from "../api/Staleness.ts"
 import { useMe } from "../auth/Accounts.ts"
-import { useLocale } from "../words/Words.ts"
-import { usualEncoding } from "./EncodingField.tsx"
+import { useWords } from "../words/Words.ts"
+import { defaultEncoding, EncodingField } from "./EncodingField.tsx"
 import { type Action, OtherJson, type Plan, Unusable } from "./Plan.ts"
 import { labelsOf, Names, Preview } from "./Preview.tsx"
 import { type Progress, runImport } from "./RunImport.ts"
 import { makeSteps } from "./Steps.ts"
 import { useTransferTexts } from "./Texts.ts"
 
+interface Source {
+  readonly file: File
+  readonly encoding: string
+}
+
 type State =
-  | { readonly step: "choose"; readonly problem?: string }
-  | { readonly step: "confirm"; readonly file: File; readonly plan: Plan; readonly encoding: string | undefined }
+  | { readonly step: "choose"; readonly source?: Source; readonly problem?: string }
+  | { readonly step: "confirm"; readonly source: Source; readonly plan: Plan; readonly excerpt: string }
   | { readonly step: "run"; readonly plan: Plan; readonly progress: Progress }
 
 const isRunning = ({ state }: Progress): boolean => state === "running" || state === "waiting"
@@ -51,7 +56,7 @@ const Report = ({ plan, progress }: { readonly plan: Plan; readonly progress: Pr
 }
 
 export const Import = (): ReactNode => {
-  const { code, words: { notDone } } = useLocale()
+  const { notDone } = useWords()
   const transfer = useTransferTexts()
   const api = useApi()
   const queries = useQueryClient()
@@ -61,21 +66,25 @@ export const Import = (): ReactNode => {
   const running = useRef<AbortController>(null)
   useEffect(() => () => running.current?.abort(), [])
 
-  const open = async (file: File, encoding: string): Promise<void> => {
+  const explain = (error: unknown): string => {
+    if (error instanceof OtherJson) return transfer.otherJson[error.content]
+    if (!(error instanceof Unusable)) return notDone
+    return error.reason === "quote" ? transfer.openQuote(error.line) : transfer.unusable[error.reason]
+  }
+
+  const open = async (chosen: Source): Promise<void> => {
     try {
       const [{ readFile }, { domain }] = await Promise.all([
         import("./ReadFile.ts"),
         queries.ensureQueryData(instanceQuery(api))
       ])
-      const { isLegacy, plan } = await readFile(file, [location.host, domain], encoding)
-      setState({ step: "confirm", file, plan, encoding: isLegacy ? encoding : undefined })
-    } catch (error) {
-      if (error instanceof OtherJson) return setState({ step: "choose", problem: transfer.otherJson[error.content] })
-      if (!(error instanceof Unusable)) return setState({ step: "choose", problem: notDone })
       setState({
-        step: "choose",
-        problem: error.reason === "quote" ? transfer.openQuote(error.line) : transfer.unusable[error.reason]
+        step: "confirm",
+        source: chosen,
+        ...await readFile(chosen.file, [location.host, domain], chosen.encoding)
       })
+    } catch (error) {
+      setState({ step: "choose", source: chosen, problem: explain(error) })
     }
   }
 
@@ -95,6 +104,7 @@ export const Import = (): ReactNode => {
     markStale(queries, everything)
   }
 
+  const source = state.step === "run" ? undefined : state.source
   const isBusy = state.step === "run" && isRunning(state.progress)
   return (
     <div className="form account-form import">
@@ -115,7 +125,7 @@ export const Import = (): ReactNode => {
               if (file === undefined || isBusy) return
               // The choice that was made for another file must not carry over.
               setState({ step: "choose" })
-              void open(file, usualEncoding(code))
+              void open({ file, encoding: defaultEncoding })
             }}
           />
         </label>
@@ -123,15 +133,18 @@ export const Import = (): ReactNode => {
           <button type="button" className="button" onClick={() => running.current?.abort()}>{transfer.stop}</button>
         )}
       </div>
+      {source && (
+        <EncodingField encoding={source.encoding} onChange={(encoding) => void open({ ...source, encoding })} />
+      )}
       {state.step === "choose" && state.problem !== undefined && (
         <p role="alert" className="field-error">{state.problem}</p>
       )}
       {state.step === "confirm" && (
         <Preview
-          fileName={state.file.name}
+          key={state.source.encoding}
+          fileName={state.source.file.name}
           plan={state.plan}
-          encoding={state.encoding}
-          onEncoding={(encoding) => void open(state.file, encoding)}
+          excerpt={state.excerpt}
           onStart={(action) => void start(state.plan, action)}
           onCancel={() => {
             setState({ step: "choose" })

@@ -1,7 +1,6 @@
 /** Says what a file contains and what its import will do, and asks before it starts. */
 import { type ReactNode, useEffect, useId, useRef, useState } from "react"
 import { useWords } from "../words/Words.ts"
-import { EncodingField } from "./EncodingField.tsx"
 import type { Action, Plan } from "./Plan.ts"
 import { useTransferTexts } from "./Texts.ts"
 
@@ -57,19 +56,20 @@ const LeftOut = ({ plan: { elsewhere, unread } }: { readonly plan: Plan }): Reac
 interface Props {
   readonly fileName: string
   readonly plan: Plan
-  /** The encoding with which the file was read, unless it is Unicode. */
-  readonly encoding: string | undefined
-  readonly onEncoding: (encoding: string) => void
+  readonly excerpt: string
   readonly onStart: (action: Action) => void
   readonly onCancel: () => void
 }
 
-export const Preview = ({ encoding, fileName, onCancel, onEncoding, onStart, plan }: Props): ReactNode => {
+export const Preview = ({ excerpt, fileName, onCancel, onStart, plan }: Props): ReactNode => {
   const { cancel } = useWords()
   const transfer = useTransferTexts()
   const id = useId()
   const card = useRef<HTMLDivElement>(null)
-  useEffect(() => card.current?.focus(), [])
+  useEffect(() => {
+    // Somebody who steps through the encodings with the arrow keys stays in that field.
+    if (!(document.activeElement instanceof HTMLSelectElement)) card.current?.focus()
+  }, [])
   const [action, setAction] = useState(plan.suggested)
   const { actions, entries } = plan
   const people = labelsOf(plan, entries.map(({ name }) => name))
@@ -79,6 +79,7 @@ export const Preview = ({ encoding, fileName, onCancel, onEncoding, onStart, pla
       <h3 id={id}>
         <bdi>{fileName}</bdi>
       </h3>
+      <pre className="import-excerpt">{excerpt}</pre>
       <p>{entries.length === 0 ? transfer.unusable.nothing : transfer.contents[plan.content]}</p>
       {people.length > 0 && <Names names={people} />}
       <LeftOut plan={plan} />
@@ -99,7 +100,6 @@ export const Preview = ({ encoding, fileName, onCancel, onEncoding, onStart, pla
           <Names names={[...new Set(entries.map(({ list }) => list!))]} />
         </div>
       )}
-      {action === "list" && encoding !== undefined && <EncodingField encoding={encoding} onChange={onEncoding} />}
       {(action === "block" || action === "like") && <p>{transfer.effects[action]}</p>}
       <div className="form-actions">
         {entries.length > 0 && action !== undefined && (

@@ -1,8 +1,8 @@
 /**
  * Finds out what a file contains. This loads only when somebody chooses a file, since it brings the parser for tables.
  */
-import { NotText, unicodeText } from "@rookery/domain/tables/Encoding"
 import { TableError } from "@rookery/domain/tables/Records"
+import { makeDecoder, NotText } from "@rookery/domain/text/Encoding"
 import { type Plan, Unusable } from "./Plan.ts"
 import { otherJsonOf, planOfJson } from "./PlanOfJson.ts"
 import { planOfTable } from "./PlanOfTable.ts"
@@ -14,25 +14,31 @@ const isDomain = ({ text }: Plan["unread"][number]): boolean => /^"?[\w.-]{1,200
 
 export interface Read {
   readonly plan: Plan
-  /** Whether the file is not Unicode, so that its titles may look wrong. */
-  readonly isLegacy: boolean
+  /** Some of its lines, by which people can check the encoding. */
+  readonly excerpt: string
 }
 
-/**
- * `hosts` are the names of this server. `legacyEncoding` applies if the file is not Unicode. Rejects with {@link
- * Unusable}.
- */
-export const readFile = async (file: File, hosts: ReadonlyArray<string>, legacyEncoding: string): Promise<Read> => {
+const excerptLines = 5
+const excerptLineLengthMax = 200
+
+/** A wrong encoding shows only in lines with other characters than ASCII, so these are preferred. */
+const excerptOf = (text: string): string => {
+  const lines = text.split(/[\r\n]+/)
+  const telling = lines.filter((line) => /\P{ASCII}/u.test(line))
+  return (telling.length > 0 ? telling : lines).slice(0, excerptLines)
+    .map((line) => line.slice(0, excerptLineLengthMax)).join("\n").trim()
+}
+
+/** `hosts` are the names of this server. Rejects with {@link Unusable}. */
+export const readFile = async (file: File, hosts: ReadonlyArray<string>, encoding: string): Promise<Read> => {
   try {
-    // The start alone shows an archive for what it is, however large.
-    unicodeText(new Uint8Array(await file.slice(0, 1_024).arrayBuffer()))
-    if (file.size > bytesMax) {
-      const other = otherJsonOf(await file.slice(0, 65_536).text())
+    const isWhole = file.size <= bytesMax
+    // The start of a larger file still shows whether it is an archive, or has posts.
+    const text = makeDecoder(encoding)(new Uint8Array(await file.slice(0, bytesMax).arrayBuffer()), isWhole)
+    if (!isWhole) {
+      const other = otherJsonOf(text.slice(0, 65_536))
       throw other.content === "posts" ? other : new Unusable("tooLarge")
     }
-    const bytes = new Uint8Array(await file.arrayBuffer())
-    const unicode = unicodeText(bytes)
-    const text = unicode ?? new TextDecoder(legacyEncoding).decode(bytes)
     const json = planOfJson(text, hosts, file.name)
     if (json === undefined && (/\.json$/i.test(file.name) || /^[[{]\s{0,20}(?:\{\s{0,20})?"/.test(text))) {
       throw new Unusable("json")
@@ -43,11 +49,9 @@ export const readFile = async (file: File, hosts: ReadonlyArray<string>, legacyE
     if (json === undefined && plan.entries.length + plan.elsewhere === 0 && plan.unread.some(isDomain)) {
       throw new Unusable("domains")
     }
-    return { plan, isLegacy: unicode === undefined }
+    return { plan, excerpt: excerptOf(text) }
   } catch (error) {
-    if (error instanceof NotText) {
-      throw new Unusable(["spreadsheet", "compressed"].includes(error.format) ? "spreadsheet" : "notText")
-    }
+    if (error instanceof NotText) throw new Unusable("encoding")
     if (error instanceof TableError) throw new Unusable(error.problem === "quote" ? "quote" : "notText", error.line)
     throw error
   }

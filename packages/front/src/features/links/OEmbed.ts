@@ -30,7 +30,8 @@ const fieldsOfXml = async (xml: string): Promise<Fields> => {
 
 /** Returns the page's tags with the document's title, and with what else they lack. */
 export const addTo = async (tags: PageTags, bytes: Buffer, url: URL): Promise<PageTags> => {
-  const text = (await PageEncoding.decode(bytes, "text/plain; charset=utf-8")).trimStart()
+  const text = (await PageEncoding.decode(bytes, "text/plain; charset=utf-8"))?.trimStart()
+  if (text === undefined) return tags
   const document = text.startsWith("<") ? await fieldsOfXml(text) : Option.getOrUndefined(fieldsOfJson(text))
   const line = (name: string, lengthMax: number): string => {
     const value = document?.[name]

@@ -135,8 +135,8 @@ const targetOf = (refresh: string): string => {
 }
 
 /**
- * Returns undefined for a page without a title that points to none either. `ownHost` is the host in the addresses of
- * this server's accounts. `refresh` is the header of that name.
+ * Returns undefined for a page that cannot be decoded, or has no title and points to none either. `ownHost` is the host
+ * in the addresses of this server's accounts. `refresh` is the header of that name.
  */
 export const read = async (
   bytes: Buffer,
@@ -145,7 +145,9 @@ export const read = async (
   ownHost: string,
   refresh = ""
 ): Promise<PageTags | undefined> => {
-  const parsed = await parse(await PageEncoding.decode(bytes, contentType))
+  const html = await PageEncoding.decode(bytes, contentType)
+  if (html === undefined) return undefined
+  const parsed = await parse(html)
   const { tags } = parsed
   const first = (...names: ReadonlyArray<string>) => names.map((name) => tags.get(name)).find(Boolean) ?? ""
   const short = (...names: ReadonlyArray<string>) => lineOf(first(...names), lengthsMax.name)

@@ -1,5 +1,6 @@
 /** Reads whole request bodies up to a size limit. Parses JSON, url-encoded forms and multipart. */
 import { Effect } from "effect"
+import { isUtf8 } from "node:buffer"
 import type { IncomingMessage } from "node:http"
 import { ApiError, badRequest, invalid } from "../Errors.ts"
 import * as Fields from "./Fields.ts"
@@ -104,12 +105,13 @@ export const discard = (request: IncomingMessage): void => {
 }
 
 /**
- * Parses the fields of a body. Fails with 400 (malformed), 415 (unsupported content type) or 422 (too many values, or
- * nested too deeply).
+ * Parses the fields of a body. Fails with 400 (malformed), 415 (unsupported content type, or not UTF-8) or 422 (too
+ * many values, or nested too deeply).
  */
 export const parse = (bytes: Buffer, contentType: string): Effect.Effect<Fields.Fields, ApiError> => {
   const type = contentType.split(";", 1)[0]!.trim().toLowerCase()
   if (bytes.length === 0) return Effect.succeed(Fields.empty)
+  if (type !== "multipart/form-data" && !isUtf8(bytes)) return Effect.fail(notUtf8)
   if (type === "application/json" || type.endsWith("+json")) return parseJson(bytes)
   if (type === "multipart/form-data") return parseMultipart(bytes, contentType)
   if (type === "application/x-www-form-urlencoded" || type === "") {

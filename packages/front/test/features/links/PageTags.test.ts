@@ -1,5 +1,6 @@
 import { assert, it } from "@effect/vitest"
 import * as Links from "@rookery/domain/links/Links"
+import { legacyNames } from "@rookery/testkit/LegacyNames"
 import * as PageTags from "../../../src/features/links/PageTags.ts"
 
 const read = (page: string | Buffer, type = "text/html") =>
@@ -61,7 +62,6 @@ it("reads the encoding that the page declares, wherever it does", async () => {
     ["é", Buffer.from("\ufeff<title>é</title>", "utf16le"), "text/html; charset=utf-8"],
     ["é", page("<meta charset=utf-16>", "c3a9")],
     ["é", page("", "c3a9")],
-    ["\ufffd", page("", "e9")],
     ["똠방각하", page("<meta charset=euc-kr>", "8c63b9e6b0a2c7cf")],
     ["똠", page("", "8c63"), "text/html;charset=KS_C_5601-1987"],
     ["€😀", page("<meta charset=gbk>", "809439fc36")],
@@ -72,8 +72,6 @@ it("reads the encoding that the page declares, wherever it does", async () => {
     ["€", page("<meta charset=x-user-defined>", "80")],
     ["Мир", page(`<meta charset=none><!--${" ".repeat(70_000)}--><meta charset=" cp1251 ">`, "cce8f0")],
     ["Мир", page("<meta charset=cp1251>", "cce8f0"), 'text/html; note="charset=utf-8"'],
-    ["ü\ufffd", page("<meta charset=utf-8>", "c3bcc3")],
-    ["Lüneburg", Buffer.from('<title>L\xc3\xbcneburg</title><meta name=description content="Gr\xc3"><p>', "latin1")],
     [
       "»Gruß« für größere Städte",
       Buffer.from("<title>»Gruß« für größere Städte</title>", "latin1"),
@@ -82,6 +80,23 @@ it("reads the encoding that the page declares, wherever it does", async () => {
   ]
   const titles = await Promise.all(cases.map(async ([, bytes, type]) => (await read(bytes, type))?.title))
   assert.deepStrictEqual(titles, cases.map(([title]) => title))
+})
+
+it("gives no preview of a page that is not in its encoding", async () => {
+  for (const { encoding, name, save } of legacyNames) {
+    const page = save(`<title>${name}</title>`)
+    assert.isUndefined(await read(page), encoding)
+    assert.isUndefined(await read(page, "text/html; charset=utf-8"), encoding)
+    assert.strictEqual((await read(page, `text/html; charset=${encoding}`))?.title, name)
+  }
+  assert.isUndefined(await read("<title>A</title>", "text/html; charset=iso-2022-kr"))
+})
+
+it("reads a page that the size limit has cut within a character", async () => {
+  const [{ name, save }] = legacyNames
+  const page = `<title>${name}</title>${name}`
+  assert.strictEqual((await read(Buffer.from(page).subarray(0, -1)))?.title, name)
+  assert.strictEqual((await read(save(page).subarray(0, -1), "text/html; charset=shift_jis"))?.title, name)
 })
 
 it("previews the first link that can have a preview, without its tracking parameters", () => {

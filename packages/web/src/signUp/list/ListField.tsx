@@ -1,9 +1,9 @@
-/** The text of a list of people. A file is put into the field, where its mistakes can be corrected. */
-import { NotText, unicodeText } from "@rookery/domain/tables/Encoding"
+/** The text of a list of people. A file is put into the field, where a wrong encoding shows, and mistakes can be corrected. */
+import { makeDecoder, NotText } from "@rookery/domain/text/Encoding"
 import { type ReactNode, useId, useState } from "react"
-import { EncodingField, usualEncoding } from "../../transfer/EncodingField.tsx"
+import { defaultEncoding, EncodingField } from "../../transfer/EncodingField.tsx"
 import { useTransferTexts } from "../../transfer/Texts.ts"
-import { useLocale } from "../../words/Words.ts"
+import { useWords } from "../../words/Words.ts"
 import { useSignUpTexts } from "../Texts.ts"
 
 /** A thousand rows of an export with many columns. */
@@ -19,21 +19,20 @@ interface Props {
 }
 
 export const ListField = ({ children, onFile, onProblem, onType, text }: Props): ReactNode => {
-  const { code, words: { notDone } } = useLocale()
+  const { notDone } = useWords()
   const transfer = useTransferTexts()
   const { list: texts } = useSignUpTexts()
   const id = useId()
-  const [legacy, setLegacy] = useState<{ readonly file: File; readonly encoding: string }>()
+  const [source, setSource] = useState<{ readonly file: File; readonly encoding: string }>()
   const open = async (file: File, encoding: string): Promise<void> => {
+    setSource({ file, encoding })
     try {
-      const bytes = new Uint8Array(await file.slice(0, bytesMax).arrayBuffer())
-      const unicode = unicodeText(bytes)
-      if (file.size > bytesMax) return onProblem(texts.tooLong)
-      setLegacy(unicode === undefined ? { file, encoding } : undefined)
-      onFile(unicode ?? new TextDecoder(encoding).decode(bytes))
+      const isWhole = file.size <= bytesMax
+      const decoded = makeDecoder(encoding)(new Uint8Array(await file.slice(0, bytesMax).arrayBuffer()), isWhole)
+      if (isWhole) onFile(decoded)
+      else onProblem(texts.tooLong)
     } catch (error) {
-      if (!(error instanceof NotText)) return onProblem(notDone)
-      onProblem(transfer.unusable[["spreadsheet", "compressed"].includes(error.format) ? "spreadsheet" : "notText"])
+      onProblem(error instanceof NotText ? transfer.unusable.encoding : notDone)
     }
   }
   return (
@@ -53,7 +52,7 @@ export const ListField = ({ children, onFile, onProblem, onType, text }: Props):
           onChange={({ target }) => onType(target.value)}
         />
       </div>
-      {legacy && <EncodingField encoding={legacy.encoding} onChange={(one) => void open(legacy.file, one)} />}
+      {source && <EncodingField encoding={source.encoding} onChange={(one) => void open(source.file, one)} />}
       <div className="form-actions">
         {children}
         <label className="button">
@@ -65,7 +64,7 @@ export const ListField = ({ children, onFile, onProblem, onType, text }: Props):
             onChange={({ target }) => {
               const file = target.files?.[0]
               target.value = ""
-              if (file !== undefined) void open(file, usualEncoding(code))
+              if (file !== undefined) void open(file, defaultEncoding)
             }}
           />
         </label>

@@ -40,7 +40,7 @@ export const transfer = {
     like: "Wer die Beiträge geschrieben hat, wird über deine „Gefällt mir“-Angaben benachrichtigt."
   },
   lists: "Listen",
-  encoding: "Wähle eine andere Kodierung, falls die Namen falsch aussehen",
+  encoding: "Kodierung (wähle eine andere, falls der Text falsch aussieht)",
   andMore: counted("de", { other: "und # weitere" }),
   elsewhere: counted("de", {
     one: "# Eintrag gehört zu einem anderen Server und wird ausgelassen.",
@@ -76,7 +76,8 @@ export const transfer = {
       "Diese JSON-Datei lässt sich nicht importieren. Das geht mit „Gefällt mir“-Angaben, Lesezeichen, Filtern, gefolgten Hashtags und Notizen."
   },
   unusable: {
-    spreadsheet: "Das ist ein ZIP-Archiv oder eine Arbeitsmappe. Entpacke die Datei oder speichere sie als CSV.",
+    encoding:
+      "Diese Datei ist kein Text in der gewählten Kodierung. Wähle die Kodierung, in der sie gespeichert wurde. Speichere eine Arbeitsmappe als CSV (UTF-8), und entpacke ein ZIP-Archiv.",
     notText: "Das ist keine lesbare Textdatei. Speichere sie als CSV (UTF-8).",
     tooLarge: "Diese Datei ist größer als 10 MB. Teile sie in kleinere auf.",
     json: "Diese Datei ist beschädigt: Sie ist kein vollständiges, gültiges JSON. Lade sie noch einmal herunter.",

@@ -37,7 +37,7 @@ export const transfer = {
     like: "The authors will be notified of your likes."
   },
   lists: "Lists",
-  encoding: "If the names look wrong, choose another encoding",
+  encoding: "Encoding (choose another if the text looks wrong)",
   andMore: counted("en", { other: "and # more" }),
   elsewhere: counted("en", {
     one: "# entry is on another server and will be skipped.",
@@ -66,7 +66,8 @@ export const transfer = {
     other: "This JSON file can’t be imported. Those of likes, bookmarks, filters, followed hashtags and notes can be."
   },
   unusable: {
-    spreadsheet: "This is a ZIP archive or a spreadsheet. Unpack it, or save it as CSV.",
+    encoding:
+      "This file isn’t text in the chosen encoding. Choose the encoding that it was saved in. If it’s a spreadsheet, save it as CSV (UTF-8). If it’s a ZIP archive, unpack it.",
     notText: "This isn’t a text file that can be read. Save it as CSV (UTF-8).",
     tooLarge: "This file is larger than 10 MB. Split it into smaller files.",
     json: "This file is damaged: it isn’t complete, valid JSON. Download it again.",

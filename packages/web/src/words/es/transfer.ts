@@ -36,7 +36,7 @@ export const transfer = {
     like: "Los autores recibirán una notificación de tus me gusta."
   },
   lists: "Listas",
-  encoding: "Si los nombres se ven mal, elige otra codificación",
+  encoding: "Codificación (elige otra si el texto se ve mal)",
   andMore: counted("es", { other: "y # más" }),
   elsewhere: counted("es", {
     one: "# entrada es de otro servidor y se omitirá.",
@@ -68,7 +68,8 @@ export const transfer = {
       "Este archivo JSON no se puede importar. Se admiten los de me gusta, marcadores, filtros, hashtags seguidos y notas."
   },
   unusable: {
-    spreadsheet: "Es un archivo ZIP o una hoja de cálculo. Descomprímelo o guárdalo como CSV.",
+    encoding:
+      "Este archivo no es texto en la codificación elegida. Elige la codificación con la que se guardó. Si es una hoja de cálculo, guárdala como CSV (UTF-8). Si es un archivo ZIP, descomprímelo.",
     notText: "No es un archivo de texto legible. Guárdalo como CSV (UTF-8).",
     tooLarge: "Este archivo ocupa más de 10 MB. Divídelo en archivos más pequeños.",
     json: "Este archivo está dañado: no es un JSON completo y válido. Descárgalo de nuevo.",

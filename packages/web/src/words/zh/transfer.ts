@@ -36,7 +36,7 @@ export const transfer = {
     like: "作者会收到你的点赞通知。"
   },
   lists: "列表",
-  encoding: "如果名称显示为乱码，请选择其他编码",
+  encoding: "编码（如果文字显示为乱码，请选择其他编码）",
   andMore: counted("zh", { other: "另有 # 项" }),
   elsewhere: counted("zh", { other: "# 项属于其他服务器，将被跳过。" }),
   unread: counted("zh", { other: "# 行无法读取，将被跳过：" }),
@@ -59,7 +59,7 @@ export const transfer = {
     other: "此 JSON 文件无法导入。仅支持点赞、收藏、过滤规则、关注的话题和备注。"
   },
   unusable: {
-    spreadsheet: "这是 ZIP 压缩包或电子表格。请先解压，或另存为 CSV。",
+    encoding: "无法用所选编码读取此文件。请选择保存时使用的编码。电子表格请另存为 CSV（UTF-8），ZIP 压缩包请先解压。",
     notText: "这不是可读取的文本文件。请另存为 CSV（UTF-8）。",
     tooLarge: "文件超过 10 MB。请拆分成较小的文件。",
     json: "此文件已损坏：不是完整有效的 JSON。请重新下载。",
