@@ -1,4 +1,12 @@
-/** Measures a star's hot day: whether anything costs more because a crowd has gathered around one account or post. */
+/**
+ * Measures a star's hot day: whether anything costs more because a crowd has gathered around one account or post.
+ *
+ * One process runs without rate limits and load shedding. Single actions are measured with fresh, stale and skewed
+ * planner statistics, each in its own database, as the median after a warm-up. During each action of the star, four
+ * bystanders read, post and like until the outbox has finished it. Baseline: the star does nothing.
+ *
+ * The index entries read by the star's deletion are too many, since they include what other clients read meanwhile.
+ */
 import { followersMax } from "@rookery/testkit/hot/Names"
 import { Effect } from "effect"
 import { type Bench, whole } from "../harness/Bench.ts"

@@ -1,4 +1,9 @@
-/** Measures the one-process program with a million people, of whom most have not come for a while. */
+/**
+ * Measures the one-process program with a million people, of whom most have not come for a while.
+ *
+ * The part `long` has longer visits. `costs` and `jobs` count the statements and buffers of each route and of one round
+ * of each job. `answers` compares the responses of two checkouts, and `upgrade` migrates the database under load.
+ */
 import { Effect } from "effect"
 import { mkdir } from "node:fs/promises"
 import { basename, resolve } from "node:path"

@@ -1,6 +1,8 @@
 /**
  * Measures how abuse by one client slows down another person's reads. The baseline is a client that only uses the same
  * CPU time.
+ *
+ * The reader's p99 should stay below three times the baseline's. If it is close to that, use `--seconds 100`.
  */
 import { Effect } from "effect"
 import { mkdir } from "node:fs/promises"

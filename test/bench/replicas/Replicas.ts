@@ -1,4 +1,8 @@
-/** How much of the primary's CPU time one read replica takes over, for reads that memory cannot answer. */
+/**
+ * How much of the primary's CPU time one read replica takes over, for reads that memory cannot answer.
+ *
+ * Baseline: the replica runs, but gets no reads.
+ */
 import { Effect } from "effect"
 import { mkdir } from "node:fs/promises"
 import { say } from "../cluster/BenchCluster.ts"

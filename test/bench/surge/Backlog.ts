@@ -1,4 +1,8 @@
-/** Home beside thousands of changes from push to pull in the outbox, as an import leaves them. */
+/**
+ * Home beside thousands of changes from push to pull in the outbox, as an import leaves them.
+ *
+ * Baseline: an empty outbox, with the same authors both pushed and pulled.
+ */
 import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
 import { taskKinds } from "@rookery/store/outbox/OutboxTask"
 import * as GraphGenerator from "@rookery/testkit/GraphGenerator"

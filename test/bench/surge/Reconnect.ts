@@ -1,4 +1,9 @@
-/** Everybody comes back after a restart. The clients run the web app's own code for its stream. */
+/**
+ * Everybody comes back after a restart. The clients run the web app's own code for its stream.
+ *
+ * Timing starts when the server listens again. Baseline: the same clients reconnect 50 at a time, without load
+ * shedding.
+ */
 import { Effect } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
 import * as Metrics from "../cluster/Metrics.ts"

@@ -1,4 +1,8 @@
-/** Measures home reads and the server's memory while large videos are uploaded and converted. */
+/**
+ * Measures home reads and the server's memory while large videos are uploaded and converted.
+ *
+ * Memory excludes ffmpeg. Baseline: the reads alone.
+ */
 import { ensureServers } from "@rookery/cluster/servers/Debian"
 import type { Clips } from "@rookery/testkit/Clips"
 import { Effect } from "effect"
