@@ -63,7 +63,7 @@ export const end = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, pair: P
       ${
         withdrawNotifications(
           sql,
-          sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint FROM ended`
+          sql`SELECT target, ${notificationKind.follow_request}::int, account, 0::bigint FROM ended`
         )
       }
     SELECT reblogs, notify, languages FROM ended`

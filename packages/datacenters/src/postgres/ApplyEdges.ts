@@ -154,7 +154,7 @@ const applyPairs = (sql: SqlClient.SqlClient, pairs: ReadonlyArray<Pair>) =>
     const having = (bit: number) =>
       rows.filter((row) => (row.done & bit) !== 0).map((row): Pair => [row.follower, row.followee])
     yield* withdraw(sql, having(bits.ended), notificationKind.follow)
-    yield* withdraw(sql, having(bits.unasked), notificationKind.followRequest)
+    yield* withdraw(sql, having(bits.unasked), notificationKind.follow_request)
     const changed = rows.filter((row) => row.done !== 0)
     return { followed: having(bits.began), requested: having(bits.asked), changed }
   })

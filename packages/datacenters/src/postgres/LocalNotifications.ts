@@ -63,7 +63,7 @@ const ofPairs = (sql: SqlClient.SqlClient, { followed, liked, requested }: Pairs
         sql`
       SELECT followee, ${notificationKind.follow}::int, follower, 0::bigint, false FROM unnest(${followers}, ${followees}) AS f (follower, followee)
       UNION ALL
-      SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint, false FROM unnest(${askers}, ${asked}) AS q (account, target)
+      SELECT target, ${notificationKind.follow_request}::int, account, 0::bigint, false FROM unnest(${askers}, ${asked}) AS q (account, target)
       UNION ALL ${favourites(sql)}`
       )
     } SELECT`
@@ -105,7 +105,7 @@ const notifyAgain = (sql: SqlClient.SqlClient, account: AccountId): Sql<void> =>
         (SELECT followee, ${notificationKind.follow}::int, follower, 0::bigint, false FROM follows
           WHERE follower = ${account} AND active ORDER BY follows.id DESC LIMIT ${againMax})
         UNION ALL
-        (SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint, false FROM follow_requests
+        (SELECT target, ${notificationKind.follow_request}::int, account, 0::bigint, false FROM follow_requests
           WHERE account = ${account} LIMIT ${againMax})
         UNION ALL ${favourites(sql)}`
         )

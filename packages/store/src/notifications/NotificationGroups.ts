@@ -43,7 +43,7 @@ const groupOf = (row: GroupRow, size: number): NotificationGroup => ({
   groupKey: row.groupKey,
   ...row.emoji && { emoji: row.emoji },
   ...row.isImportant && { isImportant: true },
-  kind: Notification.kinds[row.kind]!,
+  kind: Notification.kindOf(row.kind)!,
   object: objectOf(row.object),
   ...subjectOf(row.object),
   newestId: row.newestId,

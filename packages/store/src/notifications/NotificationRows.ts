@@ -56,7 +56,7 @@ export const subjectOf = (object: bigint): { readonly subject?: bigint } => obje
 export const notificationOf = (row: StoredNotification): NotificationRow => ({
   id: row.id,
   account: row.account,
-  kind: Notification.kinds[row.kind]!,
+  kind: Notification.kindOf(row.kind)!,
   from: row.from,
   fromNo: row.fromNo,
   object: objectOf(row.object),
@@ -110,9 +110,7 @@ const hearsSender = (has: OwnerHas): string => `(NOT is_remote(n.account)
     hasRow("mutes", `account = n.account AND target = n.from_account AND ${isActiveMute}`)
   }))`
 
-const alwaysShown =
-  (["app.message", "appeal.rejection", "sanction.lift", "role.change", "owned_group.deletion"] as const)
-    .map(Notification.numberOf).join(", ")
+const alwaysShown = Notification.kindsWith("isAlwaysShown").map(Notification.numberOf).join(", ")
 
 /**
  * The sender of `n` is neither blocked nor muted, and its post still exists. People are also notified of the end of
@@ -127,7 +125,7 @@ const allowedWith = (has: OwnerHas, objectCondition = hasObject(has)): string =>
   WHEN n.kind = ${Notification.numberOf("scheduled_status.failure")}
     THEN ${hasRow("scheduled_posts", "id = -n.object AND attempt_at IS NULL")}
   WHEN n.kind >= ${
-    Notification.numberOf(Notification.ownKinds[0])
+    Notification.numberOf("group.invitation")
   } THEN shows_own_notification(n.account, n.kind, -n.object)
   WHEN n.object < 0 THEN shows_staff_notification(n.account, n.kind, -n.object, n.from_account)
   ELSE (n.account = n.from_account OR ${hearsSender(has)}) AND ${objectCondition} END`

@@ -4,6 +4,7 @@
  * Fanouts.ts has the causes whose audience has no limit.
  */
 import * as Notification from "@rookery/domain/notifications/Notification"
+import { Record } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { uniqueLookup } from "../db/Lookups.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
@@ -11,17 +12,7 @@ import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import { isInPrivateGroup } from "../posts/AudienceSql.ts"
 
 /** Kind numbers for the column `kind` of the candidates. */
-export const notificationKind = {
-  favourite: Notification.numberOf("favourite"),
-  reblog: Notification.numberOf("reblog"),
-  follow: Notification.numberOf("follow"),
-  followRequest: Notification.numberOf("follow_request"),
-  mention: Notification.numberOf("mention"),
-  update: Notification.numberOf("update"),
-  status: Notification.numberOf("status"),
-  poll: Notification.numberOf("poll"),
-  quote: Notification.numberOf("quote")
-} as const
+export const notificationKind = Record.map(Notification.descriptions, ({ number }): number => number)
 
 const groupSeconds = Notification.groupHours * 3_600
 

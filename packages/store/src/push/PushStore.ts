@@ -83,7 +83,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         ...row,
         endpoint,
         auth,
-        alerts: row.alerts.flatMap((kind) => Notification.kinds[kind] ?? [])
+        alerts: row.alerts.flatMap((kind) => Notification.kindOf(kind) ?? [])
       })
     )
   const firstOf = ([row]: ReadonlyArray<Row>): Sql<Subscription | undefined> =>

@@ -81,7 +81,7 @@ export const edgeChanges = (sql: SqlClient.SqlClient, claimMillis: number) => sq
     ${
       deleteNotifications(
         sql,
-        sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint FROM asked`
+        sql`SELECT target, ${notificationKind.follow_request}::int, account, 0::bigint FROM asked`
       )
     },
     told AS (

@@ -108,7 +108,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     ), ${
       insertNotifications(
         sql,
-        sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint, false FROM asked`
+        sql`SELECT target, ${notificationKind.follow_request}::int, account, 0::bigint, false FROM asked`
       )
     }
     SELECT FROM asked`
@@ -121,7 +121,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     ), ${
       withdrawNotifications(
         sql,
-        sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint FROM undone`
+        sql`SELECT target, ${notificationKind.follow_request}::int, account, 0::bigint FROM undone`
       )
     }
     SELECT FROM undone`

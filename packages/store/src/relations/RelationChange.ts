@@ -168,7 +168,7 @@ const answer = (sql: SqlClient.SqlClient, input: Input, accepted: boolean, again
       ), ${
         deleteNotifications(
           sql,
-          sql`SELECT target, ${notificationKind.followRequest}::int, account, 0::bigint FROM ended`
+          sql`SELECT target, ${notificationKind.follow_request}::int, account, 0::bigint FROM ended`
         )
       }
       SELECT reblogs, notify, languages FROM ended`

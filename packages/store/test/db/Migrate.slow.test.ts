@@ -149,13 +149,13 @@ layer(Database.layer, { excludeTestServices: true })("a migrated database", (it)
           VALUES (${one.id}, ${ann!.id}, ${one.no}, ${ann!.no}, true, false)`
         yield* sql`INSERT INTO notifications (account, kind, from_account) VALUES (${
           ann!.id
-        }, ${notificationKind.followRequest}, ${one.id})`
+        }, ${notificationKind.follow_request}, ${one.id})`
       }
       yield* ends
       const requests = yield* sql`SELECT account FROM follow_requests WHERE target = ${ann!.id}`
       const notifications = yield* sql`SELECT from_account AS account FROM notifications WHERE account = ${
         ann!.id
-      } AND kind = ${notificationKind.followRequest}`
+      } AND kind = ${notificationKind.follow_request}`
       assert.deepStrictEqual([requests, notifications], [[{ account: eve!.id }], [{ account: eve!.id }]])
     }))
 

@@ -1,6 +1,6 @@
 /** The web app has no switch for messages from the staff, so its subscriptions must get new kinds by themselves. */
 import { assert, it } from "@effect/vitest"
-import { kinds } from "@rookery/domain/notifications/Notification"
+import { kindOf } from "@rookery/domain/notifications/Notification"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { runAll } from "../../src/backup/Layout.ts"
@@ -28,7 +28,7 @@ it.live(
       const rows = yield* sql<{ name: string; alerts: ReadonlyArray<number> }>`
       SELECT token_hash AS name, to_json(alerts) AS alerts FROM push_subscriptions`
       const found = Object.fromEntries(
-        rows.map(({ alerts, name }) => [name, alerts.map((kind) => kinds[kind]).toSorted((a, b) => a < b ? -1 : 1)])
+        rows.map(({ alerts, name }) => [name, alerts.map((kind) => kindOf(kind)).toSorted((a, b) => a < b ? -1 : 1)])
       )
       const ofMember = [
         "appeal.rejection",

@@ -1,37 +1,15 @@
 /** Groups of notifications: those of the same kind about the same post, or from the same hours, are one entry. */
 import type { Role } from "@rookery/domain/accounts/Roles"
 import type { RecordedKind } from "@rookery/domain/moderation/Sanctions"
-import { kinds, type NotificationKind } from "@rookery/domain/notifications/Notification"
+import { kinds, type KindWith, type NotificationKind } from "@rookery/domain/notifications/Notification"
 import type { InfiniteData } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import type { Account } from "../api/Api.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { Cursor, Page } from "../api/Pages.ts"
 
-export type Kind =
-  | "favourite"
-  | "reblog"
-  | "follow"
-  | "follow_request"
-  | "mention"
-  | "update"
-  | "status"
-  | "poll"
-  | "quote"
-  | "quoted_update"
-
-/** Notifications for or from the staff. */
-export const staffKinds = [
-  "admin.report",
-  "admin.sign_up",
-  "admin.appeal",
-  "moderation_warning",
-  "report.decision",
-  "appeal.rejection",
-  "sanction.lift",
-  "role.change",
-  "owned_group.deletion"
-] as const
+/** Mastodon's kinds about posts and follows. */
+export type Kind = Exclude<NotificationKind, KindWith<"isOwn" | "isStaff">>
 
 export interface AppMessage {
   readonly appName: string

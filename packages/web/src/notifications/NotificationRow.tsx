@@ -1,4 +1,5 @@
 /** One entry of the notifications: who did what, and the post that it is about. */
+import { has } from "@rookery/domain/notifications/Notification"
 import { textOf } from "@rookery/domain/reactions/Reactions"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
@@ -23,7 +24,7 @@ import { useWords } from "../words/Words.ts"
 import { AppMessageRow } from "./AppMessageRow.tsx"
 import { FailedPostRow } from "./FailedPostRow.tsx"
 import { type GroupEvent, GroupEventRow } from "./GroupEventRow.tsx"
-import { type Group, type Kind, staffKinds } from "./Groups.ts"
+import type { Group, Kind } from "./Groups.ts"
 import { ImportantRow } from "./ImportantRow.tsx"
 import { StaffRow } from "./StaffRow.tsx"
 import { notifiedOf } from "./Texts.ts"
@@ -159,7 +160,7 @@ const showsPost: ReadonlySet<Kind> = new Set(["mention", "update", "status", "po
 
 const isOfGroup = (group: Group): group is GroupEvent => group.place !== undefined
 
-const isOrdinary = (group: Group): group is Group<Kind> => !staffKinds.some((kind) => kind === group.kind)
+const isOrdinary = (group: Group): group is Group<Kind> => !has(group.kind, "isStaff")
 
 interface NotificationRowProps {
   readonly group: Group

@@ -46,7 +46,7 @@ const notificationRange = `
   ) n`
 
 const keyOf = ({ at, id, kind, object }: Content.Row): string => {
-  const type = Notification.kinds[kind]!
+  const type = Notification.kindOf(kind)!
   return Notification.groupable.includes(type)
     ? `${type}-${object}-${Math.floor(at.getTime() / groupMillis)}`
     : `ungrouped-${id}`
@@ -62,7 +62,7 @@ const notifications: Route = async ({ query, tokenHash }) => {
   const groups = [...grouped].slice(0, pageSize).map(([key, members]) => ({
     group_key: key,
     notifications_count: members.length,
-    type: Notification.kinds[members[0].kind],
+    type: Notification.kindOf(members[0].kind),
     most_recent_notification_id: Number(members[0].id),
     page_min_id: String(members.at(-1).id),
     page_max_id: String(members[0].id),

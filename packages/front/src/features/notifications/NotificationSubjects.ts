@@ -1,30 +1,11 @@
 /** The entities in notifications that are not about a post. The feature that owns such an entity provides it. */
-import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import { descriptions, has, type KindWith, type NotificationKind } from "@rookery/domain/notifications/Notification"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Addresses } from "../../http/Addresses.ts"
 import * as ReactionJson from "../posts/reactions/ReactionJson.ts"
 
-/** The key of the entity in a notification, for each kind that has one. */
-const keys = {
-  "admin.report": "report",
-  moderation_warning: "moderation_warning",
-  "group.invitation": "group",
-  "group.request": "group",
-  "group.approval": "group",
-  "group.removal": "group",
-  "group.post_removal": "group",
-  "report.decision": "report",
-  "app.message": "app_message",
-  "scheduled_status.failure": "scheduled_status",
-  "admin.appeal": "moderation_warning",
-  "appeal.rejection": "moderation_warning",
-  "sanction.lift": "moderation_warning",
-  "role.change": "role_change",
-  "owned_group.deletion": "deleted_group"
-} as const
-
-type Kind = keyof typeof keys
+type Kind = KindWith<"entity">
 
 /** Returns entities by id, without the missing ones. */
 type Load = (ids: ReadonlyArray<bigint>) => Effect.Effect<ReadonlyMap<bigint, object>, StoreError>
@@ -53,8 +34,6 @@ interface About {
 /** The fields that the subject adds to a notification. Undefined if it is missing, so that nothing can be shown. */
 export type FieldsOf = (about: About) => object | undefined
 
-const hasEntity = (kind: NotificationKind): kind is Kind => Object.hasOwn(keys, kind)
-
 export const load = (
   subjects: NotificationSubjects,
   rows: ReadonlyArray<About>
@@ -67,8 +46,8 @@ export const load = (
     }
     return ({ emoji, isImportant, kind, subject = 0n }: About) => {
       if (isImportant) return { important: true }
-      if (!hasEntity(kind)) return ReactionJson.ofLike(emoji, subjects.addresses)
+      if (!has(kind, "entity")) return ReactionJson.ofLike(emoji, subjects.addresses)
       const entity = found.get(kind)?.get(subject)
-      return entity && { [keys[kind]]: entity }
+      return entity && { [descriptions[kind].entity]: entity }
     }
   })

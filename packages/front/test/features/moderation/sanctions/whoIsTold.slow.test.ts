@@ -1,7 +1,7 @@
 /** Who hears of each action of the staff, and where (docs/community/moderation.md#who-is-told). */
 import { assert, it } from "@effect/vitest"
 import { actions } from "@rookery/domain/moderation/Moderation"
-import { kinds } from "@rookery/domain/notifications/Notification"
+import { kindOf } from "@rookery/domain/notifications/Notification"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
 import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
@@ -61,7 +61,7 @@ const story = Effect.fnUntraced(function*(client, mails) {
     const notified = yield* sql`
       SELECT a.username, n.kind FROM notifications n JOIN accounts a ON a.id = n.account WHERE n.id > ${last}`
     assert.sameMembers([
-      ...notified.map(({ kind, username }) => [username, kinds[kind]].join(" ")),
+      ...notified.map(({ kind, username }) => [username, kindOf(kind)].join(" ")),
       ...mails.map((mail) => `${mail.to.split("@")[0]}: ${titleOf(mail)}`)
     ], expected)
     return result
